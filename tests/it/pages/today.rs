@@ -161,7 +161,7 @@ async fn a_walk_in_is_seated_with_a_name() {
     let mut desk = front_desk(&app).await;
     let page = desk.open(&format!("{TODAY}?tab=arrived")).await;
     assert!(!page.text.contains(OPEN_ADD), "{}", page.text);
-    let first = page.text.split("name=\"place\"><option value=\"").nth(1);
+    let first = page.text.split("name=\"place\" required><option value=\"").nth(1);
     let first = first.and_then(|rest| rest.split('"').next()).expect("a free desk");
     let form = page.form_with(TODAY, "host").fill("place", first);
 
@@ -230,4 +230,20 @@ async fn staff_find_an_outside_customer_by_name_on_any_day() {
             assert_eq!(all_days.text.contains(name), is_found, "{name}: {}", all_days.words());
         }
     }
+}
+
+#[tokio::test]
+async fn a_walk_in_gets_a_room_only_by_choice() {
+    let club = Club::with_front_desk(&["anna"]).await;
+    club.book("anna", &club.desk, "03-03", (9, 12)).await;
+    let first_option = async |hour| {
+        club.go_to("03-03", hour).await;
+        let page = Browser::signed_in_as(&club.app, &email("desk")).await.open(TODAY).await.text;
+        let (_, select) = page.split_once("name=\"place\"").expect("the places");
+        assert!(select.contains(&format!("<option value=\"{} ", club.room)), "the room is offered");
+        select.split("<option value=\"").nth(1).expect("an option").to_owned()
+    };
+
+    assert!(first_option(10).await.contains("No desk is available now."));
+    assert!(first_option(13).await.starts_with(&club.desk));
 }

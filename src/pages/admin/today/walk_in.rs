@@ -94,6 +94,13 @@ pub(super) fn places(screen: &TodayView<'_>, sent: Option<(&Form, &Problem)>) ->
         (format!("{} {from} {to}", desk.id), label)
     });
 
+    // A room costs more than a desk, so it is never the choice of somebody who has made none.
+    let is_desk = |place: &TodayDesk| place.desk.kind() == DeskKind::Desk;
+    let has_desks = screen.today.halls.iter().flat_map(|(_, desks)| desks).any(is_desk);
+    let are_desks_taken = has_desks && !free.iter().any(|(_, place, _)| is_desk(place));
+    let no_desk = are_desks_taken.then(|| (String::new(), locale.t("walk-in-full")));
+    let desks = no_desk.into_iter().chain(desks);
+
     let slots = free.iter().flat_map(|(_, desk, _)| &desk.free);
     let ends: BTreeSet<Instant> = slots.map(|slot| slot.ends()).collect();
     let ends = ends.into_iter().map(|at| (links::instant(at), locale.time(at, zone)));
@@ -102,6 +109,7 @@ pub(super) fn places(screen: &TodayView<'_>, sent: Option<(&Form, &Problem)>) ->
     let problem = sent.map(|(_, problem)| problem);
     let value = |name: &str| sent.map(|(form, _)| form.text(name)).unwrap_or_default();
     let place = Field::select("place", locale.t("desk"), desks, &value("place"))
+        .required(true)
         .errors_at("/desk")
         .errors_at("/starts_at");
     let until =
