@@ -50,3 +50,24 @@ async fn an_invitation_from_the_page_is_emailed_and_its_member_gets_the_pages_la
     let own = app.succeeds(get("/api/v1/me/notifications").token(&app.access(&to).await)).await;
     assert_eq!(own["language"], json!("de"));
 }
+
+#[tokio::test]
+async fn emails_follow_the_language_of_the_pages_unless_they_have_their_own() {
+    let app = Fixture::with_space().await;
+    let mut anna = Browser::signed_in(&app, "anna@example.com").await;
+    let token = app.access("anna@example.com").await;
+    let switch = anna.open("/profile").await.form("/preferences");
+    let of_emails = async || {
+        app.succeeds(get("/api/v1/me/notifications").token(&token)).await["language"].take()
+    };
+
+    for language in ["ru", "de"] {
+        anna.submit(&switch.clone().fill("language", language)).await;
+        assert_eq!(of_emails().await, language);
+    }
+
+    let own = anna.open("/profile").await.form("/profile/letters").fill("language", "fr");
+    anna.submit(&own).await;
+    anna.submit(&switch.fill("language", "es")).await;
+    assert_eq!(of_emails().await, "fr");
+}
