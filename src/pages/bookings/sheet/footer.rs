@@ -38,12 +38,15 @@ impl Sheet<'_> {
         let approval = if old.is_some() { "approval-again" } else { "approval-needed" };
 
         let (plain, exact) = self.button_labels(shown, desk, *time, is_request);
+        let is_refused = shown.refusal().is_some();
+        let tick = html! { @if !is_refused { (icon("check")) } };
+
         // A desk that was picked elsewhere needs one more key.
         let is_next = shown.place.is_named
             && !shown.asked.is_room
             && shown.asked.questions.is_empty()
             && self.is_plain()
-            && shown.refusal().is_none();
+            && !is_refused;
 
         html! {
             div.sheet-foot {
@@ -61,9 +64,11 @@ impl Sheet<'_> {
                     @if is_request { (shown.asked.approval_note(ctx, approval)) }
                     (self.overage_box(shown))
                 }
-                button.main #sheet-book autofocus[is_next] {
-                    span.plain { (icon("check")) (plain) }
-                    span.exact { (icon("check")) (exact.as_ref().unwrap_or(&plain)) }
+                // A refused booking can be tried again, but is not the step to take. `morph.js`
+                // knows the button by its first class, so that one stays.
+                button.sheet-book.main[!is_refused] #sheet-book autofocus[is_next] {
+                    span.plain { (tick) (plain) }
+                    span.exact { (tick) (exact.as_ref().unwrap_or(&plain)) }
                 }
             }
         }

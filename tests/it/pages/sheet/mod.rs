@@ -281,3 +281,17 @@ async fn an_emptied_agenda_of_a_desk_is_removed() {
     anna.submit(&form).await;
     assert!(only_booking(&club, "anna").await["description"].is_null());
 }
+
+#[tokio::test]
+async fn book_is_the_main_button_only_while_it_would_succeed() {
+    const MAIN: &str = "<button class=\"sheet-book main\"";
+    let club = Club::new(&["anna", "boris"]).await;
+    club.book("boris", &club.room, "03-03", (9, 10)).await;
+    let mut anna = browser(&club, "anna").await;
+
+    let taken = anna.open(&sheet(&club)).await;
+    assert!(taken.text.contains("id=\"sheet-book\"") && !taken.text.contains(MAIN));
+
+    let later = taken.form(BOOK).fill("starts_at", "10:00").fill("ends_at", "11:00");
+    assert!(anna.submit(&later.fill("apply", "yes")).await.text.contains(MAIN));
+}
