@@ -20,6 +20,7 @@ pub(crate) mod repeat;
 mod stored;
 mod submit;
 mod time;
+mod verify;
 mod view;
 mod week;
 mod whom;
@@ -100,6 +101,8 @@ struct Feedback {
     has_news_of_people: bool,
     /// For each field that somebody else has changed too: its name, and their value.
     clashes: Vec<(&'static str, String)>,
+    /// Whether the verification email was sent, if the sheet asked for one.
+    verification: Option<Result<(), Problem>>,
 }
 
 impl<'a> Sheet<'a> {

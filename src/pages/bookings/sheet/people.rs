@@ -11,8 +11,9 @@ use mesto_service::use_cases::meetings::invitation_preview::{
     Delivery, InvitationDraft, InvitationPreview, WithheldBecause,
 };
 
-use super::{APPLY, Sheet, view::Shown};
+use super::{APPLY, Sheet, view::Shown, whom::Whom};
 use crate::{
+    bookings::is_anothers,
     meetings::people_list::{Chip, PERSON, PeopleList, TYPED},
     shared::{errors, field::Field, icons::initials, layout::icon},
 };
@@ -142,13 +143,24 @@ impl Sheet<'_> {
             }
 
             @for warning in people.warnings() { input type="hidden" name=(WARNED) value=(warning); }
-            @if let Some(because) = people.withheld_because {
+            @if people.is_host_unverified() && self.is_visitor_host() {
+                div #withheld role="status" {
+                    (self.verification_note(shown, "sheet-withheld-unverified"))
+                }
+            } @else if let Some(because) = people.withheld_because {
                 @let id = match because {
                     WithheldBecause::HostUnverified => "sheet-withheld-unverified",
                     WithheldBecause::HostHasNoPlan => "sheet-withheld-no-plan",
                 };
                 p.sheet-note #withheld role="status" { (icon("no-mail")) span { (locale.t(id)) } }
             }
+        }
+    }
+
+    fn is_visitor_host(&self) -> bool {
+        match &self.old {
+            Some(old) => !is_anothers(self.ctx, old),
+            None => matches!(self.whom(), Whom::Me | Whom::Guest),
         }
     }
 

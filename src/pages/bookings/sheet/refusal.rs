@@ -113,6 +113,15 @@ impl Sheet<'_> {
                     strong { (ctx.locale.t("series-not-changed")) }
                     (in_the_way(ctx, &shown.feedback.parts))
                 }
+            } @else if problem.code() == Code::EmailUnverified
+                && !problem.is_anothers()
+                && shown.unverified.is_some()
+            {
+                // The usual alert links to the profile, which would leave the sheet.
+                div.alert role="alert" {
+                    strong { (errors::title(&ctx.locale, problem)) }
+                    (self.verification_offer(shown))
+                }
             } @else if problem.code() == Code::UpgradePending {
                 (alert_with(ctx, Some(problem), &html! { p { (ctx.locale.t("sheet-without-details")) } }))
             } @else {

@@ -13,6 +13,7 @@ use super::{
     people::People,
     preview::{Candidate, SHOWN},
     repeat::SKIPPED,
+    verify::VERIFY,
     whom::Rights,
 };
 use crate::{
@@ -48,6 +49,9 @@ impl Sheet<'_> {
     }
 
     pub(super) async fn submit(mut self) -> PageResult {
+        if self.form.has(VERIFY) {
+            return self.send_verification().await;
+        }
         if self.is_refresh() {
             self.apply_button();
             return self.show(Feedback::default()).await;

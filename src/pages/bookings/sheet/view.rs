@@ -18,6 +18,7 @@ use super::{
     place::Place,
     preview::{Candidate, Preview, SHOWN},
     refusal::Cause,
+    verify::Unverified,
     whom::{Rights, Whom},
 };
 use crate::{
@@ -41,6 +42,7 @@ pub(super) struct Shown {
     pub(super) people: People,
     pub(super) preview: Preview,
     pub(super) feedback: Feedback,
+    pub(super) unverified: Option<Unverified>,
     /// The errors of fields: those of the attempt, and those that are known without one.
     field_errors: Option<Problem>,
 }
@@ -161,7 +163,8 @@ impl Sheet<'_> {
         let errors = Vec::from_iter(problems.flat_map(|problem| problem.errors().to_vec()));
         let field_errors = (!errors.is_empty()).then(|| Problem::fields(errors));
 
-        Ok(Shown { place, rights, asked, people, preview, feedback, field_errors })
+        let unverified = self.unverified().await;
+        Ok(Shown { place, rights, asked, people, preview, feedback, unverified, field_errors })
     }
 
     /// Whether the sheet makes one booking for the visitor.

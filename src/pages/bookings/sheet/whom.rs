@@ -180,7 +180,13 @@ impl Sheet<'_> {
             (filled(Field::email("guest/email", ctx.locale.t("guest-email")), "guest/email"))
         };
 
-        let guest = html! { div.sheet-pair { (guest) } };
+        // The guests of staff are emailed in any case.
+        let is_not_emailed =
+            self.whom() == Whom::Guest && shown.unverified.is_some() && !rights.is_staff;
+        let guest = html! {
+            div.sheet-pair { (guest) }
+            @if is_not_emailed { (self.verification_note(shown, "sheet-guest-unverified")) }
+        };
         let whom = self.whom();
 
         html! {

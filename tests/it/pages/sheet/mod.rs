@@ -4,6 +4,7 @@ mod anyway;
 mod people;
 mod series;
 mod series_texts;
+mod verify;
 
 use serde_json::{Value, json};
 
