@@ -4,6 +4,7 @@ mod book;
 mod choice;
 mod date_list;
 mod first_run;
+pub(crate) mod habits;
 mod member;
 mod planner;
 mod planner_card;

@@ -6,7 +6,6 @@ use maud::{Markup, html};
 use mesto_booking::Instant;
 use mesto_booking::model::spaces::layout::{DeskKind, Space};
 use mesto_service::shared::collation::sorted_by_name;
-use mesto_service::use_cases::bookings::history::Listing;
 use mesto_service::use_cases::bookings::my_bookings::BookingWithPlace;
 use mesto_service::use_cases::memberships::assignments::AssignedDesk;
 use mesto_service::use_cases::spaces::day::Day;
@@ -15,6 +14,7 @@ use mesto_service::{Consistency, Failure};
 use super::{
     SPACES,
     choice::Choice,
+    habits::{is_own_desk, recent_bookings},
     next_day,
     planner::Planner,
     seats::{Seats, is_in_reach},
@@ -23,7 +23,7 @@ use super::{
 use crate::accounts::email_links::verification_notice;
 use crate::bookings::groups::page;
 use crate::meetings::{attendees, rooms, visitors};
-use crate::shared::calls::{Read, read};
+use crate::shared::calls::Read;
 use crate::shared::context::{PageContext, SignedInUser};
 use crate::shared::form::Form;
 use crate::shared::layout::{NavItem, Page, icon};
@@ -32,8 +32,6 @@ use crate::{bookings, memberships};
 
 /// The number of later bookings that are listed, beside those whose desk is unavailable.
 const LISTED: usize = 2;
-/// The number of bookings from which a member's habits are told.
-const RECENT: usize = 20;
 
 pub(super) struct Home<'a> {
     pub(super) ctx: &'a PageContext,
@@ -63,11 +61,6 @@ impl<'a> Home<'a> {
         let caller = &member.caller;
         let service = ctx.service();
 
-        let newest = Listing::newest(None, RECENT);
-        let listed = read(|consistency| service.bookings_with_places(caller, consistency, newest));
-        let (mut recent, _) = listed.await?.indexed.value;
-        recent.retain(|placed| is_own_desk(placed) && placed.shown.details.booking.is_active());
-
         let mut home = Self {
             ctx,
             member,
@@ -76,7 +69,7 @@ impl<'a> Home<'a> {
             missed: bookings::late_check_in::possible(ctx, caller).await?,
             assigned: service.own_desks(caller, Consistency::LOCAL).await?.value,
             days: Vec::new(),
-            recent,
+            recent: recent_bookings(ctx, caller).await?,
             spaces,
             wanted: form.text("space"),
         };
@@ -266,10 +259,6 @@ impl<'a> Home<'a> {
             }
         }
     }
-}
-
-fn is_own_desk(placed: &BookingWithPlace) -> bool {
-    placed.desk.kind() == DeskKind::Desk && !placed.shown.details.booking.is_guest()
 }
 
 fn has_kind(day: &Day, kind: DeskKind) -> bool {

@@ -1,14 +1,44 @@
 //! The time that the desk search shows: the one in the URL as far as it is still ahead, or else the
-//! next one at which the visitor has no desk yet.
+//! member's usual one, or else the next one at which the visitor has no desk yet.
 
 use mesto_booking::Interval;
+use mesto_booking::model::spaces::layout::{Desk, DeskKind};
+use mesto_service::Failure;
 use mesto_service::shared::schedule::Slot;
 use mesto_service::use_cases::spaces::day::Cell;
 
 use super::{DayParams, DayView, TimeRange};
+use crate::home::habits;
 
 /// `booked` are the times of the visitor's own bookings. Returns `None` on a day without slots.
-pub(super) fn likely_time(view: &DayView<'_>, booked: &[Interval]) -> Option<TimeRange> {
+pub(super) async fn likely_time(
+    view: &DayView<'_>,
+    booked: &[Interval],
+) -> Result<Option<TimeRange>, Failure> {
+    let usual = usual_time(view).await?;
+    let unbooked = usual.filter(|usual| !booked.iter().any(|own| own.overlaps(*usual)));
+    Ok(unbooked.map(TimeRange::from).or_else(|| asked_or_next(view, booked)))
+}
+
+/// The member's usual time at a desk of this hall, if the URL leaves the time open.
+async fn usual_time(view: &DayView<'_>) -> Result<Option<Interval>, Failure> {
+    let params = view.params;
+    let names_time =
+        params.from.is_some() || params.to.is_some() || params.end_day > 0 || params.all_day;
+    if names_time || view.moving.is_some() || view.kind() != DeskKind::Desk {
+        return Ok(None);
+    }
+
+    let hall = view.hall().map(|hall| hall.id);
+    let zone = params.zone.as_deref();
+    let is_shown = |desk: &Desk| {
+        let is_in_zone = |wanted| desk.zone.is_some_and(|own| own.to_string() == wanted);
+        Some(desk.hall) == hall && zone.is_none_or(is_in_zone)
+    };
+    habits::usual_time(view.ctx, view.day, is_shown).await
+}
+
+fn asked_or_next(view: &DayView<'_>, booked: &[Interval]) -> Option<TimeRange> {
     let DayView { day, params, .. } = *view;
     let asked = TimeRange::of(params, day)?;
 

@@ -77,7 +77,7 @@ impl<'a> Search<'a> {
         search.own.retain(|placed| Some(placed.shown.details.booking.id) != search.params.moving);
 
         let booked: Vec<Interval> = search.own.iter().map(interval_of).collect();
-        search.chosen = likely_time(&search.view(), &booked);
+        search.chosen = likely_time(&search.view(), &booked).await?;
 
         // The names on the plan are those of one hall and one time, and only for a member.
         if let Some(caller) = ctx.caller()

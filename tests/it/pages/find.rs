@@ -196,3 +196,23 @@ async fn the_card_returns_to_the_plan_and_links_carry_the_time() {
     says(&plan, "A-2: Yours: 14:00–\u{2060}16:00");
     says(&plan, ">Undo<");
 }
+
+#[tokio::test]
+async fn a_later_day_starts_with_the_hours_that_home_offers() {
+    let app = Fixture::with_space().await;
+    let mut anna = Browser::signed_in(&app, ANNA).await;
+    let mut offered = async || {
+        let plan = anna.open("/spaces/nevsky?date=2026-03-04").await;
+        let sheet = anna.open(&format!("{SHEET}date=2026-03-04")).await.form("/bookings");
+        (card_time(&plan), format!("{}-{}", sheet.value("starts_at"), sheet.value("ends_at")))
+    };
+
+    let (in_utc, on_the_clock) = offered().await;
+    assert_eq!(in_utc, ["03-04T06:00", "03-04T14:00"]);
+    assert_eq!(on_the_clock, "09:00-17:00", "a newcomer gets a working day");
+
+    book(&app, &app.access(ANNA).await, &app.desks().await[0], "11:00", "14:00").await;
+    let (in_utc, on_the_clock) = offered().await;
+    assert_eq!(in_utc, ["03-04T08:00", "03-04T11:00"]);
+    assert_eq!(on_the_clock, "11:00-14:00");
+}

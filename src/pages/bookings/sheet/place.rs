@@ -16,14 +16,15 @@ use mesto_service::shared::schedule::Slot;
 use mesto_service::use_cases::bookings::booking::NewBooking;
 use mesto_service::use_cases::spaces::day::{Cell, Day, WhichDay};
 
-use super::{Sheet, time::NamedTime};
+use super::{OpenedFrom, Sheet, time::NamedTime};
 use crate::{
     bookings::running::kept_start,
+    home::habits,
     shared::{
         calls::{Read, read},
         dates, links,
     },
-    spaces::{DayParams, TimeRange, free_runs},
+    spaces::{DayParams, DeskState, TimeRange, free_runs},
 };
 
 /// The length that a desk is offered for at first. A room is offered for an hour.
@@ -130,6 +131,14 @@ impl Sheet<'_> {
         let is_named = desk.is_some() && time.start.is_some() && time.end > time.start;
         let early_end = if time.end <= time.start { time.end } else { None };
 
+        let is_time_open = time.start.is_none() && time.end.is_none();
+        if is_time_open
+            && kind == DeskKind::Desk
+            && let Some(usual) = self.usual_time(day, desk).await?
+        {
+            time = NamedTime { start: Some(usual.from), end: Some(usual.to) };
+        }
+
         let mut lengths = Lengths::default();
         let mut chosen = None;
         // On a closed day no desk is free, but staff may book any of them anyway.
@@ -149,6 +158,32 @@ impl Sheet<'_> {
             chosen = range.map(|range| (desk.clone(), self.fitted(day, desk, range, is_exact)));
         }
         Ok(Place { read, kinds, chosen, lengths, is_named, early_end })
+    }
+
+    /// The visitor's usual time for a new booking, if the named desk, or else any, is free then.
+    async fn usual_time(
+        &self,
+        day: &Day,
+        named: Option<DeskId>,
+    ) -> Result<Option<TimeRange>, Failure> {
+        // The habits of staff and of a team's manager say nothing about those whom they book for.
+        if self.old.is_some()
+            || !matches!(
+                self.opened_from,
+                OpenedFrom::Book | OpenedFrom::Repeat | OpenedFrom::Guest
+            )
+        {
+            return Ok(None);
+        }
+        let is_wanted =
+            |desk: &Desk| desk.kind() == DeskKind::Desk && named.is_none_or(|id| id == desk.id);
+        let usual = habits::usual_time(self.ctx, day, is_wanted).await?.map(TimeRange::from);
+
+        let is_free = |time: &TimeRange| {
+            let mut wanted = day.desks.iter().filter(|(desk, _)| is_wanted(desk));
+            wanted.any(|(_, cells)| time.state(day, cells) == DeskState::Free)
+        };
+        Ok(usual.filter(is_free))
     }
 
     async fn read_day(
