@@ -32,17 +32,13 @@ use crate::{
     shared::{
         calls::{Read, all_spaces, read},
         context::PageContext,
-        freshness,
-        layout::{NavItem, Page, redirect},
+        layout::{NavItem, Page},
         links,
     },
     spaces::DayParams,
 };
 
 pub(crate) const SCRIPTS: &[&str] = &["calendar.js"];
-
-/// Holds the slug of the space that was looked at last.
-const SPACE_COOKIE: &str = "mesto_space";
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum CalendarMode {
@@ -93,14 +89,9 @@ pub(crate) struct RequestedCalendar<'a> {
     pub(crate) request_link: Option<String>,
 }
 
-/// Leads to the calendar of the space that was looked at last, or else asks for one.
+/// Leads to the calendar of the likely space, or else asks for one.
 pub(super) async fn choose_space(ctx: PageContext, headers: HeaderMap) -> PageResult {
-    if let Some(last) = ctx.sent_cookie(&headers, SPACE_COOKIE)
-        && spaces_in_use(&ctx).await?.iter().any(|space| space.details.slug.as_str() == last)
-    {
-        return Ok(redirect(&format!("/spaces/{last}/calendar"), Vec::new()));
-    }
-    crate::spaces::choose_space_for(ctx, "/calendar", NavItem::Calendar).await
+    crate::spaces::choose_space_for(ctx, &headers, "/calendar", NavItem::Calendar).await
 }
 
 async fn spaces_in_use(ctx: &PageContext) -> Result<Vec<Space>, PageError> {
@@ -125,10 +116,7 @@ pub(super) async fn show(
     let page = Page::new(title, NavItem::Calendar, shown.show()).scripts(SCRIPTS).wide();
     let mut response = page.at_index(shown.read.indexed.index, shown.read.stale).show(&ctx);
 
-    if !freshness::is_check(&headers) {
-        let cookie = ctx.remember(SPACE_COOKIE, details.slug.as_str());
-        response.headers_mut().append(header::SET_COOKIE, cookie);
-    }
+    crate::spaces::last_space::remember(&ctx, &headers, &shown.calendar().space, &mut response);
     Ok(response)
 }
 

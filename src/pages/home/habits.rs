@@ -1,9 +1,10 @@
 //! What a member usually books. Home starts with it, and so do the desk search and the sheet.
 
 use mesto_booking::Interval;
-use mesto_booking::model::spaces::layout::{Desk, DeskKind};
+use mesto_booking::model::spaces::layout::{Desk, DeskKind, Space};
 use mesto_service::use_cases::bookings::history::Listing;
 use mesto_service::use_cases::bookings::my_bookings::BookingWithPlace;
+use mesto_service::use_cases::memberships::assignments::AssignedDesk;
 use mesto_service::use_cases::spaces::day::Day;
 use mesto_service::{Caller, Consistency, Failure};
 
@@ -29,6 +30,33 @@ pub(super) async fn recent_bookings(
     let (mut recent, _) = listed.value;
     recent.retain(|placed| is_own_desk(placed) && placed.shown.details.booking.is_active());
     Ok(recent)
+}
+
+/// How used to a space a member is: whether they have a desk there, and how often they have booked.
+pub(super) fn use_of(
+    space: &Space,
+    assigned: &[AssignedDesk],
+    recent: &[BookingWithPlace],
+) -> (bool, usize) {
+    let is_assigned = assigned.iter().any(|own| own.space.id == space.id);
+    let bookings = recent.iter().filter(|placed| placed.space.id == space.id);
+    (is_assigned, bookings.count())
+}
+
+/// The one of these spaces that the visitor is most used to, if they have used any.
+pub(crate) async fn usual_space<'a>(
+    ctx: &PageContext,
+    spaces: &'a [Space],
+) -> Result<Option<&'a Space>, Failure> {
+    let Some(caller) = ctx.caller() else {
+        return Ok(None);
+    };
+    let assigned = ctx.service().own_desks(caller, Consistency::LOCAL).await?.value;
+    let recent = recent_bookings(ctx, caller).await?;
+
+    let habit = |space: &&Space| use_of(space, &assigned, &recent);
+    // `max_by_key` takes the last of equals, and Home takes the first.
+    Ok(spaces.iter().rev().filter(|space| habit(space) != (false, 0)).max_by_key(habit))
 }
 
 /// The time that Home offers the visitor on a later day, at one of the desks that are wanted.

@@ -14,7 +14,7 @@ use mesto_service::{Consistency, Failure};
 use super::{
     SPACES,
     choice::Choice,
-    habits::{is_own_desk, recent_bookings},
+    habits::{is_own_desk, recent_bookings, use_of},
     next_day,
     planner::Planner,
     seats::{Seats, is_in_reach},
@@ -79,11 +79,7 @@ impl<'a> Home<'a> {
 
     /// A space with nothing in the member's plan is offered only if there is no other.
     async fn read_days(&self) -> Result<Vec<Day>, Failure> {
-        let habit = |space: &Space| {
-            let is_assigned = self.assigned.iter().any(|own| own.space.id == space.id);
-            let bookings = self.recent.iter().filter(|placed| placed.space.id == space.id);
-            Reverse((is_assigned, bookings.count()))
-        };
+        let habit = |space: &Space| Reverse(use_of(space, &self.assigned, &self.recent));
         let mut spaces = Vec::from_iter(&self.spaces.indexed.value);
         spaces.sort_by_key(|space| (!self.is_wanted(space), habit(space)));
 

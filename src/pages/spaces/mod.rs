@@ -13,6 +13,7 @@ pub(crate) mod events;
 mod filter;
 mod furniture;
 mod kinds;
+pub(crate) mod last_space;
 mod likely_time;
 mod note;
 mod offers;
@@ -31,6 +32,7 @@ use std::collections::BTreeSet;
 use axum::{
     Json,
     extract::{Path, RawQuery},
+    http::HeaderMap,
     response::IntoResponse,
 };
 use maud::html;
@@ -43,6 +45,7 @@ pub(super) use self::time_range::{DeskState, TimeRange, cell_code, free_runs};
 pub(super) use self::view::DayView;
 pub(super) use self::when::{SelectedTime, another_desk, when};
 use mesto_booking::model::spaces::layout::Hall;
+use mesto_booking::query::MAX_PAGE_ITEMS;
 use mesto_booking::values::ids::BookingId;
 use mesto_booking::values::text::Amenity;
 use mesto_service::shared::collation::sorted_by_name;
@@ -60,18 +63,23 @@ use crate::{
     },
 };
 
-/// Lists the spaces to choose from, or leads straight to the only one.
-pub(super) async fn choose_space(ctx: PageContext) -> PageResult {
-    choose_space_for(ctx, "", NavItem::Find).await
+/// Leads to the likely space, or else lists the spaces to choose from.
+pub(super) async fn choose_space(ctx: PageContext, headers: HeaderMap) -> PageResult {
+    choose_space_for(ctx, &headers, "", NavItem::Find).await
 }
 
 /// Like [`choose_space`], for the page whose path is `rest` after that of the space.
-pub(super) async fn choose_space_for(ctx: PageContext, rest: &str, place: NavItem) -> PageResult {
+pub(super) async fn choose_space_for(
+    ctx: PageContext,
+    headers: &HeaderMap,
+    rest: &str,
+    place: NavItem,
+) -> PageResult {
     let read = all_spaces(&ctx).await?;
     let mut spaces = read.indexed.value;
     spaces.retain(|space| !space.is_archived());
-    if let [only] = spaces.as_slice() {
-        return Ok(redirect(&format!("/spaces/{}{rest}", only.details.slug), Vec::new()));
+    if let Some(likely) = last_space::likely(&ctx, headers, &spaces).await? {
+        return Ok(redirect(&format!("/spaces/{}{rest}", likely.details.slug), Vec::new()));
     }
 
     let locale = &ctx.locale;
@@ -106,6 +114,7 @@ pub(super) async fn show(
     ctx: PageContext,
     Path(space): Path<String>,
     RawQuery(query): RawQuery,
+    headers: HeaderMap,
 ) -> PageResult {
     let query = query.unwrap_or_default();
     let search = Search::of(&ctx, &space, &query).await?;
@@ -119,13 +128,17 @@ pub(super) async fn show(
         return Ok(redirect(&params.link(&format!("{}/calendar", view.path())), Vec::new()));
     }
 
-    let spaces = ctx.service().spaces(ctx.viewer(), Consistency::LOCAL, None, 2).await?;
-    let main = search.main(spaces.value.items.len() > 1);
+    let spaces =
+        ctx.service().spaces(ctx.viewer(), Consistency::LOCAL, None, MAX_PAGE_ITEMS).await?;
+    let spaces = sorted_by_name(spaces.value.items, |space| space.details.name.as_str());
+    let main = search.main(&spaces);
 
     let title = ctx.locale.t_of("desk-kind-find", view.kind(), &[]);
     let title = format!("{title} · {}", view.day.space.details.name);
     let page = Page::new(title, NavItem::Find, main).scripts(&["plan.js"]).wide();
-    Ok(page.at_index(search.read.indexed.index, search.read.stale).show(&ctx))
+    let mut response = page.at_index(search.read.indexed.index, search.read.stale).show(&ctx);
+    last_space::remember(&ctx, &headers, &view.day.space, &mut response);
+    Ok(response)
 }
 
 /// Returns the current state of every desk, for the script that keeps the plan live.

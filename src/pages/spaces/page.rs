@@ -3,15 +3,15 @@
 //! The `data-*` attributes are for the scripts in `assets/`, such as `live.js` and `plan.js`.
 
 use maud::{Markup, html};
-use mesto_booking::model::spaces::layout::{DeskKind, Hall};
+use mesto_booking::model::spaces::layout::{DeskKind, Hall, Space};
 use mesto_service::use_cases::bookings::my_bookings::BookingWithPlace;
 
 use super::{DayParams, ViewMode, any_desk, plan, search::Search, table, update};
 use crate::shared::{empty, layout::icon, links};
 
 impl Search<'_> {
-    /// The content of the page. `names_space` is for a site with several.
-    pub(super) fn main(&self, names_space: bool) -> Markup {
+    /// The content of the page. `spaces` are all that the visitor may see.
+    pub(super) fn main(&self, spaces: &[Space]) -> Markup {
         let view = self.view();
         let day = view.day;
         let has_desks = !day.halls.is_empty() && self.chosen.is_some();
@@ -24,7 +24,7 @@ impl Search<'_> {
                 data-time=(update::time(self).to_string())
             {
                 div.find-screen {
-                    (self.head(names_space))
+                    (self.head(spaces))
                     div.find-controls {
                         (self.day_strip())
                         @if has_desks { (self.filter()) }
@@ -55,21 +55,43 @@ impl Search<'_> {
         }
     }
 
-    fn head(&self, names_space: bool) -> Markup {
+    fn head(&self, spaces: &[Space]) -> Markup {
         let locale = &self.ctx.locale;
         let view = self.view();
 
         html! {
             div.find-title {
-                h1 {
-                    (locale.t_of("desk-kind-find", view.kind(), &[]))
-                    @if names_space { " " small { (view.day.space.details.name) } }
+                div.find-name {
+                    h1 { (locale.t_of("desk-kind-find", view.kind(), &[])) }
+                    @if spaces.len() > 1 { (self.space_switch(spaces)) }
                 }
                 // On paper there are no controls to say for which time this is.
                 @if let Some(chosen) = self.chosen {
                     p.paper #paper-when { (chosen.dated(locale, view.day)) }
                 }
                 @if let Some(hall) = view.hall() { (self.hall_switch(hall)) }
+            }
+        }
+    }
+
+    /// The name of the space, which opens the menu of the spaces.
+    fn space_switch(&self, spaces: &[Space]) -> Markup {
+        let shown = &self.day().space;
+        let link_to = |space: &Space| {
+            let date = self.params.date.map(|date| date.to_string()).unwrap_or_default();
+            links::with_given(&format!("/spaces/{}", space.details.slug), [("date", date)])
+        };
+
+        html! {
+            details.find-fold #space-fold {
+                summary { span { (shown.details.name) " " } (icon("down")) }
+                nav.find-panel aria-label=(self.ctx.locale.t("space")) {
+                    @for space in spaces {
+                        a href=(link_to(space)) aria-current=[(space.id == shown.id).then_some("true")] {
+                            (space.details.name)
+                        }
+                    }
+                }
             }
         }
     }

@@ -6,7 +6,10 @@ use axum::http::StatusCode;
 use serde_json::{Value, json};
 
 use super::{browser::Browser, times_and_places::says};
-use crate::api::fixture::{Fixture, OPERATOR, Response, TOMORROW, nevsky, put};
+use crate::api::{
+    club::{Club, email},
+    fixture::{Fixture, OPERATOR, Response, TOMORROW, nevsky, put},
+};
 
 const ANNA: &str = "anna@example.com";
 const SHEET: &str = "/spaces/nevsky/book?";
@@ -215,4 +218,21 @@ async fn a_later_day_starts_with_the_hours_that_home_offers() {
     let (in_utc, on_the_clock) = offered().await;
     assert_eq!(in_utc, ["03-04T08:00", "03-04T11:00"]);
     assert_eq!(on_the_clock, "11:00-14:00");
+}
+
+#[tokio::test]
+async fn desks_leads_to_the_last_space_or_the_usual_one_and_offers_the_others() {
+    let club = Club::new(&["anna"]).await;
+    club.app.create_space().await;
+    let mut anna = Browser::signed_in_as(&club.app, &email("anna")).await;
+    assert_eq!(anna.open("/find").await.status, 200, "a newcomer is asked");
+
+    club.book("anna", &club.desk, "03-03", (9, 12)).await;
+    assert_eq!(anna.open("/find").await.header("location"), "/spaces/berlin");
+
+    let usual = anna.open("/spaces/berlin?date=2026-03-04").await;
+    let others = usual.links("/spaces/nevsky");
+    assert_eq!(others, ["/spaces/nevsky?date=2026-03-04"]);
+    anna.open(&others[0]).await;
+    assert_eq!(anna.open("/find").await.header("location"), "/spaces/nevsky");
 }

@@ -62,6 +62,8 @@ async fn pages_and_downloads_list_names_in_natural_order() {
     let spaces = ["Office 9", "Office 10"];
     let of_space = |rest: &str| format!("/admin/spaces/nevsky{rest}");
     let pages: [(String, &[&[&str]]); 19] = [
+        // It lists the spaces only until one has been looked at.
+        ("/find".to_owned(), &[&spaces]),
         // Without `hall`, the oldest hall is shown.
         (format!("/spaces/nevsky?{day}&view=table"), &[&desks, &halls, &zones]),
         (format!("/spaces/nevsky?{day}&view=timeline"), &[&desks]),
@@ -78,7 +80,6 @@ async fn pages_and_downloads_list_names_in_natural_order() {
         (format!("{DOWNLOAD}zones"), &[&["Floor 9", "Zone 9", "Zone 10,2"]]),
         ("/".to_owned(), &[&spaces]),
         ("/?space=nevsky".to_owned(), &[&[">Desk 1", ">Desk 2"]]),
-        ("/find".to_owned(), &[&spaces]),
         ("/admin/spaces".to_owned(), &[&spaces]),
         ("/admin/bookings".to_owned(), &[&spaces]),
         ("/admin/invites".to_owned(), &[&spaces]),

@@ -102,7 +102,7 @@ async fn times_name_their_city_only_where_spaces_keep_different_time() {
         says(&browser.open(path).await, "10:00–\u{2060}12:00 (Moscow)");
     }
     says(&browser.open("/?space=broadway").await, "(New\u{a0}York)");
-    says(&browser.open("/find").await, "<span>New\u{a0}York</span>");
+    says(&Browser::new(&app).open("/find").await, "<span>New\u{a0}York</span>");
 }
 
 #[tokio::test]
