@@ -147,11 +147,14 @@ impl BookingView<'_> {
                     (self.related_links)
 
                     (running::actions(ctx, placed, day.now))
-                    @if is_active { (self.active_links()) }
-                    @if is_upcoming { (self.upcoming_actions()) }
+                    @if is_upcoming {
+                        (self.upcoming_actions())
+                    } @else if is_active && self.lacks_answers() {
+                        p { (self.edit_link()) }
+                    }
                     @if !can_cancel && undo::is_single(booking) { (undo::button(ctx, booking)) }
                     @if !self.is_archived() { (undo::restore_button(ctx, booking)) }
-                    (self.link_to_list())
+                    @if is_active { (self.more(is_upcoming)) } @else { (self.link_to_list()) }
                 }
 
                 @if self.is_place_visible() {
@@ -255,63 +258,83 @@ impl BookingView<'_> {
             }
 
             @if let Some(notice) = &placed.shown.details.notice { p.alert.user-text { (notice) } }
-            (crate::admin::statements::waive::on_booking_page(ctx, &placed.shown.details))
+            @if !self.is_charge_under_more() { (self.charge()) }
         }
     }
 
-    /// The links of an active booking: to edit it, and to put it or its room in a calendar.
-    fn active_links(&self) -> Markup {
-        let locale = &self.ctx.locale;
-        let booking = self.booking();
+    /// Whether the booking is waived, and staff's links to waive and correct it.
+    fn charge(&self) -> Markup {
+        crate::admin::statements::waive::on_booking_page(self.ctx, &self.placed.shown.details)
+    }
+
+    /// A waiver is a fact to be seen, and a booking that is over has no other actions.
+    fn is_charge_under_more(&self) -> bool {
+        self.placed.shown.status == BookingStatus::Active && !self.booking().is_waived()
+    }
+
+    fn lacks_answers(&self) -> bool {
+        self.asked.is_missing(&self.placed.shown.details)
+    }
+
+    fn edit_link(&self) -> Markup {
+        let id = if self.lacks_answers() {
+            "details-answer"
+        } else if self.asked.is_room {
+            "sheet-edit-meeting"
+        } else {
+            "sheet-edit"
+        };
 
         html! {
             @if self.is_place_visible() {
-                @let id = if self.asked.is_missing(&self.placed.shown.details) {
-                    "details-answer"
-                } else if self.asked.is_room {
-                    "sheet-edit-meeting"
-                } else {
-                    "sheet-edit"
-                };
-                p { a #edit href={ "/bookings/" (booking.id) "/edit" } { (locale.t(id)) } }
-            }
-
-            p {
-                a href={ "/bookings/" (booking.id) "/calendar.ics" } download {
-                    (locale.t("add-to-calendar"))
+                a.button.small #edit href={ "/bookings/" (self.booking().id) "/edit" } {
+                    (self.ctx.locale.t(id))
                 }
-            }
-            @if self.asked.is_room && self.is_place_visible() {
-                (crate::meetings::room_feed::link(self.ctx, booking.desk))
             }
         }
     }
 
-    /// The actions until the booking starts: bring a guest, move it, or cancel it.
+    /// The usual actions until the booking starts: edit it, move it, or cancel it.
     fn upcoming_actions(&self) -> Markup {
+        let Self { ctx, placed, .. } = *self;
+        html! {
+            @if let Some(hold) = self.booking().hold {
+                p { (waitlist::held_until(ctx, placed, hold.until)) }
+            }
+            (terms::deadline(ctx, placed))
+            div.actions { (self.edit_link()) (actions(ctx, placed)) }
+        }
+    }
+
+    /// The fold with the rarer actions of an active booking.
+    fn more(&self, is_upcoming: bool) -> Markup {
         let Self { ctx, placed, .. } = *self;
         let locale = &ctx.locale;
         let booking = self.booking();
         let time = TimeRange::from(booking.charged());
+        let can_cancel = is_upcoming && !terms::is_past_deadline(ctx, placed);
 
         html! {
-            @if !is_anothers(ctx, placed) {
-                p.links { (sheet::guest_link(ctx, &placed.space, None, Some(time))) }
-            }
-            @if let Some(hold) = booking.hold {
-                p { (waitlist::held_until(ctx, placed, hold.until)) }
-            }
-            (terms::deadline(ctx, placed))
+            details #booking-more {
+                summary { (locale.t("booking-more")) }
+                @if !is_upcoming && !self.lacks_answers() { p { (self.edit_link()) } }
+                p {
+                    a href={ "/bookings/" (booking.id) "/calendar.ics" } download {
+                        (locale.t("add-to-calendar"))
+                    }
+                }
+                @if self.asked.is_room && self.is_place_visible() {
+                    (crate::meetings::room_feed::link(ctx, booking.desk))
+                }
+                @if is_upcoming && !is_anothers(ctx, placed) {
+                    p { (sheet::guest_link(ctx, &placed.space, None, Some(time))) }
+                }
+                @if self.is_charge_under_more() { (self.charge()) }
+                (self.link_to_list())
 
-            div.actions {
-                (actions(ctx, placed))
-                @if let Some(series) = booking.series && !terms::is_past_deadline(ctx, placed) {
-                    (series::cancel_form(
-                        ctx,
-                        series,
-                        Some(booking.interval.starts()),
-                        &locale.t("series-cancel-from"),
-                    ))
+                @if can_cancel && let Some(series) = booking.series {
+                    @let from = Some(booking.interval.starts());
+                    (series::cancel_form(ctx, series, from, &locale.t("series-cancel-from")))
                 }
             }
         }

@@ -152,6 +152,7 @@ export const journeys = {
     assert.equal(await page.locator(".bookings .more").count(), 1);
     await page.locator(".bookings .more a").click();
     await page.locator(".booking h2 a").last().click();
+    await page.click("#booking-more summary");
     await page.locator('.ticket form[action^="/series/"] button').click();
     await page.waitForURL(/\/series\/.*done=cancelled/);
     assert.equal(await page.locator(".booking.gone").count(), 2);

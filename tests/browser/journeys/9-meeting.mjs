@@ -98,7 +98,7 @@ export const alone = {
     await member.getByLabel("Purpose").fill("Planning");
     await looked(member, PHONE, "request-room");
     await member.getByRole("button", { name: /^Request\b/ }).click();
-    await member.getByRole("link", { name: "Add to calendar" }).waitFor();
+    await member.locator("#booking-more").waitFor();
     await looked(member, PHONE, "requested");
     await desk.goto("/spaces/forum?kind=room");
     await desk.locator("#grid").getByRole("link", { name: "Nook", exact: true }).waitFor();

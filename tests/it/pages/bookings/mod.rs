@@ -3,6 +3,7 @@
 mod affected;
 mod assigned;
 mod history;
+mod more;
 mod offers;
 mod series_days;
 mod terms;

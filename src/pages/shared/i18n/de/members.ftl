@@ -161,6 +161,7 @@ booking-title = { $kind ->
    *[desk] Arbeitsplatz { $desk }
 }
 all-bookings = Meine Buchungen ansehen
+booking-more = Mehr
 done-here = Willkommen! Sie sind eingecheckt.
 done-here-of-guest = Eingecheckt.
 done-walked-in = Gebucht und eingecheckt. Willkommen!

@@ -161,6 +161,7 @@ booking-title = { $kind ->
    *[desk] Desk { $desk }
 }
 all-bookings = View my bookings
+booking-more = More
 done-here = Welcome! You're checked in.
 done-here-of-guest = Checked in.
 done-walked-in = Booked, and you're checked in. Welcome!

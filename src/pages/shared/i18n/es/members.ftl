@@ -161,6 +161,7 @@ booking-title = { $kind ->
    *[desk] Puesto { $desk }
 }
 all-bookings = Ver mis reservas
+booking-more = Más
 done-here = ¡Le damos la bienvenida! Su llegada está registrada.
 done-here-of-guest = Llegada registrada.
 done-walked-in = Reserva hecha y llegada registrada. ¡Le damos la bienvenida!

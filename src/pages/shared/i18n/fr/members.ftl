@@ -161,6 +161,7 @@ booking-title = { $kind ->
    *[desk] Poste { $desk }
 }
 all-bookings = Voir mes réservations
+booking-more = Plus
 done-here = Bienvenue ! Votre arrivée est confirmée.
 done-here-of-guest = Arrivée confirmée.
 done-walked-in = C’est réservé, et votre arrivée est enregistrée. Bienvenue !

@@ -163,6 +163,7 @@ booking-title = { $kind ->
    *[desk] Стол { $desk }
 }
 all-bookings = Все мои брони
+booking-more = Ещё
 done-here = Добро пожаловать, вы отметились.
 done-here-of-guest = Приход отмечен.
 done-walked-in = Добро пожаловать! Место забронировано, вы отметились.
