@@ -59,18 +59,21 @@ impl Planner<'_> {
                 }
                 (self.key(locale))
 
-                div hidden[!self.has_choice()] data-applies {
-                    div.planner-fields { (self.desk_field(ctx)) (self.time_field(ctx)) }
-                    noscript {
-                        button.small name="apply" value="yes" { (locale.t("planner-check")) }
+                // The sticky end cannot leave this element, so it never covers the days.
+                div hidden[!self.has_choice()] {
+                    div data-applies {
+                        div.planner-fields { (self.desk_field(ctx)) (self.time_field(ctx)) }
+                        noscript {
+                            button.small name="apply" value="yes" { (locale.t("planner-check")) }
+                        }
+                        div #planner-terms data-part { @if !is_binding { (terms) } }
                     }
-                    div #planner-terms data-part { @if !is_binding { (terms) } }
-                }
 
-                // This stays in view, so that nobody books without seeing an exception.
-                div.planner-end hidden[!self.has_choice()] {
-                    div role="status" { (self.notes(locale, is_binding.then_some(&terms))) }
-                    (self.foot(locale, alert))
+                    // This stays in view, so that nobody books without seeing an exception.
+                    div.planner-end {
+                        div role="status" { (self.notes(locale, is_binding.then_some(&terms))) }
+                        (self.foot(locale, alert))
+                    }
                 }
             }
         }
