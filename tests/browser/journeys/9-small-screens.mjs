@@ -22,6 +22,15 @@ async function newcomer(slug, language = "en") {
 
 const removeSpace = async (slug) => api("DELETE", `/admin/spaces/${slug}`, { token: await token(ADMIN), body: { cancel_bookings: true } });
 
+/** Runs in the page. Returns the texts of buttons that are cut off, also by an ellipsis on a part of them. */
+function cutButtons() {
+  const buttons = ":is(button, .button, summary, nav a)";
+  const shown = [...document.querySelectorAll(`${buttons}, ${buttons} span`)].filter((it) => it.clientWidth > 1 && it.checkVisibility());
+  // The names of spaces and halls can have any length.
+  const own = shown.filter((it) => !it.closest(".find-title, .space-name"));
+  return own.filter((it) => it.scrollWidth > it.clientWidth + 1).map((it) => it.textContent);
+}
+
 export const journeys = {
   async "Home's button never covers the days"() {
     const page = await newcomer("short-home");
@@ -41,5 +50,24 @@ export const journeys = {
     await page.waitForURL(/done=booked/);
     clean(page);
     await removeSpace("short-home");
+  },
+
+  async "no Russian button is cut off"() {
+    const page = await newcomer("russian", "ru");
+    const find = `/spaces/russian?date=${day(2)}`;
+    const sheets = ["book", "again", "guest"].map((name) => `/spaces/russian/${name}?date=${day(2)}`);
+
+    const cut = [];
+    for (const path of ["/?space=russian", find, `${find}&feature=monitor`, `${find}&view=table`, ...sheets]) {
+      await page.goto(path);
+      await page.evaluate(() => document.fonts.ready);
+      for (const width of [360, 375, 390, 412, 430]) {
+        await page.setViewportSize({ ...SHORT, width });
+        for (const text of await page.evaluate(cutButtons)) cut.push(`${path} at ${width} px: ${text}`);
+      }
+    }
+    assert.deepEqual(cut, []);
+    clean(page);
+    await removeSpace("russian");
   },
 };
