@@ -321,7 +321,7 @@ fn top_bar(
                         (item(NavItem::Bookings, "/bookings", "nav-bookings-short", "ticket"))
                         (item(NavItem::Profile, "/profile", "nav-profile", "person"))
                         @if member.caller.role != Role::Member {
-                            (item(NavItem::Admin, "/admin", "nav-admin-short", "tools"))
+                            (item(NavItem::Admin, "/admin/today", "nav-admin-short", "tools"))
                         }
                     } @else {
                         (item(NavItem::Find, "/find", "nav-desks", "plan"))
