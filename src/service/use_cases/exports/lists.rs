@@ -123,7 +123,7 @@ pub(super) fn bookings(
         [EMAIL, NAME, HALL, ("desk", 12), ("start", 22), ("end", 22), ("title", 32), ("guest", 24)];
 
     // The optional columns appear only if a booking fills them, which takes a pass of its own.
-    let mut is_used = [false; 4];
+    let mut is_used = [false; 5];
     for space in spaces {
         let read =
             |view: &ReadView<'_>, booking: &Booking| optional_cells(&view.details(booking, reader));
@@ -135,9 +135,14 @@ pub(super) fn bookings(
         })?;
     }
 
-    let optional = [("guest_email", 32), ("answers", 48), ("attendees", 48), ("part_of_slot", 12)]
-        .into_iter()
-        .zip(is_used);
+    let optional = [
+        ("guest_email", 32),
+        ("answers", 48),
+        ("attendees", 48),
+        ("part_of_slot", 12),
+        ("waived", 8),
+    ];
+    let optional = optional.into_iter().zip(is_used);
     header(
         writer,
         &headings,
@@ -248,8 +253,8 @@ fn names(
     ]
 }
 
-/// A booking's guest address, answers and attendees.
-fn optional_cells(details: &BookingDetails) -> [String; 4] {
+/// A booking's guest address, answers and attendees, and whether it is a part of a slot or waived.
+fn optional_cells(details: &BookingDetails) -> [String; 5] {
     let answer = |answer: &Answer| match &answer.value {
         AnswerValue::Text(text) => format!("{}: {text}", answer.label),
         AnswerValue::Number(number) => format!("{}: {number}", answer.label),
@@ -273,6 +278,7 @@ fn optional_cells(details: &BookingDetails) -> [String; 4] {
         Vec::from_iter(details.answers.iter().map(answer)).join("; "),
         Vec::from_iter(attendees).join("; "),
         text(details.booking.whole_slots.map(|_| "yes")),
+        text(details.booking.is_waived().then_some("yes")),
     ]
 }
 
