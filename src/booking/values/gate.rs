@@ -348,3 +348,10 @@ pub const HAS_ROOM_LIMITS: Gate = Gate(11);
 pub const KEEPS_TEXTS_OF_DATES: Gate = Gate(11);
 /// Whether a space can have [arrival instructions](crate::model::spaces::messages).
 pub const HAS_ARRIVAL_INSTRUCTIONS: Gate = Gate(11);
+/// Whether an outside customer has a line for each code, with the plain hours of a room that has
+/// one, and a correction has the code of the month that it corrects.
+pub const INVOICES_BY_CODE: Gate = Gate(11);
+/// Whether an outside customer's no-show is charged where a member's is.
+pub const CHARGES_NO_SHOWS_OF_CUSTOMERS: Gate = Gate(11);
+/// Whether names that differ only in their spaces are one outside customer's.
+pub const IGNORES_SPACES_OF_CUSTOMERS: Gate = Gate(11);

@@ -143,7 +143,7 @@ pub(crate) fn remarks(locale: &Locale, line: &Line) -> Markup {
 pub(crate) fn itemised(locale: &Locale, statement: &Statement, entry: &PayerStatement) -> Markup {
     html! {
         @for line in entry.figures.lines.iter().filter(|line| is_shown(line)) {
-            @let rows = Vec::from_iter(entry.figures.rows.iter().filter(|row| row.is_of(line)));
+            @let rows = Vec::from_iter(entry.figures.rows_of(line));
             @if rows.is_empty() {
                 (own(locale, [line]))
             } @else {

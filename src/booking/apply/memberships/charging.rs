@@ -215,16 +215,23 @@ impl Applier<'_> {
         }
     }
 
-    /// Keeps a booking that is being released as a no-show among its user's charged bookings.
+    /// Keeps a booking that is being released as a no-show among its payer's charged bookings.
     pub(in crate::apply) fn charge_no_show(&mut self, booking: &Booking) {
         if !booking.is_anonymous() {
             let key = (booking.user, (booking.interval.ends(), booking.id));
             keys::CHARGED_NO_SHOW.put(self.store, key, &(booking.id, booking.interval));
+        } else if booking.has_no_host() && self.is_enabled(gate::CHARGES_NO_SHOWS_OF_CUSTOMERS) {
+            keys::CHARGED_CUSTOMER_NO_SHOW.insert(self.store, booking.id);
         }
     }
 
     /// Undoes [`Self::charge_no_show`]. Returns whether the no-show was charged.
     pub(in crate::apply) fn stop_charging_no_show(&mut self, booking: &Booking) -> bool {
+        if keys::CHARGED_CUSTOMER_NO_SHOW.contains(self.store, booking.id) {
+            keys::CHARGED_CUSTOMER_NO_SHOW.remove(self.store, booking.id);
+            return true;
+        }
+
         let key = (booking.user, (booking.interval.ends(), booking.id));
         let was_charged = keys::CHARGED_NO_SHOW.get(self.store, key).is_some();
         keys::CHARGED_NO_SHOW.delete(self.store, key);

@@ -7,8 +7,10 @@ use crate::model::refusal::{RecordKind, Refusal};
 use crate::model::reply::Outcome;
 use crate::model::spaces::layout::{Desk, DeskKind};
 use crate::model::spaces::room::{Room, RoomChange};
+use crate::model::statements::closed::ClosedMonths;
 use crate::store::keys;
 use crate::values::format::{Added, Since};
+use crate::values::gate;
 use crate::values::ids::DeskId;
 use crate::values::text::Code;
 
@@ -63,6 +65,12 @@ impl Applier<'_> {
 
     pub(in crate::apply) fn set_desk_code(&mut self, mut desk: Desk, code: Option<Code>) {
         if *desk.code != code {
+            // A correction of a closed month has the code that the month was invoiced with.
+            if self.is_enabled(gate::INVOICES_BY_CODE) {
+                let first_new = ClosedMonths::get(self.store).first_untouched();
+                keys::FORMER_DESK_CODE.keep_before(self.store, desk.id, first_new, &desk.code);
+            }
+
             desk.code = Added(code);
             desk.version += 1;
             keys::DESK.save(self.store, &desk);

@@ -33,6 +33,11 @@ impl Applier<'_> {
 
         let mut months = ClosedMonths::get(self.store);
         if !months.has(month) && months.closing.is_none_or(|closing| closing.until < month) {
+            if months.closing.is_none() && self.is_enabled(gate::INVOICES_BY_CODE) {
+                let known = keys::FIRST_CLOSED_BY_CODE.get(self.store).unwrap_or(Month::LAST);
+                keys::FIRST_CLOSED_BY_CODE.put(self.store, &known.min(months.first_open()));
+            }
+
             let after = months.closing.and_then(|closing| closing.after);
             months.closing = Some(Closing { until: month, actor: self.actor, after });
             keys::CLOSED_MONTHS.put(self.store, &months);

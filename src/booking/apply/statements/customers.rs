@@ -6,7 +6,7 @@ use crate::model::bookings::info::Guest;
 use crate::model::memberships::counted_booking::CountedBooking;
 use crate::model::statements::customer::Customer;
 use crate::model::statements::line::Payer;
-use crate::rules::statements::customer::{UNNAMED, caseless_key_of, key_of};
+use crate::rules::statements::customer::{UNNAMED, keys_of};
 use crate::rules::statements::names::{are_kept, is_named};
 use crate::store::keys;
 use crate::values::gate;
@@ -34,23 +34,18 @@ impl Applier<'_> {
 
     /// The customer with this name and address. A new one takes the number of the booking's id.
     fn find_or_add_customer(&mut self, person: Guest, booking: &Booking) -> CustomerId {
-        let exact_key = key_of(&person);
-        let key = if self.is_enabled(gate::IGNORES_CASE_OF_CUSTOMERS) {
-            caseless_key_of(&person)
-        } else {
-            exact_key
-        };
+        let name_keys = keys_of(&person, self.view().format);
+        let key = name_keys[0];
 
-        // A customer from an older format is known by the exact spelling, until they book again.
-        let known = |key| keys::CUSTOMER_BY_NAME.get(self.store, key);
-        if let Some(id) = known(key).filter(|id| !self.has_lost_name(*id)) {
-            return id;
-        }
-        if key != exact_key
-            && let Some(id) = known(exact_key).filter(|id| !self.has_lost_name(*id))
-        {
-            keys::CUSTOMER_BY_NAME.put(self.store, key, &id);
-            return id;
+        // A customer from an older format is known by that format's key, until they book again.
+        for known_by in name_keys {
+            let known = keys::CUSTOMER_BY_NAME.get(self.store, known_by);
+            if let Some(id) = known.filter(|id| !self.has_lost_name(*id)) {
+                if known_by != key {
+                    keys::CUSTOMER_BY_NAME.put(self.store, key, &id);
+                }
+                return id;
+            }
         }
 
         let id = CustomerId::from_number(booking.id.number());

@@ -8,7 +8,7 @@ use crate::model::bookings::booking::Booking;
 use crate::model::statements::closed::ClosedMonths;
 use crate::model::statements::line::{Contact, Payer};
 use crate::rules::statements::closed::payer_month;
-use crate::rules::statements::customer::{caseless_key_of, key_of};
+use crate::rules::statements::customer::keys_of;
 use crate::rules::statements::names::{are_kept, is_named};
 use crate::store::keys;
 use crate::store::keys::timer::{Timer, TimerKind};
@@ -101,7 +101,7 @@ impl Applier<'_> {
         if self.months_to_invoice(Payer::Customer(id), customer.last_month).is_empty() {
             keys::CUSTOMER.delete(self.store, id);
             // The same person may be a newer customer by now.
-            for key in [key_of(&customer.person), caseless_key_of(&customer.person)] {
+            for key in keys_of(&customer.person, self.view().format) {
                 if keys::CUSTOMER_BY_NAME.get(self.store, key) == Some(id) {
                     keys::CUSTOMER_BY_NAME.delete(self.store, key);
                 }

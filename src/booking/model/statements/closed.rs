@@ -28,8 +28,13 @@ impl ClosedMonths {
         self.last.map_or(Month::from_number(0), Month::next)
     }
 
-    #[must_use]
+    /// The first month that is neither closed nor being closed.
+    pub(crate) fn first_untouched(self) -> Month {
+        self.closing.map_or(self.first_open(), |closing| closing.until.next())
+    }
+
     /// Whether a month is closed.
+    #[must_use]
     pub fn has(self, month: Month) -> bool {
         Some(month) <= self.last
     }

@@ -91,6 +91,18 @@ impl PayerMonth {
         }
     }
 
+    /// The rows that make up one of its lines.
+    pub fn rows_of<'a>(&'a self, line: &'a Line) -> impl Iterator<Item = &'a Row> {
+        // An outside customer has a line for each code, or before format 11 one for all of them.
+        let has_line_of_its_code = |row: &Row| {
+            let is_own = |other: &Line| row.is_of(other) && *other.code == row.place.code;
+            row.item == Item::OutsideGuest && self.lines.iter().any(is_own)
+        };
+        self.rows.iter().filter(move |row| {
+            row.is_of(line) && (*line.code == row.place.code || !has_line_of_its_code(row))
+        })
+    }
+
     /// The lines to invoice.
     pub fn invoiced(&self) -> impl Iterator<Item = &Line> {
         self.lines.iter().filter(|line| !matches!(line.item, Item::TeamShare(_)))

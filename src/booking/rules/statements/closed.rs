@@ -159,6 +159,9 @@ fn corrections(view: View<'_>, payer: Payer, month: Month) -> Vec<Line> {
         .filter(|line| line.corrects.is_none());
     let invoiced = stored.chain(keys::CORRECTION.all_of(view.store, (month, payer)));
 
+    let is_by_code = matches!(payer, Payer::Customer(_)) && customer::is_by_code(view, month);
+    let keeps_codes = gate::INVOICES_BY_CODE.is_enabled(view.format);
+
     let mut sums = BTreeMap::new();
     for (sign, line) in now.map(|line| (1, line)).chain(invoiced.map(|line| (-1, line))) {
         if line.unit.is_none() {
@@ -166,11 +169,18 @@ fn corrections(view: View<'_>, payer: Payer, month: Month) -> Vec<Line> {
         }
         let used = line.used * sign;
         let overage = line.overage * sign;
-        let key = (line.item, line.kinds, line.unit);
+        let code = line.code.clone();
+        let key = (line.item, line.kinds, line.unit, if is_by_code { code.cloned() } else { None });
         let sum =
             sums.entry(key).or_insert(Line { used: 0, overage: 0, corrects: Some(month), ..line });
         sum.used += used;
         sum.overage += overage;
+
+        // The code may have changed since, but the month was invoiced with this one.
+        let was_invoiced = sign < 0;
+        if keeps_codes && was_invoiced && code.is_some() {
+            sum.code = code;
+        }
     }
 
     // Only a pass that was given shows an amount, which takes the sign of the correction.

@@ -12,6 +12,7 @@ use crate::model::statements::line::{Item, Line};
 use crate::rules::memberships::charged_time::GuestNumbers;
 use crate::store::{Store, keys};
 use crate::values::ids::DeskId;
+use crate::values::month::Month;
 use crate::values::text::Slug;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -30,13 +31,33 @@ impl Place {
 /// Collects rows, and reads each desk once.
 pub(super) struct Rows<'a> {
     store: &'a dyn Store,
+    /// The month whose codes the rows have; `None` for the present ones.
+    codes_of: Option<Month>,
     places: BTreeMap<DeskId, Option<Place>>,
     pub(super) all: Vec<Row>,
 }
 
 impl<'a> Rows<'a> {
     pub(super) fn new(store: &'a dyn Store) -> Self {
-        Rows { store, places: BTreeMap::new(), all: Vec::new() }
+        Rows { store, codes_of: None, places: BTreeMap::new(), all: Vec::new() }
+    }
+
+    /// As [`Self::new`]. If the month is closed, its desks have the codes that they had then.
+    pub(super) fn with_codes_of(store: &'a dyn Store, month: Month) -> Self {
+        Rows { codes_of: Some(month), ..Rows::new(store) }
+    }
+
+    pub(super) fn place(&mut self, desk: DeskId) -> Option<&Place> {
+        let Rows { store, codes_of, .. } = *self;
+        let read = || {
+            let present = Place::of(store, desk)?;
+            let former = keys::FORMER_DESK_CODE;
+            match codes_of.and_then(|month| former.first_from(store, desk, month)) {
+                Some(code) => Some(Place { code, ..present }),
+                None => Some(present),
+            }
+        };
+        self.places.entry(desk).or_insert_with(read).as_ref()
     }
 
     /// Adds the rows of a member's month.
@@ -124,8 +145,7 @@ impl<'a> Rows<'a> {
         });
 
         if !is_last {
-            let desk = booking.desk?;
-            let place = self.places.entry(desk).or_insert_with(|| Place::of(self.store, desk));
+            let place = self.place(booking.desk?)?.clone();
             self.all.push(Row {
                 item,
                 kinds,
@@ -135,7 +155,7 @@ impl<'a> Rows<'a> {
                 booking: booking.id,
                 date: part.date,
                 interval: part.interval,
-                place: place.clone()?,
+                place,
                 charge_percent: booking.charge_percent.get(),
                 is_no_show: booking.released_index.is_some(),
             });

@@ -60,7 +60,7 @@ use crate::values::ids::{
 use crate::values::instant::{Instant, Interval, UtcDay};
 use crate::values::month::Month;
 use crate::values::secret::{KeySecret, TokenHash};
-use crate::values::text::{Email, Name, Slug};
+use crate::values::text::{Code, Email, Name, Slug};
 use std::collections::BTreeSet;
 
 // Accounts.
@@ -235,6 +235,12 @@ pub(crate) const CLOSED_ROWS: Table<((Month, Payer), u64), Vec<Row>> = Table::ne
 pub(crate) const CORRECTED_FROM: Table<BookingId, BTreeSet<(Payer, Month)>> = Table::new(0x48);
 /// The earliest month to which a sale was backdated.
 pub(crate) const FIRST_BACKDATED: Single<Month> = Single::new(0x47);
+/// The first month that was closed under [`INVOICES_BY_CODE`](crate::values::gate::INVOICES_BY_CODE).
+pub(crate) const FIRST_CLOSED_BY_CODE: Single<Month> = Single::new(0x19);
+/// A desk's code in the closed months up to this one.
+pub(crate) const FORMER_DESK_CODE: Table<(DeskId, Month), Option<Code>> = Table::new(0x1a);
+/// The no-shows of outside customers that are invoiced.
+pub(crate) const CHARGED_CUSTOMER_NO_SHOW: Index<BookingId> = Index::new(0x1b);
 /// The teams that were deleted on the first of a month, and are not invoiced for it.
 pub(crate) const DELETED_ON_FIRST: Table<TeamId, Month> = Table::new(0x4f);
 /// By log index.

@@ -27,7 +27,7 @@ impl PayerStatement {
         let mut rows = Vec::new();
         let mut used = RunningSum::default();
         let mut overage = RunningSum::default();
-        for row in self.figures.rows.iter().filter(|row| row.is_of(line)) {
+        for row in self.figures.rows_of(line) {
             rows.push(ChargeRow {
                 line,
                 booking: Some(row),

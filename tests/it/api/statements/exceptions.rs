@@ -12,7 +12,7 @@ async fn audited(club: &Club, kind: &str) -> usize {
 }
 
 /// Lets a booking that began at this hour be released.
-async fn be_late(club: &Club, date: &str, hour: i64) {
+pub(super) async fn be_late(club: &Club, date: &str, hour: i64) {
     let starts: jiff::Timestamp = local(date, hour).parse().expect("a time");
     club.app.clock.set_ms(starts.as_millisecond().unsigned_abs() + 600_000);
     club.app.service.fire_due_timers().await;

@@ -1,6 +1,7 @@
 //! Statements: sales, closing, waivers, and who pays after new terms.
 
 mod closing;
+mod customers;
 mod date_events;
 mod dates;
 mod dry_runs;

@@ -176,8 +176,8 @@ impl Facts {
     fn count(&self, month: Date, is_corrected: bool) -> Quantities {
         let stays =
             Vec::from_iter(self.stays.iter().filter(|stay| stay.date.first_of_month() == month));
+        let length = |stay: &Stay| stay.hours - i64::from(stay.is_disputed && is_corrected);
         let room_hours = |is_wanted: &dyn Fn(&Stay) -> bool| -> i64 {
-            let length = |stay: &Stay| stay.hours - i64::from(stay.is_disputed && is_corrected);
             let wanted = stays.iter().filter(|stay| is_wanted(stay));
             wanted.filter_map(|stay| Some(length(stay) * ROOMS[stay.room?])).sum()
         };
@@ -191,7 +191,9 @@ impl Facts {
         });
         add("C-ACME", "TEAM", 100);
         add("C-ACME", "ROOM", of_team - TEAM_HOURS * 100);
-        add("Vic Lang", "RENT", room_hours(&|stay| stay.member.is_none()));
+        // The rooms have a code, so the outside customer's hours have no weight.
+        let rented = stays.iter().filter(|stay| stay.member.is_none() && stay.room.is_some());
+        add("Vic Lang", "RENT", 100 * rented.map(|stay| length(stay)).sum::<i64>());
 
         for member in 0..MEMBERS {
             let statuses =
