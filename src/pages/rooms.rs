@@ -1,26 +1,22 @@
-//! A room's page: its photo, description and calendar. An administrator also changes it here.
+//! A room's page: its photo, description and calendar.
 
 use axum::{
     extract::{Path, RawQuery},
     http::{HeaderMap, HeaderValue, header},
 };
 use maud::{Markup, html};
-use mesto_api::{
-    branding::wire::{ImageVersion, image_response},
-    problem::Problem,
-};
+use mesto_api::branding::wire::{ImageVersion, image_response};
 use mesto_booking::model::spaces::layout::Desk;
 use mesto_booking::values::ids::DeskId;
 use mesto_service::Failure;
 
 use crate::{
     PageResult,
-    admin::room_rules,
+    admin::places,
     calendar::{self, RequestedCalendar},
     shared::{
         calls::read,
         context::PageContext,
-        form::Form,
         layout::{NavItem, Page},
     },
     spaces::traits,
@@ -61,16 +57,9 @@ pub(crate) async fn show(
     Path(id): Path<String>,
     RawQuery(query): RawQuery,
 ) -> PageResult {
-    page(&ctx, room_id(&id)?, &query.unwrap_or_default(), None).await
-}
-
-/// Renders a room's page. `sent` is an administrator's change that was refused.
-pub(crate) async fn page(
-    ctx: &PageContext,
-    id: DeskId,
-    query: &str,
-    sent: Option<(&Form, &Problem)>,
-) -> PageResult {
+    let ctx = &ctx;
+    let id = room_id(&id)?;
+    let query = &query.unwrap_or_default();
     let found = read(|consistency| ctx.service().room(ctx.viewer(), consistency, id)).await;
     let room = found.map_err(|failure| ctx.unless_unknown(failure))?.indexed.value;
 
@@ -105,11 +94,10 @@ pub(crate) async fn page(
                             }
                         }
                     }
-                }
-                @if ctx.admin().is_ok() {
-                    @let of_settings = sent.filter(|(form, _)| !room_rules::is_own(form));
-                    (room_rules::card(ctx, &room, sent))
-                    (crate::admin::room::settings(ctx, &room, of_settings))
+                    @if ctx.admin().is_ok() {
+                        @let settings = places::path(details.slug.as_str(), id);
+                        p { a.button href=(settings) { (locale.t("admin-settings")) } }
+                    }
                 }
             }
             (week.show())
@@ -119,8 +107,7 @@ pub(crate) async fn page(
     let page = Page::new(room.desk.label.to_string(), NavItem::Calendar, main)
         .scripts(calendar::SCRIPTS)
         .wide();
-    let status = sent.map(|(_, problem)| problem.code().status()).unwrap_or_default();
-    Ok(page.status(status).at_index(week.read.indexed.index, week.read.stale).show(ctx))
+    Ok(page.at_index(week.read.indexed.index, week.read.stale).show(ctx))
 }
 
 pub(crate) async fn photo(

@@ -289,7 +289,7 @@ fn request_of(form: &Form, space: &str, zone: &TimeZoneName) -> Result<BulkCance
 
 /// A line for each of the first bookings that would be cancelled, or stay because they have
 /// started. Once it `is_done`, staff can waive the charge of those.
-async fn preview(
+pub(super) async fn preview(
     staff_ctx: &StaffContext,
     wanted: &NewBulkCancel,
     is_done: bool,

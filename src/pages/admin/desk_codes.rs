@@ -1,4 +1,4 @@
-//! A printable page of the check-in QR codes of a hall's desks.
+//! A printable page of the check-in QR codes of a hall, or of selected places.
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, PreEscaped, html};
@@ -7,15 +7,16 @@ use mesto_booking::model::spaces::layout::Desk;
 use mesto_service::Consistency;
 
 use super::{
+    blocks::form::chosen_places,
     context::AdminContext,
     layout::{Section, page},
 };
 use crate::{
     PageResult,
-    shared::{calls::read, context::PageContext},
+    shared::{calls::read, context::PageContext, form::Form},
 };
 
-/// The codes of the hall that the URL names, or else of the first hall.
+/// The codes of the places or the hall that the URL names, or else of the first hall.
 pub(crate) async fn show(
     admin_ctx: AdminContext,
     Path(space): Path<String>,
@@ -26,13 +27,19 @@ pub(crate) async fn show(
     let read = read(|consistency| service.exported_space(admin, consistency, &space)).await?;
     let whole = &read.indexed.value.sorted_by_name();
 
-    let mut pairs = form_urlencoded::parse(query.as_deref().unwrap_or("").as_bytes());
-    let wanted = pairs.find(|(name, _)| name == "hall").map(|(_, id)| id);
-    let is_wanted = |id: String| wanted.as_deref() == Some(id.as_str());
-    let named = whole.halls.iter().find(|(hall, _)| is_wanted(hall.id.to_string()));
+    let query = Form::of_query(ctx, &query.unwrap_or_default());
+    let named = whole.halls.iter().find(|(hall, _)| hall.id.to_string() == query.text("hall"));
+    let selected = chosen_places(&query);
+
     // A space that is new has no hall yet, and so no codes.
-    let hall = named.or(whole.halls.iter().min_by_key(|(hall, _)| hall.id));
-    let desks = hall.map_or(&[][..], |(_, desks)| desks);
+    let first = whole.halls.iter().min_by_key(|(hall, _)| hall.id);
+    let hall = if selected.is_empty() { named.or(first) } else { None };
+    let is_wanted = |desk: &&Desk| match hall {
+        Some((hall, _)) => desk.hall == hall.id,
+        None => selected.contains(desk.id.to_string().as_str()),
+    };
+    let all = whole.halls.iter().flat_map(|(_, desks)| desks);
+    let desks: Vec<&Desk> = all.filter(is_wanted).collect();
 
     // The state that was just read is this node's own, so the codes of its desks are there too.
     let local = Consistency::LOCAL;
@@ -50,7 +57,7 @@ pub(crate) async fn show(
         div.page-head {
             h1 {
                 (title) " "
-                small { a href={ "/admin/spaces/" (details.slug) } { (details.name) } }
+                small { a href={ "/admin/spaces/" (details.slug) "/places" } { (details.name) } }
             }
             nav.tabs aria-label=(locale.t("halls")) {
                 @for (other, _) in &whole.halls {
@@ -65,11 +72,12 @@ pub(crate) async fn show(
         }
 
         p.hint { (locale.t("codes-why")) }
-        @if sheet.is_empty() { (crate::shared::empty::no_desks(ctx, details.slug.as_str())) }
+        @if desks.is_empty() { (crate::shared::empty::no_desks(ctx, details.slug.as_str())) }
+        @if desks.iter().any(|desk| !desk.active) { p.fine { (locale.t("codes-only-in-service")) } }
         ul.codes-sheet { @for (desk, picture) in &sheet { (card(ctx, desk, picture)) } }
     };
 
-    Ok(page(ctx, Section::Codes, title, &main).at_index(read.indexed.index, read.stale).show(ctx))
+    Ok(page(ctx, Section::Places, title, &main).at_index(read.indexed.index, read.stale).show(ctx))
 }
 
 fn card(ctx: &PageContext, desk: &Desk, picture: &str) -> Markup {

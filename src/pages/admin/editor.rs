@@ -301,7 +301,11 @@ fn head(ctx: &PageContext, whole: &WholeSpace, here: Option<&str>) -> Markup {
             h1 {
                 (here.map_or_else(|| locale.t("hall-new"), str::to_owned))
                 " "
-                small { a href={ "/admin/spaces/" (slug) "/places" } { (whole.space.details.name) } }
+                small {
+                    a href={ "/admin/spaces/" (slug) "/places?tab=floors" } {
+                        (whole.space.details.name)
+                    }
+                }
             }
             nav.tabs aria-label=(locale.t("halls")) {
                 @for (hall, _) in sorted_by_name(&whole.halls, |(hall, _)| hall.name.as_str()) {
@@ -399,7 +403,9 @@ fn row(ctx: &PageContext, space: &str, floor: &Floor, desk: &Desk) -> Markup {
     html! {
         tr {
             th scope="row" {
-                a href={ (path) "/edit" } title=(locale.t("editor-desk-edit")) { (desk.label) }
+                a href=(super::places::path(space, desk.id)) title=(locale.t("editor-desk-edit")) {
+                    (desk.label)
+                }
             }
             td { @if let Some(zone) = zone { (zone.name) } }
             td {

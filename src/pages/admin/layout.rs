@@ -28,9 +28,6 @@ pub(super) enum Section {
     Audit,
     Spaces,
     Places,
-    Blocks,
-    Assignments,
-    Codes,
     Plans,
     Teams,
     Settings,
@@ -96,12 +93,7 @@ const SET_UP: [Entry; 5] = [
     Entry {
         message: "menu-places",
         icon: "door",
-        tabs: &[
-            (Section::Places, "/admin/space/places", "menu-floor-plans"),
-            (Section::Blocks, "/admin/space/blocks", "blocks"),
-            (Section::Assignments, "/admin/space/assignments", "assignments"),
-            (Section::Codes, "/admin/space/codes", "codes"),
-        ],
+        tabs: &[(Section::Places, "/admin/space/places", "menu-places")],
     },
     Entry {
         message: "admin-plans",

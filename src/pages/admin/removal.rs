@@ -59,7 +59,7 @@ impl PathParams {
         let space = format!("/admin/spaces/{}", encoded(&self.space));
         match (&self.hall, &self.desk) {
             (Some(hall), Some(_)) => format!("{space}/halls/{}", encoded(hall)),
-            (Some(_), None) => format!("{space}/places"),
+            (Some(_), None) => format!("{space}/places?tab=floors"),
             (None, _) => space,
         }
     }

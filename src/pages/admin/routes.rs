@@ -7,8 +7,8 @@ use mesto_api::App;
 
 use super::{
     audit, blocks, book_for, bookings, branding, bulk_cancel, cancel, cluster, desk_codes, editor,
-    imports, invites, mail, meetings, memberships, outbox, people, removal, review, settings,
-    setup, spaces, statements, statistics, today, undo, webhooks,
+    imports, invites, mail, meetings, memberships, outbox, people, places, removal, review,
+    room_rules, settings, setup, spaces, statements, statistics, today, undo, webhooks,
 };
 use crate::shared::route_table::RouteTable;
 
@@ -42,8 +42,6 @@ pub(crate) fn routes() -> Router<Arc<App>> {
         .post("/admin/bookings/{id}/decline", meetings::requests::decline)
         .post("/admin/bookings/{id}/attendees/{number}/arrival", today::visitors::check_in_attendee)
         .post("/admin/visitors/{id}/arrival", today::visitors::check_in)
-        .post("/admin/desks/{desk}", super::room::save)
-        .post("/admin/desks/{desk}/rules", super::room_rules::save)
         .get("/admin/devices", meetings::devices::list)
         .post("/admin/devices", meetings::devices::create)
         .post("/admin/devices/{id}/pairing", meetings::devices::pair)
@@ -56,7 +54,11 @@ pub(crate) fn routes() -> Router<Arc<App>> {
         .post("/admin/spaces", spaces::create)
         .get("/admin/spaces/{space}", spaces::tabs::show)
         .post("/admin/spaces/{space}", spaces::change::submit)
-        .get("/admin/spaces/{space}/places", spaces::places::show)
+        .get("/admin/spaces/{space}/places", places::show)
+        .get("/admin/spaces/{space}/places/{desk}", places::place::show)
+        .post("/admin/desks/{desk}", places::room::save)
+        .post("/admin/desks/{desk}/rules", room_rules::save)
+        .post("/admin/desks/{desk}/service", places::place::switch_on)
         .get("/admin/spaces/{space}/new-hall", editor::blank)
         .get("/admin/spaces/{space}/halls/{hall}", editor::show)
         .get("/admin/spaces/{space}/halls/{hall}/floor.json", editor::floor)

@@ -12,7 +12,6 @@ pub(super) mod holidays;
 mod hours;
 pub(super) mod new;
 mod outside_hours;
-pub(super) mod places;
 mod rule_list;
 pub(super) mod rules;
 pub(super) mod tabs;

@@ -483,8 +483,11 @@ const pages = {
   "space-questions": "/admin/spaces/nevsky?tab=questions",
   "space-details": "/admin/spaces/nevsky?tab=details",
   places: "/admin/spaces/nevsky/places",
+  desks: "/admin/spaces/nevsky/places?tab=desk",
+  floors: "/admin/spaces/nevsky/places?tab=floors",
+  assignments: "/admin/spaces/nevsky/assignments",
   "new-hall": "/admin/spaces/nevsky/new-hall",
-  blocks: "/admin/spaces/nevsky/blocks",
+  blocks: "/admin/spaces/nevsky/blocks?new=yes",
   codes: "/admin/spaces/nevsky/codes",
   book: `/admin/spaces/nevsky/book?date=${day(3)}`,
   clear: "/admin/spaces/nevsky/clear",
@@ -512,7 +515,7 @@ const seen = Object.fromEntries(
       const { halls } = await api("GET", "/spaces/nevsky", { token: session });
       const { id } = await api("POST", "/admin/webhooks", { token: session, body: { url: "https://example.com/mesto", events: ["booked", "moved"] } });
       const page = await admin(how);
-      const own = { webhook: `/admin/webhooks/${id}`, editor: `/admin/spaces/nevsky/halls/${halls[0].id}` };
+      const own = { webhook: `/admin/webhooks/${id}`, editor: `/admin/spaces/nevsky/halls/${halls[0].id}`, desk: `/admin/spaces/nevsky/places/${halls[0].desks[0].id}` };
       for (const [name, path] of Object.entries({ ...pages, ...own })) {
         await page.goto(path);
         if (name === "cluster") await page.locator("#cluster-live:not(:empty)").waitFor();

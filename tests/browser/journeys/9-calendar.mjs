@@ -102,9 +102,14 @@ export const alone = {
     await signIn(owner, ADMIN);
     await owner.goto(CALENDAR);
     await owner.locator("#grid").getByRole("link", { name: "Birch", exact: true }).click();
+    await owner.waitForURL(/\/desks\//);
+    await looked(owner, { language: "en" }, "room-calendar");
+    await owner.locator("main").getByRole("link", { name: "Settings" }).click();
+    await owner.click("#place-public_requests summary");
     await owner.check("[name=public_requests]");
-    await owner.click("#settings button.main");
+    await owner.click("#place-public_requests button.main");
     await owner.locator("#public-link").waitFor();
+    await owner.waitForLoadState();
     await looked(owner, { language: "en" }, "room");
     for (const page of [one, other, phone, owner]) clean(page);
   },

@@ -1,4 +1,4 @@
-// A company phones for a room on a closed Saturday in ten weeks, and the owner limits all rooms to two hours.
+// A company phones for a room on a closed Saturday in ten weeks.
 import assert from "node:assert/strict";
 import { ADMIN, api, clean, looked, person, sheetSettled, signIn, somebody, token } from "../lib.mjs";
 
@@ -74,26 +74,5 @@ export const journeys = {
     assert.equal(lines.find((line) => line.name === "Quokka Ltd").quantity, 3);
     clean(owner);
     clean(desk);
-  },
-
-  async "all rooms are limited to two hours from one room's page"() {
-    const admin = await token(ADMIN);
-    const rooms = await addSpace(admin, "limited");
-    const owner = await person();
-    await signIn(owner, ADMIN);
-
-    await owner.goto("/admin/spaces/limited/places");
-    await owner.getByRole("link", { name: "Oak" }).click();
-    await owner.locator("#rules summary", { hasText: "A booking lasts" }).click();
-    await owner.selectOption("#rules [name=longest]", "120");
-    await looked(owner, { language: "en" }, "room-rules");
-    await owner.locator("#rules details[open]").getByRole("button", { name: "Apply to all rooms" }).click();
-    await owner.locator("#rules summary", { hasText: /to 2\sh.*Own rule/ }).waitFor();
-
-    for (const room of rooms) {
-      const { rules } = await api("GET", `/admin/desks/${room.id}`, { token: admin });
-      assert.deepEqual(rules, { longest_slots: 2 });
-    }
-    clean(owner);
   },
 };

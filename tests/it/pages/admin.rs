@@ -23,6 +23,9 @@ const PAGES: &[&str] = &[
     "/admin/spaces/nevsky?tab=questions",
     "/admin/spaces/nevsky?tab=details",
     "/admin/spaces/nevsky/places",
+    "/admin/spaces/nevsky/places?tab=room",
+    "/admin/spaces/nevsky/places?tab=floors",
+    "/admin/spaces/nevsky/places/{desk}",
     "/admin/spaces/nevsky/new-hall",
     "/admin/spaces/nevsky/halls/{hall}",
     "/admin/spaces/nevsky/halls/{hall}/floor.json",
@@ -92,6 +95,8 @@ const ACTIONS: &[&str] = &[
     "/admin/spaces/nevsky/halls/{hall}/desks/new/edit",
     "/admin/spaces/nevsky/halls/{hall}/zones/zon_0000000002000",
     "/admin/spaces/nevsky/blocks",
+    "/admin/desks/dsk_0000000002000/rules",
+    "/admin/desks/dsk_0000000002000/service",
     "/admin/spaces/nevsky/blocks/blk_0000000002000/remove",
     "/admin/bookings/bkg_0000000002000/cancel",
     "/admin/bookings/bkg_0000000002000/arrival",
@@ -181,8 +186,9 @@ async fn only_administrators_see_the_admin_pages() {
     let mut stranger = Browser::new(&app);
     let mut member = Browser::signed_in(&app, "anna@example.com").await;
     let mut root = admin(&app).await;
+    let desk = app.desks().await.remove(0);
     for page in PAGES {
-        let path = page.replace("{hall}", &hall);
+        let path = page.replace("{hall}", &hall).replace("{desk}", &desk);
         let response = stranger.open(&path).await;
         assert_eq!(response.status, StatusCode::SEE_OTHER, "{path}");
         assert!(response.header("location").starts_with("/sign-in?next="), "{path}");

@@ -319,15 +319,15 @@ async fn mistakes_in_forms_with_a_file_stand_at_their_fields() {
     let app = Fixture::new();
     let [neva] = set_up(&app, &with_rooms(), ["Neva"]).await;
     let mut root = admin(&app).await;
-    let room = format!("/desks/{neva}");
-    let of_room = format!("/admin{room}");
+    let room = format!("{SPACE}/places/{neva}");
+    let of_room = format!("/admin/desks/{neva}");
     let long = "x".repeat(999);
 
     for (page, action, text, file) in [
         ("/admin/branding", "/admin/branding", "name", "logo"),
         (&room, &of_room, "description", "image"),
     ] {
-        let form = valid_form(&mut root, page, action, &[(text, &long)]).await;
+        let form = root.open(page).await.form_with(action, file).fill(text, &long);
         let refused = root.send(with_file(&form, file, b"")).await;
         let field = field_of(&refused, text);
         assert!(field.contains("at most") && field.contains(&long), "{field}");

@@ -149,9 +149,11 @@ async fn one_room_is_opened_to_the_public_on_its_page() {
     let action = format!("/admin{path}");
     let mut visitor = Browser::new(&club.app);
     assert_eq!(visitor.open("/spaces/berlin/request").await.status, 404);
-    assert!(browser(&club, "anna").await.open(&path).await.forms(&action).is_empty());
-    let form =
-        root.open(&path).await.form(&action).fill("public_requests", "yes").fill("approval", "yes");
+    assert!(browser(&club, "anna").await.open(&path).await.links("/admin").is_empty());
+    let settings = root.open(&path).await.links("/admin/spaces/berlin/places/").remove(0);
+    // This is the one form that the page had in earlier releases.
+    let form = root.open(&settings).await.form(&action).fill("fold", "");
+    let form = form.fill("public_requests", "yes").fill("approval", "yes");
     let saved = root.submit(&form.fill("description", "Bright <b>room")).await;
     let page = root.follow(&saved).await;
     assert!(page.text.contains("id=\"public-link\""), "{}", page.text);

@@ -84,7 +84,7 @@ async fn an_owner_releases_a_desk_and_takes_it_back() {
     let refused = root.submit(&form.clone().fill("assigned_to", "nobody@example.com")).await;
     assert!(refused.text.contains("No account uses this email address."));
     let assigned = root.save(&form.fill("assigned_to", ANNA)).await;
-    let unassign = root.follow(&assigned).await.form(path);
+    let unassign = root.follow(&assigned).await.form_with(path, "ending");
     assert!(offers(&mut anna, "A-1").await && !offers(&mut boris, "A-1").await);
 
     let form = anna.open("/membership").await.form(&format!("/desks/{desk}/release"));

@@ -11,6 +11,7 @@ use crate::api::fixture::{Fixture, OPERATOR, Response, nevsky, patch, post, put}
 const MENU: &str = "<nav class=\"sections\"";
 const OTHER_SETTINGS: &str = "id=\"other-settings\"";
 const TABS: &str = "<div class=\"entry-tabs\"";
+const PLACE_TABS: &str = "id=\"place-tabs\"";
 
 /// The links of the navigation that begins with `start`.
 fn links_of(page: &Response, start: &str) -> Vec<String> {
@@ -36,6 +37,7 @@ async fn walk(browser: &mut Browser<'_>) -> BTreeSet<String> {
         if reached.insert(path) {
             to_open.extend(links_of(&page, TABS));
             to_open.extend(links_of(&page, OTHER_SETTINGS));
+            to_open.extend(links_of(&page, PLACE_TABS));
         }
     }
     reached
@@ -50,7 +52,8 @@ async fn ten_entries_lead_to_every_section() {
     let sections = "today bookings requests users teams invites statement usage audit plans \
         settings identity-providers branding letters devices imports cluster webhooks \
         spaces/nevsky spaces/nevsky/statistics spaces/nevsky/places spaces/nevsky/blocks \
-        spaces/nevsky/assignments spaces/nevsky/codes";
+        spaces/nevsky/assignments spaces/nevsky/places?tab=room spaces/nevsky/places?tab=desk \
+        spaces/nevsky/places?tab=floors";
     let paths = sections.split(' ').map(|section| format!("/admin/{section}"));
     assert_eq!(walk(&mut root).await, paths.collect());
 }
@@ -76,7 +79,7 @@ async fn the_menu_stays_in_the_space_of_the_page() {
 
     let page = admin(&app).await.open("/admin/spaces/zenith/blocks").await;
     assert!(links_of(&page, MENU).contains(&"/admin/spaces/zenith".to_owned()));
-    assert!(links_of(&page, TABS).contains(&"/admin/spaces/zenith/codes".to_owned()));
+    assert!(links_of(&page, PLACE_TABS).contains(&"/admin/spaces/zenith/assignments".to_owned()));
 }
 
 #[tokio::test]

@@ -33,6 +33,7 @@ mod names;
 mod open_pages;
 mod people;
 mod picked_attendees;
+mod places;
 mod plus_in_queries;
 mod privacy;
 mod public;

@@ -61,7 +61,7 @@ async fn pages_and_downloads_list_names_in_natural_order() {
     let zones = ["Zone 9", "Zone 10"];
     let spaces = ["Office 9", "Office 10"];
     let of_space = |rest: &str| format!("/admin/spaces/nevsky{rest}");
-    let pages: [(String, &[&[&str]]); 19] = [
+    let pages: [(String, &[&[&str]]); 20] = [
         // It lists the spaces only until one has been looked at.
         ("/find".to_owned(), &[&spaces]),
         // Without `hall`, the oldest hall is shown.
@@ -69,7 +69,8 @@ async fn pages_and_downloads_list_names_in_natural_order() {
         (format!("/spaces/nevsky?{day}&view=timeline"), &[&desks]),
         (format!("/spaces/nevsky/together?{ends}"), &[&["Floor 9</legend>", "Floor 10</legend>"]]),
         (format!("/spaces/nevsky/wait?{ends}"), &[&["Zone 9, Floor 10", "Zone 10, Floor 10"]]),
-        (of_space("/places"), &[&halls]),
+        (of_space("/places"), &[&desks]),
+        (of_space("/places?tab=floors"), &[&halls]),
         (of_space("/blocks"), &[&desks, &halls]),
         (of_space("/book"), &[&desks]),
         (of_space("/clear"), &[&halls]),

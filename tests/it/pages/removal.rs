@@ -28,8 +28,10 @@ async fn removing_a_desk_with_bookings_asks_twice_and_can_be_undone() {
     assert!(booking.body["status"] == "cancelled" && booking.text.contains("Broken"));
     assert_eq!(app.desks().await, desks[1..]);
 
-    let form =
-        root.open("/admin/spaces/nevsky/places").await.form(&path.replace("/remove", "/restore"));
+    let form = root
+        .open("/admin/spaces/nevsky/places?tab=floors")
+        .await
+        .form(&path.replace("/remove", "/restore"));
     root.submit(&form).await;
     assert_eq!(app.desks().await, desks);
 }

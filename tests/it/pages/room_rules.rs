@@ -11,7 +11,7 @@ async fn owner(club: &Club) -> Browser<'_> {
 }
 
 async fn form_of(club: &Club, owner: &mut Browser<'_>, subject: &str) -> Form {
-    let page = owner.open(&format!("/desks/{}", club.room)).await;
+    let page = owner.open(&format!("/admin/spaces/berlin/places/{}", club.room)).await;
     let forms = page.forms(&format!("/admin/desks/{}/rules", club.room));
     forms.into_iter().find(|form| form.value("rule") == subject).expect("a form")
 }
@@ -35,7 +35,7 @@ async fn all_rooms_get_two_hours_at_most_and_keep_their_other_rules() {
     let of_other = json!({"longest_slots": 2, "buffer_minutes": 5});
     assert_eq!(rules, [json!(null), json!({"longest_slots": 2}), of_other]);
 
-    let page = owner.open(&format!("/desks/{}", club.room)).await;
+    let page = owner.open(&format!("/admin/spaces/berlin/places/{}", club.room)).await;
     assert!(page.text.contains("Own rule"));
     assert_eq!(form_of(&club, &mut owner, "length").await.value("longest"), "120");
 }

@@ -1,17 +1,16 @@
-//! The floor plan editor without scripts: forms that add or change one desk, and set the slot
-//! length of a zone.
+//! The forms that add or change one desk without the drawing, and set the slot length of a zone.
 //!
 //! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
-use axum::extract::Path;
+use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
 use mesto_api::problem::{Code, Problem};
 use mesto_booking::model::spaces::desk_kind::{MAX_CAPACITY, MIN_DESK_SIDE};
 use mesto_booking::model::spaces::layout::{
-    Desk, DeskKind, FloorDesk, FloorDraft, HallDraft, MAX_FEATURES, MAX_PLAN_SIDE, Point, Size,
-    ZoneDraft, ZoneRules,
+    Desk, DeskKind, FloorDesk, FloorDraft, Hall, HallDraft, MAX_FEATURES, MAX_PLAN_SIDE, Point,
+    Size, ZoneDraft, ZoneRules,
 };
 use mesto_booking::values::format::Added;
 use mesto_booking::values::text::Amenity;
@@ -21,7 +20,7 @@ use mesto_service::{Failure, FieldError};
 
 use super::hall_path;
 use crate::{
-    PageResult,
+    PageError, PageResult,
     admin::{
         context::AdminContext,
         done,
@@ -29,6 +28,7 @@ use crate::{
         form_problem,
         inputs::number,
         layout::{Section, page},
+        places::{self, place, view::Refused},
     },
     shared::{
         alert::alert,
@@ -37,33 +37,48 @@ use crate::{
         draft::Draft,
         field::Field,
         form::Form,
+        links::parameter,
     },
 };
 
 /// Takes the place of the id in the path of a desk that is to be added.
 const NEW: &str = "new";
 
-/// The form of a desk.
+/// The texts of a desk's fields, by their names.
+type Values = BTreeMap<&'static str, String>;
+
+/// The two groups of a desk's fields. Each is a fold on its page.
+pub(in crate::admin) const DETAILS: &str = "details";
+pub(in crate::admin) const POSITION: &str = "position";
+
+/// The form of a new desk, of the `kind` in the query. A saved desk has a page of its own.
 pub(crate) async fn show_desk(
     admin_ctx: AdminContext,
-    Path(place): Path<(String, String, String)>,
+    Path((space, hall, desk)): Path<(String, String, String)>,
+    RawQuery(query): RawQuery,
 ) -> PageResult {
-    desk_page(&admin_ctx, &place, None).await
+    if desk != NEW {
+        let id = desk.parse().map_err(|_| Failure::NotFound("desk"))?;
+        return Err(PageError::Redirect(places::path(&space, id)));
+    }
+
+    let kind = parameter(&query.unwrap_or_default(), "kind").and_then(|kind| kind.parse().ok());
+    new_desk_page(&admin_ctx, (&space, &hall), kind.unwrap_or_default(), None).await
 }
 
 /// Adds or changes a desk.
 pub(crate) async fn save_desk(
     admin_ctx: AdminContext,
-    Path(place): Path<(String, String, String)>,
+    Path((space, hall, desk)): Path<(String, String, String)>,
     form: Form,
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
-    let (space, hall, desk) = &place;
     let service = ctx.service();
-    let found = read(|consistency| service.floor(admin, consistency, space, hall)).await?;
+    let found = read(|consistency| service.floor(admin, consistency, &space, &hall)).await?;
     let floor = &found.indexed.value;
+    let old = find(floor, &desk)?;
 
-    let saved = match parse_desk(&form, floor, find(floor, desk)?) {
+    let saved = match parse_desk(&completed(&form, old), floor, old) {
         Ok(desk) => {
             let draft = draft_of(floor, vec![desk]);
             let write = form.write();
@@ -76,13 +91,49 @@ pub(crate) async fn save_desk(
         Err(failure) => Err(failure),
     };
 
-    match saved {
-        Ok(_) => Ok(done(ctx, "saved").at(ctx, &hall_path(space, hall), "")),
-        Err(failure) => {
-            let problem = form_problem(failure, ctx, &form)?;
-            desk_page(&admin_ctx, &place, Some((&form, &problem))).await
+    let Err(failure) = saved else {
+        // A new desk stands in the middle of the plan, from where it is to be moved.
+        let next =
+            old.map_or_else(|| hall_path(&space, &hall), |desk| places::path(&space, desk.id));
+        return Ok(done(ctx, "saved").at(ctx, &next, ""));
+    };
+
+    let problem = form_problem(failure, ctx, &form)?;
+    if let Some(desk) = old {
+        let fold = if form.has("label") { DETAILS } else { POSITION };
+        let refused = Refused { fold, form: &form, problem: &problem };
+        return place::render(&admin_ctx, &space, desk.id, Some(refused)).await;
+    }
+
+    let kind = form.text("kind").parse().unwrap_or_default();
+    new_desk_page(&admin_ctx, (&space, &hall), kind, Some((&form, &problem))).await
+}
+
+/// A desk's fields as they are saved, without its amenities.
+fn saved_values(desk: &Desk) -> Values {
+    let size = desk.size.get();
+    Values::from([
+        ("label", desk.label.to_string()),
+        ("kind", desk.kind().name().to_owned()),
+        ("zone", text_of(desk.zone)),
+        ("capacity", text_of(desk.capacity.get())),
+        ("x", desk.at.x.to_string()),
+        ("y", desk.at.y.to_string()),
+        ("rotation", desk.rotation_degrees.to_string()),
+        ("width", text_of(size.map(|size| size.width))),
+        ("height", text_of(size.map(|size| size.height))),
+    ])
+}
+
+/// A desk is saved whole, so the fields that a fold lacks are sent as they are saved.
+fn completed(form: &Form, old: Option<&Desk>) -> Form {
+    let mut complete = form.clone();
+    for (name, value) in old.map(saved_values).unwrap_or_default() {
+        if !form.has(name) {
+            complete.set(name, value);
         }
     }
+    complete
 }
 
 /// The link that adds a desk and, for browsers without scripts, a form for each zone.
@@ -162,7 +213,11 @@ fn parse_desk(form: &Form, floor: &Floor, old: Option<&Desk>) -> Result<FloorDes
         height: required("height", MIN_DESK_SIDE..=MAX_PLAN_SIDE),
     });
 
-    let features = parse_features(form, &mut wrong);
+    // An amenity from the API may have a comma, so saved ones do not go through the field's text.
+    let features = match old {
+        Some(old) if !form.has("features") => old.features.iter().cloned().collect(),
+        _ => parse_features(form, &mut wrong),
+    };
     let zone = parse_zone(form, floor, &mut wrong);
     let label = match label {
         Some(label) if wrong.is_empty() => label,
@@ -214,87 +269,116 @@ fn parse_zone(form: &Form, floor: &Floor, wrong: &mut Vec<FieldError>) -> Option
     found.map(|(_, position)| position)
 }
 
-async fn desk_page(
+async fn new_desk_page(
     admin_ctx: &AdminContext,
-    (space, hall, name): &(String, String, String),
+    (space, hall): (&str, &str),
+    kind: DeskKind,
     sent: Option<(&Form, &Problem)>,
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = admin_ctx;
     let locale = &ctx.locale;
     let service = ctx.service();
     let found = read(|consistency| service.floor(admin, consistency, space, hall)).await?;
-    let floor = &found.indexed.value;
-    let desk = find(floor, name)?;
-
-    let title = desk.map_or_else(|| locale.t("editor-desk-new"), |desk| desk.label.to_string());
-    let problem = sent.map(|(_, problem)| problem);
     let path = hall_path(space, hall);
+    let hall = &found.indexed.value.hall;
+
+    let draft = Draft::new(ctx, sent);
+    let values = Values::from([
+        ("kind", kind.name().to_owned()),
+        ("x", (hall.plan.width / 2).to_string()),
+        ("y", (hall.plan.height / 2).to_string()),
+    ]);
+    let fields = DeskFields { ctx, draft, hall, values };
+
+    let title = locale.t_of("places-add", kind, &[]);
     let main = html! {
-        div.page-head { h1 { (title) " " small { a href=(path) { (floor.hall.name) } } } }
-        form.card.stack method="post" action={ (path) "/desks/" (name) "/edit" } data-send {
+        div.page-head { h1 { (title) " " small { a href=(path) { (hall.name) } } } }
+        form.card.stack.space-part method="post" action={ (path) "/desks/" (NEW) "/edit" }
+            data-send
+        {
             (ctx.hidden_fields())
-            (alert(ctx, problem))
-            (desk_fields(ctx, floor, desk, sent))
+            (draft.version("version", hall.version))
+            (alert(ctx, draft.problem()))
+            (fields.details())
+            (fields.position())
             button.main { (locale.t("save")) }
         }
     };
 
-    let status = problem.map(|problem| problem.code().status());
+    let status = draft.problem().map(|problem| problem.code().status());
     Ok(page(ctx, Section::Places, title, &main)
         .at_index(found.indexed.index, found.stale)
         .status(status.unwrap_or_default())
         .show(ctx))
 }
 
-/// Renders the fields of a desk. A new desk starts in the middle of the plan.
-fn desk_fields(
-    ctx: &PageContext,
-    floor: &Floor,
-    desk: Option<&Desk>,
-    sent: Option<(&Form, &Problem)>,
-) -> Markup {
-    let locale = &ctx.locale;
-    let draft = Draft::new(ctx, sent);
-    let text = |name, label| Field::text(name, locale.t(label));
-    let coordinate = |name| Field::text(name, name).required(true);
-    let label_field = text("label", "editor-label").required(true).refused_as(Code::LabelTaken);
-    let width_field = text("width", "editor-width").hint(locale.t("editor-size-usual"));
-    let features_field = text("features", "with-features").hint(locale.t("editor-amenities-hint"));
+/// The fields of a desk, in two groups.
+pub(in crate::admin) struct DeskFields<'a> {
+    ctx: &'a PageContext,
+    draft: Draft<'a>,
+    hall: &'a Hall,
+    values: Values,
+}
 
-    let plan = &floor.hall.plan;
-    let middle = (plan.width / 2, plan.height / 2);
-    let (x, y) = desk.map_or(middle, |desk| (desk.at.x, desk.at.y));
-    let size = desk.and_then(|desk| desk.size.get());
-    let label = text_of(desk.map(|desk| &desk.label));
-    let kind = desk.map(Desk::kind).unwrap_or_default();
-    let zone = text_of(desk.and_then(|desk| desk.zone));
-    let rotation = text_of(desk.map(|desk| desk.rotation_degrees));
-    let width = text_of(size.map(|size| size.width));
-    let height = text_of(size.map(|size| size.height));
-    let capacity = text_of(desk.and_then(|desk| desk.capacity.get()));
-    let features: Vec<String> =
-        desk.iter().flat_map(|desk| &desk.features).map(ToString::to_string).collect();
+impl<'a> DeskFields<'a> {
+    pub(in crate::admin) fn of_saved(
+        ctx: &'a PageContext,
+        draft: Draft<'a>,
+        hall: &'a Hall,
+        desk: &Desk,
+    ) -> Self {
+        let features: Vec<&str> = desk.features.iter().map(Amenity::as_str).collect();
+        let mut values = saved_values(desk);
+        values.insert("features", features.join(", "));
+        Self { ctx, draft, hall, values }
+    }
 
-    let zones = floor.hall.zones.iter().map(|zone| (zone.id.to_string(), zone.name.to_string()));
-    let zones = std::iter::once((String::new(), locale.t("ed-no-zone"))).chain(zones);
+    fn value(&self, name: &str) -> &str {
+        self.values.get(name).map_or("", String::as_str)
+    }
 
-    html! {
-        (draft.version("version", floor.hall.version))
-        div.columns {
-            (draft.field(label_field, &label))
-            (draft.choice("kind", &locale.t("desk-kind"), kind_options(locale), kind.name()))
-            (draft.choice("zone", &locale.t("zone"), zones, &zone))
+    fn text(&self, name: &str, label: &str) -> Field {
+        Field::text(name, self.ctx.locale.t(label))
+    }
+
+    fn show(&self, field: Field) -> Markup {
+        let value = self.value(field.name());
+        self.draft.field(field, value)
+    }
+
+    /// The label, kind, zone, capacity and amenities.
+    pub(in crate::admin) fn details(&self) -> Markup {
+        let locale = &self.ctx.locale;
+        let label = self.text("label", "editor-label").required(true).refused_as(Code::LabelTaken);
+        let features =
+            self.text("features", "with-features").hint(locale.t("editor-amenities-hint"));
+
+        let kinds = kind_options(locale);
+        let zones = self.hall.zones.iter().map(|zone| (zone.id.to_string(), zone.name.to_string()));
+        let zones = std::iter::once((String::new(), locale.t("ed-no-zone"))).chain(zones);
+
+        html! {
+            div.side-by-side {
+                (self.show(label))
+                (self.show(self.text("capacity", "editor-capacity")))
+                (self.draft.choice("kind", &locale.t("desk-kind"), kinds, self.value("kind")))
+                (self.draft.choice("zone", &locale.t("zone"), zones, self.value("zone")))
+            }
+            (self.show(features))
         }
-        div.columns {
-            (draft.field(coordinate("x"), &x.to_string()))
-            (draft.field(coordinate("y"), &y.to_string()))
-            (draft.field(text("rotation", "editor-turn"), &rotation))
+    }
+
+    /// The position and the size on the plan.
+    pub(in crate::admin) fn position(&self) -> Markup {
+        let usual = self.ctx.locale.t("editor-size-usual");
+        html! {
+            div.side-by-side {
+                (self.show(Field::text("x", "x").required(true)))
+                (self.show(Field::text("y", "y").required(true)))
+                (self.show(self.text("rotation", "editor-turn")))
+                (self.show(self.text("width", "editor-width").hint(usual)))
+                (self.show(self.text("height", "editor-height")))
+            }
         }
-        div.columns {
-            (draft.field(width_field, &width))
-            (draft.field(text("height", "editor-height"), &height))
-            (draft.field(text("capacity", "editor-capacity"), &capacity))
-        }
-        (draft.field(features_field, &features.join(", ")))
     }
 }

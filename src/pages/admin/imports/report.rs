@@ -153,7 +153,9 @@ pub(super) fn result(
         (FileKind::Desks, true) => (target.step().link(&target.space), "setup-continue"),
         (_, true) => (target.step().next_link(&target.space), "setup-continue"),
         (FileKind::Members, _) => ("/admin/users".to_owned(), "import-see-members"),
-        (FileKind::Desks, _) => (format!("/admin/spaces/{space}/places"), "import-see-desks"),
+        (FileKind::Desks, _) => {
+            (format!("/admin/spaces/{space}/places?tab=floors"), "import-see-desks")
+        }
         (FileKind::Bookings, _) => {
             (format!("/admin/bookings?space={space}&status="), "import-see-bookings")
         }

@@ -1,4 +1,4 @@
-//! The page that lists a space's assigned desks, assigns a desk and ends an assignment.
+//! Assigned desks: their list, and the forms that assign a desk and end an assignment.
 //!
 //! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
@@ -14,7 +14,8 @@ use mesto_booking::values::ids::DeskId;
 use mesto_booking::values::month::Month;
 use mesto_service::use_cases::memberships::assignments::{AssignmentRequest, NewOwner};
 use mesto_service::use_cases::review::Reviewed;
-use mesto_service::{Failure, Service};
+use mesto_service::use_cases::spaces::layout::WholeSpace;
+use mesto_service::{Consistency, Failure, Service};
 
 use super::dates;
 use crate::{
@@ -24,6 +25,10 @@ use crate::{
         form_problem,
         layout::{Section, page},
         people,
+        places::{
+            self,
+            tabs::{self, Tab},
+        },
         review::{self, Heading},
     },
     shared::{
@@ -32,6 +37,7 @@ use crate::{
         context::PageContext,
         field::Field,
         form::Form,
+        layout::icon,
         notice::Notice,
         picker::{self, Picker},
     },
@@ -44,135 +50,201 @@ pub(crate) async fn list(admin_ctx: AdminContext, Path(space): Path<String>) -> 
 async fn list_page(
     admin_ctx: &AdminContext,
     space: &str,
-
     sent: Option<(&Form, &Problem)>,
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = admin_ctx;
-    let service = ctx.service();
     let locale = &ctx.locale;
     let staff = (*admin).into();
-    let found = read(|consistency| service.managed_space(&staff, consistency, space)).await?;
-    let whole = found.indexed.value.sorted_by_name();
+    let found = read(|consistency| ctx.service().managed_space(&staff, consistency, space)).await?;
+    let whole = &found.indexed.value.sorted_by_name();
 
-    let desks = whole.halls.iter().flat_map(|(hall, desks)| {
-        let named = |desk: &Desk| format!("{}, {}", desk.label, hall.name);
-        desks.iter().map(move |desk| (desk, named(desk)))
-    });
-    let desks = Vec::from_iter(desks);
-    let assigned = Vec::from_iter(desks.iter().flat_map(|(desk, name)| {
-        desk.assignments().into_iter().map(move |(owner, period)| (*desk, name, owner, period))
-    }));
-    let ids = Vec::from_iter(assigned.iter().map(|(_, _, owner, _)| *owner));
-    let owners = read(|consistency| service.owners(admin, consistency, &ids)).await?;
+    let halls = whole.halls.iter();
+    let desks: Vec<&Desk> = halls.flat_map(|(_, desks)| desks).collect();
+    let assignments = assignments_of(admin_ctx, &desks).await?;
+    let rows: Vec<Markup> = assignments.iter().map(|it| row(ctx, whole, it)).collect();
 
-    // With dates, an assigned desk can be given to its next owner.
-    let choices =
-        desks.iter().filter(|(desk, _)| desk.owner().is_none() || dates::are_offered(ctx));
-
-    let action = format!("/admin/spaces/{}/assignments", whole.space.details.slug);
+    let free = desks.iter().filter(|desk| can_be_assigned(ctx, desk));
+    let options = free.map(|desk| (desk.id.to_string(), full_name(whole, desk)));
+    let chosen = sent.map(|(form, _)| form.text("desk")).unwrap_or_default();
     let problem = sent.map(|(_, problem)| problem);
-    let typed = |name| sent.map(|(form, _)| form.text(name)).unwrap_or_default();
-    let options = choices.map(|(desk, name)| (desk.id.to_string(), name.clone()));
+    let desk = Field::select("desk", locale.t("desk"), options, &chosen).show(ctx, problem);
+
+    let head = tabs::head(ctx, whole, Tab::Assignments, &html! {}).await?;
     let main = html! {
-        div.page-head {
-            h1 { (locale.t("assignments")) }
-            a.button.small href={ "/admin/spaces/" (whole.space.details.slug) } {
-                (whole.space.details.name)
+        (head)
+        section.card.folds.space-part #assignments {
+            details.add-fold name="assignment" open[sent.is_some()] {
+                summary { (icon("plus")) (locale.t("assignment-new")) }
+                div.fold-content { (new_form(ctx, whole, &desk, sent)) }
             }
-        }
-
-        @if !assigned.is_empty() {
-            div.scroll {
-                table.list {
-                    thead {
-                        tr {
-                            th scope="col" { (locale.t("desk")) }
-                            th scope="col" { (locale.t("who")) }
-                            th scope="col" { (locale.t("action")) }
-                        }
-                    }
-                    tbody {
-                        @for ((desk, name, _, period), owner) in assigned.iter().zip(&owners.indexed.value) {
-                            @if let Some(owner) = owner { (row(ctx, &action, (desk, name, *period), owner)) }
-                        }
-                    }
-                }
-            }
-        }
-
-        form.card.stack method="post" action=(action) data-send {
-            (ctx.hidden_fields())
-            h2 { (locale.t("assignment-new")) }
-            (alert(ctx, problem))
-            div.columns {
-                (Field::select("desk", locale.t("desk"), options, &typed("desk"))
-                    .show(ctx, problem))
-                (Picker {
-                    name: "assigned_to",
-                    label: locale.t("who"),
-                    value: &typed("assigned_to"),
-                    required: true,
-                }
-                .show(ctx, problem))
-            }
-            @if dates::are_offered(ctx) {
-                div.columns {
-                    (dates::fields(ctx, "assigned_", sent))
-                    (Field::text("code", locale.t("invoice-code")).value(typed("code")).show(ctx, problem))
-                }
-            }
-            p.hint { (locale.t("assignment-hint")) }
-            button.main { (locale.t("assignment-new")) }
+            @if rows.is_empty() { p.fine { (locale.t("assignments-none")) } }
+            (places::short_list(ctx, &rows))
         }
     };
 
     let status = problem.map(|problem| problem.code().status());
-    Ok(page(ctx, Section::Assignments, locale.t("assignments"), &main)
+    Ok(page(ctx, Section::Places, locale.t("assignments"), &main)
         .at_index(found.indexed.index, found.stale)
         .status(status.unwrap_or_default())
         .show(ctx))
 }
 
-/// Renders an assignment, with a form that ends it on a date, or withdraws it before it begins.
-fn row(
+/// A present or later owner of a desk.
+struct Assignment<'a> {
+    desk: &'a Desk,
+    owner: User,
+    period: Period,
+}
+
+impl Assignment<'_> {
+    /// Such as "Anna, from Mon, 1 Mar".
+    fn in_words(&self, ctx: &PageContext) -> String {
+        dates::named(&ctx.locale, &people::name(ctx, &self.owner), self.period)
+    }
+}
+
+async fn assignments_of<'a>(
+    AdminContext { ctx, admin, .. }: &AdminContext,
+    desks: &[&'a Desk],
+) -> Result<Vec<Assignment<'a>>, Failure> {
+    let mut assigned = Vec::new();
+    for desk in desks {
+        assigned
+            .extend(desk.assignments().into_iter().map(|(owner, period)| (*desk, owner, period)));
+    }
+    if assigned.is_empty() {
+        return Ok(Vec::new());
+    }
+
+    // The read of the desks has brought this node up to date.
+    let ids: Vec<_> = assigned.iter().map(|(_, owner, _)| *owner).collect();
+    let owners = ctx.service().owners(admin, Consistency::LOCAL, &ids).await?.value;
+
+    let with_owners = assigned.into_iter().zip(owners);
+    Ok(with_owners
+        .filter_map(|((desk, _, period), owner)| Some(Assignment { desk, owner: owner?, period }))
+        .collect())
+}
+
+/// The present and later owners of a desk, if it has any.
+pub(in crate::admin) async fn owners_in_words(
+    admin_ctx: &AdminContext,
+    desk: &Desk,
+) -> Result<Option<String>, Failure> {
+    let assignments = assignments_of(admin_ctx, &[desk]).await?;
+    let owners: Vec<String> = assignments.iter().map(|it| it.in_words(&admin_ctx.ctx)).collect();
+    Ok((!owners.is_empty()).then(|| owners.join("; ")))
+}
+
+/// The forms on the page of a desk: one that ends each assignment, and one that adds another.
+pub(in crate::admin) async fn forms_of(
+    admin_ctx: &AdminContext,
+    whole: &WholeSpace,
+    desk: &Desk,
+) -> Result<Markup, Failure> {
+    let ctx = &admin_ctx.ctx;
+    let assignments = assignments_of(admin_ctx, &[desk]).await?;
+    let this_desk = html! { input type="hidden" name="desk" value=(desk.id); };
+
+    Ok(html! {
+        @for assignment in &assignments { (end_form(ctx, whole, assignment)) }
+        @if can_be_assigned(ctx, desk) { (new_form(ctx, whole, &this_desk, None)) }
+    })
+}
+
+/// With dates, an assigned desk can be given to its next owner.
+fn can_be_assigned(ctx: &PageContext, desk: &Desk) -> bool {
+    desk.owner().is_none() || dates::are_offered(ctx)
+}
+
+fn full_name(whole: &WholeSpace, desk: &Desk) -> String {
+    let hall = whole.halls.iter().find(|(hall, _)| hall.id == desk.hall);
+    format!("{}, {}", desk.label, hall.map_or("", |(hall, _)| hall.name.as_str()))
+}
+
+fn action(whole: &WholeSpace) -> String {
+    Tab::Assignments.path(whole.space.details.slug.as_str())
+}
+
+fn row(ctx: &PageContext, whole: &WholeSpace, assignment: &Assignment<'_>) -> Markup {
+    let desk = assignment.desk;
+    html! {
+        li {
+            details.fold-row name="assignment" {
+                summary {
+                    span.what {
+                        b.user-text {
+                            (full_name(whole, desk))
+                            @if let Some(code) = desk.code.as_ref() { " " span.tag { (code) } }
+                        }
+                        span.fine.user-text { (assignment.in_words(ctx)) }
+                    }
+                    (icon("down"))
+                }
+                div.fold-content { (end_form(ctx, whole, assignment)) }
+            }
+        }
+    }
+}
+
+/// Renders the form that assigns a desk. `desk` is the field that says which.
+fn new_form(
     ctx: &PageContext,
-    action: &str,
-    (desk, name, period): (&Desk, &str, Period),
-    owner: &User,
+    whole: &WholeSpace,
+    desk: &Markup,
+    sent: Option<(&Form, &Problem)>,
 ) -> Markup {
     let locale = &ctx.locale;
-    let last_day = locale.t("last-day");
+    let problem = sent.map(|(_, problem)| problem);
+    let typed = |name| sent.map(|(form, _)| form.text(name)).unwrap_or_default();
+    let owner = typed("assigned_to");
+    let owner =
+        Picker { name: "assigned_to", label: locale.t("who"), value: &owner, required: true };
+    let code = Field::text("code", locale.t("invoice-code")).value(typed("code"));
+
+    html! {
+        form.stack method="post" action=(action(whole)) data-send {
+            (ctx.hidden_fields())
+            (alert(ctx, problem))
+            div.columns { (desk) (owner.show(ctx, problem)) }
+            @if dates::are_offered(ctx) {
+                div.side-by-side {
+                    (dates::fields(ctx, "assigned_", sent)) (code.show(ctx, problem))
+                }
+            }
+            p.fine { (locale.t("assignment-hint")) }
+            button.main { (locale.t("assignment-new")) }
+        }
+    }
+}
+
+/// Renders the form that ends an assignment on a date, or withdraws it before it begins.
+fn end_form(ctx: &PageContext, whole: &WholeSpace, assignment: &Assignment<'_>) -> Markup {
+    let Assignment { desk, owner, period } = assignment;
+    let locale = &ctx.locale;
+    let name = full_name(whole, desk);
 
     let today = ctx.service().latest_date();
     let has_begun = period.from <= Some(today);
     let suggested = if has_begun { period.until.or(Month::of(today).dates().last()) } else { None };
+    let last_day = Field::input("date", "ending_until", locale.t("last-day"))
+        .value(suggested.map(|date| date.to_string()).unwrap_or_default())
+        .required(has_begun);
 
     html! {
-        tr {
-            th scope="row" {
-                (name) @if let Some(code) = desk.code.as_ref() { " " span.tag { (code) } }
-            }
-            td { (people::link(ctx, owner)) " " span.fine { (dates::in_words(locale, period)) } }
-            td {
-                form.inline method="post" action=(action) data-send {
-                    (ctx.hidden_fields())
-                    input type="hidden" name="desk" value=(desk.id);
-                    @if dates::are_offered(ctx) {
-                        input type="hidden" name="ending" value=(owner.id);
-                        @if let Some(from) = period.from {
-                            input type="hidden" name="ending_from" value=(from);
-                        }
-                        label {
-                            span.fine { (last_day) " " }
-                            input type="date" name="ending_until" value=[suggested]
-                                required[has_begun]
-                                aria-label={ (last_day) ": " (name) };
-                        }
-                    }
-                    button.small aria-label={ (locale.t("assignment-end")) ": " (name) } {
-                        (locale.t("assignment-end"))
-                    }
+        p { (people::link(ctx, owner)) }
+        form.inline method="post" action=(action(whole)) data-send {
+            (ctx.hidden_fields())
+            input type="hidden" name="desk" value=(desk.id);
+            @if dates::are_offered(ctx) {
+                input type="hidden" name="ending" value=(owner.id);
+                @if let Some(from) = period.from {
+                    input type="hidden" name="ending_from" value=(from);
                 }
+                (last_day.show(ctx, None))
+            }
+            button aria-label={ (locale.t("assignment-end")) ": " (name) } {
+                (locale.t("assignment-end"))
             }
         }
     }
@@ -218,12 +290,12 @@ async fn set_owner(
     let with_label = |id| ctx.locale.t_with(id, &[("desk", stored.label.to_string().into())]);
     match review::run(admin_ctx, form, change).await? {
         Reviewed::Pending { review, .. } => {
-            let heading = Heading::new(Section::Assignments, with_label("terms-assignment-of"));
+            let heading = Heading::new(Section::Places, with_label("terms-assignment-of"));
             review::page(admin_ctx, form, heading, &review).await
         }
         Reviewed::Saved { undo, .. } => {
             let notice = Notice::new(with_label("terms-assignment-saved"));
-            Ok(review::with_undo(notice, undo).at(ctx, form.path(), ""))
+            Ok(review::with_undo(notice, undo).back(ctx, form.path()))
         }
     }
 }

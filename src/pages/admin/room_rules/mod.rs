@@ -1,10 +1,11 @@
 //! A room's own rules on its page. Each reads as a sentence, and unfolds into a form of its own.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 mod subject;
 
 use axum::extract::Path;
 use maud::{Markup, html};
-use mesto_api::problem::Problem;
 use mesto_booking::model::spaces::room::RoomChange;
 use mesto_booking::values::format::Added;
 use mesto_booking::values::gate;
@@ -12,10 +13,17 @@ use mesto_service::use_cases::spaces::rooms::ShownRoom;
 use mesto_service::{Consistency, Failure};
 
 use self::subject::Subject;
-use super::{context::AdminContext, form_problem};
+use super::{
+    context::AdminContext,
+    form_problem,
+    places::{
+        self, place,
+        view::{PlaceView, Refused},
+    },
+};
 use crate::{
     PageResult, rooms,
-    shared::{alert::alert, calls::with_retries, context::PageContext, form::Form, notice::Notice},
+    shared::{alert::alert, calls::with_retries, form::Form, locale::Locale, notice::Notice},
 };
 
 /// The field that names the rule which a form saves.
@@ -23,56 +31,72 @@ const SUBJECT: &str = "rule";
 /// The button that saves the rule for every room of the space.
 const ALL_ROOMS: &str = "all_rooms";
 
-/// Whether a form is one of this card's.
-pub(crate) fn is_own(form: &Form) -> bool {
-    form.has(SUBJECT)
-}
-
-/// Renders the card. `sent` is one of its forms that was refused, and the problem.
-pub(crate) fn card(ctx: &PageContext, room: &ShownRoom, sent: Option<(&Form, &Problem)>) -> Markup {
+/// Renders a fold for each limit.
+pub(super) fn folds(view: &PlaceView<'_>, room: &ShownRoom) -> Markup {
     html! {
-        @if ctx.service().is_enabled(gate::HAS_ROOM_LIMITS) {
-            section.card.room-rules #rules {
-                h2 { (ctx.locale.t("room-rules")) }
-                @for subject in Subject::ALL {
-                    @let sent = sent.filter(|(form, _)| form.text(SUBJECT) == subject.name());
-                    (fold(ctx, room, subject, sent))
-                }
-            }
+        @if view.ctx.service().is_enabled(gate::HAS_ROOM_LIMITS) {
+            @for subject in Subject::ALL { (fold(view, room, subject)) }
         }
     }
 }
 
-fn fold(
-    ctx: &PageContext,
-    room: &ShownRoom,
-    subject: Subject,
-    sent: Option<(&Form, &Problem)>,
-) -> Markup {
+fn fold(view: &PlaceView<'_>, room: &ShownRoom, subject: Subject) -> Markup {
+    let ctx = view.ctx;
     let locale = &ctx.locale;
+    let sent = view.sent(subject.name());
     let problem = sent.map(|(_, problem)| problem);
 
-    html! {
-        // Folds with one name close each other.
-        details name="room-rule" open[sent.is_some()] {
-            summary {
-                (subject.sentence(locale, room))
-                @if subject.is_own(room) { " " span.tag { (locale.t("room-rule-own")) } }
-            }
-            form.stack method="post" action={ "/admin" (rooms::path(room.desk.id)) "/rules" } {
-                (ctx.hidden_fields())
-                input type="hidden" name=(SUBJECT) value=(subject.name());
-                (alert(ctx, problem))
+    let all_rooms = html! { button name=(ALL_ROOMS) value="yes" { (locale.t("room-rule-all")) } };
+    let form = html! {
+        form.stack method="post" action={ (places::action(room.desk.id)) "/rules" } data-send {
+            (ctx.hidden_fields())
+            input type="hidden" name=(SUBJECT) value=(subject.name());
+            (alert(ctx, problem))
+            div.side-by-side {
                 @for field in subject.fields(locale, room, sent.map(|(form, _)| form)) {
                     (field.show(ctx, problem))
                 }
-                div.actions {
-                    button.main { (locale.t("save")) }
-                    button name=(ALL_ROOMS) value="yes" { (locale.t("room-rule-all")) }
-                }
             }
+            (view.buttons(&all_rooms))
         }
+    };
+
+    let saved = marked(locale, &subject.sentence(locale, room), subject.is_own(room));
+    view.fold(subject.name(), subject.topic(), &saved, &form)
+}
+
+/// Renders a rule's sentence, with a tag if the rule is the room's own.
+pub(super) fn marked(locale: &Locale, sentence: &str, is_own: bool) -> Markup {
+    html! { (sentence) @if is_own { " " span.tag.free { (locale.t("room-rule-own")) } } }
+}
+
+pub(super) fn approval_sentence(locale: &Locale, room: &ShownRoom) -> String {
+    let is_on = room.space.details.rules.approval.is_some();
+    locale.t(if is_on { "place-approval" } else { "rules-approval-unset" })
+}
+
+pub(super) fn public_sentence(locale: &Locale, room: &ShownRoom) -> String {
+    let is_on = room.space.details.rules.public_requests.is_some();
+    locale.t(if is_on { "place-public" } else { "place-not-public" })
+}
+
+/// The room's own rules for a row of a list: the first as its sentence, the others by their topics.
+pub(super) fn differences(locale: &Locale, room: &ShownRoom) -> Vec<String> {
+    let limits = Subject::ALL.into_iter().filter(|subject| subject.is_own(room));
+    let mut rules: Vec<_> =
+        limits.map(|subject| (subject.topic(), subject.sentence(locale, room))).collect();
+
+    let own = room.desk.room().cloned().unwrap_or_default();
+    if own.approval.is_some() {
+        rules.push(("rules-approval", approval_sentence(locale, room)));
     }
+    if own.public_requests.is_some() {
+        rules.push(("rules-public", public_sentence(locale, room)));
+    }
+
+    let first = rules.first().map(|(_, sentence)| sentence.clone());
+    let others = rules.iter().skip(1).map(|(topic, _)| locale.t(topic));
+    first.into_iter().chain(others).collect()
 }
 
 pub(super) async fn save(
@@ -83,15 +107,17 @@ pub(super) async fn save(
     let AdminContext { ctx, .. } = &admin_ctx;
     let id = rooms::room_id(&id)?;
     let room = ctx.service().room(ctx.viewer(), Consistency::Linearizable, id).await?.value;
+    let space = room.space.details.slug.to_string();
 
     match save_rule(&admin_ctx, room, &form).await {
         Ok(()) => {
             let done = if form.has(ALL_ROOMS) { "room-rule-all-done" } else { "done-details" };
-            Ok(Notice::new(ctx.locale.t(done)).at(ctx, &rooms::path(id), ""))
+            Ok(Notice::new(ctx.locale.t(done)).at(ctx, &places::path(&space, id), ""))
         }
         Err(failure) => {
             let problem = form_problem(failure, ctx, &form)?;
-            rooms::page(ctx, id, "", Some((&form, &problem))).await
+            let refused = Refused { fold: &form.text(SUBJECT), form: &form, problem: &problem };
+            place::render(&admin_ctx, &space, id, Some(refused)).await
         }
     }
 }

@@ -54,6 +54,17 @@ impl Subject {
         }
     }
 
+    /// The message of its name.
+    pub(super) const fn topic(self) -> &'static str {
+        match self {
+            Self::Length => "rules-length",
+            Self::Notice => "rules-ahead",
+            Self::Cancelling => "rules-cancelling",
+            Self::Buffer => "rules-gap",
+            Self::CheckIn => "rules-check-in",
+        }
+    }
+
     const fn limits(self) -> &'static [Limit] {
         match self {
             Self::Length => &[Limit::Shortest, Limit::Longest],

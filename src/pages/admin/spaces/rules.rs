@@ -190,7 +190,7 @@ impl Rule {
 }
 
 /// A sentence for each rule that limits something.
-pub(super) fn meaning(locale: &Locale, rules: &Rules, slot_minutes: u16) -> Markup {
+pub(in crate::admin) fn meaning(locale: &Locale, rules: &Rules, slot_minutes: u16) -> Markup {
     let sentences = RULES.iter().filter_map(|rule| rule.sentence(locale, rules, slot_minutes));
     html! {
         ul.rules-meaning {

@@ -10,7 +10,7 @@ admin-done-saved = Gespeichert.
 admin-done-cancelled = Buchung storniert.
 admin-done-removed = Entfernt.
 admin-done-deleted = Gelöscht.
-admin-done-archived = Archiviert, weil es dafür Buchungen gab. Wiederherstellen können Sie es auf der Seite des Standorts.
+admin-done-archived = Archiviert, weil es dafür Buchungen gab. Wiederherstellen können Sie es unter „Grundrisse“, einen Standort auf seiner Seite.
 admin-done-restored = Wiederhergestellt.
 admin-done-blocked = Plätze gesperrt.
 admin-done-handed = Die Leader-Rolle wurde übergeben oder wird es in Kürze.
@@ -120,25 +120,16 @@ rule-guests-per-member = Gäste pro Mitglied (0: nur Personal)
 rule-hours-per-week = Wochenstunden pro Mitglied
 rule-check-in-opens-minutes-before = Check-in öffnet vor Beginn
 rule-check-in-release-minutes-after = Platz ohne Check-in freigeben nach
-hall-counts = { $desks ->
-    [0] Noch keine Plätze
-    [one] { $desks } Platz
-   *[other] { $desks } Plätze
-}
 hall-edit = Grundriss bearbeiten
 hall-new = Neuer Bereich
-hall-new-why = Neu zeichnen oder ein Bild nachzeichnen.
 hall-new-name = Bereich { $number }
 hall-any = Alle Bereiche
 
 ## Blocks
 blocks = Gesperrte Plätze
 blocks-none = Es sind keine Plätze gesperrt.
-block-new = Plätze sperren
-block-make = Sperren
 block-remove = Entfernen
 block-reason-hint = Für Mitglieder sichtbar. Bis zu 40 Zeichen.
-block-cancel = Betroffene Buchungen stornieren
 block-from = Eine Buchung läuft gerade. Frühester Beginn der Sperre: { $at }
 reason = Grund
 from-day = Startdatum

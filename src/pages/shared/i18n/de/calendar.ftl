@@ -43,7 +43,6 @@ room-rule-buffer = Die Pause zwischen Buchungen beträgt { $time }.
 room-rule-buffer-none = Zwischen Buchungen gibt es keine Pause.
 room-rule-check-in = Ohne Check-in bleibt der Raum { $time } reserviert.
 room-rule-check-in-none = Niemand muss einchecken.
-room-edit = Name, Kapazität und Ausstattung
 request-no-mail = Anfragen sind derzeit nicht möglich, da diese Website keine E-Mails sendet. Bitte wenden Sie sich direkt an den Standort.
 display-end = Jetzt beenden (zählt bis { $time })
 setup-room-capacity = Personen pro Raum

@@ -54,7 +54,6 @@ setup-members-summary = Aus einer Tabelle, mit Einladungen per E-Mail
 setup-bookings-summary = Vergangene und künftige Buchungen aus Ihrem bisherigen System
 setup-invite = Eine Person einladen
 hall-from-count = Viele Arbeitsplätze hinzufügen
-hall-from-count-why = Geben Sie die Anzahl an; sie werden in Reihen angeordnet.
 
 # The form of a new space
 space-slug-suggested = Wird in Links verwendet. Leer lassen, um ihn aus dem Namen zu bilden.
@@ -79,7 +78,6 @@ empty-history = Hier gibt es noch keine Buchungen.
 empty-filtered = Keine Treffer. Versuchen Sie andere Filter.
 empty-clear-filters = Filter zurücksetzen
 empty-usage = Wählen Sie einen anderen Monat oder Standort.
-empty-blocks = Für Reparaturen oder Veranstaltungen können Sie unten Arbeitsplätze sperren.
 empty-invites = Erstellen Sie oben eine, oder laden Sie viele Personen aus einer Tabelle ein.
 setup-access = Wer beitreten darf
 setup-access-summary = Bis Sie wählen, kann sich jeder registrieren und buchen.

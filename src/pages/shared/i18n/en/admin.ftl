@@ -10,7 +10,7 @@ admin-done-saved = Saved.
 admin-done-cancelled = Booking cancelled.
 admin-done-removed = Removed.
 admin-done-deleted = Deleted.
-admin-done-archived = Archived, because it has had bookings. You can restore it on the space's page.
+admin-done-archived = Archived, because it has had bookings. You can restore it under “Floor plans”, or a space on its own page.
 admin-done-restored = Restored.
 admin-done-blocked = Desks blocked.
 admin-done-handed = Leadership has been transferred, or will be shortly.
@@ -120,25 +120,16 @@ rule-guests-per-member = Guests per member (0: staff only)
 rule-hours-per-week = Weekly hours per member
 rule-check-in-opens-minutes-before = Check-in opens before the start
 rule-check-in-release-minutes-after = Release the desk without a check-in after
-hall-counts = { $desks ->
-    [0] No desks yet
-    [one] 1 desk
-   *[other] { $desks } desks
-}
 hall-edit = Edit floor plan
 hall-new = New hall
-hall-new-why = Start from scratch or trace an image.
 hall-new-name = Hall { $number }
 hall-any = All halls
 
 ## Blocks
 blocks = Blocked desks
 blocks-none = No desks are blocked.
-block-new = Block desks
-block-make = Block
 block-remove = Remove
 block-reason-hint = Shown to members. Up to 40 characters.
-block-cancel = Cancel conflicting bookings
 block-from = A booking is in progress. The block can start at { $at }
 reason = Reason
 from-day = Start date

@@ -43,7 +43,6 @@ room-rule-buffer = The gap between bookings is { $time }.
 room-rule-buffer-none = There is no gap between bookings.
 room-rule-check-in = The room is freed after { $time } if nobody checks in.
 room-rule-check-in-none = Nobody has to check in.
-room-edit = Name, capacity and amenities
 request-no-mail = Requests can’t be sent at the moment, because this site sends no email. Please contact the space directly.
 display-end = End now (counts until { $time })
 setup-room-capacity = People in each room

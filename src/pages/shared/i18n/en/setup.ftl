@@ -54,7 +54,6 @@ setup-members-summary = From a spreadsheet, with invitations by email
 setup-bookings-summary = Past and upcoming bookings from your previous system
 setup-invite = Invite one person
 hall-from-count = Add desks in bulk
-hall-from-count-why = Enter how many, and they are placed in rows.
 
 # The form of a new space
 space-slug-suggested = Used in links. Leave blank to make it from the name.
@@ -79,7 +78,6 @@ empty-history = No bookings here yet.
 empty-filtered = Nothing matches. Try other filters.
 empty-clear-filters = Clear filters
 empty-usage = Choose another month or space.
-empty-blocks = To close desks for repairs or an event, block them below.
 empty-invites = Create one above, or invite many people from a spreadsheet.
 setup-access = Who may join
 setup-access-summary = Until you choose, anybody can register and book.

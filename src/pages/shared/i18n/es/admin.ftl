@@ -10,7 +10,7 @@ admin-done-saved = Guardado.
 admin-done-cancelled = Reserva cancelada.
 admin-done-removed = Se ha quitado.
 admin-done-deleted = Se ha eliminado.
-admin-done-archived = Se ha archivado porque ha tenido reservas. Puede restaurarlo en la página del espacio.
+admin-done-archived = Se ha archivado porque ha tenido reservas. Puede restaurarlo en «Planos», o un espacio en su propia página.
 admin-done-restored = Se ha restaurado.
 admin-done-blocked = Puestos bloqueados.
 admin-done-handed = El liderazgo se ha transferido o se transferirá en breve.
@@ -120,25 +120,16 @@ rule-guests-per-member = Invitados por miembro (0: solo el personal)
 rule-hours-per-week = Horas semanales por miembro
 rule-check-in-opens-minutes-before = El registro de llegada se abre antes del inicio
 rule-check-in-release-minutes-after = Liberar el puesto sin registro de llegada tras
-hall-counts = { $desks ->
-    [0] Aún no hay puestos
-    [one] { $desks } puesto
-   *[other] { $desks } puestos
-}
 hall-edit = Editar plano
 hall-new = Nueva sala
-hall-new-why = Empiece de cero o calque una imagen.
 hall-new-name = Sala { $number }
 hall-any = Todas las salas
 
 ## Blocks
 blocks = Puestos bloqueados
 blocks-none = No hay puestos bloqueados.
-block-new = Bloquear puestos
-block-make = Bloquear
 block-remove = Quitar
 block-reason-hint = Se muestra a los miembros. Hasta 40 caracteres.
-block-cancel = Cancelar las reservas en conflicto
 block-from = Hay una reserva en curso. Primer inicio posible del bloqueo: { $at }
 reason = Motivo
 from-day = Fecha de inicio

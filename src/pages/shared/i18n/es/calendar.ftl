@@ -43,7 +43,6 @@ room-rule-buffer = El margen entre reservas es de { $time }.
 room-rule-buffer-none = No hay margen entre reservas.
 room-rule-check-in = La sala se libera tras { $time } si nadie llega.
 room-rule-check-in-none = No hace falta registrar la llegada.
-room-edit = Nombre, capacidad y equipamiento
 request-no-mail = Ahora no se pueden enviar solicitudes, porque este sitio no envía correos. Contacte directamente con el espacio.
 display-end = Terminar ahora (cuenta hasta las { $time })
 setup-room-capacity = Personas por sala

@@ -54,7 +54,6 @@ setup-members-summary = Desde una hoja de cálculo, con invitaciones por correo
 setup-bookings-summary = Reservas pasadas y futuras de su sistema anterior
 setup-invite = Invitar a una persona
 hall-from-count = Añadir muchos puestos
-hall-from-count-why = Indique cuántos y se colocarán en filas.
 
 # The form of a new space
 space-slug-suggested = Se usa en los enlaces. Déjelo en blanco para crearlo a partir del nombre.
@@ -79,7 +78,6 @@ empty-history = Aquí aún no hay reservas.
 empty-filtered = No hay resultados. Pruebe con otros filtros.
 empty-clear-filters = Borrar filtros
 empty-usage = Elija otro mes u otro espacio.
-empty-blocks = Para cerrar puestos por obras o un evento, bloquéelos abajo.
 empty-invites = Cree una arriba o invite a muchas personas desde una hoja de cálculo.
 setup-access = Quién puede unirse
 setup-access-summary = Hasta que elijas, cualquiera puede registrarse y reservar.

@@ -10,7 +10,7 @@ admin-done-saved = Enregistré.
 admin-done-cancelled = Réservation annulée.
 admin-done-removed = Retrait effectué.
 admin-done-deleted = Suppression effectuée.
-admin-done-archived = Élément archivé, car il a eu des réservations. Vous pouvez le restaurer sur la page de l’espace.
+admin-done-archived = Élément archivé, car il a eu des réservations. Vous pouvez le restaurer sous « Plans des salles », ou un espace sur sa page.
 admin-done-restored = Restauration effectuée.
 admin-done-blocked = Postes bloqués.
 admin-done-handed = Le rôle de leader a été transféré ou va l’être sous peu.
@@ -120,25 +120,16 @@ rule-guests-per-member = Invités par membre (0 : personnel uniquement)
 rule-hours-per-week = Heures hebdomadaires par membre
 rule-check-in-opens-minutes-before = Confirmation possible avant le début
 rule-check-in-release-minutes-after = Libérer le poste sans confirmation après
-hall-counts = { $desks ->
-    [0] Aucun poste pour l’instant
-    [one] { $desks } poste
-   *[other] { $desks } postes
-}
 hall-edit = Modifier le plan
 hall-new = Nouvelle salle
-hall-new-why = Partez de zéro ou décalquez une image.
 hall-new-name = Salle { $number }
 hall-any = Toutes les salles
 
 ## Blocks
 blocks = Postes bloqués
 blocks-none = Aucun poste n’est bloqué.
-block-new = Bloquer des postes
-block-make = Bloquer
 block-remove = Retirer
 block-reason-hint = Visible des membres. 40 caractères au plus.
-block-cancel = Annuler les réservations en conflit
 block-from = Une réservation est en cours. Début du blocage au plus tôt : { $at }
 reason = Motif
 from-day = Date de début

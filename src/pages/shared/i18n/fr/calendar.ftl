@@ -43,7 +43,6 @@ room-rule-buffer = Le battement entre réservations est de { $time }.
 room-rule-buffer-none = Il n’y a pas de battement entre réservations.
 room-rule-check-in = La salle est libérée après { $time } si personne n’arrive.
 room-rule-check-in-none = Personne ne doit signaler son arrivée.
-room-edit = Nom, capacité et équipements
 request-no-mail = Les demandes sont impossibles pour le moment, car ce site n’envoie pas d’e-mails. Contactez directement l’espace.
 display-end = Terminer maintenant (compte jusqu’à { $time })
 setup-room-capacity = Personnes par salle

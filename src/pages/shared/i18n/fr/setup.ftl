@@ -54,7 +54,6 @@ setup-members-summary = Depuis un tableur, avec invitations par e-mail
 setup-bookings-summary = Réservations passées et à venir de votre ancien système
 setup-invite = Inviter une personne
 hall-from-count = Ajouter des postes en nombre
-hall-from-count-why = Indiquez leur nombre, ils seront placés en rangées.
 
 # The form of a new space
 space-slug-suggested = Utilisé dans les liens. Laissez vide pour le créer à partir du nom.
@@ -79,7 +78,6 @@ empty-history = Pas encore de réservations ici.
 empty-filtered = Aucun résultat. Essayez d’autres filtres.
 empty-clear-filters = Effacer les filtres
 empty-usage = Choisissez un autre mois ou un autre espace.
-empty-blocks = Pour fermer des postes pour travaux ou un événement, bloquez-les ci-dessous.
 empty-invites = Créez-en une ci-dessus, ou invitez de nombreuses personnes depuis un tableur.
 setup-access = Qui peut s’inscrire
 setup-access-summary = Tant que vous n’avez pas choisi, tout le monde peut s’inscrire et réserver.

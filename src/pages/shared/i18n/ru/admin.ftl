@@ -10,7 +10,7 @@ admin-done-saved = Сохранено.
 admin-done-cancelled = Бронь отменена.
 admin-done-removed = Удалено.
 admin-done-deleted = Удалено.
-admin-done-archived = Перенесено в архив, потому что были брони. Восстановить можно на странице пространства.
+admin-done-archived = Перенесено в архив, потому что были брони. Восстановить можно на вкладке «Планы залов», а пространство — на его странице.
 admin-done-restored = Восстановлено.
 admin-done-blocked = Заблокировано.
 admin-done-handed = Лидерство передано или будет передано в ближайшее время.
@@ -124,26 +124,16 @@ rule-guests-per-member = Гостей на участника (0 — тольк�
 rule-hours-per-week = Часов в неделю на человека
 rule-check-in-opens-minutes-before = Отметка открывается до начала за
 rule-check-in-release-minutes-after = Освобождать стол без отметки через
-hall-counts = { $desks ->
-    [0] Столов пока нет
-    [one] { $desks } стол
-    [few] { $desks } стола
-   *[other] { $desks } столов
-}
 hall-edit = Изменить план
 hall-new = Новый зал
-hall-new-why = Нарисовать с нуля или поверх картинки.
 hall-new-name = Зал { $number }
 hall-any = Все залы
 
 ## Блокировки
 blocks = Блокировки
 blocks-none = Ни один стол не заблокирован.
-block-new = Заблокировать столы
-block-make = Заблокировать
 block-remove = Удалить
 block-reason-hint = Видна участникам. До 40 знаков.
-block-cancel = Отменить пересекающиеся брони
 block-from = Бронь уже идёт: блокировка может начаться в { $at }
 reason = Причина
 from-day = Дата начала
