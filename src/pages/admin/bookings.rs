@@ -237,10 +237,8 @@ fn actions(staff_ctx: &StaffContext, params: &ListParams) -> Markup {
     };
 
     let rarer = html! {
-        div.other-ways {
-            a href={ (space) "/clear" } { (locale.t("clear")) }
-            a href={ (space) "/blocks" } { (locale.t("blocks")) }
-        }
+        a href={ (space) "/clear" } { (locale.t("clear")) }
+        a href={ (space) "/blocks" } { (locale.t("blocks")) }
         @if staff_ctx.caller.role == Role::Admin {
             (imports::file_links(ctx, ExportKind::Bookings, &params.export_filters()))
         }

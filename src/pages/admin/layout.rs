@@ -239,7 +239,7 @@ fn entry_tabs(ctx: &PageContext, current: Section) -> Markup {
 fn way_up(ctx: &PageContext, current: Section) -> Markup {
     html! {
         @if current == Section::Settings && this_path(ctx) != settings::PATH {
-            a.way-up href=(settings::PATH) { (icon("left")) (ctx.locale.t("admin-settings")) }
+            a.to-list href=(settings::PATH) { (icon("left")) (ctx.locale.t("admin-settings")) }
         }
     }
 }

@@ -14,7 +14,7 @@ pub(super) struct Fold<'a> {
     pub(super) group: Option<&'a str>,
     pub(super) topic: String,
     /// The saved state, in words.
-    pub(super) state: String,
+    pub(super) state: Markup,
     pub(super) is_open: bool,
 }
 
@@ -24,10 +24,10 @@ impl Fold<'_> {
             details.fold-row id=(self.id) name=[self.group] open[self.is_open] {
                 summary {
                     span.topic { (self.topic) }
-                    span.what.user-text { span { (self.state) } }
+                    span.what { span.user-text { (self.state) } }
                     (icon("down"))
                 }
-                (content)
+                div.fold-content { (content) }
             }
         }
     }
@@ -59,19 +59,29 @@ pub(super) fn is_opened(ctx: &PageContext, id: &str) -> bool {
 /// A button that unfolds the form of a new item, so that the list of saved ones reads first.
 pub(super) fn add(ctx: &PageContext, label: &str, is_open: bool, form: &Markup) -> Markup {
     html! {
-        details.add-fold #new open[is_open || is_opened(ctx, "new")] {
+        details.new-item #new open[is_open || is_opened(ctx, "new")] {
             summary.button { (icon("plus")) (label) }
             (form)
         }
     }
 }
 
-/// A button beside a heading that unfolds the rarer actions.
-pub(super) fn more(ctx: &PageContext, actions: &Markup) -> Markup {
+/// A button that unfolds a menu.
+pub(super) fn menu(button: &Markup, is_main: bool, items: &Markup) -> Markup {
     html! {
-        details.head-menu data-popup {
-            summary.button.small { (ctx.locale.t("head-more")) (icon("down")) }
-            div.popup { (actions) }
+        details.link-menu data-popup {
+            summary.button.small.main[is_main] { (button) (icon("down")) }
+            div.popup { (items) }
         }
     }
+}
+
+/// The menu beside a heading, with the rarer actions.
+pub(super) fn more(ctx: &PageContext, items: &Markup) -> Markup {
+    menu(&html! { (ctx.locale.t("head-more")) }, false, items)
+}
+
+/// The items of a menu, each a path and its text.
+pub(super) fn menu_links(links: &[(String, String)]) -> Markup {
+    html! { @for (path, text) in links { a.user-text href=(path) { (text) } } }
 }

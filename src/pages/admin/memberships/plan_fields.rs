@@ -56,8 +56,9 @@ impl PlanFields<'_> {
     }
 
     /// All folds belong to one form. So several may be open, and a refused form opens them all.
-    fn fold(&self, message: &str, state: String, content: &Markup) -> Markup {
+    fn fold(&self, message: &str, state: &str, content: &Markup) -> Markup {
         let topic = self.ctx.locale.t(message);
+        let state = html! { (state) };
         Fold { id: message, group: None, topic, state, is_open: self.sent.is_some() }.show(content)
     }
 
@@ -99,7 +100,7 @@ impl PlanFields<'_> {
                 }
             }
         };
-        self.fold("plan-where", state, &content)
+        self.fold("plan-where", &state, &content)
     }
 
     fn guests_fold(&self) -> Markup {
@@ -109,7 +110,7 @@ impl PlanFields<'_> {
 
         let label = locale.t("allowance-charge-guests");
         let field = self.draft().checkbox("charge_guests", label, is_charged);
-        self.fold("plan-guests", state, &html! { div { (field) } })
+        self.fold("plan-guests", &state, &field)
     }
 
     fn cap_fold(&self) -> Markup {
@@ -123,7 +124,7 @@ impl PlanFields<'_> {
         let stored = hours.map(|hours| hours.to_string()).unwrap_or_default();
         let field = Field::input("number", "hours_per_month", locale.t("membership-hours"))
             .hint(locale.t("membership-hours-hint"));
-        self.fold("plan-cap", state, &html! { div { (self.draft().field(field, &stored)) } })
+        self.fold("plan-cap", &state, &self.draft().field(field, &stored))
     }
 }
 

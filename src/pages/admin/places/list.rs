@@ -8,7 +8,8 @@ use mesto_booking::model::spaces::room::Room;
 use mesto_service::use_cases::spaces::layout::WholeSpace;
 use mesto_service::{Consistency, Failure};
 
-use super::{link_menu, room, tabs};
+use super::{room, tabs};
+use crate::admin::rows;
 use crate::{
     admin::{blocks::outage::Outage, context::AdminContext, memberships::desks, room_rules},
     shared::{field::Field, form::Form, layout::icon, links::with_given, table::pager},
@@ -48,7 +49,7 @@ impl List<'_> {
         let path = match &links[..] {
             [] => format!("/admin/setup/halls?space={}", self.slug()),
             [(path, _)] => path.clone(),
-            _ => return link_menu(&button, true, &links),
+            _ => return rows::menu(&button, true, &rows::menu_links(&links)),
         };
         html! { a.button.small.main href=(path) { (button) } }
     }

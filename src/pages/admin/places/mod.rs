@@ -22,7 +22,7 @@ use super::{
 };
 use crate::{
     PageResult,
-    shared::{calls::read, context::PageContext, form::Form, layout::icon, links::encoded},
+    shared::{calls::read, context::PageContext, form::Form, links::encoded},
 };
 
 /// The most rows that a list shows outside a fold.
@@ -65,16 +65,6 @@ pub(super) async fn show(
     Ok(page(ctx, Section::Places, ctx.locale.t("menu-places"), &main)
         .at_index(found.indexed.index, found.stale)
         .show(ctx))
-}
-
-/// Renders a button that opens a list of links, each a path and its text.
-fn link_menu(button: &Markup, is_main: bool, links: &[(String, String)]) -> Markup {
-    html! {
-        details.link-menu data-popup {
-            summary.button.small.main[is_main] { (button) (icon("down")) }
-            div.popup { @for (path, text) in links { a.user-text href=(path) { (text) } } }
-        }
-    }
 }
 
 /// Renders list items, of which all but the first few are folded away.

@@ -9,7 +9,7 @@ use mesto_booking::values::ids::DeskId;
 use mesto_service::{Consistency, Failure};
 
 use super::{
-    about, link_menu, room,
+    about, room,
     tabs::Tab,
     view::{PlaceView, Refused, zone_with_rules},
 };
@@ -20,7 +20,7 @@ use crate::{
         context::AdminContext,
         layout::{Section, page},
         memberships::desks,
-        room_rules,
+        room_rules, rows,
         spaces::rules,
         write_and_notify,
     },
@@ -97,7 +97,7 @@ fn head(view: &PlaceView<'_>) -> Markup {
                         (locale.t("desk-switch-off"))
                     }
                 }
-                (link_menu(&html! { (locale.t("place-more")) }, false, &more))
+                (rows::more(ctx, &rows::menu_links(&more)))
             }
         }
     }

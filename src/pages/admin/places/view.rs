@@ -7,7 +7,8 @@ use mesto_api::problem::Problem;
 use mesto_booking::model::spaces::layout::{Desk, Hall, Zone};
 use mesto_service::use_cases::spaces::layout::WholeSpace;
 
-use crate::shared::{context::PageContext, form::Form, layout::icon};
+use crate::admin::rows::Fold;
+use crate::shared::{context::PageContext, form::Form};
 
 /// A form that was refused.
 #[derive(Clone, Copy)]
@@ -51,17 +52,14 @@ impl<'a> PlaceView<'a> {
         saved: &Markup,
         content: &Markup,
     ) -> Markup {
-        // Of the folds that share a name, a browser keeps only one open.
-        html! {
-            details.fold-row id={ "place-" (name) } name="place" open[self.sent(name).is_some()] {
-                summary {
-                    span.topic { (self.ctx.locale.t(topic)) }
-                    span.what { span.user-text { (saved) } }
-                    (icon("down"))
-                }
-                div.fold-content { (content) }
-            }
-        }
+        let fold = Fold {
+            id: &format!("place-{name}"),
+            group: Some("place"),
+            topic: self.ctx.locale.t(topic),
+            state: saved.clone(),
+            is_open: self.sent(name).is_some(),
+        };
+        fold.show(content)
     }
 
     /// Renders Save, any other buttons, and the link that drops the input.

@@ -109,7 +109,7 @@ fn row(view: &SettingsView<'_>, subject: Subject, sent: RefusedForm<'_>) -> Mark
         id,
         group: Some(SUBJECT),
         topic: view.ctx.locale.t(subject.message()),
-        state: subject.state(view),
+        state: html! { (subject.state(view)) },
         is_open: own.is_some() || rows::is_opened(view.ctx, id),
     };
     fold.show(&form(view, &[subject], own))

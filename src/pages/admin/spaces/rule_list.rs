@@ -10,7 +10,7 @@ use super::{
     },
     tabs::{SpaceView, Tab},
 };
-use crate::shared::{layout::icon, locale::Locale};
+use crate::{admin::rows::Fold, shared::locale::Locale};
 
 /// Rules that are read and saved together.
 struct Topic {
@@ -138,17 +138,14 @@ fn row(view: &SpaceView<'_>, topic: &Topic) -> Markup {
         }
     };
 
-    // Of the folds that share a name, a browser keeps only one open.
-    html! {
-        details.fold-row id=(topic.name) name="rule" open[view.returned(topic.name).is_some()] {
-            summary {
-                span.topic { (locale.t(topic.name)) }
-                span.what { (topic.sentences(locale, details).join(" ")) }
-                (icon("down"))
-            }
-            (view.form(topic.name, &content))
-        }
-    }
+    let fold = Fold {
+        id: topic.name,
+        group: Some("rule"),
+        topic: locale.t(topic.name),
+        state: html! { (topic.sentences(locale, details).join(" ")) },
+        is_open: view.returned(topic.name).is_some(),
+    };
+    fold.show(&view.form(topic.name, &content))
 }
 
 fn zone_links(view: &SpaceView<'_>) -> Markup {

@@ -28,7 +28,6 @@ places-out-until = Gesperrt bis { $date }
 places-out-from = Gesperrt ab { $date }
 places-later = { $count } weitere
 
-place-more = Mehr
 place-move = Auf dem Grundriss verschieben
 place-about = Angaben
 place-details = Eckdaten

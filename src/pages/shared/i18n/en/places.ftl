@@ -28,7 +28,6 @@ places-out-until = Out until { $date }
 places-out-from = Out from { $date }
 places-later = { $count } more
 
-place-more = More
 place-move = Move on the floor plan
 place-about = About
 place-details = Details

@@ -28,7 +28,6 @@ places-out-until = Sin servicio hasta { $date }
 places-out-from = Sin servicio desde { $date }
 places-later = { $count } más
 
-place-more = Más
 place-move = Mover en el plano
 place-about = Información
 place-details = Detalles

@@ -28,7 +28,6 @@ places-out-until = Hors service jusqu’au { $date }
 places-out-from = Hors service dès le { $date }
 places-later = { $count } de plus
 
-place-more = Plus
 place-move = Déplacer sur le plan
 place-about = À propos
 place-details = Détails

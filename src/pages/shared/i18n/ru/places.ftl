@@ -28,7 +28,6 @@ places-out-until = Закрыто по { $date }
 places-out-from = Закрыто с { $date }
 places-later = Ещё { $count }
 
-place-more = Ещё
 place-move = Передвинуть на плане
 place-about = Сведения
 place-details = Основное
