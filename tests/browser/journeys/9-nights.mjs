@@ -75,7 +75,7 @@ export const journeys = {
     await looked(admin, desktop, "night-timeline");
     await admin.goto("/admin/spaces/nights?tab=details");
     await admin.fill("[name=time_zone]", "Europe/Istanbul");
-    await admin.locator("form.settings button.main").click();
+    await admin.locator("form:has([name=time_zone]) button.main").click();
     await admin.locator(".alert button").waitFor();
     await looked(admin, desktop, "time-zone");
     await admin.locator(".alert button").click();
