@@ -252,7 +252,9 @@ fn new_form(
     });
     let roles = plain_roles.into_iter().chain(front_desk_roles);
 
-    let people = sent.map_or(0, |(form, _)| addresses::addresses(form).len());
+    let typed = sent.map(|(form, _)| addresses::addresses(form)).unwrap_or_default();
+    let malformed = addresses::first_malformed(&typed)
+        .map(|text| locale.t_with("invite-malformed", &[("text", text.clone().into())]));
     let hint =
         if ctx.service().has_mail_server() { "invite-emails-hint" } else { "invite-codes-hint" };
     let email = Field::textarea("email", locale.t("invite-emails"), 2)
@@ -260,7 +262,7 @@ fn new_form(
         .attribute("autocapitalize", "none")
         .attribute("spellcheck", "false")
         .value(text("email", ""))
-        .error(too_many(locale, people, addresses::MAX_PEOPLE))
+        .error(too_many(locale, typed.len(), addresses::MAX_PEOPLE).or(malformed))
         .hint(locale.t(hint));
     let role = Field::select("role", locale.t("user-role"), roles, &text("role", "member"))
         .errors_at("/space");

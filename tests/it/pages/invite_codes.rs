@@ -54,12 +54,42 @@ async fn only_the_refused_addresses_stay_in_the_form() {
     let mut root = admin(&app).await;
 
     let form = root.open(PAGE).await.form(PAGE);
-    let page = root.submit(&form.fill("email", "anna@example.com\nb@example.com\nnobody")).await;
+    let page = root.submit(&form.fill("email", "anna@example.com\nb@example.com")).await;
 
     assert_eq!(page.status, StatusCode::UNPROCESSABLE_ENTITY);
-    assert_eq!(typed(&page), "anna@example.com\nnobody");
+    assert_eq!(typed(&page), "anna@example.com");
     assert_eq!(codes(&page).len(), 1);
     assert_eq!(invited(&app).await, ["b@example.com"]);
+}
+
+#[tokio::test]
+async fn a_typing_error_invites_nobody_and_is_named() {
+    let app = Fixture::with_space().await;
+    let mut root = admin(&app).await;
+
+    for (text, wrong) in [
+        ("ann smith@example.com", "ann"),
+        ("jo,lee@example.com", "jo"),
+        ("a@example.com;b.example.com", "b.example.com"),
+        ("ann smith@example.com, Bo <b@example.com>", "ann"),
+    ] {
+        let form = root.open(PAGE).await.form(PAGE);
+        let page = root.submit(&form.fill("email", text)).await;
+        says(&page, &format!("“{wrong}” is not an email address"));
+    }
+    assert_eq!(invited(&app).await, [""; 0]);
+}
+
+#[tokio::test]
+async fn names_are_dropped_from_pasted_recipients_and_rows() {
+    let app = Fixture::with_space().await;
+    let mut root = admin(&app).await;
+
+    let pasted =
+        "a@example.com, \"Lee, Bo\" <b@example.com>, Cy <c@example.com>\r\nDi Fox\td@example.com";
+    let form = root.open(PAGE).await.form(PAGE);
+    root.submit(&form.fill("email", pasted)).await;
+    assert_eq!(invited(&app).await, ["a", "b", "c", "d"].map(|name| format!("{name}@example.com")));
 }
 
 #[tokio::test]

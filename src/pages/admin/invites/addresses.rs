@@ -1,8 +1,10 @@
 //! Creates an invitation for each address in the form.
 
 use mesto_api::accounts::wire::{account::RoleBody, settings::NewInviteBody};
+use mesto_api::wire::Fields;
 use mesto_booking::model::accounts::invite::{Invite, MAX_INVITE_TTL_MS};
 use mesto_booking::values::instant::DAY_MS;
+use mesto_booking::values::text::Email;
 use mesto_service::use_cases::accounts::invites::NewInvite;
 use mesto_service::use_cases::accounts::sessions::Secret;
 use mesto_service::{Failure, FieldError};
@@ -13,7 +15,6 @@ use crate::{
         inputs::{number, require_valid},
         people::has_account,
     },
-    meetings::pasted_people,
     shared::{
         calls::{read, with_retries},
         form::Form,
@@ -33,20 +34,55 @@ pub(super) struct Invited {
     pub(super) failure: Option<Failure>,
 }
 
-/// The addresses in the form. A text without any is kept, so that it is refused and not dropped.
+/// The addresses in the form, each once.
+///
+/// An invitation lets somebody in, so nothing is guessed. Only the name in `Name <address>` and the
+/// other cells of a spreadsheet's row are dropped. Any other word counts as an address: the typing
+/// error `ann smith@example.com` must not invite `smith@example.com`.
 pub(super) fn addresses(form: &Form) -> Vec<String> {
+    let typed = form.text("email");
     let mut addresses: Vec<String> = Vec::new();
-    for person in pasted_people::requests(&form.text("email")) {
-        let address = person.email.or(person.name).unwrap_or_default();
-        if !addresses.iter().any(|known| known.eq_ignore_ascii_case(&address)) {
-            addresses.push(address);
+    for word in typed.lines().flat_map(cells_with_addresses).flat_map(words_without_names) {
+        if !addresses.iter().any(|known| known.eq_ignore_ascii_case(word)) {
+            addresses.push(word.to_owned());
         }
     }
 
+    // Only an empty field asks for a code that anybody can use.
     if addresses.is_empty() {
         addresses.extend(form.optional("email"));
     }
     addresses
+}
+
+fn cells_with_addresses(line: &str) -> Vec<&str> {
+    let is_row = line.contains('\t') && line.contains('@');
+    let cells = line.split('\t').filter(|cell| !is_row || cell.contains('@'));
+    cells.flat_map(|cell| cell.split(';')).collect()
+}
+
+fn words_without_names(text: &str) -> Vec<&str> {
+    let mut words = Vec::new();
+    for part in text.split('>') {
+        let (before, bracketed) = part.split_once('<').unwrap_or((part, ""));
+        let mut own: Vec<_> =
+            before.split([',', ' ', '\u{a0}']).map(|word| word.trim_matches('"')).collect();
+
+        // The name begins after the last plain address.
+        if !bracketed.is_empty() {
+            let name_starts =
+                own.iter().rposition(|word| word.contains('@')).map_or(0, |at| at + 1);
+            own.truncate(name_starts);
+            own.push(bracketed.trim());
+        }
+        words.extend(own.into_iter().filter(|word| !word.is_empty()));
+    }
+    words
+}
+
+/// The first of several addresses that is none.
+pub(super) fn first_malformed(addresses: &[String]) -> Option<&String> {
+    addresses.iter().find(|address| Fields::new().text::<Email>("/email", address).is_none())
 }
 
 pub(super) async fn invite(admin_ctx: &AdminContext, form: &Form) -> Invited {
@@ -56,7 +92,12 @@ pub(super) async fn invite(admin_ctx: &AdminContext, form: &Form) -> Invited {
         return Invited { created: Vec::new(), left: addresses, failure: Some(failure) };
     }
 
-    // An empty field asks for one code that anybody can use.
+    // A typing error may have split one address into two, so nobody is invited.
+    if let Some(malformed) = first_malformed(&addresses) {
+        let failure = request_of(form, Some(malformed), false).err();
+        return Invited { created: Vec::new(), left: addresses, failure };
+    }
+
     let mut wanted: Vec<_> = addresses.into_iter().map(Some).collect();
     if wanted.is_empty() {
         wanted.push(None);

@@ -45,6 +45,7 @@ plan-cap-none = There is no cap on all hours together.
 invite-emails = Email addresses
 invite-emails-hint = One or several; each is emailed an invitation. Leave blank for a code that anyone can use.
 invite-codes-hint = One or several; you get a code to pass on to each. Leave blank for a code that anyone can use.
+invite-malformed = “{ $text }” is not an email address. Nobody was invited.
 holiday-then-cancel = Save, then cancel them…
 
 ## Today and statistics

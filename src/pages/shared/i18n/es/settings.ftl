@@ -45,6 +45,7 @@ plan-cap-none = No hay tope para el total de horas.
 invite-emails = Direcciones de correo
 invite-emails-hint = Una o varias; cada una recibe una invitación por correo. Sin dirección se crea un código que cualquiera puede usar.
 invite-codes-hint = Una o varias; para cada una se crea un código que hay que hacerle llegar. Sin dirección se crea un código que cualquiera puede usar.
+invite-malformed = «{ $text }» no es una dirección de correo. No se invitó a nadie.
 holiday-then-cancel = Guardar y cancelarlas…
 
 ## Today and statistics
