@@ -157,29 +157,31 @@ fn corrections(view: View<'_>, payer: Payer, month: Month) -> Vec<Line> {
         .all_of(view.store, (month, payer))
         .into_iter()
         .filter(|line| line.corrects.is_none());
-    let invoiced = stored.chain(keys::CORRECTION.all_of(view.store, (month, payer)));
+    let invoiced: Vec<_> =
+        stored.chain(keys::CORRECTION.all_of(view.store, (month, payer))).collect();
 
     let is_by_code = matches!(payer, Payer::Customer(_)) && customer::is_by_code(view, month);
-    let keeps_codes = gate::INVOICES_BY_CODE.is_enabled(view.format);
 
     let mut sums = BTreeMap::new();
-    for (sign, line) in now.map(|line| (1, line)).chain(invoiced.map(|line| (-1, line))) {
+    for (sign, line) in
+        now.map(|line| (1, line)).chain(invoiced.iter().cloned().map(|line| (-1, line)))
+    {
         if line.unit.is_none() {
             continue;
         }
         let used = line.used * sign;
         let overage = line.overage * sign;
-        let code = line.code.clone();
-        let key = (line.item, line.kinds, line.unit, if is_by_code { code.cloned() } else { None });
+        let code = if is_by_code { line.code.cloned() } else { None };
+        let key = (line.item, line.kinds, line.unit, code);
         let sum =
             sums.entry(key).or_insert(Line { used: 0, overage: 0, corrects: Some(month), ..line });
         sum.used += used;
         sum.overage += overage;
+    }
 
-        // The code may have changed since, but the month was invoiced with this one.
-        let was_invoiced = sign < 0;
-        if keeps_codes && was_invoiced && code.is_some() {
-            sum.code = code;
+    if gate::INVOICES_BY_CODE.is_enabled(view.format) && !is_by_code {
+        for sum in sums.values_mut() {
+            keep_invoiced_code(sum, &invoiced);
         }
     }
 
@@ -196,6 +198,21 @@ fn corrections(view: View<'_>, payer: Payer, month: Month) -> Vec<Line> {
         Line { included, former_plan: Added(former_plan.clone()), ..line }
     };
     changed.map(with_amount).collect()
+}
+
+/// Gives a correction the code that its line was invoiced with, which may have changed since.
+fn keep_invoiced_code(correction: &mut Line, invoiced: &[Line]) {
+    let subject = |line: &Line| (line.item, line.kinds, line.unit);
+    let Some(old) = invoiced.iter().find(|line| subject(line) == subject(correction)) else {
+        return;
+    };
+
+    // Hours that are added may be at another desk than the invoiced ones, with another price.
+    let keeps_code =
+        if correction.item.is_priced_by_desk() { correction.used < 0 } else { old.code.is_some() };
+    if keeps_code {
+        correction.code.clone_from(&old.code);
+    }
 }
 
 /// Deletes the stored lines of this month and later ones, for a cluster whose time is set back.

@@ -93,7 +93,7 @@ pub fn lines_of(
     let (lines, rows) = if is_by_code(view, month) {
         lines_by_code(view.store, month, sold)
     } else {
-        lines_by_kind(view, &sold)
+        lines_by_kind(view, month, &sold)
     };
     (!used.is_empty() || !lines.is_empty()).then(|| PayerMonth {
         used,
@@ -139,7 +139,7 @@ fn lines_by_code(store: &dyn Store, month: Month, sold: Vec<ChargedPart>) -> (Ve
 }
 
 /// The rule before format 11: a line of weighted hours for each kind of desk.
-fn lines_by_kind(view: View<'_>, sold: &[ChargedPart]) -> (Vec<Line>, Vec<Row>) {
+fn lines_by_kind(view: View<'_>, month: Month, sold: &[ChargedPart]) -> (Vec<Line>, Vec<Row>) {
     let line = |kind| {
         let of_kind = sold.iter().filter(|part| part.booking.kind == kind);
         let sold_ms: u64 = of_kind.map(ChargedPart::charged_ms).sum();
@@ -147,7 +147,7 @@ fn lines_by_kind(view: View<'_>, sold: &[ChargedPart]) -> (Vec<Line>, Vec<Row>) 
     };
     let mut lines = Vec::from_iter(DeskKind::ALL.into_iter().filter_map(line));
 
-    let mut rows = Rows::new(view.store);
+    let mut rows = Rows::with_codes_of(view.store, month);
     if gate::ITEMISES_STATEMENTS.is_enabled(view.format) {
         for part in sold {
             rows.add_minutes(part, Item::OutsideGuest, part.charged_minutes());

@@ -111,6 +111,24 @@ async fn a_month_that_format_10_closed_is_corrected_by_its_own_rules() {
 }
 
 #[tokio::test]
+async fn hours_at_another_desk_do_not_get_the_code_of_an_older_months_line() {
+    let club = Club::with_front_desk(&[]).await;
+    club.app.replica.set_format(10);
+    let desks = club.add_desks(2).await;
+    club.set_desk(&desks[0], json!({"code": "CHEAP"})).await;
+    club.set_desk(&desks[1], json!({"code": "DEAR"})).await;
+    rent(&club, "Quokka", &desks[0], "03-03", (9, 11)).await;
+    club.go_to("04-02", 9).await;
+    succeeded(club.close("03").await);
+
+    club.app.replica.set_format(11);
+    let guest = json!({"name": "Quokka"});
+    let visit = json!({"user": UserId::NOBODY.to_string(), "guest": guest, "record_visit": true});
+    succeeded(club.staff_books(&desks[1], "03-10", (9, 14), visit).await);
+    assert_eq!(lines(&club, "04").await, ["correction 5"]);
+}
+
+#[tokio::test]
 async fn a_no_show_is_invoiced_where_a_members_is_and_can_be_waived() {
     for (is_charged, wanted) in [(true, &["outside_guest 2"][..]), (false, &[])] {
         let club = Club::with_front_desk(&[]).await;
