@@ -36,7 +36,9 @@ async fn switch_emails(ctx: &PageContext, language: Language) -> Result<(), Fail
         return Ok(());
     };
     let service = ctx.service();
-    let mut preferences = service.preferences(caller, Consistency::LOCAL).await?.value;
+
+    // All preferences are written back, so those of a node that lags would undo a recent change.
+    let mut preferences = service.preferences(caller, Consistency::Linearizable).await?.value;
 
     let of_emails = preferences.language.map(Language::from);
     let follows_pages = of_emails.is_none_or(|own| own == ctx.locale.language);
