@@ -6,7 +6,7 @@ mod arrival;
 pub(super) mod change;
 mod closures;
 mod details;
-mod earlier_form;
+pub(super) mod earlier_form;
 pub(super) mod first;
 pub(super) mod holidays;
 mod hours;

@@ -281,3 +281,19 @@ async fn the_front_desk_blocks_a_floor_but_has_no_page_of_a_place() {
     assert_eq!(desk.submit(&on_day(form, "2026-03-04")).await.status, 303);
     assert_eq!(blocks(&club).await.len(), 1);
 }
+
+#[tokio::test]
+async fn an_earlier_releases_room_form_comes_back_whole() {
+    let club = Club::new(&[]).await;
+    let mut root = admin(&club.app).await;
+    let action = format!("/admin/desks/{}", club.room);
+
+    let mut form = root.open(&format!("{PLACES}/{}", club.room)).await.form_with(&action, "code");
+    form.fields.retain(|(name, _)| name != "fold");
+    let form = form.fill("description", "Bright").fill("code", "OAK");
+    let refused = root.submit(&form.fill("charge_percent", "99999")).await;
+    let saved = root.submit(&refused.form(&action).fill("charge_percent", "200")).await;
+
+    let page = root.follow(&saved).await.words();
+    assert!(["Bright", "OAK", "Double"].iter().all(|said| page.contains(said)), "{page}");
+}

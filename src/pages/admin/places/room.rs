@@ -30,6 +30,7 @@ use crate::{
         inputs::{number, require_valid},
         memberships::dates,
         room_rules,
+        spaces::earlier_form,
     },
     meetings::public,
     rooms,
@@ -299,6 +300,11 @@ pub(in crate::admin) async fn save(
         Ok(_) => Ok(Notice::new(ctx.locale.t("done-details")).at(ctx, &super::path(space, id), "")),
         Err(failure) => {
             let problem = form_problem(failure, ctx, form)?;
+            // An earlier release's form has the fields of every fold.
+            if !form.has(FOLD) {
+                return Ok(earlier_form::refused(ctx, form, &problem, None));
+            }
+
             let refused = Refused { fold: fold_of(form), form, problem: &problem };
             place::render(&admin_ctx, space, id, Some(refused)).await
         }

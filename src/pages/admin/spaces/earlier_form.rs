@@ -19,7 +19,7 @@ use crate::{
 };
 
 /// Renders the page. `warning` takes the place of the alert about the problem.
-pub(super) fn refused(
+pub(in crate::admin) fn refused(
     ctx: &PageContext,
     form: &Form,
     problem: &Problem,
@@ -69,6 +69,9 @@ fn field(locale: &Locale, name: &str) -> Field {
 
     match name {
         "closures" => Field::textarea(name, locale.t("holidays"), 4).errors_by_line(),
+        "description" => Field::textarea(name, locale.t("description"), 3),
+        "charge_percent" => Field::text(name, locale.t("room-weight")),
+        "code" => Field::text(name, locale.t("invoice-code")),
         "name" => Field::text(name, locale.t("place-name")),
         "address" => Field::text(name, locale.t("space-address")),
         "slug" => Field::text(name, locale.t("space-slug")).hint(locale.t("space-slug-hint")),
