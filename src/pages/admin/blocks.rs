@@ -141,7 +141,9 @@ pub(crate) async fn create(
 ) -> PageResult {
     let ctx = &staff_ctx.ctx;
     match block(&staff_ctx, &space, &form).await {
-        Ok(Outcome::Blocked) => Ok(done(ctx, "blocked").at(ctx, &list_path(&space), "")),
+        Ok(Outcome::Blocked(cancelled)) => {
+            Ok(blocked_notice(ctx, cancelled).at(ctx, &list_path(&space), ""))
+        }
         Ok(Outcome::InTheWay(bookings)) => {
             list_page(&staff_ctx, &space, None, Input::InTheWay(&form, &bookings)).await
         }
@@ -150,6 +152,17 @@ pub(crate) async fn create(
             list_page(&staff_ctx, &space, None, Input::Refused(&form, &problem)).await
         }
     }
+}
+
+/// It counts the cancelled bookings, since one may have been made after they were listed.
+fn blocked_notice(ctx: &PageContext, cancelled: Option<u32>) -> Notice {
+    let Some(count) = cancelled.filter(|count| *count > 0) else {
+        return done(ctx, "blocked");
+    };
+
+    let locale = &ctx.locale;
+    let cancelled = locale.t_with("cleared", &[("count", count.into())]);
+    Notice::new(format!("{} {cancelled}", locale.t("admin-done-blocked"))).named("blocked")
 }
 
 async fn block(staff_ctx: &StaffContext, space: &str, form: &Form) -> Result<Outcome, Failure> {
@@ -175,7 +188,7 @@ async fn block(staff_ctx: &StaffContext, space: &str, form: &Form) -> Result<Out
 
     let write = form.write();
     with_retries(|| service.create_block(staff, &write, space, wanted.clone())).await?;
-    Ok(Outcome::Blocked)
+    Ok(Outcome::Blocked(None))
 }
 
 /// Removes a block, and the other parts of its outage.

@@ -241,7 +241,7 @@ async fn a_floors_bookings_are_shown_before_it_is_blocked() {
     assert!(blocks(&club).await.is_empty());
 
     let blocked = root.submit(&asked.form(BLOCKS).fill("cancel", "yes")).await;
-    assert_eq!(blocked.status, 303);
+    assert!(root.follow(&blocked).await.words().contains("1 booking cancelled."));
     assert!(club.active("anna").await.is_empty());
 }
 

@@ -16,7 +16,8 @@ use crate::{
 };
 
 pub(super) enum Outcome {
-    Blocked,
+    /// With the number of cancelled bookings, if that is known.
+    Blocked(Option<u32>),
     /// Nothing is saved, because staff have not seen these bookings yet.
     InTheWay(Vec<Markup>),
 }
@@ -53,6 +54,6 @@ pub(super) async fn close(
     }
 
     let write = form.write();
-    with_retries(|| ctx.service().bulk_cancel(staff, &write, wanted.clone())).await?;
-    Ok(Outcome::Blocked)
+    let closed = with_retries(|| ctx.service().bulk_cancel(staff, &write, wanted.clone())).await?;
+    Ok(Outcome::Blocked(Some(closed.value.cancelled)))
 }

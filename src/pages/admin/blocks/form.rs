@@ -143,7 +143,7 @@ fn frame(
                 input type="hidden" name=(LISTED_FOR) value=(extent(input.form()));
                 // Enter presses the first button, which must not be the one that cancels.
                 div.buttons {
-                    button { (locale.t("block-try-again")) }
+                    button { (locale.t("block-these-times")) }
                     button.danger name=(CANCEL) value="yes" { (locale.t("block-cancel-bookings")) }
                 }
             } @else {
