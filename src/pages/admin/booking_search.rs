@@ -24,7 +24,7 @@ type Found = Read<(Vec<ListedBooking>, Option<Next>)>;
 /// Fails with `NotFound("user")` for an address that neither an account nor a guest has.
 pub(super) async fn find(staff_ctx: &StaffContext, wanted: &BookingList) -> Result<Found, Failure> {
     let Some(typed) = wanted.user.as_deref() else {
-        return list(staff_ctx, wanted).await;
+        return collect(staff_ctx, wanted.clone(), None).await;
     };
 
     let user = picker::resolve_filter(&staff_ctx.ctx, typed).await?;
@@ -43,7 +43,9 @@ pub(super) async fn find(staff_ctx: &StaffContext, wanted: &BookingList) -> Resu
         return of_member;
     }
 
-    let found = search(staff_ctx, wanted, &Search::new(typed)).await?;
+    // No index has the names of guests, so this goes through everybody's bookings.
+    let all = BookingList { user: None, ..wanted.clone() };
+    let found = collect(staff_ctx, all, Some(&Search::new(typed))).await?;
     let is_nothing = matches!(&found.indexed.value, (listed, None) if listed.is_empty());
     if is_nothing && typed.contains('@') { of_member } else { Ok(found) }
 }
@@ -53,28 +55,34 @@ async fn list(staff_ctx: &StaffContext, wanted: &BookingList) -> Result<Found, F
     read(|consistency| ctx.service().list_bookings(staff, consistency, wanted)).await
 }
 
-/// Goes through everybody's bookings, since no index has the names of guests.
-async fn search(
+/// Reads on until a page is full. One read examines a bounded number of bookings, and may find none
+/// although older ones match.
+async fn collect(
     staff_ctx: &StaffContext,
-    wanted: &BookingList,
-    words: &Search,
+    mut wanted: BookingList,
+    words: Option<&Search>,
 ) -> Result<Found, Failure> {
-    let mut all = BookingList { user: None, limit: MAX_PAGE_ITEMS, ..wanted.clone() };
-    let mut found = list(staff_ctx, &all).await?;
+    let page_size = wanted.limit;
+    if words.is_some() {
+        wanted.limit = MAX_PAGE_ITEMS;
+    }
+    let is_match = |listed: &ListedBooking| words.is_none_or(|words| listed.is_found_by(words));
+
+    let mut found = list(staff_ctx, &wanted).await?;
     let (matches, next) = &mut found.indexed.value;
-    matches.retain(|listed| listed.is_found_by(words));
+    matches.retain(is_match);
 
     for _ in 1..MAX_SEARCHED_PAGES {
         let Some(cursor) = *next else {
             break;
         };
-        if matches.len() >= wanted.limit {
+        if matches.len() >= page_size {
             break;
         }
-        all.order = all.order.continued(cursor);
+        wanted.order = wanted.order.continued(cursor);
 
-        let (page, after) = list(staff_ctx, &all).await?.indexed.value;
-        matches.extend(page.into_iter().filter(|listed| listed.is_found_by(words)));
+        let (page, after) = list(staff_ctx, &wanted).await?.indexed.value;
+        matches.extend(page.into_iter().filter(is_match));
         *next = after;
     }
     Ok(found)

@@ -199,6 +199,9 @@ pub(crate) async fn list(staff_ctx: StaffContext, RawQuery(query): RawQuery) -> 
         @if spaces.is_empty() {
             (empty::no_spaces(ctx))
         }
+        @else if listed.is_empty() && next.is_some() {
+            p.lead { (locale.t("bookings-none-so-far")) }
+        }
         @else if listed.is_empty() {
             p.lead { (locale.t(if is_unknown_user { "user-unknown" } else { "empty-bookings" })) }
         }

@@ -60,3 +60,7 @@ attention-without-plan = { $count ->
     } keinen Tarif und kein Monatslimit
 recent-days = Gebuchte Plätze und Räume pro Tag
 occupancy-today = Heute gebuchte oder feste Plätze: { $share } % · { $taken } von { $all }
+
+## The list of bookings
+
+bookings-none-so-far = Bisher kein Treffer. „Mehr anzeigen“ sucht weiter.

@@ -60,3 +60,7 @@ attention-without-plan = { $count ->
     }
 recent-days = Desks and rooms booked each day
 occupancy-today = Desks booked or assigned today: { $share }% · { $taken } of { $all }
+
+## The list of bookings
+
+bookings-none-so-far = No match so far. Show more to search further.

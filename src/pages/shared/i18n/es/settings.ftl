@@ -60,3 +60,7 @@ attention-without-plan = { $count ->
     } plan ni límite mensual
 recent-days = Puestos y salas reservados cada día
 occupancy-today = Puestos reservados o asignados hoy: { $share } % · { $taken } de { $all }
+
+## The list of bookings
+
+bookings-none-so-far = Nada por ahora. Muestra más para seguir buscando.

@@ -60,3 +60,7 @@ attention-without-plan = { $count ->
     } ni formule ni limite mensuelle
 recent-days = Postes et salles réservés par jour
 occupancy-today = Postes réservés ou attribués aujourd’hui : { $share } % · { $taken } sur { $all }
+
+## The list of bookings
+
+bookings-none-so-far = Aucun résultat pour l’instant. Affichez la suite pour chercher plus loin.

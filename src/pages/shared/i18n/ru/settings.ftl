@@ -62,3 +62,7 @@ attention-failed-webhooks = Вебхук не доставляется
 attention-without-plan = Участников без тарифа и месячного лимита: { $count }
 recent-days = Забронировано столов и переговорных по дням
 occupancy-today = Занято или закреплено столов сегодня: { $share } % · { $taken } из { $all }
+
+## The list of bookings
+
+bookings-none-so-far = Пока ничего не найдено. Покажите ещё, чтобы искать дальше.
