@@ -314,7 +314,7 @@ pub(super) fn who(ctx: &PageContext, listed: &ListedBooking) -> Markup {
                         None if details.booking.approval.is_some() => {
                             (ctx.locale.t("request-of-public"))
                         }
-                        None => (ctx.locale.t("walk-in")),
+                        None => (ctx.locale.t("outside-customer")),
                     }
                 }
                 @if let Some(email) =

@@ -95,6 +95,7 @@ pub(super) fn add(screen: &TodayView<'_>, sent: Option<(&Form, &Problem)>) -> Ma
                 }
                 div.other-ways {
                     a href=(screen.book_url(None)) { (ctx.locale.t("book-for")) }
+                    a href=(screen.book_url(Some(("for", "customer".to_owned())))) { (ctx.locale.t("book-for-customer")) }
                     (guest_link(ctx, space, None, None))
                     (visitors::link(ctx, space))
                     (waitlist::link(screen))

@@ -280,14 +280,11 @@ impl TodayView<'_> {
         params.url()
     }
 
-    /// The address of the form that books for a member on this day.
-    fn book_url(&self, user: Option<String>) -> String {
-        let date = self.params.date.map(|date| date.to_string());
+    /// The address of the staff's booking form for this day. `whom` is the field that says for whom.
+    fn book_url(&self, whom: Option<(&'static str, String)>) -> String {
+        let date = self.params.date.map(|date| ("date", date.to_string()));
         let path = format!("/admin/spaces/{}/book", self.params.space);
-        links::with_given(
-            &path,
-            [("user", user.unwrap_or_default()), ("date", date.unwrap_or_default())],
-        )
+        links::with_given(&path, whom.into_iter().chain(date))
     }
 
     /// The part of the page that its script updates.

@@ -88,7 +88,7 @@ fn fold(screen: &TodayView<'_>, listed: &ListedBooking, group: Group) -> Markup 
         facts.push(match &listed.user {
             Some(host) => naming_host(screen, "guest-of", host),
             None if booking.approval.is_some() => locale.t("request-of-public"),
-            None => locale.t("walk-in"),
+            None => locale.t("outside-customer"),
         });
     }
     if let Some(at) = booking.checked_in_at {

@@ -64,3 +64,5 @@ occupancy-today = Heute gebuchte oder feste Plätze: { $share } % · { $taken } 
 ## The list of bookings
 
 bookings-none-so-far = Bisher kein Treffer. „Mehr anzeigen“ sucht weiter.
+outside-customer = Externer Kunde
+book-for-customer = Für externe Kunden buchen

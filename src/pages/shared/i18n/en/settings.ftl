@@ -64,3 +64,5 @@ occupancy-today = Desks booked or assigned today: { $share }% · { $taken } of {
 ## The list of bookings
 
 bookings-none-so-far = No match so far. Show more to search further.
+outside-customer = Outside customer
+book-for-customer = Book for an outside customer

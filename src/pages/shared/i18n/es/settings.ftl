@@ -64,3 +64,5 @@ occupancy-today = Puestos reservados o asignados hoy: { $share } % · { $taken }
 ## The list of bookings
 
 bookings-none-so-far = Nada por ahora. Muestra más para seguir buscando.
+outside-customer = Cliente externo
+book-for-customer = Reservar para un cliente externo

@@ -64,3 +64,5 @@ occupancy-today = Postes réservés ou attribués aujourd’hui : { $share } % �
 ## The list of bookings
 
 bookings-none-so-far = Aucun résultat pour l’instant. Affichez la suite pour chercher plus loin.
+outside-customer = Client externe
+book-for-customer = Réserver pour un client externe

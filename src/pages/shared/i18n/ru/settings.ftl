@@ -66,3 +66,5 @@ occupancy-today = Занято или закреплено столов сего
 ## The list of bookings
 
 bookings-none-so-far = Пока ничего не найдено. Покажите ещё, чтобы искать дальше.
+outside-customer = Внешний клиент
+book-for-customer = Забронировать для внешнего клиента
