@@ -32,7 +32,6 @@ pub(crate) fn warning(
         section.narrow #affected {
             h1 { (locale.t("affected-title")) }
             p { (explanation(ctx)) }
-            (list(&lines(ctx, affected)))
 
             form.actions method="post" action=(form.path()) data-send {
                 input type="hidden" name="form" value=(ctx.csrf_token());
@@ -44,6 +43,7 @@ pub(crate) fn warning(
                 (holidays::cancel_button(ctx, form))
                 a.button data-back hidden href=(ctx.back()) { (locale.t("back")) }
             }
+            (list(&lines(ctx, affected)))
         }
     };
 

@@ -39,8 +39,15 @@ document.addEventListener("submit", ({ target }) => {
   for (const { field, key } of keptFields()) {
     if (field.form !== target && isEdited(field)) edits.set(key, isCheckbox(field) ? String(field.checked) : field.value);
     else edits.delete(key);
+    // Back from a question brings this very page back.
+    if (edits.has(key) && field.form?.matches(".settings")) markUnsaved(field);
   }
   sessionStorage.setItem(PLACE, JSON.stringify({ path: location.pathname, top: scrollY, content: contentTop(), inner, typed: [...edits] }));
+});
+
+// A button that goes on to another page would drop the edits. It then only saves, which leads back to them.
+document.addEventListener("click", ({ target }) => {
+  if (edits.size && target instanceof Element) target.closest("[data-leads-away]")?.removeAttribute("name");
 });
 
 /**
@@ -48,11 +55,13 @@ document.addEventListener("submit", ({ target }) => {
  * @param {HTMLElement} field
  */
 function markUnsaved(field) {
+  const holder = field.closest(".field") ?? field.parentElement;
+  if (holder?.querySelector(":scope > .unsaved")) return;
+
   const remark = document.createElement("p");
-  remark.className = "wrong";
+  remark.className = "wrong unsaved";
   remark.textContent = words.unsaved;
-  (field.closest(".field") ?? field.parentElement)?.append(remark);
-  field.closest("details")?.setAttribute("open", "");
+  holder?.append(remark);
 }
 
 function restorePlace() {
@@ -65,7 +74,9 @@ function restorePlace() {
     if (value === undefined || (field instanceof HTMLSelectElement && [...field.options].every((it) => it.value !== value))) continue;
     if (isCheckbox(field)) field.checked = value === "true";
     else field.value = value;
-    if (isEdited(field)) markUnsaved(field);
+    if (!isEdited(field)) continue;
+    markUnsaved(field);
+    field.closest("details")?.setAttribute("open", "");
   }
   const message = document.querySelector(".toast");
   if (!message) return;

@@ -1,6 +1,6 @@
 // The owner's settings: each page is short when it opens, and common changes take few clicks from Today.
 import assert from "node:assert/strict";
-import { ADMIN, api, clean, looked, person, report, signIn, token } from "../lib.mjs";
+import { ADMIN, api, clean, day, looked, person, report, signIn, somebody, token } from "../lib.mjs";
 
 const SCREEN = { width: 1366, height: 800 };
 const MAX_CLICKS = 6;
@@ -56,6 +56,33 @@ export const journeys = {
     await holiday.locator("[name=remove]").dispatchEvent("click");
     await holiday.waitFor({ state: "detached" });
     clean(page);
+  },
+
+  async "unsaved hours stay marked through the question about a booked holiday"() {
+    const admin = await token(ADMIN);
+    const hours = Object.fromEntries(["mon", "tue", "wed", "thu", "fri", "sat", "sun"].map((name) => [name, [["08:00", "18:00"]]]));
+    const halls = [{ name: "Hall", plan: { width: 900, height: 600 }, desks: [{ label: "A", x: 200, y: 300 }] }];
+    const body = { slug: "unsaved", name: "Zz unsaved", time_zone: "UTC", slot_minutes: 60, opening_hours: hours, halls };
+    const [desk] = (await api("PUT", "/admin/spaces/unsaved", { token: admin, body })).halls[0].desks;
+    const booking = { desk: desk.id, starts_at: `${day(3)}T09:00:00Z`, ends_at: `${day(3)}T10:00:00Z` };
+    await api("POST", "/bookings", { token: await token(await somebody()), body: booking });
+
+    const page = await owner();
+    const closes = page.locator("[name='hours/sat/0/closes']");
+    const mark = page.locator("#hours").getByText("Not saved yet");
+    await page.goto("/admin/spaces/unsaved");
+    await closes.selectOption("22:00");
+    await page.click("#add-holiday > summary");
+    await page.locator("#add-holiday").getByLabel("First day").fill(day(3));
+    await page.click("#add-holiday button.main");
+    await page.click("#affected a[data-back]");
+    await mark.waitFor();
+
+    await page.click("#add-holiday button.main");
+    await page.click("#affected [data-leads-away]");
+    await page.waitForURL(/unsaved\?done=saved/);
+    await mark.waitFor();
+    assert.equal(await closes.inputValue(), "22:00");
   },
 
   async "no page is longer than a screen and a half when it opens"() {

@@ -276,7 +276,7 @@ pub(super) fn removal_notice(ctx: &PageContext, form: &Form) -> Option<Notice> {
 pub(in crate::admin) fn cancel_button(ctx: &PageContext, form: &Form) -> Markup {
     html! {
         @if form.text(tabs::PART) == PART {
-            button name=(THEN_CANCEL) value="yes" { (ctx.locale.t("holiday-then-cancel")) }
+            button name=(THEN_CANCEL) value="yes" data-leads-away { (ctx.locale.t("holiday-then-cancel")) }
         }
     }
 }
