@@ -8,7 +8,7 @@ use super::{
 };
 use crate::api::{
     club::{Club, email, local, succeeded},
-    fixture::{Response, get},
+    fixture::{OPERATOR, Response, get},
 };
 
 const PLACES: &str = "/admin/spaces/berlin/places";
@@ -296,4 +296,32 @@ async fn an_earlier_releases_room_form_comes_back_whole() {
 
     let page = root.follow(&saved).await.words();
     assert!(["Bright", "OAK", "Double"].iter().all(|said| page.contains(said)), "{page}");
+}
+
+#[tokio::test]
+async fn a_new_room_gets_a_free_position_and_the_limits_that_all_rooms_share() {
+    let club = Club::new(&["anna"]).await;
+    let mut root = admin(&club.app).await;
+    let new = format!("/admin/spaces/berlin/halls/{}/desks/new/edit", hall_of(&club).await);
+    let mut add_room = async |label: &str| {
+        let form = root.open(&format!("{new}?kind=room")).await.form(&new);
+        assert_eq!(root.submit(&form.fill("label", label)).await.status, 303);
+
+        let space = club.app.succeeds(get("/api/v1/spaces/berlin").token(OPERATOR)).await;
+        let places = space["halls"][0]["desks"].as_array().expect("a list");
+        places.iter().find(|place| place["label"] == label).expect("the room").clone()
+    };
+
+    let elm = add_room("Elm").await;
+    let elm_id = elm["id"].as_str().expect("an id");
+    club.change(&format!("desks/{elm_id}"), json!({"rules": {"longest_slots": 2}})).await;
+    let own = json!({"rules": {"longest_slots": 2, "minimum_notice_minutes": 10_000}});
+    club.change(&format!("desks/{}", club.room), own).await;
+    let kiln = add_room("Kiln").await;
+    assert_ne!([&kiln["x"], &kiln["y"]], [&elm["x"], &elm["y"]]);
+
+    let kiln = kiln["id"].as_str().expect("an id");
+    let too_long = club.try_book("anna", kiln, "03-03", (9, 12)).await;
+    assert!(too_long.status.is_client_error(), "{too_long:?}");
+    club.book("anna", kiln, "03-03", (9, 11)).await;
 }

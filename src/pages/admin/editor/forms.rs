@@ -15,10 +15,12 @@ use mesto_booking::model::spaces::layout::{
 use mesto_booking::values::format::Added;
 use mesto_booking::values::text::Amenity;
 use mesto_service::shared::text;
+use mesto_service::use_cases::imports::layout::free_position;
 use mesto_service::use_cases::spaces::floors::Floor;
 use mesto_service::{Failure, FieldError};
 
 use super::hall_path;
+use crate::admin::room_rules;
 use crate::{
     PageError, PageResult,
     admin::{
@@ -92,7 +94,11 @@ pub(crate) async fn save_desk(
     };
 
     let Err(failure) = saved else {
-        // A new desk stands in the middle of the plan, from where it is to be moved.
+        if old.is_none() {
+            room_rules::shared::give_to_new_rooms(&admin_ctx, &form, floor).await?;
+        }
+
+        // A new desk is shown on the plan, where it can be moved.
         let next =
             old.map_or_else(|| hall_path(&space, &hall), |desk| places::path(&space, desk.id));
         return Ok(done(ctx, "saved").at(ctx, &next, ""));
@@ -283,10 +289,12 @@ async fn new_desk_page(
     let hall = &found.indexed.value.hall;
 
     let draft = Draft::new(ctx, sent);
+    let middle = Point { x: hall.plan.width / 2, y: hall.plan.height / 2 };
+    let position = free_position(&hall.plan, &found.indexed.value.desks, kind).unwrap_or(middle);
     let values = Values::from([
         ("kind", kind.name().to_owned()),
-        ("x", (hall.plan.width / 2).to_string()),
-        ("y", (hall.plan.height / 2).to_string()),
+        ("x", position.x.to_string()),
+        ("y", position.y.to_string()),
     ]);
     let fields = DeskFields { ctx, draft, hall, values };
 

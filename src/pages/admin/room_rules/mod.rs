@@ -2,6 +2,7 @@
 //!
 //! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
+pub(super) mod shared;
 mod subject;
 
 use axum::extract::Path;

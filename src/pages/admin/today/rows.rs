@@ -158,7 +158,7 @@ pub(super) fn member(screen: &TodayView<'_>, member: &SuggestedPerson) -> Markup
     html! {
         li id=(member.id) {
             a href={ "/admin/users/" (member.id) } { (person(&member.name, &html! {}, &line)) }
-            a.button href=(screen.book_url(email)) aria-label={ (book) ": " (member.name) } {
+            a.button href=(screen.book_url(email.map(|email| ("user", email)))) aria-label={ (book) ": " (member.name) } {
                 (book)
             }
         }

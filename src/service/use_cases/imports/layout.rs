@@ -1,7 +1,7 @@
 //! Automatic layout: places desks that have no position in rows, beside the existing contents of a
 //! floor plan.
 
-use mesto_booking::model::spaces::layout::{DeskKind, FloorPlan, MAX_PLAN_SIDE, Point, Size};
+use mesto_booking::model::spaces::layout::{Desk, DeskKind, FloorPlan, MAX_PLAN_SIDE, Point, Size};
 
 /// The free space around a desk, in plan units.
 const GAP: i32 = 40;
@@ -84,6 +84,17 @@ pub(super) fn lay_out(plan: &mut FloorPlan, desks: &[Area], kinds: &[DeskKind]) 
         Area::of_desk(*at, *kind, None, 0).fit_on(plan);
     }
     placed
+}
+
+/// A position for one more place that overlaps nothing, if the plan has one as it is.
+#[must_use]
+pub fn free_position(plan: &FloorPlan, desks: &[Desk], kind: DeskKind) -> Option<Point> {
+    let area =
+        |desk: &Desk| Area::of_desk(desk.at, desk.kind(), desk.size.get(), desk.rotation_degrees);
+    let in_use: Vec<_> = desks.iter().filter(|desk| !desk.is_archived()).map(area).collect();
+
+    let position = lay_out(&mut plan.clone(), &in_use, &[kind]).pop()?;
+    (position.x < plan.width && position.y < plan.height).then_some(position)
 }
 
 /// As many positions as fit, from left to right and from top to bottom.

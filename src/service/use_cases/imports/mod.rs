@@ -17,7 +17,7 @@ mod bookings;
 mod desks;
 pub mod file;
 pub mod invitations;
-mod layout;
+pub mod layout;
 mod member_dates;
 mod members;
 mod names;
