@@ -1,7 +1,7 @@
 //! The subjects of the settings page: for each its saved state in words, and its fields.
 
 use maud::{Markup, html};
-use mesto_api::accounts::wire::settings::{RegistrationBody, SettingsBody};
+use mesto_api::accounts::wire::settings::{PolicyBody, RegistrationBody, SettingsBody};
 use mesto_booking::Instant;
 use mesto_booking::model::legal_links::LegalPage;
 use mesto_booking::model::memberships::plan::MembershipPlan;
@@ -132,10 +132,14 @@ fn policy_name(registration: &RegistrationBody) -> &'static str {
 
 fn joining_state(ctx: &PageContext, body: &SettingsBody) -> String {
     let locale = &ctx.locale;
-    let message = format!("joining-{}", policy_name(&body.registration));
+    let message = match body.registration.policy {
+        PolicyBody::Open => "joining-open",
+        PolicyBody::Invitation => "joining-invitation",
+        PolicyBody::Domains => "joining-domains",
+    };
     let domains = body.registration.domains.join(", ");
 
-    let mut sentences = vec![locale.t_with(&message, &[("domains", domains.into())])];
+    let mut sentences = vec![locale.t_with(message, &[("domains", domains.into())])];
     sentences.extend(body.verify_email.then(|| locale.t("joining-verified")));
     sentences.join(" ")
 }
@@ -225,18 +229,29 @@ fn retention_state(ctx: &PageContext, body: &SettingsBody) -> String {
 
 fn retention_fields(view: &SettingsView<'_>, body: &SettingsBody, draft: Draft<'_>) -> Markup {
     let locale = &view.ctx.locale;
-    let names_days = view.settings.invoice_names_days.get();
-    let periods = [
-        ("guest_retention_days", "settings-guest-days", Some(body.guest_retention_days)),
-        ("anonymize_after_days", "settings-anonymize", body.anonymize_after_days),
-        ("invoice_names_days", "settings-invoice-names", names_days),
-    ];
+    let days = |name: &str, label: &str, hint: &str, stored: Option<u16>| {
+        let field = Field::input("number", name, locale.t(label)).hint(locale.t(hint));
+        draft.field(field, &stored.map(|days| days.to_string()).unwrap_or_default())
+    };
 
     html! {
-        @for (name, label, stored) in periods {
-            @let hint = locale.t(&format!("{label}-hint"));
-            @let field = Field::input("number", name, locale.t(label)).hint(hint);
-            (draft.field(field, &stored.map(|days| days.to_string()).unwrap_or_default()))
-        }
+        (days(
+            "guest_retention_days",
+            "settings-guest-days",
+            "settings-guest-days-hint",
+            Some(body.guest_retention_days),
+        ))
+        (days(
+            "anonymize_after_days",
+            "settings-anonymize",
+            "settings-anonymize-hint",
+            body.anonymize_after_days,
+        ))
+        (days(
+            "invoice_names_days",
+            "settings-invoice-names",
+            "settings-invoice-names-hint",
+            view.settings.invoice_names_days.get(),
+        ))
     }
 }
