@@ -164,7 +164,8 @@ const { error } = await travel("pictures", async () => {
     const admin = await person({ language });
     await admin.setViewportSize({ width: 1366, height: 800 });
     await signIn(admin, ADMIN);
-    for (const [name, path] of [["today", "/admin/today?space=foundry"], ["people", "/admin/users"], ["statement", "/admin/statement"]]) {
+    const pages = { today: "/admin/today?space=foundry", people: "/admin/users", statement: "/admin/statement", rooms: "/admin/spaces/foundry/places" };
+    for (const [name, path] of Object.entries(pages)) {
       await admin.goto(path);
       await save(admin, name + suffix);
     }

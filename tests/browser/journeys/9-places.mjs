@@ -36,9 +36,8 @@ async function fromToday(page, slug) {
   await click(page.locator("nav.sections").getByRole("link", { name: "Rooms and desks" }));
   await page.waitForURL(/\/places$/);
 
-  // The journeys share a cluster. An owner with one space has no such choice to make, so it is not counted.
-  await page.locator(".page-head").getByRole("link", { name: `Space ${slug}`, exact: true }).click();
-  await page.waitForURL(new RegExp(`/${slug}/places`));
+  // The journeys share a cluster, so that link may lead to another space. With one space it leads here.
+  await page.goto(`/admin/spaces/${slug}/places`);
   return click;
 }
 

@@ -116,7 +116,7 @@ async fn hours_at_another_desk_do_not_get_the_code_of_an_older_months_line() {
     club.app.replica.set_format(10);
     let desks = club.add_desks(2).await;
     club.set_desk(&desks[0], json!({"code": "CHEAP"})).await;
-    club.set_desk(&desks[1], json!({"code": "DEAR"})).await;
+    club.set_desk(&desks[1], json!({"code": "COSTLY"})).await;
     rent(&club, "Quokka", &desks[0], "03-03", (9, 11)).await;
     club.go_to("04-02", 9).await;
     succeeded(club.close("03").await);
