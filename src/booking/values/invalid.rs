@@ -203,6 +203,20 @@ pub enum Invalid {
         "this change can no longer be undone: it is over 12 hours old, or the terms have changed again"
     )]
     TooLateToUndo,
+    #[error("a price is from 0 to one billion")]
+    Price,
+    #[error("the price list holds at most 2000 prices, earlier ones included")]
+    Prices,
+    #[error("an invoice is due in 0 to 365 days")]
+    DueDays,
+    #[error("a quantity is from 0.01 to 10000")]
+    ExtraQuantity,
+    #[error("a payer has at most 200 extras in a month, and 200 monthly ones")]
+    Extras,
+    #[error("this booking no longer names anybody who could be invoiced")]
+    ExtraWithoutPayer,
+    #[error("only an extra of a member or a team can be monthly")]
+    MonthlyExtra,
 }
 
 impl Invalid {
@@ -256,7 +270,12 @@ impl Invalid {
             Invalid::NoMembershipChange | Invalid::CorrectionOfGuest | Invalid::MembershipEnded => {
                 "user"
             }
-            Invalid::NotPaused => "from",
+            Invalid::NotPaused | Invalid::MonthlyExtra => "from",
+            Invalid::Price => "amount",
+            Invalid::Prices | Invalid::Extras => "code",
+            Invalid::DueDays => "due_days",
+            Invalid::ExtraQuantity => "quantity",
+            Invalid::ExtraWithoutPayer => "booking",
             Invalid::TooLateToUndo => "change",
             Invalid::CorrectionAhead => "ends_at",
             Invalid::ChargePercent => "charge_percent",

@@ -11,6 +11,7 @@ pub mod instant;
 pub(crate) mod invalid;
 pub mod language;
 pub mod meter;
+pub mod money;
 pub mod month;
 pub(crate) mod named;
 pub mod secret;
