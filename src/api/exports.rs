@@ -1,4 +1,5 @@
-//! The endpoint that exports members, desks, bookings, usage and the statement as CSV or XLSX.
+//! The endpoint that exports members, desks, bookings, usage, the statement and draft invoices as
+//! CSV or XLSX.
 
 use std::sync::Arc;
 
@@ -19,6 +20,9 @@ use crate::{
     response::Download,
 };
 
+/// With this many parts, the invoices have more rows than a file.
+const MAX_PARTS: u64 = 2_000;
+
 #[derive(Debug)]
 pub(crate) struct ExportQuery {
     format: ExportFormat,
@@ -34,6 +38,8 @@ impl Parameters for ExportQuery {
         ("until", false),
         ("month", false),
         ("payer", false),
+        ("fees", false),
+        ("part", false),
     ];
 
     fn take(query: &mut RawQuery) -> Result<Self, Problem> {
@@ -51,12 +57,21 @@ impl Parameters for ExportQuery {
             return Err(bad_query("until", "it must not be before from"));
         }
 
+        let without_fees = match query.one("fees").as_deref() {
+            None | Some("true") => false,
+            Some("false") => true,
+            Some(_) => return Err(bad_query("fees", "it must be true or false")),
+        };
+        let part = query.number("part", 1..=MAX_PARTS)?.and_then(|it| usize::try_from(it).ok());
+
         let selection = Selection {
             space: query.one("space"),
             from,
             until,
             month: crate::memberships::month(query)?,
             payer,
+            without_fees,
+            part,
         };
         Ok(Self { format, selection })
     }
@@ -109,6 +124,7 @@ fn take_date(query: &mut RawQuery, name: &str) -> Result<Option<Date>, Problem> 
 /// Members, desks, bookings, usage or a month's statement as a file for a spreadsheet, with names rather than ids. The first three can be imported again.
 /// Times are each space's local time. Cancelled bookings and no-shows are left out. The statement is for invoicing: it has one line
 /// for each plan, allowance and pass, in hours and days. `charges` is the statement itemised by booking, and its rows add up to it.
+/// `invoices` has a row for each line that is owed, with its price, in the columns of Xero's template for sales invoices.
 #[utoipa::path(
     get,
     path = "/api/v1/admin/exports/{list}",
@@ -118,8 +134,8 @@ fn take_date(query: &mut RawQuery, name: &str) -> Result<Option<Date>, Problem> 
         (
             "list" = String,
             Path,
-            description = "`members`, `desks`, `bookings`, `usage`, `statement` or `charges`",
-            pattern = "^(members|desks|bookings|usage|statement|charges)$",
+            description = "`members`, `desks`, `bookings`, `usage`, `statement`, `charges` or `invoices`",
+            pattern = "^(members|desks|bookings|usage|statement|charges|invoices)$",
         ),
         (
             "format" = Option<String>,
@@ -154,13 +170,26 @@ fn take_date(query: &mut RawQuery, name: &str) -> Result<Option<Date>, Problem> 
         (
             "payer" = Option<String>,
             Query,
-            description = "Only this payer of the statement or of the charges, by id",
+            description = "Only this payer of the statement, the charges or the invoices, by id",
+        ),
+        (
+            "fees" = Option<bool>,
+            Query,
+            description = "With `false`, the invoices leave out plans, teams, desks and monthly \
+                extras",
+        ),
+        (
+            "part" = Option<u32>,
+            Query,
+            description = "Only the first, the second or a later 500 invoices",
+            minimum = 1,
+            maximum = 2000,
         ),
         (
             "month" = Option<String>,
             Query,
-            description = "The month of usage or of the statement, `YYYY-MM`; the current one if \
-                left out",
+            description = "The month of usage, the statement or the invoices, `YYYY-MM`; the \
+                current one if left out",
             pattern = "^(19[7-9][0-9]|[2-9][0-9]{3})-(0[1-9]|1[0-2])$",
         ),
     ),
@@ -184,7 +213,7 @@ pub(crate) async fn download(
     let unknown = || {
         Problem::new(
             Code::NotFound,
-            "members, desks, bookings, usage, statement and charges can be exported",
+            "members, desks, bookings, usage, statement, charges and invoices can be exported",
         )
     };
     let kind = ExportKind::from_name(&list).ok_or_else(unknown)?;

@@ -111,6 +111,8 @@ fn table() -> Vec<Operation> {
         memberships::passes { give, list, remove, take_back }
         statements::usage { show }
         statements::months { show, close }
+        statements::prices { list, set, remove, show_invoicing, change_invoicing }
+        statements::extras { record, list, change, remove }
         exports { download }
         bookings::feeds { of_desk }
         bookings::check_ins { code, qr }

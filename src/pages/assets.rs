@@ -72,6 +72,7 @@ const SOURCES: &[(&str, &str, &[u8])] = &[
     ("today.css", STYLE, include_bytes!("assets/today.css")),
     ("terms.css", STYLE, include_bytes!("assets/terms.css")),
     ("settings.css", STYLE, include_bytes!("assets/settings.css")),
+    ("month.css", STYLE, include_bytes!("assets/month.css")),
     ("mesto.css", STYLE, include_bytes!("assets/mesto.css")),
     ("admin.css", STYLE, include_bytes!("assets/admin.css")),
     ("request.js", SCRIPT, include_bytes!("assets/request.js")),

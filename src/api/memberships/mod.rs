@@ -33,7 +33,7 @@ pub(crate) struct MonthQuery {
         nullable = false,
         pattern = "^(19[7-9][0-9]|[2-9][0-9]{3})-(0[1-9]|1[0-2])$",
     )]
-    month: Option<Month>,
+    pub(crate) month: Option<Month>,
 }
 
 impl Parameters for MonthQuery {

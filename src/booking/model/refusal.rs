@@ -312,7 +312,7 @@ pub enum Refusal {
         "there is nothing to undo: only the caller's own booking or move of the last two minutes can be, while nothing has changed since"
     )]
     TooLateToUndo,
-    #[error("{1} is closed, so its plans, teams and passes can no longer change")]
+    #[error("{1} is closed, so its plans, teams, passes and prices can no longer change")]
     MonthClosed(Since<10>, Month),
 }
 
@@ -456,6 +456,8 @@ pub enum RecordKind {
     Attendee,
     Visitor,
     Device,
+    Price,
+    Extra,
 }
 
 impl std::fmt::Display for RecordKind {
@@ -464,6 +466,8 @@ impl std::fmt::Display for RecordKind {
             RecordKind::User => "user",
             RecordKind::Team => "team",
             RecordKind::Pass => "pass",
+            RecordKind::Price => "price",
+            RecordKind::Extra => "sale",
             RecordKind::Attendee => "attendee",
             RecordKind::Visitor => "visitor",
             RecordKind::Device => "device",

@@ -21,6 +21,7 @@ use crate::model::memberships::team::{Team, TeamInvitation};
 use crate::model::settings::Settings;
 use crate::model::spaces::block::Block;
 use crate::model::spaces::removal::RemovalState;
+use crate::model::statements::extras::Extra;
 use crate::model::webhooks::Webhook;
 use crate::values::codec;
 use crate::values::ids::{
@@ -181,4 +182,5 @@ pub enum Outcome {
     /// Only the id, so that no stored reply has a visitor's name.
     Visitor(VisitorId),
     Device(DeviceId),
+    Extra(Box<Extra>),
 }

@@ -3,6 +3,7 @@
 
 use crate::model::spaces::layout::Desk;
 use crate::model::statements::line::Payer;
+use crate::model::statements::prices::PriceList;
 use crate::rules::memberships::terms::default_plan;
 use crate::store::scratch_store::Writes;
 use crate::store::{Store, keys};
@@ -64,6 +65,7 @@ pub(crate) fn by_writes(written: &Writes, before: &dyn Store, after: &dyn Store)
     }
     changed.affects_everybody |=
         default_plan(before, Month::LAST) != default_plan(after, Month::LAST);
+    changed.affects_everybody |= PriceList::get(before) != PriceList::get(after);
     changed
 }
 

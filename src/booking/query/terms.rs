@@ -8,6 +8,7 @@ use crate::rules::memberships::implied_dates::dates_of;
 use crate::rules::memberships::month::booked_from;
 use crate::rules::memberships::team::team_period;
 use crate::rules::memberships::terms::{plan_grant, team_grant};
+use crate::rules::statements::extras;
 use crate::store::{Store, View, keys};
 use crate::values::calendar::LocalDate;
 use crate::values::ids::{DeskId, MembershipPlanId, TeamId};
@@ -118,6 +119,9 @@ pub fn eventful_months(view: View<'_>, payer: Payer, current: Month) -> BTreeSet
         }
         Payer::Customer(_) => months = keys::BOOKING_OF_CUSTOMER.months_after(store, current),
     }
+
+    let monthly = extras::monthly(store, payer);
+    steps.extend(monthly.iter().filter_map(|it| extras::period(store, it)).flat_map(steps_of));
 
     for day in steps {
         months.insert(Month::of(day));

@@ -355,3 +355,8 @@ pub const INVOICES_BY_CODE: Gate = Gate(11);
 pub const CHARGES_NO_SHOWS_OF_CUSTOMERS: Gate = Gate(11);
 /// Whether names that differ only in their spaces are one outside customer's.
 pub const IGNORES_SPACES_OF_CUSTOMERS: Gate = Gate(11);
+/// Whether there are [prices](crate::model::statements::prices) and
+/// [extras](crate::model::statements::extras).
+pub const HAS_PRICES: Gate = Gate(11);
+/// Whether the default plan has a line for the days before an absence that ends within the month.
+pub const LISTS_ALL_DEFAULT_PLAN_DAYS: Gate = Gate(11);

@@ -163,6 +163,11 @@ id!(
     "pas_"
 );
 id!(
+    /// The sale of an extra: `sal_…`.
+    ExtraId,
+    "sal_"
+);
+id!(
     /// An outside customer, with the number of their first booking: `cus_…`.
     CustomerId,
     "cus_"

@@ -16,6 +16,8 @@ pub struct Month(u32);
 pub struct MonthError;
 
 impl Month {
+    /// January 1970.
+    pub const FIRST: Month = Month(0);
     /// It comes after every month of the calendar.
     pub const LAST: Month = Month(u32::MAX);
 

@@ -5,6 +5,7 @@
 use maud::{Markup, html};
 use mesto_booking::model::accounts::account::Role;
 use mesto_booking::model::spaces::layout::Space;
+use mesto_booking::values::gate;
 use mesto_booking::values::ids::SpaceId;
 
 use super::{settings, spaces::first::ANY_SPACE};
@@ -29,6 +30,7 @@ pub(super) enum Section {
     Spaces,
     Places,
     Plans,
+    Prices,
     Teams,
     Settings,
     Webhooks,
@@ -96,9 +98,12 @@ const SET_UP: [Entry; 5] = [
         tabs: &[(Section::Places, "/admin/space/places", "menu-places")],
     },
     Entry {
-        message: "admin-plans",
+        message: "menu-plans",
         icon: "tag",
-        tabs: &[(Section::Plans, "/admin/plans", "admin-plans")],
+        tabs: &[
+            (Section::Plans, "/admin/plans", "admin-plans"),
+            (Section::Prices, "/admin/prices", "prices"),
+        ],
     },
     Entry {
         message: "admin-settings",
@@ -130,6 +135,7 @@ fn may_open(ctx: &PageContext, section: Section) -> bool {
     match section {
         Section::Today | Section::Requests | Section::Bookings => true,
         Section::Users => sees_members(ctx),
+        Section::Prices if !ctx.service().is_enabled(gate::HAS_PRICES) => false,
         _ => ctx.caller().is_some_and(|caller| caller.role == Role::Admin),
     }
 }

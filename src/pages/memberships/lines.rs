@@ -69,40 +69,46 @@ pub(crate) fn subject(locale: &Locale, line: &Line) -> String {
         Item::PassUsed(_) => of("allowance-of-pass"),
         Item::Unlimited => of("allowance-no-limit"),
         Item::Guests => of("usage-guests"),
-    }
-}
-
-/// The small print after a line: the dates between which it applies, and whether it is a former
-/// plan.
-fn dates(locale: &Locale, line: &Line) -> Markup {
-    let date = |id, date: Option<LocalDate>| {
-        date.map(|date| locale.t_with(id, &[("date", locale.short_date(date).into())]))
-    };
-    let not_counted =
-        (line.unit.is_none() && line.used == 0).then(|| locale.t("statement-former-plan"));
-    let all = [date("statement-from", line.from), date("pass-until", line.until), not_counted];
-    let all = Vec::from_iter(all.into_iter().flatten());
-    html! { @if !all.is_empty() { " " span.fine { (all.join(", ")) } } }
-}
-
-/// The lines of the month itself, such as "Desks: 8 days / 10 days". A plan or a team has one only
-/// for its dates or its code.
-pub(crate) fn own<'a>(locale: &Locale, lines: impl IntoIterator<Item = &'a Line>) -> Markup {
-    html! {
-        @for line in lines.into_iter().filter(|line| is_shown(line)) {
-            div.user-text data-item=(line.item.name()) { (in_words(locale, line)) }
+        Item::Extra(..) | Item::MonthlyExtra(..) => {
+            line.note.clone().or(line.code.cloned().map(String::from)).unwrap_or_default()
         }
     }
 }
 
+/// The small print after a line: the dates between which it applies, and how much of the month
+/// counts.
+fn dates(locale: &Locale, line: &Line) -> Markup {
+    let date = |id, date: Option<LocalDate>| {
+        date.map(|date| locale.t_with(id, &[("date", locale.short_date(date).into())]))
+    };
+    let first = match line.item {
+        Item::Extra(..) => line.from.map(|date| locale.short_date(date)),
+        _ => date("statement-from", line.from),
+    };
+
+    let part = line.owed.and_then(|owed| owed.part).map(|part| {
+        let days = [("days", part.days.into()), ("all", part.days_of_month.into())];
+        locale.t_with("statement-days-of-month", &days)
+    });
+    let is_free = line.item.is_fee() && line.used == 0 && line.owed.is_none();
+    let not_counted = is_free.then(|| locale.t("statement-former-plan"));
+
+    let all = [first, date("pass-until", line.until), part, not_counted];
+    let all = Vec::from_iter(all.into_iter().flatten());
+    html! { @if !all.is_empty() { " " span.fine { (all.join(", ")) } } }
+}
+
+/// A plan or a team has a line only for its dates or its code.
 fn is_shown(line: &Line) -> bool {
     let has_remark =
         line.from.or(line.until).is_some() || line.is_suspended.is_some() || line.code.is_some();
     line.corrects.is_none() && (has_remark || !matches!(line.item, Item::Plan | Item::Team))
 }
 
-fn in_words(locale: &Locale, line: &Line) -> Markup {
+/// Such as "Desks: 8 days / 10 days".
+pub(crate) fn in_words(locale: &Locale, line: &Line) -> Markup {
     html! {
+        @if line.item.is_extra() { (locale.hundredths(line.used)) " × " }
         (subject(locale, line))
         @if line.unit.is_some() && !matches!(line.item, Item::PassGiven(_)) {
             ": " (use_in_words(locale, line))
@@ -125,6 +131,9 @@ pub(crate) fn use_in_words(locale: &Locale, line: &Line) -> String {
 pub(crate) fn signed(locale: &Locale, line: &Line, by: i64) -> String {
     match by {
         _ if by == 0 || matches!(line.item, Item::PassGiven(_)) => "–".to_owned(),
+        _ if line.item.is_extra() => {
+            format!("{}{}", if by > 0 { "+" } else { "" }, locale.hundredths(by))
+        }
         ..0 => format!("−{}", amount(locale, line, by)),
         _ => format!("+{}", amount(locale, line, by)),
     }
@@ -139,18 +148,30 @@ pub(crate) fn remarks(locale: &Locale, line: &Line) -> Markup {
     }
 }
 
-/// As [`own`], for all lines of a payer. Each opens to its bookings.
+/// A payer's lines of the month itself. Each opens to its bookings.
 pub(crate) fn itemised(locale: &Locale, statement: &Statement, entry: &PayerStatement) -> Markup {
     html! {
         @for line in entry.figures.lines.iter().filter(|line| is_shown(line)) {
-            @let rows = Vec::from_iter(entry.figures.rows_of(line));
-            @if rows.is_empty() {
-                (own(locale, [line]))
-            } @else {
-                details.itemised {
-                    summary.user-text data-item=(line.item.name()) { (in_words(locale, line)) }
-                    ul { @for row in rows { li { (row_in_words(locale, statement, entry, row)) } } }
-                }
+            (with_bookings(locale, statement, entry, line))
+        }
+    }
+}
+
+/// A line that opens to its bookings, if it has any.
+pub(crate) fn with_bookings(
+    locale: &Locale,
+    statement: &Statement,
+    entry: &PayerStatement,
+    line: &Line,
+) -> Markup {
+    let rows: Vec<_> = entry.figures.rows_of(line).collect();
+    html! {
+        @if rows.is_empty() {
+            div.user-text data-item=(line.item.name()) { (in_words(locale, line)) }
+        } @else {
+            details.itemised {
+                summary.user-text data-item=(line.item.name()) { (in_words(locale, line)) }
+                ul { @for row in rows { li { (row_in_words(locale, statement, entry, row)) } } }
             }
         }
     }
@@ -198,7 +219,7 @@ pub(crate) fn own_file_links(locale: &Locale, month: Month) -> Markup {
 }
 
 /// The corrections of closed months that are to be invoiced.
-pub(crate) fn corrections<'a>(
+fn corrections<'a>(
     locale: &Locale,
     entries: impl Iterator<Item = &'a PayerStatement>,
     payer: impl Fn(&PayerStatement) -> Markup,

@@ -23,6 +23,7 @@ pub mod layout;
 pub(crate) mod legal_links;
 pub mod links;
 pub mod locale;
+mod money;
 pub(crate) mod notice;
 pub(crate) mod offline;
 pub(crate) mod picker;

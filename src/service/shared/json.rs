@@ -152,6 +152,15 @@ fn show_account_event(event: &AccountEvent, zone: &TimeZoneName) -> Value {
             }
             shown
         }
+        AccountEvent::PriceChanged { from, amount, .. } => {
+            let amount = amount.map(|(amount, currency)| currency.text(amount));
+            json!({"from": from.to_string(), "amount": amount})
+        }
+        AccountEvent::InvoicingChanged { from, .. } => json!({"from": from.to_string()}),
+        AccountEvent::ExtraSaved { extra, payer, .. }
+        | AccountEvent::ExtraRemoved { extra, payer, .. } => {
+            json!({"sale": extra.to_string(), "payer": payer.to_string()})
+        }
         AccountEvent::MonthClosed { month } => json!({"month": month.to_string()}),
         AccountEvent::TeamSaved { team, dates } => {
             let mut shown = dates.map_or_else(|| json!({}), show_period);

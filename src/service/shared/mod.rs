@@ -18,6 +18,7 @@ pub mod i18n;
 pub mod json;
 pub mod limits;
 pub mod local_time;
+pub mod money;
 pub mod network;
 pub mod rate_limiter;
 mod read;

@@ -212,6 +212,15 @@ const TABLE: &[(&str, &str, &str)] = &[
     ("GET", "/api/v1/admin/usage", "----xx--x"),
     ("GET", "/api/v1/admin/statements/{month}", "----xx--x"),
     ("POST", "/api/v1/admin/statements/{month}/close", "----xx--x"),
+    ("GET", "/api/v1/admin/prices", "----xx--x"),
+    ("PUT", "/api/v1/admin/prices/{code}", "----xx--x"),
+    ("DELETE", "/api/v1/admin/prices/{code}/{month}", "----xx--x"),
+    ("GET", "/api/v1/admin/invoicing", "----xx--x"),
+    ("PATCH", "/api/v1/admin/invoicing", "----xx--x"),
+    ("GET", "/api/v1/admin/sales", "----xx--x"),
+    ("POST", "/api/v1/admin/sales", "----xx--x"),
+    ("PATCH", "/api/v1/admin/sales/{sale}", "----xx--x"),
+    ("DELETE", "/api/v1/admin/sales/{sale}", "----xx--x"),
     ("GET", "/api/v1/admin/exports/{list}", "----xx--x"),
     ("GET", "/api/v1/admin/bookings", "--x-xx--x"),
     ("POST", "/api/v1/admin/bookings/cancel", "--x-xx--x"),
@@ -429,6 +438,8 @@ impl Users {
             .replace("{plan}", "Flex")
             .replace("{team}", "Acme")
             .replace("{pass}", "pas_0000000000000")
+            .replace("{sale}", "sal_0000000000000")
+            .replace("{code}", "LUNCH")
             .replace("{number}", "0")
             .replace("{month}", "2026-03")
             .replace("{list}", "members")
@@ -438,6 +449,9 @@ impl Users {
             .replace("{id}", &format!("{id}_0000000000000"));
         if (method, path) == ("GET", "/api/v1/admin/bookings") {
             uri += "?space=nevsky";
+        }
+        if (method, path) == ("GET", "/api/v1/admin/sales") {
+            uri += "?team=Acme";
         }
         let mut call = other(method, &uri);
         if let Some(token) = token {
@@ -479,6 +493,8 @@ fn body(path: &str) -> Option<Value> {
             Some(json!({"email": "new@example.com"}))
         }
         "/api/v1/admin/users/{user}/passes" => Some(json!({"unit": "days", "amount": 1})),
+        "/api/v1/admin/sales" => Some(json!({"code": "LUNCH", "team": "Acme"})),
+        "/api/v1/admin/sales/{sale}" => Some(json!({"until": null})),
         "/api/v1/bookings/{id}/waive" => Some(json!({"reason": "A mistake"})),
         "/api/v1/admin/bookings/cancel" => {
             Some(json!({"space": "nevsky", "starts_at": from, "ends_at": to}))

@@ -22,7 +22,7 @@ use super::features::{self, Feature};
 /// The beginnings of the names of commands that no law is about. The simulator sends them all. Any
 /// other command must be reached.
 const UNRELATED: &[&str] = &[
-    // The cluster's keys, settings and upgrades, and deliveries that failed.
+    // The cluster's keys, settings and upgrades.
     "Rotate",
     "PutAcmeRecord",
     "ChangeConfig",
@@ -30,6 +30,14 @@ const UNRELATED: &[&str] = &[
     "Statement RecordSales",
     // The months of a scenario are too small for it; those of `months` are not.
     "Statement ContinueClosing",
+    // No booking depends on these. The lived year has their law.
+    "Statement SetPrice",
+    "Statement RemovePrice",
+    "Statement ChangeInvoicing",
+    "Statement RecordExtra",
+    "Statement EndExtra",
+    "Statement RemoveExtra",
+    // Webhooks, and deliveries that failed.
     "Webhook",
     "Mail SettleEmails",
     "Mail RetryEmail",

@@ -133,6 +133,7 @@ async fn saving_one_fold_of_a_room_keeps_the_others() {
     let mut root = admin(&club.app).await;
     let action = format!("/admin/desks/{}", club.room);
     let edit = edit_path(&club, &club.room).await;
+    let price = format!("{}/price", page_of(&club.room));
 
     let edits = [
         (&edit, "capacity", "capacity", "7"),
@@ -141,7 +142,7 @@ async fn saving_one_fold_of_a_room_keeps_the_others() {
         (&action, "charge_percent", "charge_percent", "150"),
         (&action, "fold", "approval", "yes"),
         (&edit, "x", "x", "33"),
-        (&action, "code", "code", "OAK"),
+        (&price, "code", "code", "OAK"),
         (&edit, "label", "label", "Oak"),
     ];
     for (action, with_field, name, value) in edits {
@@ -288,7 +289,8 @@ async fn an_earlier_releases_room_form_comes_back_whole() {
     let mut root = admin(&club.app).await;
     let action = format!("/admin/desks/{}", club.room);
 
-    let mut form = root.open(&format!("{PLACES}/{}", club.room)).await.form_with(&action, "code");
+    let mut form =
+        root.open(&format!("{PLACES}/{}", club.room)).await.form_with(&action, "charge_percent");
     form.fields.retain(|(name, _)| name != "fold");
     let form = form.fill("description", "Bright").fill("code", "OAK");
     let refused = root.submit(&form.fill("charge_percent", "99999")).await;

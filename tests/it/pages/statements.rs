@@ -179,7 +179,7 @@ async fn the_owner_closes_a_month_and_puts_a_mistake_right() {
     assert_eq!(root.open("/admin/today").await.links("/admin/statement?"), [""; 0]);
     let table = |page: Response| {
         page.text
-            .split_once("<table")
+            .split_once("id=\"results\"")
             .expect("a table")
             .1
             .split("</main>")
@@ -237,9 +237,8 @@ async fn staff_are_offered_overage_after_a_refusal_and_an_upgraded_owner_the_nam
     assert_eq!(club.balances("anna", "03").await, "plan 0/0+1");
 
     let offer = root.open("/admin/statement").await.text;
-    let offer =
-        forms_in(offer.split_once("id=\"results\"").expect("results").1, "/admin/statement")
-            .remove(0);
+    let offer = forms_in(offer.split_once("month-head").expect("a heading").1, "/admin/statement")
+        .remove(0);
     root.submit(&offer.fill("invoice_names_days", "60")).await;
     assert_eq!(
         succeeded(club.admin_patch("settings", &json!({"verify_email": false})).await)["invoice_names_days"],

@@ -18,6 +18,7 @@ use super::{
 };
 use crate::{
     spaces::wire::given,
+    statements::wire::price::nullable,
     statements::wire::usage::{DaysByKindBody, MinutesByKindBody},
     wire::{Fields, show_utc},
 };
@@ -53,6 +54,13 @@ pub struct NewTeam {
     #[serde(default)]
     #[schema(max_length = 40)]
     pub customer_ref: Option<String>,
+    /// Whether its members' lines go on its invoice.
+    #[serde(default)]
+    pub pays_for_members: Option<bool>,
+    /// The email address on its invoices.
+    #[serde(default)]
+    #[schema(max_length = 254)]
+    pub billing_email: Option<String>,
 }
 
 /// Changes to a team. A field that is left out stays as it is.
@@ -87,6 +95,13 @@ pub struct TeamPatch {
     #[serde(default, deserialize_with = "given")]
     #[schema(value_type = Option<String>, max_length = 40)]
     pub customer_ref: Option<Option<String>>,
+    /// Whether its members' lines go on its invoice, in all open months.
+    #[serde(default)]
+    pub pays_for_members: Option<bool>,
+    /// The email address on its invoices; `null` for none.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = Option<String>, max_length = 254)]
+    pub billing_email: Option<Option<String>>,
 }
 
 /// A team.
@@ -115,6 +130,11 @@ pub struct TeamBody {
     /// Its customer number; left out without one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub customer_ref: Option<String>,
+    /// Whether its members' lines go on its invoice.
+    pub pays_for_members: bool,
+    /// The email address on its invoices; left out without one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub billing_email: Option<String>,
     /// How many users are in it.
     pub members: u32,
     /// Counts its changes; also the `ETag`.
@@ -212,6 +232,8 @@ impl From<NewTeam> for TeamPatch {
             until: new.until.map(Some),
             code: new.code.map(Some),
             customer_ref: new.customer_ref.map(Some),
+            pays_for_members: new.pays_for_members,
+            billing_email: new.billing_email.map(Some),
         }
     }
 }
@@ -219,10 +241,11 @@ impl From<NewTeam> for TeamPatch {
 impl TeamPatch {
     pub fn parse(self) -> Result<TeamRequest, Failure> {
         let mut fields = Fields::new();
-        let texts = [&self.from, &self.until, &self.code, &self.customer_ref];
+        let texts = [&self.from, &self.until, &self.code, &self.customer_ref, &self.billing_email];
         if self.name.is_none()
             && self.allowances.is_none()
             && self.zones.is_none()
+            && self.pays_for_members.is_none()
             && texts.iter().all(|text| text.is_none())
         {
             fields.refuse("", "empty", "name something to change");
@@ -243,6 +266,8 @@ impl TeamPatch {
             until: Added(fields.nullable_date("/until", self.until.as_ref())),
             codes: Added(Some(codes)),
             customer_ref: Added(fields.code("/customer_ref", self.customer_ref.as_ref())),
+            pays_for_members: Added(self.pays_for_members),
+            billing_email: Added(nullable(&mut fields, "/billing_email", self.billing_email)),
             name: self.name.and_then(|name| fields.text("/name", &name)),
             allowances: allowances.map(|all| AllowanceTermsBody::parse_all(&all, &mut fields)),
             zones: None,
@@ -262,6 +287,8 @@ impl TeamBody {
             until: text_of(team.dates.and_then(|dates| dates.until)),
             code: text_of(team.codes.as_ref().and_then(|codes| codes.own.as_ref())),
             customer_ref: text_of(team.customer_ref.as_ref()),
+            pays_for_members: team.pays_for_members.is_some(),
+            billing_email: text_of(team.billing_email.as_ref()),
             zones: team.zones.iter().map(ToString::to_string).collect(),
             members: team.members,
             version: team.version,

@@ -130,6 +130,7 @@ macro_rules! desk_document {
                     kind: Added(kind),
                     capacity: Added(self.capacity),
                     size: Added(self.size.map(|size| size.map(SizeBody::parse))),
+                    code: Added(None),
                 };
                 if let Err(invalid) = spec.validate() {
                     let pointer = format!("{at}/{}", invalid.field());

@@ -1,4 +1,6 @@
 //! Request and response bodies of statements.
 
+pub mod extra;
+pub mod price;
 pub mod statement;
 pub mod usage;

@@ -40,11 +40,11 @@ pub struct StatementLineBody {
     /// The name of the plan in that month.
     pub plan: Option<String>,
     /// `team`, `team_allowance`, `plan`, `plan_allowance`, `pass_used`, `pass_given`, `assigned_desk`, `unlimited`, `guests`,
-    /// `outside_guest` or `correction`.
+    /// `outside_guest`, `extra` or `correction`.
     pub item: String,
     /// Its kinds of desks; all if empty.
     pub kinds: Vec<String>,
-    /// `hours`, `days` or `months`.
+    /// `hours`, `days`, `months`, or `items` for an extra.
     pub unit: String,
     /// The amount of an allowance, or of a pass that was given; `null` without a limit.
     #[schema(value_type = Option<f64>)]
@@ -61,12 +61,12 @@ pub struct StatementLineBody {
     /// The last date of a pass, or of a plan, a team or an assignment that ended in the month.
     #[schema(format = Date)]
     pub until: Option<String>,
-    /// The name of a pass or the label of a desk. In a correction it begins with the item that is corrected.
+    /// The name of a pass or an extra, or the label of a desk. In a correction it begins with the item that is corrected.
     pub note: Option<String>,
     /// The closed month that a correction is for.
     #[schema(example = "2026-02")]
     pub corrects: Option<String>,
-    /// The amount to invoice: months, the number of passes, an allowance's overage, or an outside customer's hours. 0 for anything else.
+    /// The amount to invoice: months, the number of passes or extras, an allowance's overage, or an outside customer's hours. 0 for anything else.
     #[schema(value_type = f64)]
     pub quantity: Number,
     /// The code of its plan, team, allowance, pass or desk.
@@ -75,6 +75,15 @@ pub struct StatementLineBody {
     pub customer_ref: Option<String>,
     /// The slug of its space; `null` where it spans several.
     pub space: Option<String>,
+    /// The id of the team that is invoiced for it, in place of the member; left out without one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub paid_by: Option<String>,
+    /// The net price of one unit, as a decimal string. Only administrators get it, on a line that is owed and has a price.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub unit_amount: Option<String>,
+    /// The net amount of the line, prorated if that is chosen. It comes with `unit_amount`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub amount: Option<String>,
 }
 
 /// A waiver.
@@ -107,6 +116,7 @@ impl StatementBody {
 
 impl StatementLineBody {
     pub(crate) fn show(row: StatementRow<'_>) -> Self {
+        let cost = row.line.owed.and_then(|owed| owed.cost);
         Self {
             payer: row.payer.to_string(),
             team: row.team.map(str::to_owned),
@@ -127,6 +137,9 @@ impl StatementLineBody {
             code: row.code.map(str::to_owned),
             customer_ref: row.customer_ref.map(str::to_owned),
             space: row.space.map(str::to_owned),
+            paid_by: row.paid_by.map(|(team, _)| team.to_string()),
+            unit_amount: cost.map(|cost| cost.currency.text(cost.unit_amount)),
+            amount: cost.map(|cost| cost.currency.text(cost.amount)),
         }
     }
 }

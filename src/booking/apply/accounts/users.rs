@@ -9,7 +9,7 @@ use crate::model::actor::Actor;
 use crate::model::mail::Preferences;
 use crate::model::refusal::{RecordKind, Refusal};
 use crate::model::reply::Outcome;
-use crate::model::statements::line::Contact;
+use crate::model::statements::line::{Contact, Payer};
 use crate::rules::authorization::{self, Authority};
 use crate::store::keys;
 use crate::values::format::Added;
@@ -257,6 +257,7 @@ impl Applier<'_> {
             keys::PREFERENCES.put_unless_default(self.store, id, &Preferences::default());
         }
         if let Some(contact) = contact {
+            self.end_extras_of(Payer::Member(id));
             self.keep_names(id, &contact);
         }
 

@@ -14,6 +14,9 @@ use crate::model::memberships::undo::{FormerTerms, Subject, SubjectTerms, Undoab
 use crate::model::memberships::{MembershipCommand, UNDO_TERMS_WITHIN_MS};
 use crate::model::refusal::Refusal;
 use crate::model::reply::Outcome;
+use crate::model::statements::StatementCommand;
+use crate::model::statements::prices::Price;
+use crate::rules::statements::pricing::key_of;
 use crate::store::keys;
 use crate::store::keys::timer::{Timer, TimerKind};
 use crate::values::codec::{self, MAX_VALUE_BYTES};
@@ -87,6 +90,9 @@ impl Applier<'_> {
             Command::ChangeUser { user, .. } => self.member_with_desks(*user),
             Command::Membership { command, .. } => self.subjects_of_membership(command),
             Command::Access(AccessCommand::ChangeSettings { .. }) => [Subject::DefaultPlan].into(),
+            Command::Statement { command, .. } => {
+                subject_of_statement(command).into_iter().collect()
+            }
             Command::Import { batch: Batch::Members { rows, .. }, .. } => {
                 let mut subjects = BTreeSet::new();
                 for row in rows {
@@ -162,6 +168,13 @@ impl Applier<'_> {
                 },
                 this_month: keys::FORMER_PLAN.get(self.store, (id, self.month())),
             },
+            Subject::Price(from, code) => SubjectTerms::Price(
+                keys::PRICE.get(self.store, (from, code)),
+                self.first_open_month(),
+            ),
+            Subject::Invoicing => {
+                SubjectTerms::Invoicing(keys::INVOICING.get_or_default(self.store))
+            }
             Subject::DefaultPlan => {
                 keys::settings::read(self.store, |settings| SubjectTerms::DefaultPlan {
                     plan: settings.default_plan.get(),
@@ -169,6 +182,17 @@ impl Applier<'_> {
                 })
             }
         })
+    }
+}
+
+fn subject_of_statement(command: &StatementCommand) -> Option<Subject> {
+    match command {
+        StatementCommand::SetPrice { price: Price { code, from, .. } }
+        | StatementCommand::RemovePrice { code, from, .. } => {
+            Some(Subject::Price(*from, key_of(code)))
+        }
+        StatementCommand::ChangeInvoicing { .. } => Some(Subject::Invoicing),
+        _ => None,
     }
 }
 

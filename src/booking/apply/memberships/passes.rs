@@ -22,7 +22,7 @@ use crate::values::instant::DAY_MS;
 use crate::values::month::Month;
 
 impl Applier<'_> {
-    fn require_pass_giver(&self) -> Result<(), Refusal> {
+    pub(in crate::apply) fn require_pass_giver(&self) -> Result<(), Refusal> {
         let sees_members = keys::SETTINGS.get_or_default(self.store).front_desk_sees_members;
         match self.authority()? {
             Authority::Space { .. } if sees_members.is_some() => Ok(()),

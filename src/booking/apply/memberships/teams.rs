@@ -7,6 +7,7 @@ use crate::model::memberships::saved::UNDO_TERMS_WITHIN_MS;
 use crate::model::memberships::team::{FormerMember, MAX_TEAMS, Team, TeamChange, TeamMembership};
 use crate::model::refusal::{Invalid, Limited, RecordKind, Refusal};
 use crate::model::reply::Outcome;
+use crate::model::statements::line::Payer;
 use crate::model::statements::sales::SalesPeriod;
 use crate::store::keys;
 use crate::store::keys::pending_work::AffectedUsers;
@@ -54,6 +55,8 @@ impl Applier<'_> {
                 dates: Added(None),
                 codes: Added(None),
                 customer_ref: Added(None),
+                pays_for_members: Added(None),
+                billing_email: Added(None),
             },
         };
 
@@ -152,6 +155,7 @@ impl Applier<'_> {
         }
 
         self.end_team_period(id);
+        self.end_extras_of(Payer::Team(id));
         for invitation in keys::INVITATION_OF_TEAM.all_of(self.store, id) {
             self.remove_team_invitation(invitation);
         }

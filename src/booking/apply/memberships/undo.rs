@@ -120,9 +120,11 @@ impl Applier<'_> {
             (_, Some(SubjectTerms::DefaultPlan { plan, this_month })) => {
                 self.restore_default_plan(plan, this_month)?;
             }
-            (Subject::Desk(_) | Subject::Plan(_) | Subject::DefaultPlan, _) => {
-                return Err(TOO_LATE);
+            (Subject::Price(from, code), Some(SubjectTerms::Price(price, _))) => {
+                self.store_price(from, code, price.as_ref());
             }
+            (_, Some(SubjectTerms::Invoicing(history))) => self.store_invoicing(&history)?,
+            _ => return Err(TOO_LATE),
         }
         Ok(())
     }

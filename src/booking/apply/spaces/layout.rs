@@ -348,6 +348,9 @@ impl Applier<'_> {
         {
             self.prepare_for_requests(own.limits(Rules::default()));
         }
+        if let Some(old) = old.as_ref().filter(|old| old.code != desk.code) {
+            self.keep_former_code(old);
+        }
         self.save_desk(&desk, old.as_ref());
         id
     }

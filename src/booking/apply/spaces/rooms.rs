@@ -63,14 +63,18 @@ impl Applier<'_> {
         Ok(Outcome::Desks(vec![id]))
     }
 
+    /// Call this before a desk gets another code. A correction of a closed month has the code that
+    /// the month was invoiced with.
+    pub(super) fn keep_former_code(&mut self, desk: &Desk) {
+        if self.is_enabled(gate::INVOICES_BY_CODE) {
+            let first_new = ClosedMonths::get(self.store).first_untouched();
+            keys::FORMER_DESK_CODE.keep_before(self.store, desk.id, first_new, &desk.code);
+        }
+    }
+
     pub(in crate::apply) fn set_desk_code(&mut self, mut desk: Desk, code: Option<Code>) {
         if *desk.code != code {
-            // A correction of a closed month has the code that the month was invoiced with.
-            if self.is_enabled(gate::INVOICES_BY_CODE) {
-                let first_new = ClosedMonths::get(self.store).first_untouched();
-                keys::FORMER_DESK_CODE.keep_before(self.store, desk.id, first_new, &desk.code);
-            }
-
+            self.keep_former_code(&desk);
             desk.code = Added(code);
             desk.version += 1;
             keys::DESK.save(self.store, &desk);

@@ -82,14 +82,18 @@ impl Applier<'_> {
         for month in CountedBooking::from(booking).months() {
             keys::BOOKING_OF_CUSTOMER.put(self.store, (month, (id, booking.id)), &id);
             self.mark_changed(Payer::Customer(id), month);
+            self.add_month_of_customer(id, month);
+        }
+    }
 
-            if let Some(mut customer) = keys::CUSTOMER.get(self.store, id)
-                && !(customer.first_month..=customer.last_month).contains(&month)
-            {
-                customer.first_month = customer.first_month.min(month);
-                customer.last_month = customer.last_month.max(month);
-                keys::CUSTOMER.put(self.store, id, &customer);
-            }
+    /// Extends the months that may need a customer's name.
+    pub(super) fn add_month_of_customer(&mut self, id: CustomerId, month: Month) {
+        if let Some(mut customer) = keys::CUSTOMER.get(self.store, id)
+            && !(customer.first_month..=customer.last_month).contains(&month)
+        {
+            customer.first_month = customer.first_month.min(month);
+            customer.last_month = customer.last_month.max(month);
+            keys::CUSTOMER.put(self.store, id, &customer);
         }
     }
 }

@@ -5,7 +5,9 @@ mod closing;
 mod corrections;
 mod customers;
 mod exceptions;
+mod extras;
 mod names;
+mod prices;
 mod sales;
 mod upgrade;
 
@@ -38,6 +40,22 @@ impl Applier<'_> {
             StatementCommand::Correct { correction, .. } => self
                 .atomically(|applier| applier.correct_booking(&correction))
                 .map(Outcome::Booking),
+            StatementCommand::SetPrice { price } => self.set_price(price).map(|()| Outcome::Done),
+            StatementCommand::RemovePrice { code, from, .. } => {
+                self.remove_price(from, &code).map(|()| Outcome::Done)
+            }
+            StatementCommand::ChangeInvoicing { from, change, .. } => {
+                self.change_invoicing(from, change).map(|()| Outcome::Done)
+            }
+            StatementCommand::RecordExtra { extra, .. } => {
+                self.record_extra(extra).map(Box::new).map(Outcome::Extra)
+            }
+            StatementCommand::EndExtra { extra, until, .. } => {
+                self.end_extra(extra, until).map(Box::new).map(Outcome::Extra)
+            }
+            StatementCommand::RemoveExtra { extra, .. } => {
+                self.remove_extra(extra).map(|()| Outcome::Done)
+            }
             StatementCommand::RecordSales { after, passes } => {
                 self.require_system()?;
                 self.record_former_sales(after, &passes);

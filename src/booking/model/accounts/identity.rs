@@ -3,13 +3,15 @@
 
 use super::account::Role;
 use crate::model::memberships::timeline::Period;
+use crate::model::statements::line::Payer;
 use crate::values::calendar::LocalDate;
 use crate::values::format::{Added, Since};
 use crate::values::ids::{
-    ApiTokenId, DeskId, InviteId, KeyId, MembershipPlanId, PassId, ProviderId, SessionId, TeamId,
-    TeamInvitationId, UserId,
+    ApiTokenId, DeskId, ExtraId, InviteId, KeyId, MembershipPlanId, PassId, ProviderId, SessionId,
+    TeamId, TeamInvitationId, UserId,
 };
 use crate::values::instant::Interval;
+use crate::values::money::{Amount, Currency};
 use crate::values::month::Month;
 use crate::values::named::named;
 use serde::{Deserialize, Serialize};
@@ -273,6 +275,27 @@ pub enum AccountEvent {
         user: UserId,
         from: LocalDate,
     },
+    /// A price was set from a month on. Without an amount, it was removed.
+    PriceChanged {
+        since: Since<11>,
+        from: Month,
+        amount: Option<(Amount, Currency)>,
+    },
+    InvoicingChanged {
+        since: Since<11>,
+        from: Month,
+    },
+    /// An extra was recorded, or has another last day.
+    ExtraSaved {
+        since: Since<11>,
+        extra: ExtraId,
+        payer: Payer,
+    },
+    ExtraRemoved {
+        since: Since<11>,
+        extra: ExtraId,
+        payer: Payer,
+    },
 }
 
 /// A member's plan or team, or the lack of one, with its last day.
@@ -297,6 +320,10 @@ named! { AccountEvent:
     AccountEvent::NextPlanSet { .. } => "next_plan_set",
     AccountEvent::NextTeamSet { .. } => "next_team_set",
     AccountEvent::MonthClosed { .. } => "month_closed",
+    AccountEvent::PriceChanged { .. } => "price_changed",
+    AccountEvent::InvoicingChanged { .. } => "invoicing_changed",
+    AccountEvent::ExtraSaved { .. } => "extra_saved",
+    AccountEvent::ExtraRemoved { .. } => "extra_removed",
     AccountEvent::MembershipDatesChanged { .. } => "membership_dates_changed",
     AccountEvent::MembershipPaused { .. } => "membership_paused",
     AccountEvent::MembershipResumed { .. } => "membership_resumed",
@@ -371,6 +398,8 @@ impl AccountEvent {
             | AccountEvent::CustomerRefChanged { user, .. }
             | AccountEvent::PassGiven { user, .. }
             | AccountEvent::PassRemoved { user, .. }
+            | AccountEvent::ExtraSaved { payer: Payer::Member(user), .. }
+            | AccountEvent::ExtraRemoved { payer: Payer::Member(user), .. }
             | AccountEvent::DeskAssigned { user, .. }
             | AccountEvent::DeskUnassigned { user, .. }
             | AccountEvent::DeskReleased { user, .. }
@@ -394,6 +423,10 @@ impl AccountEvent {
             AccountEvent::SettingsChanged { .. }
             | AccountEvent::ConfigChanged { .. }
             | AccountEvent::MonthClosed { .. }
+            | AccountEvent::PriceChanged { .. }
+            | AccountEvent::InvoicingChanged { .. }
+            | AccountEvent::ExtraSaved { .. }
+            | AccountEvent::ExtraRemoved { .. }
             | AccountEvent::InviteMade { .. }
             | AccountEvent::PlanSaved { .. }
             | AccountEvent::PlanDeleted { .. }

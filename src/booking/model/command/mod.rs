@@ -512,7 +512,7 @@ pub enum Command {
 }
 
 impl Command {
-    /// Whether it can change a member's [terms](crate::model::memberships::terms).
+    /// Whether it can change a member's [terms](crate::model::memberships::terms), or their prices.
     #[must_use]
     pub fn changes_terms(&self) -> bool {
         matches!(
@@ -523,6 +523,12 @@ impl Command {
                 | Command::Sso { .. }
                 | Command::Access(AccessCommand::ChangeSettings { .. })
                 | Command::Import { batch: Batch::Members { .. }, .. }
+                | Command::Statement {
+                    command: StatementCommand::SetPrice { .. }
+                        | StatementCommand::RemovePrice { .. }
+                        | StatementCommand::ChangeInvoicing { .. },
+                    ..
+                }
         )
     }
 

@@ -8,7 +8,7 @@ use crate::model::accounts::account::User;
 use crate::model::refusal::Invalid;
 use crate::model::statements::codes::{Codes, CodesChange};
 use crate::values::calendar::LocalDate;
-use crate::values::format::Added;
+use crate::values::format::{Added, AddedFlag};
 use crate::values::ids::{TeamId, TeamInvitationId, UserId, ZoneId};
 use crate::values::instant::{DAY_MS, Instant};
 use crate::values::text::{Code, Email, Name};
@@ -42,6 +42,9 @@ pub struct Team {
     pub codes: Added<10, Codes>,
     /// Its number in the owner's accounting program.
     pub customer_ref: Added<10, Code>,
+    /// Whether its members' lines go on its invoice.
+    pub pays_for_members: AddedFlag<11>,
+    pub billing_email: Added<11, Email>,
 }
 
 /// Changes to a team. A field that is `None` stays as it is.
@@ -54,6 +57,8 @@ pub struct TeamChange {
     pub until: Added<10, Option<LocalDate>>,
     pub codes: Added<10, CodesChange>,
     pub customer_ref: Added<10, Option<Code>>,
+    pub pays_for_members: Added<11, bool>,
+    pub billing_email: Added<11, Option<Email>>,
 }
 
 impl TeamChange {
@@ -65,8 +70,11 @@ impl TeamChange {
             until: self.until.unwrap_or(old_dates.until),
         };
         let codes = self.codes.into_inner().unwrap_or_default();
+        let pays_for_members = self.pays_for_members.unwrap_or(team.pays_for_members.is_some());
 
         let team = Team {
+            pays_for_members: Added(pays_for_members.then_some(())),
+            billing_email: self.billing_email.into_inner().map_or(team.billing_email, Added),
             dates: Added((dates != Period::default()).then_some(dates)),
             codes: Added(codes.applied_to(team.codes.into_inner())),
             customer_ref: self.customer_ref.into_inner().map_or(team.customer_ref, Added),

@@ -1,5 +1,5 @@
 //! The records from which any change of terms is undone: what a log entry found, for each member,
-//! desk, team or plan that it changed.
+//! desk, team, plan or price that it changed.
 
 use super::dates::{LastChange, MembershipDates};
 use super::plan::MembershipPlan;
@@ -7,6 +7,7 @@ use super::team::Team;
 use super::terms::Grant;
 use super::timeline::Timeline;
 use crate::model::actor::Actor;
+use crate::model::statements::prices::{InvoicingHistory, Price};
 use crate::values::ids::{DeskId, MembershipPlanId, TeamId, UserId};
 use crate::values::month::Month;
 use serde::{Deserialize, Serialize};
@@ -32,17 +33,35 @@ pub(crate) enum Subject {
     Team(TeamId),
     Plan(MembershipPlanId),
     DefaultPlan,
+    /// By its key: the first month, and the hash of the code.
+    Price(Month, [u8; 32]),
+    Invoicing,
 }
 
 /// The terms of a [`Subject`]. `this_month` is set while newer terms wait for the next month.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum SubjectTerms {
-    Member { dates: MembershipDates, is_manager: bool },
+    Member {
+        dates: MembershipDates,
+        is_manager: bool,
+    },
     LastChange(LastChange),
     Desk(Timeline<UserId>),
-    Team { team: Team, this_month: Option<Grant> },
-    Plan { plan: MembershipPlan, this_month: Option<Grant> },
-    DefaultPlan { plan: Option<MembershipPlanId>, this_month: Option<DefaultOfMonth> },
+    Team {
+        team: Team,
+        this_month: Option<Grant>,
+    },
+    Plan {
+        plan: MembershipPlan,
+        this_month: Option<Grant>,
+    },
+    DefaultPlan {
+        plan: Option<MembershipPlanId>,
+        this_month: Option<DefaultOfMonth>,
+    },
+    /// With the first open month, so that no Undo reaches a month that has been closed since.
+    Price(Option<Price>, Month),
+    Invoicing(InvoicingHistory),
 }
 
 pub(crate) type DefaultOfMonth = (Month, Option<MembershipPlanId>);

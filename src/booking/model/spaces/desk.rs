@@ -95,6 +95,8 @@ pub struct DeskSpec {
     pub size: Added<7, Option<Size>>,
     /// Its photo is ignored.
     pub room: Added<9, Box<RoomChange>>,
+    /// Its code for invoices.
+    pub code: Added<11, Code>,
 }
 
 /// The source of a desk's rules within its space. Desks with equal keys have the same rules.
@@ -116,7 +118,7 @@ impl Desk {
         old: Option<&Desk>,
     ) -> Desk {
         // No `..`, so that a new field must be stored too.
-        let DeskSpec { kind, capacity, size, room } = draft.spec;
+        let DeskSpec { kind, capacity, size, room, code } = draft.spec;
         let kind = kind.or(old.map(Desk::kind)).unwrap_or_default();
 
         Desk {
@@ -137,7 +139,7 @@ impl Desk {
             assignment: Added(old.and_then(|old| old.assignment.cloned())),
             room: Added(room_after(old, room.as_deref())),
             owners: Added(old.and_then(|old| old.owners.cloned())),
-            code: Added(old.and_then(|old| old.code.cloned())),
+            code: Added(code.into_inner().or_else(|| old?.code.cloned())),
         }
     }
 
@@ -275,10 +277,11 @@ impl DeskSpec {
     /// therefore needs no new format.
     pub fn retain_changes(&mut self, old: Option<&Desk>) {
         // No `..`, so that a new field must be compared too.
-        let DeskSpec { kind, capacity, size, room } = self;
+        let DeskSpec { kind, capacity, size, room, code } = self;
         drop_if_equal(kind, &old.map(Desk::kind).unwrap_or_default());
         drop_if_equal(capacity, &old.and_then(|old| old.capacity.get()));
         drop_if_equal(size, &old.and_then(|old| old.size.get()));
+        code.take_if(|code| old.is_some_and(|old| old.code.as_ref() == Some(code)));
         room.take_if(|change| room_after(old, Some(change)) == room_after(old, None));
     }
 }

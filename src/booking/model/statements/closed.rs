@@ -29,7 +29,8 @@ impl ClosedMonths {
     }
 
     /// The first month that is neither closed nor being closed.
-    pub(crate) fn first_untouched(self) -> Month {
+    #[must_use]
+    pub fn first_untouched(self) -> Month {
         self.closing.map_or(self.first_open(), |closing| closing.until.next())
     }
 

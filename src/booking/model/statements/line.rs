@@ -1,5 +1,6 @@
 //! The lines of a statement, and their payers.
 
+use super::prices::Owed;
 use super::used::Used;
 use crate::model::accounts::account::User;
 use crate::model::memberships::allowance::{Allowance, DeskKinds, Unit};
@@ -7,8 +8,8 @@ use crate::model::memberships::charges::{AllowanceKey, AllowanceSource, Cover, Q
 use crate::model::spaces::desk_kind::DeskKind;
 use crate::model::statements::itemised::Row;
 use crate::values::calendar::LocalDate;
-use crate::values::format::{Added, AddedFlag};
-use crate::values::ids::{CustomerId, DeskId, PassId, TeamId, UserId};
+use crate::values::format::{Added, AddedFlag, Since};
+use crate::values::ids::{CustomerId, DeskId, ExtraId, PassId, TeamId, UserId};
 use crate::values::month::Month;
 use crate::values::named::named;
 use crate::values::text::{Code, DisplayName, Email, Name, Slug};
@@ -123,6 +124,8 @@ pub enum Item {
     Unlimited,
     Guests,
     OutsideGuest,
+    Extra(Since<11>, ExtraId),
+    MonthlyExtra(Since<11>, ExtraId),
 }
 
 impl Item {
@@ -130,6 +133,17 @@ impl Item {
     #[must_use]
     pub const fn is_priced_by_desk(self) -> bool {
         matches!(self, Item::Unlimited | Item::Guests | Item::OutsideGuest)
+    }
+
+    #[must_use]
+    pub const fn is_extra(self) -> bool {
+        matches!(self, Item::Extra(..) | Item::MonthlyExtra(..))
+    }
+
+    /// Whether it is owed month by month. A fee can be prorated, and is never corrected.
+    #[must_use]
+    pub const fn is_fee(self) -> bool {
+        matches!(self, Item::Team | Item::Plan | Item::AssignedDesk(_) | Item::MonthlyExtra(..))
     }
 
     /// The item of a member's line for an allowance.
@@ -154,15 +168,16 @@ named! { Item:
     Item::Unlimited => "unlimited",
     Item::Guests => "guests",
     Item::OutsideGuest => "outside_guest",
+    Item::Extra(..) | Item::MonthlyExtra(..) => "extra",
 }
 
-/// One thing to invoice. Quantities are minutes, days or months, and are differences in a
-/// correction.
+/// One thing to invoice. Quantities are minutes, days, months or hundredths of an extra, and are
+/// differences in a correction.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Line {
     pub item: Item,
     pub kinds: DeskKinds,
-    /// `None` is months.
+    /// `None` for a fee or an extra.
     pub unit: Option<Unit>,
     /// The amount of an allowance or of a pass that was given, unless it is unlimited.
     pub included: Option<i64>,
@@ -183,6 +198,11 @@ pub struct Line {
     pub former_plan: Added<10, Option<Name>>,
     /// Set on a plan or an assigned desk whose member is suspended at the month's end.
     pub is_suspended: AddedFlag<10>,
+    /// The team that is invoiced for it, in place of the member.
+    pub paid_by: Added<11, TeamId>,
+    /// Set by [pricing](crate::rules::statements::pricing), unless the line only informs.
+    #[serde(skip)]
+    pub owed: Option<Owed>,
 }
 
 impl Line {
@@ -202,6 +222,8 @@ impl Line {
             space: Added(None),
             former_plan: Added(None),
             is_suspended: Added(None),
+            paid_by: Added(None),
+            owed: None,
         }
     }
 
@@ -214,7 +236,9 @@ impl Line {
             | Item::Plan
             | Item::AssignedDesk(_)
             | Item::PassGiven(_)
-            | Item::OutsideGuest => true,
+            | Item::OutsideGuest
+            | Item::Extra(..)
+            | Item::MonthlyExtra(..) => true,
             Item::TeamAllowance
             | Item::PlanAllowance
             | Item::TeamShare(_)
@@ -224,10 +248,38 @@ impl Line {
         }
     }
 
+    /// How many of its stored quantities make one hour, day, month or extra.
+    fn scale(&self) -> i64 {
+        match self.unit {
+            Some(unit) => unit.scale().into(),
+            None if self.item.is_extra() => 100,
+            None => 1,
+        }
+    }
+
+    /// The quantity to invoice, as a numerator and a denominator.
+    pub(crate) fn exact_quantity(&self) -> (i64, i64) {
+        match self.item {
+            // A pass has a unit, but is sold whole.
+            Item::PassGiven(_) => (self.used, 1),
+            _ if self.invoices_use() => (self.used, self.scale()),
+            _ => (self.overage, self.scale()),
+        }
+    }
+
+    /// The quantity to invoice, in hundredths.
+    #[must_use]
+    pub fn quantity(&self) -> i64 {
+        match self.exact_quantity() {
+            (whole, 1) => whole * 100,
+            (stored, _) => self.hundredths(stored),
+        }
+    }
+
     /// A quantity in hundredths of its unit, rounded alike on both sides of zero.
     #[must_use]
     pub fn hundredths(&self, quantity: i64) -> i64 {
-        let scale = self.unit.map_or(1, |unit| i64::from(unit.scale()));
+        let scale = self.scale();
         quantity.signum() * ((quantity.abs() * 100 + scale / 2) / scale)
     }
 

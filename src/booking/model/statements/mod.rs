@@ -15,21 +15,25 @@
 pub mod closed;
 pub mod codes;
 pub(crate) mod customer;
+pub mod extras;
 pub mod itemised;
 pub mod line;
+pub mod prices;
 pub mod sales;
 pub mod used;
 
+use self::extras::NewExtra;
+use self::prices::{InvoicingChange, Price};
 use crate::model::bookings::info::NewInfo;
 use crate::model::bookings::overrides::Overrides;
 use crate::model::bookings::placement::Placement;
 use crate::values::calendar::LocalDate;
 use crate::values::format::{Added, Since};
-use crate::values::ids::{BookingId, DeskId, PassId, UserId};
+use crate::values::ids::{BookingId, DeskId, ExtraId, PassId, UserId};
 use crate::values::instant::Interval;
 use crate::values::month::Month;
 use crate::values::named::named;
-use crate::values::text::Notice;
+use crate::values::text::{Code, Notice};
 use serde::{Deserialize, Serialize};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -65,6 +69,19 @@ pub enum StatementCommand {
     },
     /// Gives a booking that is over another time, desk or user. Staff of both spaces.
     Correct { since: Since<10>, correction: Correction },
+    /// Gives a code a price from a month on. Operator and admins.
+    SetPrice { price: Price },
+    /// Removes the price that begins in a month, so that the one before it goes on. As
+    /// [`Self::SetPrice`].
+    RemovePrice { since: Since<11>, code: Code, from: Month },
+    /// Changes the settings of invoices for a month and all later ones. As [`Self::SetPrice`].
+    ChangeInvoicing { since: Since<11>, from: Month, change: InvoicingChange },
+    /// Staff who may give a pass.
+    RecordExtra { since: Since<11>, extra: NewExtra },
+    /// Gives a monthly extra its last day, or takes that away. As [`Self::RecordExtra`].
+    EndExtra { since: Since<11>, extra: ExtraId, until: Option<LocalDate> },
+    /// Takes back an extra that was a mistake. As [`Self::RecordExtra`].
+    RemoveExtra { since: Since<11>, extra: ExtraId },
 }
 
 /// How a booking that is over really was.

@@ -1,6 +1,6 @@
 //! Closed months, their corrections, and reading a statement one payer at a time.
 
-use super::{customer, member, team};
+use super::{customer, extras, member, team};
 use crate::model::statements::closed::ClosedMonths;
 use crate::model::statements::line::{Item, Line, Payer, PayerMonth};
 use crate::model::statements::used::Used;
@@ -58,8 +58,8 @@ pub fn next_payer(store: &dyn Store, month: Month, after: Option<Payer>) -> Opti
         keys::USER.entries(store, after, 1).pop().map(|(id, _)| Payer::Member(id))
     };
 
-    // A customer has lines by a booking in the month, by a correction that is due, or by stored
-    // lines.
+    // A customer has lines by a booking or an extra in the month, by a correction that is due, or
+    // by stored lines.
     let customer = |after: Option<CustomerId>| {
         let last_booking = after.map(|id| (id, BookingId::from_number(u64::MAX)));
         let booked = keys::BOOKING_OF_CUSTOMER.list_of(store, month, last_booking, 1).pop();
@@ -74,6 +74,7 @@ pub fn next_payer(store: &dyn Store, month: Month, after: Option<Payer>) -> Opti
             booked.map(Payer::Customer),
             changed.map(|(payer, _)| payer),
             closed.map(|stored| stored.payer),
+            extras::next_buyer(store, month, last_payer),
         ]
         .into_iter()
         .flatten()
@@ -124,13 +125,7 @@ pub(crate) fn with_corrections(view: View<'_>, payer: Payer, month: Month) -> Op
         return own;
     }
 
-    let mut own = own.unwrap_or_else(|| PayerMonth {
-        team: match payer {
-            Payer::Team(id) => team::allowances(view.store, id, month).and_then(|found| found.team),
-            _ => None,
-        },
-        ..PayerMonth::empty(payer)
-    });
+    let mut own = own.unwrap_or_else(|| without_lines(view.store, payer, month));
     if let Payer::Team(id) = payer
         && let Some(team) = present_or_deleted(view.store, id)
     {
@@ -140,16 +135,57 @@ pub(crate) fn with_corrections(view: View<'_>, payer: Payer, month: Month) -> Op
     Some(own)
 }
 
-fn lines_now(view: View<'_>, payer: Payer, month: Month) -> Option<PayerMonth> {
+/// The part of a payer who has only extras or corrections in a month.
+fn without_lines(store: &dyn Store, payer: Payer, month: Month) -> PayerMonth {
+    let mut figures = PayerMonth::empty(payer);
+    if let Payer::Team(id) = payer {
+        figures.team = team::allowances(store, id, month).and_then(|found| found.team);
+        figures.customer_ref =
+            Added(present_or_deleted(store, id).and_then(|it| it.customer_ref.0));
+    }
+    figures
+}
+
+/// A payer's lines of a month as the stored facts are now, without corrections.
+#[must_use]
+pub fn lines_now(view: View<'_>, payer: Payer, month: Month) -> Option<PayerMonth> {
     match payer {
-        Payer::Team(id) => team::lines_now(view, id, month),
-        Payer::Member(id) => member::lines_now(view, &keys::USER.get(view.store, id)?, month, &[]),
-        Payer::Customer(id) => customer::lines_now(view, id, month),
+        Payer::Team(id) => with_extras(view, payer, month, team::lines_now(view, id, month)),
+        Payer::Customer(id) => {
+            with_extras(view, payer, month, customer::lines_now(view, id, month))
+        }
+        Payer::Member(id) => {
+            let user = keys::USER.get(view.store, id)?;
+            let own = member::lines_now(view, &user, month, &[]);
+            let mut figures = with_extras(view, payer, month, own)?;
+
+            let paid_by = team::paying_for(view.store, &user, month, &figures);
+            for line in &mut figures.lines {
+                line.paid_by = Added(paid_by);
+            }
+            Some(figures)
+        }
     }
 }
 
-/// The difference between a closed month's lines now and all that was invoiced for it. Lines that
-/// are counted in months, such as a plan, are never corrected.
+fn with_extras(
+    view: View<'_>,
+    payer: Payer,
+    month: Month,
+    own: Option<PayerMonth>,
+) -> Option<PayerMonth> {
+    let extras = extras::lines(view.store, payer, month);
+    if extras.is_empty() {
+        return own;
+    }
+
+    let mut own = own.unwrap_or_else(|| without_lines(view.store, payer, month));
+    own.lines.extend(extras);
+    Some(own)
+}
+
+/// The difference between a closed month's lines now and all that was invoiced for it. Fees are
+/// never corrected.
 fn corrections(view: View<'_>, payer: Payer, month: Month) -> Vec<Line> {
     let now = lines_now(view, payer, month).into_iter().flat_map(|found| found.lines);
     // The corrections among its stored lines belong to earlier months.
@@ -166,7 +202,7 @@ fn corrections(view: View<'_>, payer: Payer, month: Month) -> Vec<Line> {
     for (sign, line) in
         now.map(|line| (1, line)).chain(invoiced.iter().cloned().map(|line| (-1, line)))
     {
-        if line.unit.is_none() {
+        if line.item.is_fee() {
             continue;
         }
         let used = line.used * sign;
@@ -182,6 +218,13 @@ fn corrections(view: View<'_>, payer: Payer, month: Month) -> Vec<Line> {
     if gate::INVOICES_BY_CODE.is_enabled(view.format) && !is_by_code {
         for sum in sums.values_mut() {
             keep_invoiced_code(sum, &invoiced);
+        }
+    }
+
+    // A correction goes to whoever has paid for its month.
+    if let Some(old) = invoiced.first() {
+        for sum in sums.values_mut() {
+            sum.paid_by = old.paid_by;
         }
     }
 

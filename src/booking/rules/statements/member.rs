@@ -8,7 +8,7 @@ use crate::model::memberships::charges::AllowanceSource;
 use crate::model::memberships::dates::MembershipDates;
 use crate::model::memberships::plan::MembershipPlan;
 use crate::model::memberships::terms::Terms;
-use crate::model::memberships::timeline::{Period, Status};
+use crate::model::memberships::timeline::{Period, Span, Status};
 use crate::model::spaces::desk_kind::DeskKind;
 use crate::model::statements::itemised::Place;
 use crate::model::statements::line::{Item, Line, Payer, PayerMonth};
@@ -17,6 +17,7 @@ use crate::rules::memberships::anonymous;
 use crate::rules::memberships::charged_time::parts;
 use crate::rules::memberships::terms::{default_plan_in, plan_grant, team_grant};
 use crate::store::{Store, View, keys};
+use crate::values::calendar::LocalDate;
 use crate::values::format::Added;
 use crate::values::gate;
 use crate::values::ids::MembershipPlanId;
@@ -47,10 +48,10 @@ pub fn lines_now(
         Some(dates) if dates.plans.ids_in(month).next().is_none() => {
             // A plan that was given up before the account had dates keeps its line of 0 months.
             let mut plans = plans_by_month(store, user, month, None);
-            plans.extend(dated_plans(user, dates, month, terms.plan));
+            plans.extend(dated_plans(user, dates, month, terms.plan, format));
             plans
         }
-        Some(dates) => dated_plans(user, dates, month, terms.plan),
+        Some(dates) => dated_plans(user, dates, month, terms.plan, format),
         None => plans_by_month(store, user, month, terms.plan),
     };
     if let Some(dates) = user.dates_in(month.next())
@@ -195,6 +196,7 @@ fn dated_plans(
     dates: &MembershipDates,
     month: Month,
     default: Option<MembershipPlanId>,
+    format: u32,
 ) -> Vec<PlanOfMonth> {
     let effective = dates.effective_plans();
     let spans = Vec::from_iter(effective.spans().filter(|span| span.period().touches(month)));
@@ -209,6 +211,14 @@ fn dated_plans(
 
     // The default plan holds for as long as the membership does.
     let away = || spans.iter().filter(|span| span.status == Status::Left);
+    let returns = away().any(|span| span.end.is_some_and(|day| Month::of(day.date) == month));
+    if let Some(id) = default
+        && returns
+        && gate::LISTS_ALL_DEFAULT_PLAN_DAYS.is_enabled(format)
+    {
+        return between_absences(id, user, month, away().map(Span::period));
+    }
+
     let returned = away().filter_map(|span| span.end).map(|day| day.date).next_back();
     let left = away().filter_map(|span| span.start?.date.previous()).next_back();
     let period = Period { from: returned.or(user.joined_on.get()), until: left }.edges_in(month);
@@ -216,6 +226,35 @@ fn dated_plans(
 
     let default = if dates.is_away_in(month) { None } else { default };
     Vec::from_iter(default.map(|id| PlanOfMonth { id, months: 1, dates: period }))
+}
+
+/// A plan once for each of the periods of a month that lie between these absences.
+fn between_absences(
+    id: MembershipPlanId,
+    user: &User,
+    month: Month,
+    absences: impl Iterator<Item = Period>,
+) -> Vec<PlanOfMonth> {
+    let mut periods = Vec::new();
+    let mut from = user.joined_on.get();
+    let mut is_present = true;
+    for absence in absences {
+        if let Some(until) = absence.from.and_then(LocalDate::previous) {
+            periods.push(Period { from, until: Some(until) });
+        }
+        from = absence.until.and_then(|last| last.plus_days(1));
+        is_present = from.is_some();
+    }
+    periods.extend(is_present.then_some(Period { from, until: None }));
+
+    periods.retain(|period| month.dates().any(|date| period.contains(date)));
+    let last = periods.len().saturating_sub(1);
+    let plans = periods.into_iter().enumerate().map(|(position, period)| PlanOfMonth {
+        id,
+        months: (position == last).into(),
+        dates: period.edges_in(month),
+    });
+    plans.collect()
 }
 
 /// Whether an account existed in a month. An erased one counts while its history names a plan, the

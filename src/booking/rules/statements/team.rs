@@ -1,8 +1,10 @@
 //! A team's lines in a month, as the stored facts are now.
 
 use super::itemised::only_space;
+use crate::model::accounts::account::User;
 use crate::model::memberships::charges::AllowanceSource;
-use crate::model::memberships::timeline::Period;
+use crate::model::memberships::team::Team;
+use crate::model::memberships::timeline::{Period, Status};
 use crate::model::statements::line::{Item, Line, Payer, PayerMonth};
 use crate::model::statements::sales::SalesPeriod;
 use crate::rules::memberships::team::present_or_deleted;
@@ -69,4 +71,30 @@ pub fn allowances(store: &dyn Store, team: TeamId, month: Month) -> Option<Payer
         team: Some((team, grant.name)),
         ..PayerMonth::empty(Payer::Team(team))
     })
+}
+
+/// The team that is invoiced for a member's month: the one that they are in on their last day of
+/// it, if it pays for its members. A pause does not change that.
+pub(super) fn paying_for(
+    store: &dyn Store,
+    user: &User,
+    month: Month,
+    figures: &PayerMonth,
+) -> Option<TeamId> {
+    let team = match user.dates_in(month) {
+        Some(dates) => {
+            let is_member = |date: &_| dates.plans.on(*date) != Status::Left;
+            let last_day = month.dates().filter(is_member).last()?;
+            let team = present_or_deleted(store, dates.teams.on(last_day).id()?)?;
+            team.dates.unwrap_or_default().contains(last_day).then_some(team)?
+        }
+        None => present_or_deleted(store, figures.team.as_ref()?.0)?,
+    };
+    team.pays_for_members.map(|()| team.id)
+}
+
+/// The team that an invoice goes to. It may have been deleted since.
+#[must_use]
+pub fn invoiced(store: &dyn Store, id: TeamId) -> Option<Team> {
+    present_or_deleted(store, id)
 }

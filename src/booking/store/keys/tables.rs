@@ -47,15 +47,17 @@ use crate::model::spaces::layout::{Desk, Hall, Space};
 use crate::model::spaces::messages::SpaceMessages;
 use crate::model::statements::closed::ClosedMonths;
 use crate::model::statements::customer::Customer;
+use crate::model::statements::extras::Extra;
 use crate::model::statements::itemised::Row;
 use crate::model::statements::line::{Contact, Line, Payer, PayerMonth};
+use crate::model::statements::prices::{InvoicingHistory, Price};
 use crate::model::statements::sales::{AssignmentPeriod, PlanDates, SalesPeriod, SoldPass};
 use crate::model::webhooks::Webhook;
 use crate::values::calendar::LocalDate;
 use crate::values::ids::{
-    ApiTokenId, BlockId, BookingId, CustomerId, DeskId, DeviceId, EmailId, GroupId, HallId,
-    InviteId, KeyId, MembershipPlanId, PassId, ProviderId, SeriesId, SessionId, SpaceId, TeamId,
-    TeamInvitationId, UserId, VisitorId, WaitId, WebhookId, ZoneId,
+    ApiTokenId, BlockId, BookingId, CustomerId, DeskId, DeviceId, EmailId, ExtraId, GroupId,
+    HallId, InviteId, KeyId, MembershipPlanId, PassId, ProviderId, SeriesId, SessionId, SpaceId,
+    TeamId, TeamInvitationId, UserId, VisitorId, WaitId, WebhookId, ZoneId,
 };
 use crate::values::instant::{Instant, Interval, UtcDay};
 use crate::values::month::Month;
@@ -241,6 +243,12 @@ pub(crate) const FIRST_CLOSED_BY_CODE: Single<Month> = Single::new(0x19);
 pub(crate) const FORMER_DESK_CODE: Table<(DeskId, Month), Option<Code>> = Table::new(0x1a);
 /// The no-shows of outside customers that are invoiced.
 pub(crate) const CHARGED_CUSTOMER_NO_SHOW: Index<BookingId> = Index::new(0x1b);
+/// By first month, and the [hash](crate::rules::statements::pricing::key_of) of the code.
+pub(crate) const PRICE: Table<(Month, [u8; 32]), Price> = Table::new(0x1c);
+pub(crate) const INVOICING: Single<InvoicingHistory> = Single::new(0x1d);
+pub(crate) const EXTRA: Table<ExtraId, Extra> = Table::new(0x1e);
+/// Each extra under the month that it is [listed in](Extra::listed_in).
+pub(crate) const EXTRA_OF_PAYER: Table<(Month, (Payer, ExtraId)), Payer> = Table::new(0x1f);
 /// The teams that were deleted on the first of a month, and are not invoiced for it.
 pub(crate) const DELETED_ON_FIRST: Table<TeamId, Month> = Table::new(0x4f);
 /// By log index.
@@ -374,7 +382,7 @@ macro_rules! numbers {
 numbers! {
     ApiTokenId, BlockId, BookingId, DeskId, EmailId, GroupId, HallId, InviteId, KeyId,
     MembershipPlanId, PassId, ProviderId, SeriesId, SessionId, SpaceId, TeamId, TeamInvitationId,
-    UserId, WaitId, WebhookId, ZoneId, DeviceId, VisitorId, CustomerId
+    UserId, WaitId, WebhookId, ZoneId, DeviceId, VisitorId, CustomerId, ExtraId
 }
 
 /// Implements [`KeyPart`] for each type, from an expression for its bytes.
@@ -449,6 +457,7 @@ keyed! {
     Booking: |booking| -> BookingId { booking.id }
     Group: |group| -> GroupId { group.id }
     Series: |series| -> SeriesId { series.id }
+    Extra: |extra| -> ExtraId { extra.id }
     Wait: |wait| -> WaitId { wait.id }
     Visitor: |visitor| -> VisitorId { visitor.id }
     Device: |device| -> DeviceId { device.id }

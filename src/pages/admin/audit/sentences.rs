@@ -191,6 +191,9 @@ fn value(ctx: &PageContext, shown: &ShownRecord, spaces: &[Space]) -> Option<Str
         EventKind::Identity(AccountEvent::MonthClosed { month }) => {
             Some(crate::memberships::month_name(locale, *month))
         }
+        EventKind::Identity(AccountEvent::PriceChanged { amount, .. }) => {
+            amount.map(|(amount, currency)| locale.money(amount, currency))
+        }
         EventKind::Exception { what: Exception::RulesOverridden(_, rules), .. } => {
             Some(overrides::in_words(locale, *rules))
         }

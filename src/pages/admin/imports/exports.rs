@@ -1,5 +1,7 @@
 //! Downloads of members, desks, bookings, usage and the statement, and the links to them.
 
+use std::num::NonZeroU16;
+
 use axum::{
     extract::{Path, RawQuery},
     http::header,
@@ -10,10 +12,11 @@ use mesto_booking::model::statements::line::Payer;
 use mesto_booking::values::month::Month;
 use mesto_service::Failure;
 use mesto_service::use_cases::exports::{ExportFormat, ExportKind, Selection};
+use mesto_service::use_cases::statements::invoices::INVOICES_PER_PART;
 
 use crate::{
     PageResult,
-    admin::context::AdminContext,
+    admin::{context::AdminContext, rows},
     shared::{context::PageContext, links},
 };
 
@@ -26,6 +29,7 @@ pub(super) const fn name_of(subject: ExportKind) -> &'static str {
         ExportKind::Usage => "usage",
         ExportKind::Statement => "statement",
         ExportKind::Charges => "statement-itemised",
+        ExportKind::Invoices => "invoices",
     }
 }
 
@@ -47,12 +51,11 @@ pub(in crate::admin) fn file_links(
 
     html! {
         p.links.files {
-            @if !matches!(subject, ExportKind::Usage | ExportKind::Statement | ExportKind::Charges) {
+            @if matches!(subject, ExportKind::Members | ExportKind::Desks | ExportKind::Bookings) {
                 a href=(links::with_query(&import, space.cloned())) {
                     (locale.t(&format!("import-{}", subject.name())))
                 }
             }
-            @if subject == ExportKind::Charges { span { (locale.t(name_of(subject))) ":" } }
             @for (format, id) in [("xlsx", "export-xlsx"), ("csv", "export-csv")] {
                 a href=(export(format))
                     aria-label={ (locale.t(id)) ": " (locale.t(name_of(subject))) }
@@ -64,18 +67,45 @@ pub(in crate::admin) fn file_links(
     }
 }
 
-/// The links that export a month's statement and its itemised rows, for one payer or for all.
-pub(in crate::admin) fn statement_links(
+/// The menu that exports a month, for one payer or for all. `invoices` is how many there are.
+pub(in crate::admin) fn statement_menu(
     ctx: &PageContext,
     month: Month,
     payer: Option<Payer>,
+    invoices: usize,
 ) -> Markup {
+    let locale = &ctx.locale;
     let payer = payer.map(|payer| payer.to_string()).unwrap_or_default();
-    let filters = [("month", month.to_string()), ("payer", payer)];
-    html! {
-        (file_links(ctx, ExportKind::Statement, &filters))
-        (file_links(ctx, ExportKind::Charges, &filters))
-    }
+    let row = |subject: ExportKind, label: String, more: Option<(&str, String)>| {
+        let link = |format: &str| {
+            let pairs = [("month", month.to_string()), ("payer", payer.clone())];
+            let pairs =
+                pairs.into_iter().chain(more.clone()).chain([("format", format.to_owned())]);
+            links::with_given(&format!("/admin/exports/{}", subject.name()), pairs)
+        };
+        html! {
+            p.file-row {
+                span { (label) }
+                a href=(link("xlsx")) aria-label={ "Excel: " (label) } { "Excel" }
+                a href=(link("csv")) aria-label={ "CSV: " (label) } { "CSV" }
+            }
+        }
+    };
+
+    let parts = if invoices > INVOICES_PER_PART { invoices.div_ceil(INVOICES_PER_PART) } else { 0 };
+    let items = html! {
+        @if invoices > 0 {
+            (row(ExportKind::Invoices, locale.t("invoices"), None))
+            (row(ExportKind::Invoices, locale.t("invoices-without-fees"), Some(("fees", "false".to_owned()))))
+        }
+        @for part in 1..=parts {
+            @let label = locale.t_with("invoices-part", &[("part", part.into()), ("parts", parts.into())]);
+            (row(ExportKind::Invoices, label, Some(("part", part.to_string()))))
+        }
+        (row(ExportKind::Statement, locale.t("statement-own"), None))
+        (row(ExportKind::Charges, locale.t("statement-itemised"), None))
+    };
+    html! { div #export { (rows::menu(&html! { (locale.t("statement-export")) }, false, &items)) } }
 }
 
 fn parse_format(ctx: &PageContext, query: &str) -> Result<ExportFormat, Failure> {
@@ -113,13 +143,22 @@ pub(crate) async fn download(
     let subject = ExportKind::from_name(&subject).ok_or(Failure::NotFound("page"))?;
 
     let query = query.unwrap_or_default();
-    let format = parse_format(ctx, &query)?;
+    let format = match parse_format(ctx, &query)? {
+        // Accounting programs read this file, and expect commas in every language.
+        ExportFormat::Csv { .. } if subject == ExportKind::Invoices => {
+            ExportFormat::Csv { separator: ',' }
+        }
+        format => format,
+    };
+    let part = parse_parameter::<NonZeroU16>(&query, "part")?;
     let selection = Selection {
         space: parse_parameter(&query, "space")?,
         from: parse_parameter(&query, "from")?,
         until: parse_parameter(&query, "to")?,
         month: parse_parameter(&query, "month")?,
         payer: parse_parameter(&query, "payer")?,
+        without_fees: parse_parameter(&query, "fees")? == Some(false),
+        part: part.map(|part| part.get().into()),
     };
 
     let export = ctx.service().export_list(admin, subject, format, &selection).await?.value;

@@ -29,7 +29,7 @@ use mesto_service::use_cases::imports::file::{
 use mesto_service::use_cases::imports::{Import, ImportFailure, ImportReport};
 use mesto_service::use_cases::review::{Reviewed, UndoToken};
 
-pub(super) use self::exports::{file_links, statement_links};
+pub(super) use self::exports::{file_links, statement_menu};
 use self::{preview::PreviewPage, report::ImportOutcome};
 use super::{
     context::AdminContext,

@@ -16,7 +16,10 @@ use mesto_service::FieldError;
 
 use super::dates;
 use crate::{
-    admin::inputs::number,
+    admin::{
+        inputs::number,
+        statements::price_fields::{self, Priced},
+    },
     memberships::{
         allowances::{self, describe},
         month_name, new_terms,
@@ -100,6 +103,7 @@ pub(super) fn rows(
                 (terms(ctx, sent, &format!("allowances/{row}/"), (current.get(row), true)))
                 (draft.checkbox(&name, locale.t("allowance-permit-overage"), permits))
                 @let code = current.get(row).and_then(|allowance| codes?.of_allowances.get(&allowance.kinds));
+                (price_fields::field(ctx, draft, (&format!("allowances/{row}/"), "overage-price"), code))
                 (dates::code_field(ctx, draft, (&format!("allowances/{row}/code"), "overage-code"), code))
             }
         }
@@ -118,12 +122,14 @@ pub(in crate::admin) fn parse(
 ) -> Option<AllowanceTermsBody> {
     let amount = number(form, &format!("{prefix}amount"), 0..=MAX_AMOUNT, wrong);
     let Some(kinds) = form.optional(&format!("{prefix}kinds")) else {
-        if amount.is_some() {
-            wrong.push(FieldError::new(
-                &format!("/{prefix}amount"),
-                "needs_kinds",
-                "choose what it is for",
-            ));
+        for name in ["amount", "price"].map(|name| format!("{prefix}{name}")) {
+            if form.optional(&name).is_some() {
+                wrong.push(FieldError::new(
+                    &format!("/{name}"),
+                    "needs_kinds",
+                    "choose what it is for",
+                ));
+            }
         }
         return None;
     };
@@ -153,6 +159,28 @@ pub(super) fn parse_rows(
 
     let rows = 0..DeskKind::ALL.len();
     Some(rows.filter_map(|row| parse(form, &format!("allowances/{row}/"), wrong)).collect())
+}
+
+/// What the form of a plan or a team can give a price: the month, and the overage of each row.
+/// `description` is that of the month.
+pub(super) fn priced(ctx: &PageContext, form: &Form, description: Option<String>) -> Vec<Priced> {
+    let name = form.text("name");
+    let mut all = vec![Priced { prefix: String::new(), name: name.clone(), description }];
+
+    for row in 0..DeskKind::ALL.len() {
+        let prefix = format!("allowances/{row}/");
+        let Some(typed) = form.optional(&format!("{prefix}kinds")) else {
+            continue;
+        };
+
+        let kinds = typed.split_whitespace().filter_map(|kind| kind.parse().ok()).collect();
+        let is_hours = form.text(&format!("{prefix}unit")) == Unit::Hours.name();
+        let message = if is_hours { "price-extra-hours" } else { "price-extra-days" };
+        let kinds = [("kinds", allowances::kinds(&ctx.locale, kinds).into())];
+        let description = Some(ctx.locale.t_with(message, &kinds));
+        all.push(Priced { prefix, name: format!("{name} {typed}"), description });
+    }
+    all
 }
 
 /// The choice of when changed allowances begin. `pending` are those that still hold for a month, if

@@ -10,7 +10,7 @@ use mesto_service::use_cases::memberships::plans::SpaceWithHalls;
 
 use super::{allowances, dates};
 use crate::{
-    admin::{inputs::too_many, rows::Fold},
+    admin::{inputs::too_many, rows::Fold, statements::price_fields},
     memberships::{kind_name, zones},
     shared::{alert::alert, context::PageContext, draft::Draft, field::Field, form::Form},
 };
@@ -42,8 +42,9 @@ impl PlanFields<'_> {
         html! {
             (ctx.hidden_fields())
             (alert(ctx, draft.problem()))
-            div.columns {
+            div.side-by-side {
                 (draft.field(name_field, &name))
+                (price_fields::field(ctx, draft, ("", "price-monthly"), own_code))
                 (dates::code_field(ctx, draft, ("code", "invoice-code"), own_code))
             }
             (allowances::rows(ctx, sent, plan.map_or(&[], MembershipPlan::allowances), codes))

@@ -12,6 +12,7 @@ use mesto_service::shared::collation::sort_by_name;
 use mesto_service::use_cases::memberships::new_terms::Owner;
 use mesto_service::use_cases::memberships::plans::PlanRequest;
 use mesto_service::use_cases::review::Reviewed;
+use mesto_service::use_cases::statements::prices::Prices;
 use mesto_service::{Consistency, Failure, Service};
 
 use super::{allowances, dates, plan_fields::PlanFields};
@@ -24,6 +25,7 @@ use crate::{
         layout::{Section, page},
         review::{self, Heading},
         rows, settings,
+        statements::price_fields,
     },
     memberships::allowances::describe,
     shared::{
@@ -68,6 +70,7 @@ async fn plans_page(
     let local = Consistency::LOCAL;
     let places = service.plan_places(caller, local).await?.value;
     let default_plan = service.settings(admin, local).await?.value.default_plan.get();
+    let prices = service.prices(admin, local).await?.value;
     let open = match name {
         Some(name) => Some(service.plan(admin, local, name).await?.value),
         None => None,
@@ -86,7 +89,7 @@ async fn plans_page(
             ul {
                 @for plan in plans {
                     @let is_open = open.as_ref().is_some_and(|open| open.id == plan.id);
-                    (item(ctx, plan, is_open, default_plan == Some(plan.id)))
+                    (item(ctx, plan, &prices, is_open, default_plan == Some(plan.id)))
                 }
             }
         }
@@ -121,7 +124,13 @@ async fn plans_page(
         .show(ctx))
 }
 
-fn item(ctx: &PageContext, plan: &MembershipPlan, is_open: bool, is_default: bool) -> Markup {
+fn item(
+    ctx: &PageContext,
+    plan: &MembershipPlan,
+    prices: &Prices,
+    is_open: bool,
+    is_default: bool,
+) -> Markup {
     let locale = &ctx.locale;
     let mut terms: Vec<_> = plan.allowances().iter().map(|own| describe(locale, own)).collect();
     let cap = |hours: u16| locale.t_with("plan-cap-hours", &[("hours", hours.into())]);
@@ -129,6 +138,8 @@ fn item(ctx: &PageContext, plan: &MembershipPlan, is_open: bool, is_default: boo
     if terms.is_empty() {
         terms.push(locale.t("membership-unlimited"));
     }
+    let code = plan.codes.as_ref().and_then(|codes| codes.own.as_ref());
+    terms.splice(0..0, code.and_then(|code| price_fields::in_words(ctx, prices, code)));
 
     html! {
         li {
@@ -198,12 +209,17 @@ async fn save(
     form: &Form,
 ) -> Result<Response, Failure> {
     let AdminContext { ctx, admin, .. } = admin_ctx;
-    let request = &request_of(form)?;
+    let (with_codes, prices) =
+        price_fields::read(admin_ctx, form, allowances::priced(ctx, form, None)).await?;
+    let prices = &prices;
+    let request = &request_of(&with_codes)?;
     let write = &form.write();
     let version = form.text("version").parse().ok();
 
     let change = |service: Arc<Service>| async move {
-        service.save_plan(admin, write, plan, request, version).await
+        let saved = service.save_plan(admin, write, plan, request, version).await?;
+        prices.save(&service, admin, write).await?;
+        Ok(saved)
     };
     match review::run(admin_ctx, form, change).await? {
         Reviewed::Pending { review, value } => {

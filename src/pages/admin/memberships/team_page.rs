@@ -15,6 +15,7 @@ use mesto_booking::values::month::Month;
 use mesto_service::Failure;
 use mesto_service::use_cases::memberships::new_terms::Owner;
 use mesto_service::use_cases::memberships::team_members::TeamMembers;
+use mesto_service::use_cases::statements::extras::NamedBuyer;
 
 use super::teams::{self, RefusedForm, path};
 use super::{allowances, dates};
@@ -23,6 +24,7 @@ use crate::admin::context::AdminContext;
 use crate::admin::form_problem;
 use crate::admin::layout::{Section, page, sub_pages};
 use crate::admin::people::{self, terms::Action};
+use crate::admin::statements::extras;
 use crate::admin::timeline::{self, Bar, BarKind, Row, Window};
 use crate::memberships::allowances::describe;
 use crate::shared::locale::Locale;
@@ -85,7 +87,11 @@ async fn team_page(
     let team = &people.team;
 
     let content = match tab {
-        Tab::Members => html! { (terms_card(ctx, people)) (members_card(ctx, people, sent)) },
+        Tab::Members => {
+            let buyer = NamedBuyer::Team(team.id.to_string());
+            let extras = extras::card(ctx, &(*admin).into(), &buyer).await?;
+            html! { (terms_card(ctx, people)) (members_card(ctx, people, sent)) (extras) }
+        }
         Tab::Details => details(admin_ctx, team, sent).await?,
     };
     let tabs = [

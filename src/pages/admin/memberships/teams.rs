@@ -36,6 +36,7 @@ use crate::{
         people,
         review::{self, Heading},
         rows,
+        statements::price_fields,
     },
     memberships::{allowances::describe, zones},
     shared::{
@@ -139,6 +140,7 @@ pub(super) fn fields(
     let zones = zones(places).into_iter().map(|(id, name)| (id.to_string(), name));
 
     let codes = team.and_then(|team| team.codes.as_ref());
+    let own_code = codes.and_then(|codes| codes.own.as_ref());
     let first_day = team.and_then(|team| team.dates.get()?.from);
     let first_day = first_day.map(|date| date.to_string()).unwrap_or_default();
 
@@ -151,10 +153,12 @@ pub(super) fn fields(
                 (draft.field(Field::input("date", "from", locale.t("first-day")), &first_day))
             }
         }
-        div.columns {
-            (dates::code_field(ctx, draft, ("code", "invoice-code"), codes.and_then(|codes| codes.own.as_ref())))
+        div.side-by-side {
+            (price_fields::field(ctx, draft, ("", "price-monthly"), own_code))
+            (dates::code_field(ctx, draft, ("code", "invoice-code"), own_code))
             (dates::code_field(ctx, draft, ("customer_ref", "customer-ref"), team.and_then(|team| team.customer_ref.as_ref())))
         }
+        @if price_fields::are_offered(ctx) { (billing_fields(ctx, draft, team)) }
         (allowances::rows(ctx, sent, team.map_or(&[], |team| &team.allowances), codes))
         (checkboxes(
             ctx,
@@ -167,6 +171,19 @@ pub(super) fn fields(
     }
 }
 
+fn billing_fields(ctx: &PageContext, draft: Draft<'_>, team: Option<&Team>) -> Markup {
+    let locale = &ctx.locale;
+    let email = team.and_then(|team| team.billing_email.cloned()).map(String::from);
+    let pays = team.is_some_and(|team| team.pays_for_members.is_some());
+
+    html! {
+        div.columns.billing {
+            (draft.field(Field::email("billing_email", locale.t("billing-email")), &email.unwrap_or_default()))
+            (draft.checkbox("pays_for_members", locale.t("team-pays"), pays))
+        }
+    }
+}
+
 /// Saves the form and goes to the team's page, or shows its review first.
 async fn save(
     admin_ctx: &AdminContext,
@@ -174,12 +191,17 @@ async fn save(
     form: &Form,
 ) -> Result<Response, Failure> {
     let AdminContext { ctx, admin, .. } = admin_ctx;
-    let request = &request_of(form)?;
+    let priced = allowances::priced(ctx, form, form.optional("name"));
+    let (with_codes, prices) = price_fields::read(admin_ctx, form, priced).await?;
+    let prices = &prices;
+    let request = &request_of(&with_codes)?;
     let write = &form.write();
     let version = form.text("version").parse().ok();
 
     let change = |service: Arc<Service>| async move {
-        save_with_last_day(&service, admin, write, team, request, version).await
+        let saved = save_with_last_day(&service, admin, write, team, request, version).await?;
+        prices.save(&service, admin, write).await?;
+        Ok(saved)
     };
     match review::run(admin_ctx, form, change).await? {
         Reviewed::Pending { review, value } => {
@@ -238,6 +260,9 @@ fn request_of(form: &Form) -> Result<TeamRequest, Failure> {
         until: dates::sent(form, "until"),
         code: dates::sent(form, "code"),
         customer_ref: dates::sent(form, "customer_ref"),
+        // An older form has neither field, and an unticked box sends nothing.
+        pays_for_members: form.has("billing_email").then(|| form.has("pays_for_members")),
+        billing_email: dates::sent(form, "billing_email"),
     };
     patch.parse()
 }

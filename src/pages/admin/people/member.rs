@@ -11,6 +11,7 @@ use mesto_booking::model::accounts::account::{Role, User, UserStatus};
 use mesto_booking::model::spaces::layout::Space;
 use mesto_service::use_cases::accounts::directory::MemberDetails;
 use mesto_service::use_cases::reports::audit::AuditQuery;
+use mesto_service::use_cases::statements::extras::NamedBuyer;
 use mesto_service::{Admin, Failure};
 
 use super::{bookings, details, membership, name, passes, path, user_param};
@@ -18,6 +19,7 @@ use crate::PageResult;
 use crate::admin::audit;
 use crate::admin::context::StaffContext;
 use crate::admin::layout::{Section, page, sub_pages};
+use crate::admin::statements::extras;
 use crate::shared::icons::initials;
 use crate::shared::{alert::alert, calls::read, context::PageContext, form::Form, links};
 
@@ -123,11 +125,18 @@ async fn content(
     match tab {
         Tab::Membership | Tab::Statements => {
             let coming_up = bookings::coming_up(staff_ctx, user).await?;
+            let buyer = NamedBuyer::User(user.id.to_string());
+            let extras = if is_erased {
+                html! {}
+            } else {
+                extras::card(ctx, &staff_ctx.staff, &buyer).await?
+            };
             Ok(html! {
                 (membership::card(ctx, member, can_change))
                 div.cards {
                     (membership::month_card(&ctx.locale, member, can_change))
                     @if !is_erased { (passes::card(ctx, member, sent)) }
+                    (extras)
                 }
                 (coming_up)
             })

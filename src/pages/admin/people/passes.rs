@@ -81,10 +81,13 @@ pub(super) fn card(
         Field::input("date", "expires_on", locale.t("pass-expires")).value(typed("expires_on"));
     let name = Field::text("name", locale.t("pass-name")).value(typed("name"));
     let code = Field::text("code", locale.t("invoice-code")).value(typed("code"));
+    let today = member.allowance.today;
+    let unpaid_day = ctx.service().unpaid_day(member.user.id, today);
     let first_day =
-        sent.map_or_else(|| member.allowance.today.to_string(), |_| typed("covers_from"));
+        sent.map_or_else(|| unpaid_day.unwrap_or(today).to_string(), |_| typed("covers_from"));
     let first_day = Field::input("date", "covers_from", locale.t("pass-from"))
         .value(first_day)
+        .hint(unpaid_day.map(|_| locale.t("pass-pays-yesterday")))
         .refused_as(Code::MonthClosed);
     let problem = sent.map(|(_, problem)| problem);
 

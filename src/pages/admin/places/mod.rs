@@ -6,6 +6,7 @@ mod about;
 mod floors;
 mod list;
 pub(super) mod place;
+pub(super) mod price;
 pub(super) mod room;
 pub(super) mod tabs;
 pub(super) mod view;

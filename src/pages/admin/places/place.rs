@@ -9,7 +9,7 @@ use mesto_booking::values::ids::DeskId;
 use mesto_service::{Consistency, Failure};
 
 use super::{
-    about, room,
+    about, price, room,
     tabs::Tab,
     view::{PlaceView, Refused, zone_with_rules},
 };
@@ -185,6 +185,7 @@ fn desk_card(view: &PlaceView<'_>, assignment: &Markup) -> Markup {
         section.card.folds.space-part {
             (about::details(view, "place-about"))
             (assignment)
+            (price::fold(view))
             (inherited_rules(view))
             (view.fold("out", "desk-switch-off", &for_some_days, &block_form))
             (about::position(view))

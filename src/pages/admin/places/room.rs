@@ -41,6 +41,7 @@ use crate::{
 };
 
 const CHARGE_PERCENT: &str = "charge_percent";
+/// Only an earlier release's form has this field.
 const CODE: &str = "code";
 
 // Each of these names a fold, and its main field.
@@ -187,7 +188,7 @@ pub(super) fn weight_in_words(locale: &Locale, room: &Desk) -> String {
     }
 }
 
-/// The card of how its hours count, and of its code for invoices.
+/// The card of how its hours count, and of its price.
 pub(super) fn charging(view: &PlaceView<'_>) -> Markup {
     if !dates::are_offered(view.ctx) {
         return html! {};
@@ -195,24 +196,17 @@ pub(super) fn charging(view: &PlaceView<'_>) -> Markup {
 
     let locale = &view.ctx.locale;
     let percent = view.place.charge_percent().unwrap_or(100).to_string();
-    let code = view.place.code.cloned().map(String::from).unwrap_or_default();
-    let saved = html! {
-        (weight_in_words(locale, view.place))
-        @if !code.is_empty() { " " span.tag { (code) } }
-    };
+    let saved = html! { (weight_in_words(locale, view.place)) };
 
     let weight = Field::input("number", CHARGE_PERCENT, locale.t("room-weight"))
         .hint(locale.t("room-weight-hint"));
-    let fields = html! {
-        (text_field(view, CHARGE_PERCENT, weight, &percent))
-        (text_field(view, CHARGE_PERCENT, Field::text(CODE, locale.t("invoice-code")), &code))
-    };
-    let content = form(view, CHARGE_PERCENT, &fields);
+    let content = form(view, CHARGE_PERCENT, &text_field(view, CHARGE_PERCENT, weight, &percent));
 
     html! {
         section.card.folds {
             h2 { (locale.t("place-charging")) }
             (view.fold(CHARGE_PERCENT, "places-hours-count", &saved, &content))
+            (super::price::fold(view))
         }
     }
 }

@@ -89,8 +89,10 @@ fn groups<'a>(ctx: &PageContext, review: &'a Review) -> Vec<Group<'a>> {
 
 fn changes_quantities(payer: &PayerChange) -> bool {
     payer.months.iter().any(|month| {
-        let before = month.rows_before().into_iter().map(|row| (row.code, row.quantity));
-        let after = month.rows_after().into_iter().map(|row| (row.code, row.quantity));
+        let before =
+            month.rows_before().into_iter().map(|row| (row.code, row.quantity, row.line.owed));
+        let after =
+            month.rows_after().into_iter().map(|row| (row.code, row.quantity, row.line.owed));
         before.ne(after)
     })
 }

@@ -4,8 +4,10 @@ use maud::{Markup, html};
 use mesto_booking::model::memberships::timeline::Period;
 use mesto_booking::model::statements::line::{Item, Line, Overage};
 use mesto_booking::query::terms::{MemberTimeline, Term};
+use mesto_booking::values::money::Amount;
 use mesto_booking::values::text::Code;
 use mesto_service::use_cases::review::{MonthChange, PayerChange, TimelineChange};
+use mesto_service::use_cases::statements::invoices;
 use mesto_service::use_cases::statements::read::PayerStatement;
 use mesto_service::use_cases::statements::row::StatementRow;
 
@@ -122,6 +124,38 @@ fn month_rows(locale: &Locale, change: &MonthChange, detail: Detail) -> Markup {
             @if let Some((before, after)) = change.before.as_ref().zip(change.after.as_ref()) {
                 (changed_details(locale, before, after))
             }
+            (totals(locale, change))
+        }
+    }
+}
+
+/// A month's net totals and their difference, if it has any price.
+fn totals(locale: &Locale, change: &MonthChange) -> Markup {
+    let sum = |rows: Vec<StatementRow<'_>>| {
+        let currency = rows.iter().find_map(|row| Some(row.line.owed?.cost?.currency));
+        (invoices::total(rows.iter().map(|row| row.line)), currency)
+    };
+    let (before, old_currency) = sum(change.rows_before());
+    let (after, new_currency) = sum(change.rows_after());
+    let Some(currency) = new_currency.or(old_currency) else {
+        return html! {};
+    };
+
+    let old_currency = old_currency.unwrap_or(currency);
+    let difference = after.minus(before);
+    html! {
+        tr.sum.same[difference == Amount::ZERO] {
+            th scope="row" { (locale.t("statement-net-total")) }
+            td { (locale.money(before, old_currency)) }
+            td {
+                (locale.money(after, currency))
+                @if difference != Amount::ZERO && old_currency == currency {
+                    " " span.tag.waiting {
+                        @if difference > Amount::ZERO { "+" }
+                        (locale.money(difference, currency))
+                    }
+                }
+            }
         }
     }
 }
@@ -164,7 +198,17 @@ fn cell(locale: &Locale, rows: &[StatementRow<'_>]) -> Markup {
         td data-quantity=(quantity) {
             @if rows.is_empty() { (locale.t("review-no-line")) }
             @for row in rows {
-                div { (figures(locale, row.line)) (lines::remarks(locale, row.line)) }
+                div {
+                    (figures(locale, row.line)) (lines::remarks(locale, row.line))
+                    @if let Some(cost) = row.line.owed.and_then(|owed| owed.cost) {
+                        " " b.amount { (locale.cost(cost)) }
+                    }
+                    @if let Some((_, team)) = row.paid_by {
+                        " " span.fine.user-text {
+                            (locale.t_with("statement-paid-by", &[("team", team.into())]))
+                        }
+                    }
+                }
             }
         }
     }
@@ -175,6 +219,8 @@ fn figures(locale: &Locale, line: &Line) -> Markup {
     html! {
         @if matches!(line.item, Item::PassGiven(_)) {
             (line.used) " ×"
+        } @else if line.item.is_extra() {
+            (locale.hundredths(line.used)) " ×"
         } @else if line.corrects.is_some() {
             (lines::signed(locale, line, line.used)) ", " (locale.t("statement-overage")) " "
             (lines::signed(locale, line, line.overage))

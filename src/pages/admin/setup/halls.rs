@@ -292,6 +292,8 @@ fn rows_of(
         features: Vec::new(),
         at: None,
         is_active: None,
+        code: None,
+        charge_percent: None,
         space: None,
     });
     let rows = rows.collect();

@@ -10,7 +10,7 @@ use mesto_booking::values::calendar::LocalDate;
 use mesto_service::use_cases::statements::member::MemberBookings;
 use mesto_service::use_cases::statements::read::PayerStatement;
 
-use super::{PATH, correct, waive};
+use super::{PATH, correct, payers, waive};
 use crate::{
     PageResult,
     admin::{
@@ -59,11 +59,14 @@ pub(crate) async fn show(
             h1.user-text {
                 @if let Some(name) = kept_name { (name) } @else { (people::link(ctx, user)) }
             }
-            (month_links(locale, &path, month))
+            div.buttons {
+                (month_links(locale, &path, month))
+                (imports::statement_menu(ctx, month, Some(Payer::Member(user.id)), 0))
+            }
         }
         (people::member::tabs(ctx, user, people::member::Tab::Statements))
         (lines::card(locale, statement, entry))
-        (imports::statement_links(ctx, month, Some(Payer::Member(user.id))))
+        @if let Some(entry) = entry { (payers::amounts_card(ctx, statement, entry)) }
 
         @if dates.is_empty() {
             @if entry.is_none_or(|payer| payer.figures.used.is_empty()) {

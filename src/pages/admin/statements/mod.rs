@@ -1,17 +1,27 @@
-//! Pages for month's end and usage, and for putting a charge right.
+//! Pages for month's end, prices, extras and usage, and for putting a charge right.
 
+mod checks;
 pub(crate) mod correct;
+pub(super) mod extras;
 pub(super) mod member;
 pub(super) mod month;
+mod payers;
+pub(super) mod price_fields;
+pub(super) mod prices;
 mod turnover;
 pub(super) mod usage;
 pub(super) mod visit;
 pub(crate) mod waive;
 
 use mesto_booking::model::refusal::{Invalid, Refusal};
+use mesto_booking::values::month::Month;
 use mesto_service::Failure;
 
 const PATH: &str = "/admin/statement";
+
+fn path_of(month: Month) -> String {
+    format!("{PATH}?month={month}")
+}
 
 /// Gives the refusal of a visit, a correction or a waiver its own message, at the form's field.
 fn at_field(failure: Failure) -> Failure {

@@ -78,6 +78,9 @@ pub(crate) fn on_booking_page(ctx: &PageContext, details: &BookingDetails) -> Ma
         }
         @let correct = super::correct::link(ctx, details);
         @if !correct.0.is_empty() { p { (correct) } }
+        @if is_staff && (booking.has_no_host() || !booking.is_anonymous()) {
+            (super::extras::booking_link(ctx, booking.id))
+        }
     }
 }
 

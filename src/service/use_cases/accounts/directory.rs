@@ -174,7 +174,7 @@ fn may_search(view: &ReadView<'_>, role: Role) -> bool {
     }
 }
 
-fn require_directory(view: &ReadView<'_>) -> Result<(), Failure> {
+pub(crate) fn require_directory(view: &ReadView<'_>) -> Result<(), Failure> {
     if sees_members(view) { Ok(()) } else { Err(Failure::Forbidden) }
 }
 

@@ -88,6 +88,15 @@ fn would_be_converted(name: &str) -> bool {
         && name.chars().all(is_numeric)
 }
 
+/// A number that is given in hundredths, with a point and without trailing zeros.
+#[must_use]
+pub fn decimal_text(hundredths: i64) -> String {
+    let sign = if hundredths < 0 { "-" } else { "" };
+    let size = hundredths.unsigned_abs();
+    let text = format!("{sign}{}.{:02}", size / 100, size % 100);
+    text.trim_end_matches('0').trim_end_matches('.').to_owned()
+}
+
 /// A text in CSV under construction.
 #[derive(Debug, Default)]
 pub struct Csv {
@@ -163,23 +172,19 @@ impl Csv {
         self.field(&number.map_or(String::new(), |number| number.to_string()));
     }
 
-    /// Writes a number that is given in hundredths. Where the separator is a semicolon, the decimal
-    /// mark is a comma.
+    /// Writes a number that is given in hundredths.
     pub fn hundredths(&mut self, number: Option<i64>) {
-        let Some(number) = number else {
-            return self.field("");
-        };
-        if number % 100 == 0 {
-            return self.field(&(number / 100).to_string());
-        }
+        self.decimal(&number.map(decimal_text).unwrap_or_default());
+    }
 
-        let sign = if number < 0 { "-" } else { "" };
-        let number = number.abs();
-        let mark =
-            if self.dialect == (Dialect::Spreadsheet { separator: ';' }) { ',' } else { '.' };
-        self.field(
-            format!("{sign}{}{mark}{:02}", number / 100, number % 100).trim_end_matches('0'),
-        );
+    /// Writes a number that has a decimal point. Where the separator is a semicolon, that becomes a
+    /// comma.
+    pub(super) fn decimal(&mut self, number: &str) {
+        if self.dialect == (Dialect::Spreadsheet { separator: ';' }) {
+            self.field(&number.replace('.', ","));
+        } else {
+            self.field(number);
+        }
     }
 
     /// Ends the current line.

@@ -72,13 +72,23 @@ pub(super) fn desks(
         ("y", 8),
     ];
 
-    // The status column appears only if a desk is inactive.
+    // These columns appear only if a desk needs them.
     let mut has_status = false;
+    let mut has_charging = false;
     for space in spaces {
         let desks = service.read_local(|view| query::desks_of_space(view.store, space.id))?;
-        has_status |= desks.value.iter().any(|desk| !desk.active && !desk.is_archived());
+        for desk in desks.value.iter().filter(|desk| !desk.is_archived()) {
+            has_status |= !desk.active;
+            has_charging |= desk.code.is_some() || desk.charge_percent().is_some();
+        }
     }
-    header(writer, &headings, spaces, has_status.then_some(("status", 12)))?;
+    let charging = [("code", 14), ("charge_percent", 10)].into_iter().filter(|_| has_charging);
+    header(
+        writer,
+        &headings,
+        spaces,
+        has_status.then_some(("status", 12)).into_iter().chain(charging),
+    )?;
 
     for space in spaces {
         let halls = service.read_local(|view| query::halls(view.store, space.id))?;
@@ -104,7 +114,10 @@ pub(super) fn desks(
 
                 let status = if desk.active { "active" } else { "inactive" };
                 let status = has_status.then_some(Text(status));
-                writer.row(cells.into_iter().chain(slug(space, spaces)).chain(status))?;
+                let code = text(desk.code.as_ref());
+                let charging = [Text(&code), Number(desk.charge_percent().map(u64::from))];
+                let last = status.into_iter().chain(charging.into_iter().filter(|_| has_charging));
+                writer.row(cells.into_iter().chain(slug(space, spaces)).chain(last))?;
             }
         }
     }

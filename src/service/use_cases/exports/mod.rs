@@ -1,7 +1,9 @@
-//! Exports of members, desks, bookings, usage and the statement as CSV and XLSX files.
+//! Exports of members, desks, bookings, usage, the statement and draft invoices as CSV and XLSX
+//! files.
 
 mod charges;
 pub mod csv;
+mod invoices;
 mod lists;
 mod members;
 mod spreadsheet;
@@ -37,11 +39,19 @@ pub enum ExportKind {
     Statement,
     /// The statement, itemised.
     Charges,
+    Invoices,
 }
 
 impl ExportKind {
-    pub const ALL: [Self; 6] =
-        [Self::Members, Self::Desks, Self::Bookings, Self::Usage, Self::Statement, Self::Charges];
+    pub const ALL: [Self; 7] = [
+        Self::Members,
+        Self::Desks,
+        Self::Bookings,
+        Self::Usage,
+        Self::Statement,
+        Self::Charges,
+        Self::Invoices,
+    ];
 
     #[must_use]
     pub fn name(self) -> &'static str {
@@ -52,6 +62,7 @@ impl ExportKind {
             Self::Usage => "usage",
             Self::Statement => "statement",
             Self::Charges => "charges",
+            Self::Invoices => "invoices",
         }
     }
 
@@ -81,8 +92,12 @@ pub struct Selection {
     pub until: Option<Date>,
     /// The month of usage or of the statement; the current one if `None`.
     pub month: Option<Month>,
-    /// Only this payer of the statement or of its charges.
+    /// Only this payer of the statement, of its charges or of the invoices.
     pub payer: Option<Payer>,
+    /// Whether the invoices leave out the monthly fees.
+    pub without_fees: bool,
+    /// Only the invoices of this part, counted from 1.
+    pub part: Option<usize>,
 }
 
 /// A file to download.
@@ -110,7 +125,7 @@ impl Service {
         selection: &Selection,
     ) -> Result<Indexed<Export>, Failure> {
         let named_space = match subject {
-            ExportKind::Members | ExportKind::Statement => None,
+            ExportKind::Members | ExportKind::Statement | ExportKind::Invoices => None,
             ExportKind::Desks | ExportKind::Bookings | ExportKind::Usage | ExportKind::Charges => {
                 selection.space.as_deref()
             }
@@ -137,12 +152,16 @@ impl Service {
             usage = Some(read);
         }
         let mut statement = None;
-        if matches!(subject, ExportKind::Statement | ExportKind::Charges) {
+        if matches!(subject, ExportKind::Statement | ExportKind::Charges | ExportKind::Invoices) {
             let mut read = self.statement(admin, Consistency::LOCAL, selection.month).await?.value;
-            if let Some(payer) = selection.payer {
+            // A company's invoice needs its members' entries too.
+            if let Some(payer) = selection.payer.filter(|_| subject != ExportKind::Invoices) {
                 read.entries.retain(|entry| entry.figures.payer == payer);
             }
             name = format!("{name}-{}", read.month);
+            if let Some(part) = selection.part {
+                name = format!("{name}-{part}");
+            }
             statement = Some(read);
         }
 
@@ -160,6 +179,9 @@ impl Service {
                     let space = if is_one_space { spaces.first() } else { None };
                     let space = space.map(|space| (space.id, space.details.slug.as_str()));
                     charges::write(&mut writer, &statement, space)
+                }
+                (ExportKind::Invoices, _, Some(statement)) => {
+                    invoices::write(&mut writer, &statement, &selection)
                 }
                 (.., Some(statement)) => statement::write(&mut writer, &statement),
                 (ExportKind::Desks, ..) => lists::desks(&mut writer, &service, &spaces),

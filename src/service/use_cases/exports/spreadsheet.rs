@@ -4,7 +4,7 @@ use jiff::{ZonedDateTime, civil};
 use rust_xlsxwriter::{ExcelDateTime, Workbook, XlsxError};
 
 use super::{
-    Export, ExportFormat, MAX_EXPORTED_ROWS,
+    Export, ExportFormat, ExportKind, MAX_EXPORTED_ROWS,
     csv::{Csv, Dialect, guarded_for_workbook},
 };
 use crate::shared::Failure;
@@ -18,6 +18,8 @@ pub(super) enum ExportCell<'a> {
     Number(Option<u64>),
     /// A number with up to two decimals.
     Hundredths(Option<i64>),
+    /// An amount with a decimal point.
+    Money(Option<String>),
     /// Shown in its local time.
     Time(&'a ZonedDateTime),
 }
@@ -49,6 +51,11 @@ fn failed(_: XlsxError) -> Failure {
 impl SpreadsheetWriter {
     pub(super) fn new(format: ExportFormat, name: &str) -> Result<Self, Failure> {
         let output = match format {
+            // An accounting program reads this file, and may take a byte-order mark for a part of
+            // the first heading.
+            ExportFormat::Csv { separator: ',' } if name == ExportKind::Invoices.name() => {
+                Output::Csv(Csv::new(Dialect::Api))
+            }
             ExportFormat::Csv { separator } => {
                 Output::Csv(Csv::new(Dialect::Spreadsheet { separator }))
             }
@@ -102,6 +109,7 @@ impl SpreadsheetWriter {
                         ExportCell::Date(text) | ExportCell::Key(text) => csv.text(text),
                         ExportCell::Number(number) => csv.optional(number),
                         ExportCell::Hundredths(number) => csv.hundredths(number),
+                        ExportCell::Money(amount) => csv.decimal(&amount.unwrap_or_default()),
                         ExportCell::Time(at) => csv.text(&time_text(at)),
                     }
                 }
@@ -142,6 +150,7 @@ impl Xlsx {
             | ExportCell::Date("")
             | ExportCell::Key("")
             | ExportCell::Number(None)
+            | ExportCell::Money(None)
             | ExportCell::Hundredths(None) => {
                 return Ok(());
             }
@@ -152,6 +161,10 @@ impl Xlsx {
             ),
             ExportCell::Text(text) | ExportCell::Date(text) | ExportCell::Key(text) => worksheet
                 .write_string_with_format(row, column, guarded_for_workbook(text), &self.text),
+            // A workbook has only floating-point numbers. They hold 15 digits exactly.
+            ExportCell::Money(Some(ref amount)) => {
+                worksheet.write_number(row, column, amount.parse::<f64>().unwrap_or(f64::NAN))
+            }
             ExportCell::Number(Some(number)) => {
                 worksheet.write_number(row, column, u32::try_from(number).unwrap_or(u32::MAX))
             }

@@ -8,6 +8,7 @@ use mesto_booking::model::spaces::layout::{
     MAX_DESKS_PER_HALL, MAX_FEATURES, MAX_HALLS_PER_SPACE, MAX_PLAN_SIDE, MAX_SLOT_MINUTES, Point,
     Space, ZoneDraft, ZoneRules, digest_of_names,
 };
+use mesto_booking::model::spaces::room::RoomChange;
 use mesto_booking::values::format::Added;
 use mesto_booking::values::gate;
 use mesto_booking::values::ids::{HallId, SpaceId, ZoneId};
@@ -450,6 +451,14 @@ fn fill(draft: &mut FloorDesk, row: &DeskRow, stored: Option<&Desk>) -> Result<(
     spec.capacity = Added(row.capacity.map(Some));
     spec.validate()
         .map_err(|why| RowError::new(Field::Capacity, "out_of_range", why.to_string()))?;
+
+    spec.code = Added(row.code.as_deref().map(|code| parse(Field::Code, code)).transpose()?);
+    if let Some(percent) = row.charge_percent {
+        let change = RoomChange { charge_percent: Added(Some(percent)), ..RoomChange::default() };
+        spec.room = Added(Some(Box::new(change)));
+        spec.validate()
+            .map_err(|why| RowError::new(Field::ChargePercent, "out_of_range", why.to_string()))?;
+    }
     spec.retain_changes(stored);
 
     if let Some((x, y)) = row.at {
@@ -506,6 +515,9 @@ impl PlannedDesk {
         let zone = draft.zone.and_then(|at| hall.zones.get(usize::from(at)));
         let stored = self.stored.as_ref().and_then(|desk| desk.capacity.get());
         let features = Vec::from_iter(draft.features.iter().map(ToString::to_string)).join(", ");
+        let stored_code = self.stored.as_ref().and_then(|desk| desk.code.as_ref());
+        let stored_percent = self.stored.as_ref().and_then(|desk| desk.charge_percent().get());
+        let new_percent = draft.spec.room.as_ref().and_then(|room| room.charge_percent.get());
 
         let values = [
             preview::text(Field::Hall, Some(&hall.name)),
@@ -516,6 +528,8 @@ impl PlannedDesk {
             preview::text(Field::Features, Some(features).filter(|features| !features.is_empty())),
             preview::text(Field::X, Some(draft.at.x)),
             preview::text(Field::Y, Some(draft.at.y)),
+            preview::text(Field::Code, draft.spec.code.as_ref().or(stored_code)),
+            preview::text(Field::ChargePercent, new_percent.or(stored_percent)),
             preview::text(Field::Status, (!draft.active).then_some("inactive")),
         ];
         values.into_iter().flatten().collect()

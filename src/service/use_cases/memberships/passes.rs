@@ -3,13 +3,17 @@
 use mesto_booking::model::accounts::account::Role;
 use mesto_booking::model::memberships::MembershipCommand;
 use mesto_booking::model::memberships::allowance::Allowance;
+use mesto_booking::model::memberships::charges::Cover;
 use mesto_booking::model::memberships::pass::{Pass, PassDetails};
 use mesto_booking::model::refusal::Invalid;
+use mesto_booking::model::statements::closed::ClosedMonths;
 use mesto_booking::query;
+use mesto_booking::rules::memberships::balance::charged_days;
 use mesto_booking::values::calendar::LocalDate;
 use mesto_booking::values::format::{Added, Since};
 use mesto_booking::values::gate;
-use mesto_booking::values::ids::PassId;
+use mesto_booking::values::ids::{PassId, UserId};
+use mesto_booking::values::month::Month;
 use mesto_booking::values::text::{Code, Name};
 
 use super::{balances::today_for, command, dates::RequestedDates};
@@ -42,6 +46,22 @@ impl Service {
         let reader =
             |view: &ReadView<'_>| Ok(query::passes(view.store, member_named(view, user)?.id));
         self.read(staff, consistency, reader).await?.transpose()
+    }
+
+    /// Yesterday, if a member went beyond their allowances then and its month is open. A pass that
+    /// is sold today is most likely meant to pay for that.
+    #[must_use]
+    pub fn unpaid_day(&self, user: UserId, today: LocalDate) -> Option<LocalDate> {
+        let yesterday = today.previous()?;
+        let month = Month::of(yesterday);
+
+        let read = self.read_local(|view| {
+            let days = charged_days(view.store, user, month);
+            let own = days.iter().filter(|day| day.date == yesterday && day.person == 0);
+            let is_over = own.flat_map(|day| &day.charges).any(|it| it.cover != Cover::Included);
+            is_over && ClosedMonths::get(view.store).first_untouched() <= month
+        });
+        read.ok()?.value.then_some(yesterday)
     }
 
     /// Gives a pass to a user, who is named by id or email.

@@ -157,6 +157,12 @@ fn resolve(
     change
         .customer_ref
         .take_if(|number| number.as_ref() == old.and_then(|old| old.customer_ref.as_ref()));
+    change
+        .pays_for_members
+        .take_if(|pays| *pays == old.is_some_and(|old| old.pays_for_members.is_some()));
+    change
+        .billing_email
+        .take_if(|email| email.as_ref() == old.and_then(|old| old.billing_email.as_ref()));
     change.codes =
         Added(change.codes.into_inner().and_then(|codes| codes.unless_same_as(old_codes)));
 

@@ -9,11 +9,13 @@ use mesto_booking::model::memberships::terms::Terms;
 use mesto_booking::model::memberships::timeline::Period;
 use mesto_booking::model::statements::closed::ClosedMonths;
 use mesto_booking::model::statements::line::Payer;
+use mesto_booking::model::statements::prices::PriceList;
 use mesto_booking::query::terms::{MemberTimeline, eventful_months};
 use mesto_booking::rules::memberships::access::PlanAccess;
 use mesto_booking::rules::memberships::balance;
 use mesto_booking::rules::memberships::terms::team_grant;
 use mesto_booking::rules::statements::closed::{first_to_close, next_payer};
+use mesto_booking::rules::statements::pricing;
 use mesto_booking::values::calendar::LocalDate;
 use mesto_booking::values::instant::DAY_MS;
 use mesto_booking::values::month::Month;
@@ -33,6 +35,27 @@ pub(super) struct Comparison<'a> {
     pub(super) today: LocalDate,
     /// Without any plan, everybody is meant to book without limits.
     has_plans: bool,
+    pub(super) prices: &'a Prices,
+}
+
+/// The price lists of both states. They are read once, because every payer needs them.
+pub(super) struct Prices {
+    pub(super) before: PriceList,
+    pub(super) after: PriceList,
+    /// The later months in which any payer's amounts may differ from those of the month before.
+    pub(super) eventful: BTreeSet<Month>,
+}
+
+impl Prices {
+    fn read(before: &dyn Store, after: &dyn Store, stamp: Stamp) -> Self {
+        let current = Month::in_utc_at(stamp.now.minus_ms(DAY_MS));
+        let eventful = |store| pricing::eventful_months(store, current);
+        Self {
+            before: PriceList::get(before),
+            after: PriceList::get(after),
+            eventful: &eventful(before) | &eventful(after),
+        }
+    }
 }
 
 /// The review of all that an overlay has applied, as `reader` may see it.
@@ -40,7 +63,8 @@ pub(super) fn review(overlay: &Overlay, snapshot: &dyn Store, reader: Actor) -> 
     let mut changed = overlay.changed(snapshot);
 
     overlay.read(snapshot, |before, after| {
-        let comparison = Comparison::new(before, after, overlay.stamp());
+        let prices = Prices::read(before, after, overlay.stamp());
+        let comparison = Comparison::new(before, after, overlay.stamp(), &prices);
         if changed.affects_everybody {
             changed.payers.extend(comparison.all_payers());
         }
@@ -65,7 +89,7 @@ pub(super) fn review(overlay: &Overlay, snapshot: &dyn Store, reader: Actor) -> 
 }
 
 impl<'a> Comparison<'a> {
-    fn new(before: &'a dyn Store, after: &'a dyn Store, stamp: Stamp) -> Self {
+    fn new(before: &'a dyn Store, after: &'a dyn Store, stamp: Stamp, prices: &'a Prices) -> Self {
         let Stamp { index, now, format } = stamp;
         let before = ReadView {
             store: before,
@@ -87,7 +111,7 @@ impl<'a> Comparison<'a> {
         let first = used.max(reachable).max(ClosedMonths::get(after.store).first_open());
 
         let has_plans = !query::membership_plans(after.store).is_empty();
-        Self { before, after, first, today, has_plans }
+        Self { before, after, first, today, has_plans, prices }
     }
 
     /// The same comparison, through other readers of the same states.

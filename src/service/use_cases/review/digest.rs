@@ -71,16 +71,16 @@ impl Digest {
 
     fn describe(&self, rows: &[StatementRow<'_>]) -> Vec<String> {
         let mut texts = Vec::new();
-        for row in
-            rows.iter().filter(|row| self.is_exact || row.quantity != 0 || row.included.is_some())
-        {
+        let matters = |row: &&StatementRow<'_>| row.line.owed.is_some() || row.included.is_some();
+        for row in rows.iter().filter(|row| self.is_exact || matters(row)) {
             let line = row.line;
             let item = (row.item, line.kinds, row.unit, row.plan, row.team, &row.note, row.code);
             let dates = (line.from, line.until, line.corrects);
+            let invoice = (line.owed, row.paid_by.map(|(_, name)| name));
             let used = if self.is_exact { row.used } else { None };
             texts.push(format!(
                 "{:?}",
-                (item, dates, row.customer_ref, row.included, used, row.quantity)
+                (item, dates, invoice, row.customer_ref, row.included, used, row.quantity)
             ));
         }
         texts

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use mesto_booking::model::statements::line::Payer;
+use mesto_booking::model::statements::prices::PriceList;
 use mesto_booking::query::terms::eventful_months;
 use mesto_booking::values::month::Month;
 
@@ -22,8 +23,8 @@ impl Comparison<'_> {
             let change = MonthChange {
                 first: month,
                 last: months.peek().and_then(|next| next.previous()),
-                before: lines(&self.before, payer, month),
-                after: lines(&self.after, payer, month),
+                before: lines(&self.before, &self.prices.before, payer, month),
+                after: lines(&self.after, &self.prices.after, payer, month),
             };
             if change.rows_before() == change.rows_after() {
                 continue;
@@ -44,7 +45,7 @@ impl Comparison<'_> {
         let mut months: BTreeSet<_> = self.first.up_to(current.next()).collect();
 
         let eventful_before = eventful_months(self.before.judged(), payer, current);
-        for month in eventful.union(&eventful_before) {
+        for month in eventful.union(&eventful_before).chain(&self.prices.eventful) {
             months.extend([*month, month.next()]);
         }
         months
@@ -59,10 +60,16 @@ impl MonthChange {
     }
 }
 
-/// A payer's statement without its itemised rows, which a review does not show.
-fn lines(view: &ReadView<'_>, payer: Payer, month: Month) -> Option<PayerStatement> {
+/// A payer's statement with its amounts, but without its itemised rows, which a review does not show.
+fn lines(
+    view: &ReadView<'_>,
+    prices: &PriceList,
+    payer: Payer,
+    month: Month,
+) -> Option<PayerStatement> {
     let mut statement = as_in_statement(view, payer, month)?;
     statement.figures.rows = Vec::new();
     statement.members.clear();
+    prices.apply_to(month, &mut statement.figures);
     Some(statement)
 }

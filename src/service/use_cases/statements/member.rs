@@ -4,10 +4,13 @@ use std::collections::BTreeSet;
 
 use mesto_booking::model::accounts::account::User;
 use mesto_booking::model::memberships::charges::DayCharges;
-use mesto_booking::model::statements::line::Payer;
+use mesto_booking::model::statements::itemised::Row;
+use mesto_booking::model::statements::line::{Payer, PayerMonth};
+use mesto_booking::model::statements::prices::PriceList;
 use mesto_booking::query;
 use mesto_booking::rules::memberships::balance::charged_days;
 use mesto_booking::rules::memberships::month;
+use mesto_booking::rules::statements::closed;
 use mesto_booking::values::ids::{TeamId, UserId};
 use mesto_booking::values::month::Month;
 
@@ -83,18 +86,47 @@ impl Service {
             let bookings =
                 booked.iter().filter_map(|booking| query::booking(view.store, booking.id));
 
+            let mut statement = Statement::empty(view, month);
+            statement.entries.extend(payer_statement(view, Payer::Member(user.id), month));
+            statement.apply_prices(PriceList::get(view.store));
+
             Some(MemberBookings {
                 days: charged_days(view.store, user.id, month),
                 bookings: bookings.map(|booking| view.show(&booking, admin.actor())).collect(),
-                statement: Statement {
-                    entries: Vec::from_iter(payer_statement(view, Payer::Member(user.id), month)),
-                    ..Statement::empty(view, month)
-                },
+                statement,
                 user,
             })
         })
         .await?
         .found_or(Failure::NotFound("user"))
+    }
+
+    /// The bookings of a payer that count otherwise than when their month was closed, by date.
+    #[boxed]
+    pub async fn changed_bookings(
+        &self,
+        admin: &Admin,
+        payer: Payer,
+        month: Month,
+    ) -> Result<Vec<Row>, Failure> {
+        let read = self.read_as_admin_at(admin, Consistency::LOCAL, |view| {
+            let rows = |figures: Option<PayerMonth>| figures.map(|it| it.rows).unwrap_or_default();
+            let then = rows(closed::payer_month(view.judged(), payer, month));
+            let now = rows(closed::lines_now(view.judged(), payer, month));
+
+            // A desk that has only been renamed since makes no difference.
+            let facts = |row: &Row| (row.booking, row.item, row.date, row.used, row.overage);
+            let then_facts: BTreeSet<_> = then.iter().map(facts).collect();
+            let now_facts: BTreeSet<_> = now.iter().map(facts).collect();
+
+            let mut changed: Vec<_> = then.into_iter().chain(now).collect();
+            changed
+                .retain(|row| then_facts.contains(&facts(row)) != now_facts.contains(&facts(row)));
+            changed.sort_by_key(|row| (row.date, row.booking));
+            changed.dedup_by_key(|row| row.booking);
+            changed
+        });
+        Ok(read.await?.value)
     }
 }
 

@@ -1,8 +1,12 @@
-//! Use cases of statements: reading and closing a month, usage by member, and waivers.
+//! Use cases of statements: reading and closing a month, prices, extras, draft invoices, usage by
+//! member, and waivers.
 
 mod closing;
+pub mod extras;
+pub mod invoices;
 pub mod itemised;
 pub mod member;
+pub mod prices;
 pub mod read;
 pub mod row;
 pub mod turnover;

@@ -6,7 +6,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use mesto_booking::model::accounts::account::{User, UserStatus};
 use mesto_booking::model::bookings::booking::Booking;
 use mesto_booking::model::memberships::pass::Pass;
+use mesto_booking::model::memberships::team::Team;
 use mesto_booking::model::statements::line::{Contact, Item, Line, Payer, PayerMonth};
+use mesto_booking::model::statements::prices::PriceList;
 use mesto_booking::model::statements::sales::SoldPass;
 use mesto_booking::model::statements::used::Used;
 use mesto_booking::rules::statements::closed::{closed_at, next_payer, payer_month};
@@ -37,6 +39,8 @@ pub struct Statement {
     pub entries: Vec<PayerStatement>,
     /// For the times of the itemised rows.
     pub time_zones: BTreeMap<SpaceId, TimeZoneName>,
+    /// Empty, unless the reader is an administrator.
+    pub prices: PriceList,
 }
 
 /// One payer's part of a statement.
@@ -48,11 +52,13 @@ pub struct PayerStatement {
     pub members: BTreeMap<BookingId, String>,
     /// An erased member's name is kept for their own invoice, and not for their team's.
     pub(super) is_erased: bool,
+    /// The teams that are invoiced for its lines.
+    pub(super) teams: Vec<Team>,
 }
 
 impl PayerStatement {
     fn new(figures: PayerMonth, contact: Contact) -> Self {
-        Self { figures, contact, members: BTreeMap::new(), is_erased: false }
+        Self { figures, contact, members: BTreeMap::new(), is_erased: false, teams: Vec::new() }
     }
 
     /// The team's name, or the person's name or address; empty once it is erased.
@@ -94,6 +100,7 @@ impl Statement {
             closed_at,
             has_ended: closed_at.is_some() || has_ended(view, month),
             entries: Vec::new(),
+            prices: PriceList::default(),
             time_zones: all_spaces(view)
                 .into_iter()
                 .map(|space| (space.id, space.details.time_zone))
@@ -176,6 +183,7 @@ impl Service {
             self.add_unrecorded(admin, &mut statement).await?;
         }
         statement.itemise_teams();
+        statement.apply_prices(self.read_local(|view| PriceList::get(view.store))?.value);
         Ok(Indexed { value: statement, index })
     }
 
@@ -267,7 +275,15 @@ pub(crate) fn payer_statement(
         }
         _ => false,
     };
-    Some(PayerStatement { is_erased, ..PayerStatement::new(figures, contact) })
+
+    let mut team_ids: BTreeSet<_> =
+        figures.lines.iter().filter_map(|it| it.paid_by.get()).collect();
+    if let Payer::Team(id) = payer {
+        team_ids.insert(id);
+    }
+    let teams = team_ids.into_iter().filter_map(|id| team::invoiced(view.store, id)).collect();
+
+    Some(PayerStatement { is_erased, teams, ..PayerStatement::new(figures, contact) })
 }
 
 /// A user's passes from before format 9, which are dated by the space where the user books.

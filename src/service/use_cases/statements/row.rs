@@ -2,6 +2,7 @@
 
 use mesto_booking::model::memberships::allowance::Unit;
 use mesto_booking::model::statements::line::{Item, Line, Payer};
+use mesto_booking::values::ids::TeamId;
 use mesto_booking::values::text::{Code, DisplayName, Email, Name, Slug};
 
 use super::read::{PayerStatement, Statement};
@@ -21,11 +22,13 @@ pub struct StatementRow<'a> {
     pub used: Option<i64>,
     pub overage: Option<i64>,
     pub note: Option<String>,
-    /// The amount to invoice: months, passes, overage, or an outside customer's hours.
+    /// The amount to invoice: months, passes, overage, extras, or an outside customer's hours.
     pub quantity: i64,
     pub code: Option<&'a str>,
     pub customer_ref: Option<&'a str>,
     pub space: Option<&'a str>,
+    /// The id and the name of the team that is invoiced in the member's place.
+    pub paid_by: Option<(TeamId, &'a str)>,
 }
 
 impl<'a> StatementRow<'a> {
@@ -53,11 +56,6 @@ impl<'a> StatementRow<'a> {
                 (plan.as_ref().map(Name::as_str), note.clone())
             }
         };
-        let quantity = match line.item {
-            Item::PassGiven(_) => line.used * 100,
-            _ if line.invoices_use() => line.hundredths(line.used),
-            _ => line.hundredths(line.overage),
-        };
         let corrected = || {
             let is_taken_back = matches!(line.item, Item::PassGiven(_)) && line.used < 0;
             let what = if is_taken_back { format!("{item} taken back") } else { item.to_owned() };
@@ -75,15 +73,18 @@ impl<'a> StatementRow<'a> {
             name: contact.name.as_ref().map(DisplayName::as_str),
             plan,
             item: if is_correction { "correction" } else { item },
-            unit: line.unit.map_or("months", Unit::name),
+            unit: line
+                .unit
+                .map_or(if line.item.is_extra() { "items" } else { "months" }, Unit::name),
             included: line.included.map(|quantity| line.hundredths(quantity)),
             used: used.map(|quantity| line.hundredths(quantity)),
             overage: (has_overage || is_correction).then(|| line.hundredths(line.overage)),
             note: if is_correction { Some(corrected()) } else { note },
-            quantity,
+            quantity: line.quantity(),
             code: line.code.as_ref().map(Code::as_str),
             customer_ref: entry.customer_ref().map(Code::as_str),
             space: line.space.as_ref().map(Slug::as_str),
+            paid_by: line.paid_by.map(|id| (id, entry.invoice_to(Payer::Team(id)).name)),
         }
     }
 }

@@ -191,6 +191,8 @@ fn request(
         ("{plan}", "x"),
         ("{team}", "x"),
         ("{pass}", "x"),
+        ("{sale}", "x"),
+        ("{code}", "x"),
         ("{list}", "members"),
         ("{zone}", "x"),
         ("{action}", "x"),

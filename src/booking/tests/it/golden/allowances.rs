@@ -52,6 +52,8 @@ fn allowances_keep_their_bytes() {
         zones: Some(zones.into()),
         codes: Added(None),
         customer_ref: Added(None),
+        pays_for_members: Added(None),
+        billing_email: Added(None),
         from: Added(None),
         until: Added(None),
     };
@@ -109,6 +111,8 @@ fn allowances_keep_their_bytes() {
             version: 4,
             codes: Added(None),
             customer_ref: Added(None),
+            pays_for_members: Added(None),
+            billing_email: Added(None),
             dates: Added(None),
         },
     );

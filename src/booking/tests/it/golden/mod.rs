@@ -27,6 +27,7 @@ mod meetings;
 mod memberships;
 mod pauses;
 mod people;
+mod prices;
 mod privacy_and_removal;
 mod reviews;
 mod room_limits;

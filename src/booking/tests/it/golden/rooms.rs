@@ -17,6 +17,7 @@ fn a_room_keeps_its_bytes() {
         capacity: Added(Some(Some(8))),
         size: Added(Some(Some(Size { width, height }))),
         room: Added(None),
+        code: Added(None),
     };
     golden.pin("room", spec);
     golden.pin("plain_desk", DeskSpec::default());

@@ -61,6 +61,8 @@ pub(super) fn world() -> World {
             zones: Some([zones[0]].into()),
             codes: Added(None),
             customer_ref: Added(None),
+            pays_for_members: Added(None),
+            billing_email: Added(None),
             from: Added(None),
             until: Added(None),
         },

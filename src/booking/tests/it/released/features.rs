@@ -36,7 +36,7 @@ use crate::{
     world::{World, desk_draft, hour, import_row, moment},
 };
 
-pub(super) fn worlds() -> [(String, World); 18] {
+pub(super) fn worlds() -> [(String, World); 19] {
     [
         ("keys", keys()),
         ("guests and titles", guests()),
@@ -56,6 +56,7 @@ pub(super) fn worlds() -> [(String, World); 18] {
         ("changes of a rolling series", super::series::world()),
         ("new rules of a time zone", shifts()),
         ("arrival instructions", arrival_instructions()),
+        ("prices and extras", super::statements::world_with_prices()),
     ]
     .map(|(name, world)| (name.to_owned(), world))
 }

@@ -9,11 +9,15 @@ use mesto_booking::model::memberships::plan::PlanChange;
 use mesto_booking::model::memberships::team::TeamChange;
 use mesto_booking::model::memberships::terms::{MembershipChange, NextTeam};
 use mesto_booking::model::statements::StatementCommand;
+use mesto_booking::model::statements::extras::{Buyer, ExtraDates, NewExtra};
+use mesto_booking::model::statements::prices::{InvoicingChange, Price};
 use mesto_booking::rules::memberships::month;
 use mesto_booking::values::format::{Added, Since};
 use mesto_booking::values::ids::UserId;
 use mesto_booking::values::instant::DAY_MS;
+use mesto_booking::values::money::Amount;
 use mesto_booking::values::month::Month;
+use mesto_booking::values::text::Code;
 use mesto_booking::{Actor, Command, Outcome};
 
 use crate::{
@@ -49,6 +53,8 @@ pub(crate) fn world(format: u32) -> World {
         zones: None,
         codes: Added(None),
         customer_ref: Added(None),
+        pays_for_members: Added(None),
+        billing_email: Added(None),
         from: Added(None),
         until: Added(None),
     };
@@ -142,5 +148,51 @@ pub(crate) fn world(format: u32) -> World {
     let starts_at = month::in_utc(from).unwrap().starts();
     let next = NextTeam { team: Some(team.id), is_manager: true, from, starts_at };
     world.must(staff, set_terms(anna, None, None, Some(Some(next))));
+    world
+}
+
+/// Every command of prices and extras.
+pub(crate) fn world_with_prices() -> World {
+    let mut world = World::new();
+    let anna = world.register("anna");
+    let today = local_of(moment(0, 0)).date;
+    let from = Month::of(today);
+    let code: Code = "LOCKER".parse().unwrap();
+
+    let price = Price {
+        since: Since,
+        code: code.clone(),
+        from,
+        amount: Amount(10_000),
+        description: "Locker".parse().ok(),
+        account: None,
+        tax: None,
+    };
+    let set_price = StatementCommand::SetPrice { price: price.clone() };
+    world.submit(Actor::Member(anna), set_price.clone().into()).result.unwrap_err();
+
+    let later = Price { from: from.next(), ..price };
+    let change = InvoicingChange { prorate: Some(true), ..InvoicingChange::default() };
+    for command in [
+        set_price,
+        StatementCommand::SetPrice { price: later },
+        StatementCommand::RemovePrice { since: Since, code: code.clone(), from: from.next() },
+        StatementCommand::ChangeInvoicing { since: Since, from, change },
+    ] {
+        world.must(Actor::Operator, command.into());
+    }
+
+    let dates = ExtraDates::Monthly { from: today, until: None };
+    let extra = NewExtra { buyer: Buyer::User(anna), code, quantity: 100, dates };
+    let record = StatementCommand::RecordExtra { since: Since, extra };
+    let Outcome::Extra(sold) = world.must(Actor::Operator, record.into()) else {
+        panic!("an extra is recorded");
+    };
+    for command in [
+        StatementCommand::EndExtra { since: Since, extra: sold.id, until: Some(today) },
+        StatementCommand::RemoveExtra { since: Since, extra: sold.id },
+    ] {
+        world.must(Actor::Operator, command.into());
+    }
     world
 }

@@ -66,6 +66,8 @@ fn only_a_teams_members_seat_guests_in_its_zone() {
         zones: Some([zone].into()),
         codes: Added(None),
         customer_ref: Added(None),
+        pays_for_members: Added(None),
+        billing_email: Added(None),
         from: Added(None),
         until: Added(None),
     };

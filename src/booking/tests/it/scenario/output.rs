@@ -303,6 +303,7 @@ impl Story {
             Outcome::Pass(pass) => format!("pass {}", pass.id),
             Outcome::Visitor(visitor) => format!("visitor {visitor}"),
             Outcome::Device(device) => format!("device {device}"),
+            Outcome::Extra(extra) => format!("extra {}", extra.id),
             Outcome::Provider(provider) => format!("provider {}", provider.settings.name),
             Outcome::Message(message) => format!("message {}", message.origin().0),
             Outcome::Desks(ids) => format!("desks {}", ids.len()),

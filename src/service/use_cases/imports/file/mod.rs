@@ -97,7 +97,20 @@ impl FileKind {
                 Space,
             ],
             Self::Desks => &[
-                Hall, Label, Zone, Kind, Capacity, Features, X, Y, Status, Active, Inactive, Space,
+                Hall,
+                Label,
+                Zone,
+                Kind,
+                Capacity,
+                Features,
+                X,
+                Y,
+                Code,
+                ChargePercent,
+                Status,
+                Active,
+                Inactive,
+                Space,
             ],
             Self::Bookings => &[
                 Email, Name, FirstName, LastName, Desk, Hall, Start, End, Date, StartTime, EndDate,
@@ -144,6 +157,9 @@ pub enum Field {
     Features,
     X,
     Y,
+    /// A desk's code for invoices.
+    Code,
+    ChargePercent,
     Desk,
     Start,
     End,
@@ -206,6 +222,8 @@ impl Field {
             Self::Features => "features",
             Self::X => "x",
             Self::Y => "y",
+            Self::Code => "code",
+            Self::ChargePercent => "charge_percent",
             Self::Desk => "desk",
             Self::Start => "start",
             Self::End => "end",
@@ -342,6 +360,8 @@ pub struct DeskRow {
     pub features: Vec<String>,
     /// `x` and `y`.
     pub at: Option<(u16, u16)>,
+    pub code: Option<String>,
+    pub charge_percent: Option<u16>,
     /// Whether the desk is in service.
     pub is_active: Option<bool>,
     /// The slug of the row's space. Only exports of several spaces have it; a row of another space

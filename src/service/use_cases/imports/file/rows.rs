@@ -313,6 +313,8 @@ impl Values<'_> {
             capacity: self.number(Field::Capacity)?,
             features: self.features(),
             at,
+            code: self.text(Field::Code),
+            charge_percent: self.number(Field::ChargePercent)?,
             is_active: self.is_active()?,
             space: self.text(Field::Space),
         })
@@ -436,6 +438,11 @@ impl Values<'_> {
             return Ok(None);
         };
 
+        // A spreadsheet shows a percentage with its sign.
+        let cell = match field {
+            Field::ChargePercent => cell.trim_end_matches('%').trim_end(),
+            _ => cell,
+        };
         let whole = match cell.rsplit_once(['.', ',']) {
             Some((whole, "0" | "00")) => whole,
             _ => cell,

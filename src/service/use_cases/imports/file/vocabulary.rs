@@ -134,6 +134,16 @@ fn names(kind: FileKind, field: Field) -> (&'static str, &'static str) {
         ),
         Field::X => ("x positionx posicionx координатаx", ""),
         Field::Y => ("y positiony posiciony координатаy", ""),
+        Field::Code => (
+            "code codeforinvoices invoicecode коддлясчетов codefurrechnungen codigoparafacturas \
+             codedefacturation",
+            "",
+        ),
+        Field::ChargePercent => (
+            "chargepercent weightinpercent весвпроцентах gewichtinprozent pesoenporcentaje \
+             poidsenpourcentage",
+            "",
+        ),
         Field::Desk => (
             "desk desklabel deskname место рабочееместо стол",
             "label desknumber seat resourcenames resourcename resource resources space room \

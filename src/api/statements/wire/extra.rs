@@ -1,0 +1,167 @@
+//! Request and response bodies of extras.
+
+use mesto_booking::model::statements::extras::{Extra, ExtraDates};
+use mesto_booking::values::calendar::LocalDate;
+use mesto_service::Failure;
+use mesto_service::shared::money;
+use mesto_service::use_cases::statements::extras::{ExtraRequest, NamedBuyer};
+use serde::{Deserialize, Serialize};
+use serde_json::Number;
+use utoipa::ToSchema;
+
+use crate::memberships::wire::{allowance::decimal, dates::text_of};
+use crate::spaces::wire::given;
+use crate::wire::Fields;
+
+/// An extra to record, for one of `user`, `team` and `booking`.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct NewSale {
+    /// The code by which its price is found.
+    #[schema(min_length = 1, max_length = 40, example = "LOCKER")]
+    pub code: String,
+    /// From 0.01 to 10000, with up to two decimals; 1 if left out.
+    #[serde(default)]
+    #[schema(value_type = Option<f64>)]
+    pub quantity: Option<Number>,
+    /// A user's id or email address.
+    #[serde(default)]
+    pub user: Option<String>,
+    /// A team's id or name.
+    #[serde(default)]
+    pub team: Option<String>,
+    /// A booking's id. The extra is for its user, or for its outside customer.
+    #[serde(default)]
+    pub booking: Option<String>,
+    /// The date of an extra that is sold once. If left out, it is that of the booking, or today.
+    #[serde(default)]
+    #[schema(format = Date)]
+    pub date: Option<String>,
+    /// The first day of a monthly extra.
+    #[serde(default)]
+    #[schema(format = Date)]
+    pub from: Option<String>,
+    /// Its last day. It ends with the membership or the team at the latest.
+    #[serde(default)]
+    #[schema(format = Date)]
+    pub until: Option<String>,
+}
+
+/// A change of a monthly extra.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct SalePatch {
+    /// Its last day; `null` for none.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = Option<String>, format = Date)]
+    pub until: Option<Option<String>>,
+}
+
+/// An extra that was sold.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct SaleBody {
+    /// Its id.
+    #[schema(example = "sal_0000000002000")]
+    pub id: String,
+    /// The id of the member, the team or the outside customer.
+    pub payer: String,
+    /// Its code.
+    pub code: String,
+    /// How many were sold, once or each month.
+    #[schema(value_type = f64)]
+    pub quantity: Number,
+    /// Its date, if it was sold once.
+    #[schema(format = Date)]
+    pub date: Option<String>,
+    /// Its first day, if it is monthly.
+    #[schema(format = Date)]
+    pub from: Option<String>,
+    /// The last day that was entered for it.
+    #[schema(format = Date)]
+    pub until: Option<String>,
+}
+
+/// The buyer that a request names; `None` unless it names exactly one.
+#[must_use]
+pub fn buyer_of(
+    user: Option<String>,
+    team: Option<String>,
+    booking: Option<&str>,
+) -> Option<Result<NamedBuyer, Failure>> {
+    match (user, team, booking) {
+        (Some(user), None, None) => Some(Ok(NamedBuyer::User(user))),
+        (None, Some(team), None) => Some(Ok(NamedBuyer::Team(team))),
+        (None, None, Some(id)) => {
+            Some(id.parse().map(NamedBuyer::Booking).map_err(|_| Failure::NotFound("booking")))
+        }
+        _ => None,
+    }
+}
+
+impl NewSale {
+    pub fn parse(self) -> Result<ExtraRequest, Failure> {
+        let mut fields = Fields::new();
+        let code = fields.text("/code", &self.code);
+        let dates = self.dates(&mut fields);
+
+        let quantity = self.quantity.map_or_else(|| "1".to_owned(), |number| number.to_string());
+        let quantity = fields.checked("/quantity", money::parse_quantity("/quantity", &quantity));
+
+        let buyer = buyer_of(self.user, self.team, self.booking.as_deref()).transpose()?;
+        if buyer.is_none() {
+            fields.refuse("/user", "missing_field", "name one of user, team and booking");
+        }
+
+        fields.finish_with(|| {
+            Some(ExtraRequest { buyer: buyer?, code: code?, quantity: quantity?, dates })
+        })
+    }
+
+    fn dates(&self, fields: &mut Fields) -> Option<ExtraDates> {
+        if self.date.is_some() && self.from.is_some() {
+            fields.refuse("/from", "conflict", "give either date, or from for a monthly extra");
+        }
+        if self.until.is_some() && self.from.is_none() {
+            fields.refuse("/from", "missing_field", "a monthly extra needs its first day");
+        }
+
+        let mut parse = |pointer, text: &Option<String>| -> Option<LocalDate> {
+            fields.parse(pointer, text.as_ref()?.trim())
+        };
+        let date = parse("/date", &self.date);
+        let from = parse("/from", &self.from);
+        let until = parse("/until", &self.until);
+        from.map(|from| ExtraDates::Monthly { from, until }).or(date.map(ExtraDates::Once))
+    }
+}
+
+impl SalePatch {
+    /// Returns the last day.
+    pub fn parse(&self) -> Result<Option<LocalDate>, Failure> {
+        let mut fields = Fields::new();
+        let until = fields.nullable_date("/until", self.until.as_ref());
+        if until.is_none() {
+            fields.refuse("", "empty", "name something to change");
+        }
+        fields.finish(until)
+    }
+}
+
+impl SaleBody {
+    #[must_use]
+    pub fn show(extra: &Extra) -> Self {
+        let (date, from, until) = match extra.dates {
+            ExtraDates::Once(date) => (Some(date), None, None),
+            ExtraDates::Monthly { from, until } => (None, Some(from), until),
+        };
+        Self {
+            id: extra.id.to_string(),
+            payer: extra.payer.to_string(),
+            code: extra.code.to_string(),
+            quantity: decimal(extra.quantity.into()),
+            date: text_of(date),
+            from: text_of(from),
+            until: text_of(until),
+        }
+    }
+}

@@ -1,0 +1,179 @@
+//! Request and response bodies of prices, and of the settings of invoices.
+
+use mesto_booking::model::statements::prices::{InvoicingChange, MAX_DUE_DAYS, Price};
+use mesto_booking::values::money::Currency;
+use mesto_booking::values::month::Month;
+use mesto_service::Failure;
+use mesto_service::shared::text::{self, Typed};
+use mesto_service::use_cases::statements::prices::{PriceRequest, Prices};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::memberships::wire::dates::text_of;
+use crate::spaces::wire::given;
+use crate::wire::Fields;
+
+/// The price of a code from a month on. A text that is left out stays as it is, and `null` removes it.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct NewPrice {
+    /// The net price of one month, day, hour, pass or item, as a decimal string.
+    #[schema(example = "190.00")]
+    pub amount: String,
+    /// Its first month. If left out, a code's first price is for all open months, and a later one begins with the current month.
+    #[serde(default)]
+    #[schema(example = "2027-03")]
+    pub from: Option<String>,
+    /// The text of its invoice lines.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = Option<String>, max_length = 100)]
+    pub description: Option<Option<String>>,
+    /// The code of its account in your accounting program.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = Option<String>, max_length = 40)]
+    pub account: Option<Option<String>>,
+    /// The name of its tax rate in your accounting program.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = Option<String>, max_length = 60)]
+    pub tax: Option<Option<String>>,
+}
+
+/// The price of a code, from a month until its next price.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct PriceBody {
+    /// The code that lines of the statement have.
+    pub code: String,
+    /// Its first month. `1970-01` stands for all months.
+    pub from: String,
+    /// Net, as a decimal string.
+    #[schema(example = "190.00")]
+    pub amount: String,
+    /// The text of its invoice lines.
+    pub description: Option<String>,
+    /// The code of its account.
+    pub account: Option<String>,
+    /// The name of its tax rate.
+    pub tax: Option<String>,
+}
+
+/// A change of the settings of invoices. A field that is left out stays as it is.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct InvoicingPatch {
+    /// A code of ISO 4217. It sets the decimals of all amounts, and converts none.
+    #[serde(default)]
+    #[schema(example = "EUR")]
+    pub currency: Option<String>,
+    /// The days from the end of the month until its invoices are due.
+    #[serde(default)]
+    #[schema(minimum = 0, maximum = 365)]
+    pub due_days: Option<i64>,
+    /// Whether monthly fees are owed only for their days.
+    #[serde(default)]
+    pub prorate: Option<bool>,
+    /// The first month of the change. If left out, the first settings are for all months that can still change, and later ones begin with the current month.
+    #[serde(default)]
+    #[schema(example = "2027-03")]
+    pub from: Option<String>,
+}
+
+/// The settings of invoices in one month.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct InvoicingBody {
+    /// A code of ISO 4217; `null` until one is chosen.
+    pub currency: Option<String>,
+    /// The days from the end of the month until its invoices are due.
+    pub due_days: u16,
+    /// Whether monthly fees are owed only for their days.
+    pub prorate: bool,
+    /// The month in which these settings began. `1970-01` stands for all months.
+    pub from: String,
+}
+
+impl NewPrice {
+    pub fn parse(self, code: &str) -> Result<PriceRequest, Failure> {
+        let mut fields = Fields::new();
+        let code = fields.text("/code", code);
+        let from = first_month(&mut fields, self.from.as_deref());
+        let description = nullable(&mut fields, "/description", self.description);
+        let account = nullable(&mut fields, "/account", self.account);
+        let tax = nullable(&mut fields, "/tax", self.tax);
+
+        let amount = self.amount;
+        fields.finish(code.map(|code| PriceRequest {
+            code,
+            amount,
+            from,
+            description,
+            account,
+            tax,
+        }))
+    }
+}
+
+impl InvoicingPatch {
+    /// Returns the first month, and the change.
+    pub fn parse(&self) -> Result<(Option<Month>, InvoicingChange), Failure> {
+        let mut fields = Fields::new();
+        if self.currency.is_none() && self.due_days.is_none() && self.prorate.is_none() {
+            fields.refuse("", "empty", "name something to change");
+        }
+
+        let due_days = self.due_days.and_then(|days| u16::try_from(days).ok());
+        let due_days = due_days.filter(|days| *days <= MAX_DUE_DAYS);
+        if self.due_days.is_some() && due_days.is_none() {
+            fields.refuse("/due_days", "out_of_range", format!("must be 0 to {MAX_DUE_DAYS}"));
+        }
+
+        let currency = self.currency.as_ref().and_then(|it| fields.parse("/currency", it.trim()));
+        let from = first_month(&mut fields, self.from.as_deref());
+        fields.finish(Some((from, InvoicingChange { currency, due_days, prorate: self.prorate })))
+    }
+}
+
+fn first_month(fields: &mut Fields, typed: Option<&str>) -> Option<Month> {
+    let month = typed?.trim().parse().ok();
+    if month.is_none() {
+        fields.refuse("/from", "not_a_month", "must be a month from 1970-01 on, YYYY-MM");
+    }
+    month
+}
+
+/// Parses a text that may be left out (`None`). A blank one removes it, as `null` does.
+pub(crate) fn nullable<T: Typed>(
+    fields: &mut Fields,
+    pointer: &str,
+    given: Option<Option<String>>,
+) -> Option<Option<T>> {
+    let typed = given?.filter(|typed| !text::clean(typed).is_empty());
+    Some(typed.and_then(|typed| fields.text(pointer, &typed)))
+}
+
+impl PriceBody {
+    #[must_use]
+    pub fn show(price: &Price, currency: Currency) -> Self {
+        Self {
+            code: price.code.to_string(),
+            from: price.from.to_string(),
+            amount: currency.text(price.amount),
+            description: text_of(price.description.as_ref()),
+            account: text_of(price.account.as_ref()),
+            tax: text_of(price.tax.as_ref()),
+        }
+    }
+}
+
+impl InvoicingBody {
+    #[must_use]
+    pub fn show(prices: &Prices, month: Month) -> Self {
+        let history = &prices.list.invoicing;
+        let settings = history.of(month);
+        let from = history.0.range(..=month).next_back().map_or(Month::FIRST, |(from, _)| *from);
+        Self {
+            currency: text_of(settings.currency.code()),
+            due_days: settings.due_days,
+            prorate: settings.prorate,
+            from: from.to_string(),
+        }
+    }
+}

@@ -1,0 +1,157 @@
+//! Recording, ending and removing extras.
+
+use crate::apply::Applier;
+use crate::model::accounts::identity::AccountEvent;
+use crate::model::memberships::dates::MAX_BACKDATE_DAYS;
+use crate::model::refusal::{Invalid, RecordKind, Refusal};
+use crate::model::statements::extras::{
+    Buyer, Extra, ExtraDates, MAX_EXTRAS, MAX_QUANTITY, NewExtra,
+};
+use crate::model::statements::line::Payer;
+use crate::model::statements::prices::PriceList;
+use crate::rules::authorization::own_booking;
+use crate::rules::statements::extras;
+use crate::store::keys;
+use crate::values::calendar::LocalDate;
+use crate::values::format::Since;
+use crate::values::ids::ExtraId;
+use crate::values::month::Month;
+
+impl Applier<'_> {
+    pub(super) fn record_extra(&mut self, new: NewExtra) -> Result<Extra, Refusal> {
+        self.require_pass_giver()?;
+        if let Buyer::Booking(id) = new.buyer {
+            self.require_staff_of(own_booking(self.store, self.actor, id)?.space)?;
+        }
+        let (payer, _) = extras::payer_of(self.store, new.buyer)?;
+
+        if !(1..=MAX_QUANTITY).contains(&new.quantity) {
+            return Err(Refusal::Invalid(Invalid::ExtraQuantity));
+        }
+        self.check_extra_dates(payer, new.dates)?;
+
+        let month = Month::of(new.dates.first());
+        let prices = PriceList::get(self.store);
+        let extra = Extra {
+            since: Since,
+            id: ExtraId::assigned(self.stamp.index, self.ordinal()),
+            payer,
+            name: prices.price_or_first(&new.code, month).and_then(|it| it.description.clone()),
+            code: new.code,
+            quantity: new.quantity,
+            dates: new.dates,
+        };
+        if extras::sold_in(self.store, payer, extra.listed_in()).len() >= MAX_EXTRAS {
+            return Err(Refusal::Invalid(Invalid::Extras));
+        }
+
+        keys::EXTRA_OF_PAYER.put(self.store, (extra.listed_in(), (payer, extra.id)), &payer);
+        self.save_extra(&extra);
+        self.note_sale_in(month);
+        self.mark_changed(payer, month);
+        if let Payer::Customer(id) = payer {
+            self.add_month_of_customer(id, month);
+        }
+        Ok(extra)
+    }
+
+    /// An extra that is sold once may lie in a closed month, which then gets a correction. A fee is
+    /// never corrected, so a monthly one may not.
+    fn check_extra_dates(&self, payer: Payer, dates: ExtraDates) -> Result<(), Refusal> {
+        let distance = dates.first().days_since_epoch().abs_diff(self.today().days_since_epoch());
+        if distance > MAX_BACKDATE_DAYS {
+            return Err(Refusal::Invalid(Invalid::DateOutOfRange));
+        }
+        let ExtraDates::Monthly { from, until } = dates else {
+            return Ok(());
+        };
+
+        if matches!(payer, Payer::Customer(_)) {
+            return Err(Refusal::Invalid(Invalid::MonthlyExtra));
+        }
+        if until.is_some_and(|until| until < from) {
+            return Err(Refusal::Invalid(Invalid::EndBeforeStart));
+        }
+        if extras::last_day_of(self.store, payer, from).is_some_and(|last| last < from) {
+            return Err(Refusal::Invalid(Invalid::MembershipEnded));
+        }
+        self.check_month_is_open(from)
+    }
+
+    pub(super) fn end_extra(
+        &mut self,
+        id: ExtraId,
+        until: Option<LocalDate>,
+    ) -> Result<Extra, Refusal> {
+        let mut extra = self.extra_to_change(id)?;
+        let ExtraDates::Monthly { from, until: old } = extra.dates else {
+            return Err(Refusal::Invalid(Invalid::MonthlyExtra));
+        };
+        if until == old {
+            return Ok(extra);
+        }
+
+        if until.is_some_and(|until| until < from) {
+            return Err(Refusal::Invalid(Invalid::EndBeforeStart));
+        }
+        let earlier_end = old.into_iter().chain(until).min();
+        if let Some(first_changed) = earlier_end.and_then(|last| last.plus_days(1)) {
+            self.check_month_is_open(first_changed)?;
+        }
+
+        extra.dates = ExtraDates::Monthly { from, until };
+        self.save_extra(&extra);
+        Ok(extra)
+    }
+
+    pub(super) fn remove_extra(&mut self, id: ExtraId) -> Result<(), Refusal> {
+        let extra = self.extra_to_change(id)?;
+        if let ExtraDates::Monthly { from, .. } = extra.dates {
+            self.check_month_is_open(from)?;
+        }
+
+        keys::EXTRA.delete(self.store, id);
+        keys::EXTRA_OF_PAYER.delete(self.store, (extra.listed_in(), (extra.payer, id)));
+        self.mark_changed(extra.payer, Month::of(extra.dates.first()));
+        self.note(AccountEvent::ExtraRemoved { since: Since, extra: id, payer: extra.payer });
+        Ok(())
+    }
+
+    /// Ends the monthly extras of an account that is erased, or of a team that is deleted.
+    pub(in crate::apply) fn end_extras_of(&mut self, payer: Payer) {
+        // Somebody who leaves with a month is usually deleted on the next morning.
+        let today = self.today();
+        let last_day = today.previous().filter(|_| today.day() == 1).unwrap_or(today);
+
+        for mut extra in extras::monthly(self.store, payer) {
+            let from = extra.dates.first();
+            let until = extras::period(self.store, &extra).and_then(|period| period.until);
+            let until = until.map_or(last_day, |until| until.min(last_day));
+            extra.dates = ExtraDates::Monthly { from, until: Some(until) };
+            keys::EXTRA.save(self.store, &extra);
+        }
+    }
+
+    /// The extras of an erased account or a deleted team have ended for good.
+    fn extra_to_change(&self, id: ExtraId) -> Result<Extra, Refusal> {
+        self.require_pass_giver()?;
+        let extra = keys::EXTRA.get(self.store, id).ok_or(Refusal::NotFound(RecordKind::Extra))?;
+
+        let buyer = match (extra.dates, extra.payer) {
+            (ExtraDates::Monthly { .. }, Payer::Member(user)) => Buyer::User(user),
+            (ExtraDates::Monthly { .. }, Payer::Team(team)) => Buyer::Team(team),
+            _ => return Ok(extra),
+        };
+        extras::payer_of(self.store, buyer).map(|_| extra)
+    }
+
+    fn check_month_is_open(&self, date: LocalDate) -> Result<(), Refusal> {
+        let month = Month::of(date);
+        if self.is_closed(month) { Err(Refusal::MonthClosed(Since, month)) } else { Ok(()) }
+    }
+
+    fn save_extra(&mut self, extra: &Extra) {
+        keys::EXTRA.save(self.store, extra);
+        self.note(AccountEvent::ExtraSaved { since: Since, extra: extra.id, payer: extra.payer });
+    }
+}

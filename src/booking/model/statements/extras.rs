@@ -1,0 +1,82 @@
+//! Extras: things that are sold beside desks and rooms, such as a lunch or a locker.
+
+use super::line::Payer;
+use crate::values::calendar::LocalDate;
+use crate::values::format::Since;
+use crate::values::ids::{BookingId, ExtraId, TeamId, UserId};
+use crate::values::month::Month;
+use crate::values::text::{Code, Title};
+use serde::{Deserialize, Serialize};
+
+/// In hundredths.
+pub const MAX_QUANTITY: u32 = 1_000_000;
+/// The most extras of one payer in a month, and the most monthly ones.
+pub const MAX_EXTRAS: usize = 200;
+/// Monthly extras are listed under this month, in which nothing else can be sold.
+pub(crate) const EVERY_MONTH: Month = Month::FIRST;
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Extra {
+    pub since: Since<11>,
+    pub id: ExtraId,
+    pub payer: Payer,
+    pub code: Code,
+    /// The description that its price had when it was recorded.
+    pub name: Option<Title>,
+    /// In hundredths.
+    pub quantity: u32,
+    pub dates: ExtraDates,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum ExtraDates {
+    Once(LocalDate),
+    /// It ends with its payer's membership at the latest.
+    Monthly {
+        from: LocalDate,
+        until: Option<LocalDate>,
+    },
+}
+
+/// Who an extra is for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Buyer {
+    User(UserId),
+    Team(TeamId),
+    /// The booking's user, or its outside customer. The extra does not keep the booking, which may
+    /// become anonymous.
+    Booking(BookingId),
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct NewExtra {
+    pub buyer: Buyer,
+    pub code: Code,
+    pub quantity: u32,
+    pub dates: ExtraDates,
+}
+
+impl ExtraDates {
+    #[must_use]
+    pub const fn first(self) -> LocalDate {
+        match self {
+            ExtraDates::Once(date) | ExtraDates::Monthly { from: date, .. } => date,
+        }
+    }
+}
+
+impl Extra {
+    /// The month under which it is listed.
+    pub(crate) fn listed_in(&self) -> Month {
+        match self.dates {
+            ExtraDates::Once(date) => Month::of(date),
+            ExtraDates::Monthly { .. } => EVERY_MONTH,
+        }
+    }
+
+    /// Its name, or else its code.
+    #[must_use]
+    pub fn label(&self) -> &str {
+        self.name.as_ref().map_or(self.code.as_str(), Title::as_str)
+    }
+}

@@ -1,0 +1,170 @@
+//! Net prices by code, and the settings of invoices. Each holds from a month on.
+//!
+//! No line stores its price. A closed month keeps its amounts because its prices cannot change, and
+//! a price that it lacks can still be filled in.
+
+use crate::values::format::Since;
+use crate::values::money::{Amount, Currency};
+use crate::values::month::Month;
+use crate::values::text::{Code, Name, Title};
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+
+/// The most prices, over all codes and months. The list is always read whole.
+pub const MAX_PRICES: usize = 2_000;
+pub const MAX_DUE_DAYS: u16 = 365;
+const USUAL_DUE_DAYS: u16 = 14;
+
+/// The price of one month, day, hour, pass or item.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Price {
+    pub since: Since<11>,
+    pub code: Code,
+    /// It holds until the next price of its code.
+    pub from: Month,
+    pub amount: Amount,
+    pub description: Option<Title>,
+    /// The account and the tax rate, as the owner's accounting program names them.
+    pub account: Option<Code>,
+    pub tax: Option<Name>,
+}
+
+impl Price {
+    /// Whether it has the amount of `old`, and each text that `old` has.
+    pub(crate) fn only_adds_to(&self, old: &Price) -> bool {
+        self.amount == old.amount
+            && (old.description.is_none() || self.description == old.description)
+            && (old.account.is_none() || self.account == old.account)
+            && (old.tax.is_none() || self.tax == old.tax)
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Invoicing {
+    pub since: Since<11>,
+    pub currency: Currency,
+    /// The days from an invoice's date until it is due.
+    pub due_days: u16,
+    /// Whether a monthly fee is owed only for its days.
+    pub prorate: bool,
+}
+
+impl Default for Invoicing {
+    fn default() -> Self {
+        Invoicing {
+            since: Since,
+            currency: Currency::default(),
+            due_days: USUAL_DUE_DAYS,
+            prorate: false,
+        }
+    }
+}
+
+/// A change of [`Invoicing`]. A field that is `None` stays as it is.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct InvoicingChange {
+    pub currency: Option<Currency>,
+    pub due_days: Option<u16>,
+    pub prorate: Option<bool>,
+}
+
+impl InvoicingChange {
+    #[must_use]
+    pub fn applied_to(self, old: Invoicing) -> Invoicing {
+        Invoicing {
+            since: Since,
+            currency: self.currency.unwrap_or(old.currency),
+            due_days: self.due_days.unwrap_or(old.due_days),
+            prorate: self.prorate.unwrap_or(old.prorate),
+        }
+    }
+}
+
+/// The settings of invoices, by the month in which they begin.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct InvoicingHistory(pub BTreeMap<Month, Invoicing>);
+
+impl InvoicingHistory {
+    #[must_use]
+    pub fn of(&self, month: Month) -> Invoicing {
+        self.0.range(..=month).next_back().map(|(_, settings)| *settings).unwrap_or_default()
+    }
+
+    /// The history in which a change holds for a month and all later ones.
+    pub(crate) fn changed(&self, from: Month, change: InvoicingChange) -> InvoicingHistory {
+        let mut all = self.0.clone();
+        all.insert(from, self.of(from));
+        for (_, settings) in all.range_mut(from..) {
+            *settings = change.applied_to(*settings);
+        }
+
+        let mut previous = Invoicing::default();
+        all.retain(|_, settings| std::mem::replace(&mut previous, *settings) != *settings);
+        InvoicingHistory(all)
+    }
+}
+
+/// All prices and settings, of all months.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct PriceList {
+    /// By code, and then by first month.
+    pub prices: BTreeMap<Code, BTreeMap<Month, Price>>,
+    pub invoicing: InvoicingHistory,
+}
+
+impl PriceList {
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
+        self.prices.is_empty()
+    }
+
+    /// The price that a code has in a month.
+    #[must_use]
+    pub fn price(&self, code: &Code, month: Month) -> Option<&Price> {
+        self.prices.get(code)?.range(..=month).next_back().map(|(_, price)| price)
+    }
+
+    /// As [`Self::price`], or else the code's first one.
+    #[must_use]
+    pub fn price_or_first(&self, code: &Code, month: Month) -> Option<&Price> {
+        self.price(code, month).or_else(|| self.prices.get(code)?.values().next())
+    }
+
+    /// By code, and then by first month.
+    pub fn all(&self) -> impl Iterator<Item = &Price> {
+        self.prices.values().flat_map(BTreeMap::values)
+    }
+
+    #[must_use]
+    pub fn currency(&self, month: Month) -> Currency {
+        self.invoicing.of(month).currency
+    }
+
+    /// The earliest month that has a price.
+    #[must_use]
+    pub fn first_month(&self) -> Option<Month> {
+        self.all().map(|price| price.from).min()
+    }
+}
+
+/// What a line adds to an invoice.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Owed {
+    /// Set for a fee that is prorated.
+    pub part: Option<PartOfMonth>,
+    /// `None` if the line has no code, or its code has no price.
+    pub cost: Option<Cost>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct PartOfMonth {
+    pub days: u8,
+    pub days_of_month: u8,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Cost {
+    pub unit_amount: Amount,
+    pub amount: Amount,
+    pub currency: Currency,
+}

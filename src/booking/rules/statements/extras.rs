@@ -1,0 +1,128 @@
+//! The payers of extras, and their lines in a month.
+
+use super::customer::UNNAMED;
+use super::itemised::only_space;
+use super::names::is_named;
+use crate::model::accounts::account::UserStatus;
+use crate::model::memberships::allowance::DeskKinds;
+use crate::model::memberships::timeline::{Period, Status};
+use crate::model::refusal::{Invalid, RecordKind, Refusal};
+use crate::model::statements::extras::{Buyer, EVERY_MONTH, Extra, ExtraDates};
+use crate::model::statements::line::{Item, Line, Payer};
+use crate::rules::memberships::team::team_period;
+use crate::store::{Store, keys};
+use crate::values::calendar::LocalDate;
+use crate::values::format::{Added, Since};
+use crate::values::ids::ExtraId;
+use crate::values::month::Month;
+
+/// The payer of a buyer's extras, with their name.
+///
+/// # Errors
+/// There is no such buyer, or the booking names nobody any more.
+pub fn payer_of(store: &dyn Store, buyer: Buyer) -> Result<(Payer, String), Refusal> {
+    const NO_PAYER: Refusal = Refusal::Invalid(Invalid::ExtraWithoutPayer);
+
+    match buyer {
+        Buyer::User(id) => {
+            let user = keys::USER.get(store, id).filter(|user| user.status != UserStatus::Erased);
+            let user = user.ok_or(Refusal::NotFound(RecordKind::User))?;
+            Ok((Payer::Member(id), user.name().to_owned()))
+        }
+        Buyer::Team(id) => {
+            let team = keys::TEAM.get(store, id).ok_or(Refusal::NotFound(RecordKind::Team))?;
+            Ok((Payer::Team(id), team.name.into()))
+        }
+        Buyer::Booking(id) => {
+            let booking =
+                keys::BOOKING.get(store, id).ok_or(Refusal::NotFound(RecordKind::Booking))?;
+            if !booking.has_no_host() {
+                return payer_of(store, Buyer::User(booking.user)).map_err(|_| NO_PAYER);
+            }
+
+            let id = keys::CUSTOMER_OF_BOOKING.get(store, id);
+            let id = id.filter(|id| *id != UNNAMED && is_named(store, *id)).ok_or(NO_PAYER)?;
+            let customer = keys::CUSTOMER.get(store, id).ok_or(NO_PAYER)?;
+            Ok((Payer::Customer(id), customer.person.name.into()))
+        }
+    }
+}
+
+/// The extras that a payer has bought once in a month, oldest first.
+#[must_use]
+pub fn sold_in(store: &dyn Store, payer: Payer, month: Month) -> Vec<Extra> {
+    let ids = keys::EXTRA_OF_PAYER.last_parts_of(store, month, payer);
+    ids.into_iter().filter_map(|id| keys::EXTRA.get(store, id)).collect()
+}
+
+/// A payer's monthly extras, also those that have ended; oldest first.
+#[must_use]
+pub fn monthly(store: &dyn Store, payer: Payer) -> Vec<Extra> {
+    sold_in(store, payer, EVERY_MONTH)
+}
+
+/// The next payer who has bought an extra in a month.
+pub(super) fn next_buyer(store: &dyn Store, month: Month, after: Payer) -> Option<Payer> {
+    let last = (after, ExtraId::from_number(u64::MAX));
+    keys::EXTRA_OF_PAYER.list_of(store, month, Some(last), 1).pop()
+}
+
+/// The days for which a monthly extra is owed. It ends with the membership or the team, and runs
+/// through a pause. `None` if it is not monthly.
+#[must_use]
+pub fn period(store: &dyn Store, extra: &Extra) -> Option<Period> {
+    let ExtraDates::Monthly { from, until } = extra.dates else {
+        return None;
+    };
+    let until = until.into_iter().chain(last_day_of(store, extra.payer, from)).min();
+    Some(Period { from: Some(from), until })
+}
+
+/// The last day of a team, or of the membership that runs on a date. It is before that date if the
+/// member has left by then.
+pub(crate) fn last_day_of(store: &dyn Store, payer: Payer, date: LocalDate) -> Option<LocalDate> {
+    match payer {
+        Payer::Team(id) => team_period(store, id).until,
+        Payer::Member(id) => {
+            let user = keys::USER.get(store, id)?;
+            let spans = user.dates.as_deref()?.plans.spans();
+            let mut absences = spans.filter(|span| span.status == Status::Left);
+            let absence = absences.find(|span| !span.period().ends_before(date))?;
+            absence.start.map_or(date, |day| day.date).previous()
+        }
+        Payer::Customer(_) => None,
+    }
+}
+
+/// The lines of a payer's extras: the monthly ones, and then the others.
+pub(super) fn lines(store: &dyn Store, payer: Payer, month: Month) -> Vec<Line> {
+    let mut lines = Vec::new();
+
+    for extra in monthly(store, payer) {
+        let runs =
+            |period: &Period| period.touches(month) && !period.ends_before(extra.dates.first());
+        if let Some(period) = period(store, &extra).filter(runs) {
+            let item = Item::MonthlyExtra(Since, extra.id);
+            lines.push(line(store, item, extra, period.edges_in(month)));
+        }
+    }
+
+    if month != EVERY_MONTH {
+        for extra in sold_in(store, payer, month) {
+            let date = Period { from: Some(extra.dates.first()), until: None };
+            lines.push(line(store, Item::Extra(Since, extra.id), extra, date));
+        }
+    }
+    lines
+}
+
+fn line(store: &dyn Store, item: Item, extra: Extra, dates: Period) -> Line {
+    Line {
+        from: dates.from,
+        until: dates.until,
+        note: extra.name.map(String::from),
+        code: Added(Some(extra.code)),
+        space: Added(only_space(store)),
+        ..Line::new(item, DeskKinds::default(), None, extra.quantity.into())
+    }
+}

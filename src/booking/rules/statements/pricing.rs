@@ -1,0 +1,111 @@
+//! Pricing: what each line of a statement adds to an invoice.
+
+use crate::model::statements::line::{Item, Line, PayerMonth};
+use crate::model::statements::prices::{Cost, Owed, PartOfMonth, PriceList};
+use crate::store::{Store, keys};
+use crate::values::calendar::LocalDate;
+use crate::values::month::Month;
+use crate::values::text::Code;
+use std::collections::BTreeSet;
+
+/// A code as a part of a key. Unlike the code itself, it has a fixed length.
+pub(crate) fn key_of(code: &Code) -> [u8; 32] {
+    blake3::hash(code.as_str().as_bytes()).into()
+}
+
+/// The months after `current` in which a price or a setting begins, or an extra is sold.
+#[must_use]
+pub fn eventful_months(store: &dyn Store, current: Month) -> BTreeSet<Month> {
+    let mut months = keys::PRICE.months_after(store, current);
+    months.extend(keys::INVOICING.get_or_default(store).0.into_keys());
+    months.extend(keys::EXTRA_OF_PAYER.months_after(store, current));
+    months.split_off(&current.next())
+}
+
+impl PriceList {
+    #[must_use]
+    pub fn get(store: &dyn Store) -> PriceList {
+        let mut list =
+            PriceList { invoicing: keys::INVOICING.get_or_default(store), ..PriceList::default() };
+        for price in keys::PRICE.all(store) {
+            list.prices.entry(price.code.clone()).or_default().insert(price.from, price);
+        }
+        list
+    }
+
+    /// Sets what each line of a payer's month owes.
+    pub fn apply_to(&self, month: Month, figures: &mut PayerMonth) {
+        let lines = &mut figures.lines;
+        for position in 0..lines.len() {
+            lines[position].owed = self.owed(month, &lines[position], &lines[position + 1..]);
+        }
+    }
+
+    /// `later` are the payer's lines after this one.
+    fn owed(&self, month: Month, line: &Line, later: &[Line]) -> Option<Owed> {
+        if matches!(line.item, Item::TeamShare(_)) {
+            return None;
+        }
+
+        let (mut numerator, mut denominator) = line.exact_quantity();
+        let mut part = None;
+        if line.item.is_fee() && self.invoicing.of(month).prorate {
+            let owed = owed_part(month, line, later);
+            // A plan or a desk that another has followed counts no month, but is owed for its days.
+            numerator = numerator.max(1) * i64::from(owed.days);
+            denominator *= i64::from(owed.days_of_month);
+            part = (owed.days < owed.days_of_month).then_some(owed);
+        }
+
+        (numerator != 0)
+            .then(|| Owed { part, cost: self.cost(month, line, numerator, denominator) })
+    }
+
+    fn cost(&self, month: Month, line: &Line, numerator: i64, denominator: i64) -> Option<Cost> {
+        let own_month = line.corrects.unwrap_or(month);
+        let price = self.price(line.code.as_ref()?, own_month)?;
+
+        // Nothing converts a correction of a month that had another currency.
+        let currency = self.currency(month);
+        if !currency.agrees_with(self.currency(own_month)) {
+            return None;
+        }
+
+        let unit_amount = currency.share(price.amount, 1, 1);
+        let amount = currency.share(unit_amount, numerator, denominator);
+        Some(Cost { unit_amount, amount, currency })
+    }
+}
+
+/// The days of a month for which a fee is owed.
+fn owed_part(month: Month, line: &Line, later: &[Line]) -> PartOfMonth {
+    let days_of_month = month.dates().last().map_or(31, LocalDate::day);
+    let first = line.from.map_or(1, LocalDate::day);
+    let mut last = line.until.map_or(days_of_month, LocalDate::day);
+
+    if line.used == 0 {
+        match line.item {
+            // A plan that was taken away without a date is free for the whole month. Only one that
+            // is followed by another plan, or by itself after a pause, is owed.
+            Item::Plan if !later.iter().any(|next| is_next_plan(line, next)) => last = 0,
+            // The day of a swap is on the lines of both desks, and counts for the new one.
+            Item::AssignedDesk(_) if later.iter().any(|next| is_swapped_for(line, next)) => {
+                last -= 1;
+            }
+            _ => {}
+        }
+    }
+
+    PartOfMonth { days: (last + 1).saturating_sub(first), days_of_month }
+}
+
+fn is_next_plan(line: &Line, next: &Line) -> bool {
+    next.item == Item::Plan && next.used > 0 && line.until.is_some() && next.from >= line.until
+}
+
+fn is_swapped_for(line: &Line, next: &Line) -> bool {
+    matches!(next.item, Item::AssignedDesk(_))
+        && next.kinds == line.kinds
+        && next.from.is_some()
+        && next.from == line.until
+}

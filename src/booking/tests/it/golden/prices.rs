@@ -1,0 +1,83 @@
+//! Golden bytes of prices, the settings of invoices, and extras.
+
+use mesto_booking::Command;
+use mesto_booking::model::accounts::identity::AccountEvent;
+use mesto_booking::model::memberships::team::TeamChange;
+use mesto_booking::model::statements::StatementCommand;
+use mesto_booking::model::statements::extras::{Buyer, Extra, ExtraDates, NewExtra};
+use mesto_booking::model::statements::line::{Item, Payer};
+use mesto_booking::model::statements::prices::{
+    Invoicing, InvoicingChange, InvoicingHistory, Price,
+};
+use mesto_booking::values::calendar::LocalDate;
+use mesto_booking::values::format::{Added, Since};
+use mesto_booking::values::ids::{ExtraId, UserId};
+use mesto_booking::values::money::Amount;
+use mesto_booking::values::month::Month;
+use mesto_booking::values::text::Code;
+
+use super::Golden;
+
+#[test]
+fn prices_and_extras_keep_their_bytes() {
+    let mut golden = Golden::open("prices");
+    let code: Code = "LOCKER".parse().unwrap();
+    let date: LocalDate = "2027-03-25".parse().unwrap();
+    let from = Month::of(date);
+    let currency = "EUR".parse().unwrap();
+
+    let price = Price {
+        since: Since,
+        code: code.clone(),
+        from,
+        amount: Amount(10_500),
+        description: "Locker".parse().ok(),
+        account: "200".parse().ok(),
+        tax: "VAT".parse().ok(),
+    };
+    golden.pin("price", price.clone());
+    let change =
+        InvoicingChange { currency: Some(currency), due_days: Some(30), prorate: Some(true) };
+    golden.pin(
+        "invoicing",
+        InvoicingHistory([(from, change.applied_to(Invoicing::default()))].into()),
+    );
+
+    let id = ExtraId::from_number(2);
+    let user = UserId::from_number(1);
+    let payer = Payer::Member(user);
+    let dates = ExtraDates::Monthly { from: date, until: Some(date) };
+    let name = price.description.clone();
+    golden.pin(
+        "extra",
+        Extra { since: Since, id, payer, code: code.clone(), name, quantity: 150, dates },
+    );
+    golden.pin("items", vec![Item::Extra(Since, id), Item::MonthlyExtra(Since, id)]);
+
+    let dates = ExtraDates::Once(date);
+    let extra = NewExtra { buyer: Buyer::User(user), code: code.clone(), quantity: 100, dates };
+    let commands = [
+        StatementCommand::SetPrice { price },
+        StatementCommand::RemovePrice { since: Since, code, from },
+        StatementCommand::ChangeInvoicing { since: Since, from, change },
+        StatementCommand::RecordExtra { since: Since, extra },
+        StatementCommand::EndExtra { since: Since, extra: id, until: Some(date) },
+        StatementCommand::RemoveExtra { since: Since, extra: id },
+    ];
+    golden.pin("commands", commands.map(Command::from).to_vec());
+
+    let billing = TeamChange {
+        pays_for_members: Added(Some(true)),
+        billing_email: Added(Some("pay@example.com".parse().ok())),
+        ..TeamChange::default()
+    };
+    golden.pin("billing", billing);
+
+    let events = vec![
+        AccountEvent::PriceChanged { since: Since, from, amount: Some((Amount(10_500), currency)) },
+        AccountEvent::InvoicingChanged { since: Since, from },
+        AccountEvent::ExtraSaved { since: Since, extra: id, payer },
+        AccountEvent::ExtraRemoved { since: Since, extra: id, payer },
+    ];
+    golden.pin("events", events);
+}

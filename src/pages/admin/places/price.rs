@@ -1,0 +1,118 @@
+//! The fold of a place's price and code.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
+
+use std::sync::Arc;
+
+use axum::{extract::Path, response::Response};
+use maud::{Markup, html};
+use mesto_api::wire::Fields;
+use mesto_booking::model::spaces::layout::DeskKind;
+use mesto_booking::values::ids::DeskId;
+use mesto_service::use_cases::memberships::assignments::AssignmentRequest;
+use mesto_service::use_cases::review::Reviewed;
+use mesto_service::{Consistency, Failure, Service};
+
+use super::place;
+use super::view::{PlaceView, Refused};
+use crate::admin::context::AdminContext;
+use crate::admin::layout::Section;
+use crate::admin::memberships::dates;
+use crate::admin::review::{self, Heading};
+use crate::admin::statements::price_fields::{self, Priced};
+use crate::admin::{done, form_problem};
+use crate::shared::{alert::alert, draft::Draft, form::Form};
+use crate::{PageResult, rooms};
+
+const FOLD: &str = "price";
+
+pub(super) fn fold(view: &PlaceView<'_>) -> Markup {
+    let PlaceView { ctx, whole, place, .. } = view;
+    if !dates::are_offered(ctx) {
+        return html! {};
+    }
+
+    let code = place.code.as_ref();
+    let prices = ctx.service().prices_for_form().ok();
+    let price = prices.zip(code).and_then(|(all, code)| price_fields::in_words(ctx, &all, code));
+    let saved = html! {
+        span {
+            (price.unwrap_or_else(|| ctx.locale.t("price-none")))
+            @if let Some(code) = code { " " span.tag { (code) } }
+        }
+    };
+
+    let draft = Draft::new(ctx, view.sent(FOLD));
+    let action = format!("{}/price", super::path(whole.space.details.slug.as_str(), place.id));
+    let content = html! {
+        form.stack method="post" action=(action) data-send {
+            (ctx.hidden_fields())
+            (alert(ctx, draft.problem()))
+            (price_fields::field(ctx, draft, ("", "price-net"), code))
+            p.hint { (ctx.locale.t("price-of-place")) }
+            (dates::code_field(ctx, draft, ("code", "invoice-code"), code))
+            (view.buttons(&html! {}))
+        }
+    };
+    view.fold(FOLD, "price", &saved, &content)
+}
+
+pub(in crate::admin) async fn save(
+    admin_ctx: AdminContext,
+    Path((space, id)): Path<(String, String)>,
+    form: Form,
+) -> PageResult {
+    let id = rooms::room_id(&id)?;
+    match review_or_save(&admin_ctx, &space, id, &form).await {
+        Ok(response) => Ok(response),
+        Err(failure) => {
+            let problem = form_problem(failure, &admin_ctx.ctx, &form)?;
+            let refused = Refused { fold: FOLD, form: &form, problem: &problem };
+            place::render(&admin_ctx, &space, id, Some(refused)).await
+        }
+    }
+}
+
+async fn review_or_save(
+    admin_ctx: &AdminContext,
+    space: &str,
+    id: DeskId,
+    form: &Form,
+) -> Result<Response, Failure> {
+    let AdminContext { ctx, admin, .. } = admin_ctx;
+    let whole = ctx.service().exported_space(admin, Consistency::Linearizable, space).await?.value;
+    let mut places = whole.halls.iter().flat_map(|(_, places)| places);
+    let place = places.find(|place| place.id == id).ok_or(Failure::NotFound("desk"))?;
+
+    let name = place.label.to_string();
+    let description = (place.kind() == DeskKind::Room).then(|| name.clone());
+    let priced = Priced { prefix: String::new(), name: name.clone(), description };
+    let (with_code, prices) = price_fields::read(admin_ctx, form, vec![priced]).await?;
+
+    let mut fields = Fields::new();
+    let code = fields.code("/code", dates::sent(&with_code, "code").as_ref());
+    let code = fields.finish(Some(code))?.filter(|code| *code != *place.code);
+
+    let keeps_code = code.is_none();
+    let request = &AssignmentRequest { code, ..AssignmentRequest::default() };
+    let prices = &prices;
+    let write = &form.write();
+    let change = |service: Arc<Service>| async move {
+        if !keeps_code {
+            service.assign_desk(admin, write, id, request).await?;
+        }
+        prices.save(&service, admin, write).await
+    };
+
+    match review::run(admin_ctx, form, change).await? {
+        Reviewed::Pending { review, .. } => {
+            let title = ctx.locale.t_with("review-change-of", &[("name", name.into())]);
+            review::page(admin_ctx, form, Heading::new(Section::Places, title), &review).await
+        }
+        Reviewed::Saved { undo, .. } => {
+            // An Undo would restore the price, but not the code.
+            let notice = review::with_undo(done(ctx, "saved"), undo.filter(|_| keeps_code));
+            Ok(notice.at(ctx, &super::path(space, id), ""))
+        }
+    }
+}

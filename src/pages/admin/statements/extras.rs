@@ -1,0 +1,346 @@
+//! A payer's extras: their card on the page of a member or a team, and the page that records them.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
+
+use std::cmp::Reverse;
+
+use axum::extract::RawQuery;
+use maud::{Markup, html};
+use mesto_api::problem::{Code, Problem};
+use mesto_api::statements::wire::extra::{NewSale, SalePatch, buyer_of};
+use mesto_booking::model::memberships::timeline::Period;
+use mesto_booking::model::statements::extras::{Extra, ExtraDates};
+use mesto_booking::model::statements::line::Payer;
+use mesto_booking::values::ids::{BookingId, ExtraId};
+use mesto_booking::values::month::Month;
+use mesto_service::shared::collation::sort_by_name;
+use mesto_service::shared::money;
+use mesto_service::use_cases::statements::extras::{ExtraRequest, Extras, NamedBuyer};
+use mesto_service::{Consistency, Failure, Staff};
+
+use super::price_fields::{self, amount_field};
+use crate::PageResult;
+use crate::admin::{
+    context::StaffContext,
+    done, form_problem,
+    layout::{Section, page, sees_members},
+    memberships::dates,
+};
+use crate::shared::{
+    alert::alert,
+    calls::{read, with_retries},
+    context::PageContext,
+    draft::Draft,
+    field::Field,
+    form::Form,
+    layout::icon,
+    links,
+    locale::Locale,
+    notice::Notice,
+};
+
+const PATH: &str = "/admin/extras";
+/// The most extras on the card.
+const MAX_ON_CARD: usize = 3;
+/// The most extras on the page that were sold once.
+const MAX_LISTED: usize = 100;
+
+type Sent<'a> = Option<(&'a Form, &'a Problem)>;
+
+/// The parameter that names a buyer, in a link and in a form.
+fn parameter(buyer: &NamedBuyer) -> (&'static str, String) {
+    match buyer {
+        NamedBuyer::User(name) => ("user", name.clone()),
+        NamedBuyer::Team(name) => ("team", name.clone()),
+        NamedBuyer::Booking(id) => ("booking", id.to_string()),
+    }
+}
+
+fn path(buyer: &NamedBuyer) -> String {
+    links::with_query(PATH, [parameter(buyer)])
+}
+
+fn buyer_in(form: &Form) -> Result<NamedBuyer, Failure> {
+    let booking = form.optional("booking");
+    let buyer = buyer_of(form.optional("user"), form.optional("team"), booking.as_deref());
+    buyer.unwrap_or(Err(Failure::NotFound("page")))
+}
+
+/// The link on a booking's page, if there is a price list to sell from.
+pub(super) fn booking_link(ctx: &PageContext, booking: BookingId) -> Markup {
+    let has_prices = || ctx.service().prices_for_form().is_ok_and(|it| !it.list.is_empty());
+    html! {
+        @if sees_members(ctx) && has_prices() {
+            p { a href=(path(&NamedBuyer::Booking(booking))) { (ctx.locale.t("extra-add")) } }
+        }
+    }
+}
+
+/// The card with a payer's running and latest extras. An owner who sells none does not see it.
+pub(in crate::admin) async fn card(
+    ctx: &PageContext,
+    staff: &Staff,
+    buyer: &NamedBuyer,
+) -> Result<Markup, Failure> {
+    let extras = ctx.service().extras(staff, Consistency::LOCAL, buyer).await?.value;
+    if extras.sold.is_empty() && extras.prices.list.is_empty() {
+        return Ok(html! {});
+    }
+
+    let locale = &ctx.locale;
+    let listed = in_order(&extras);
+    Ok(html! {
+        section.card #extras {
+            div.card-head {
+                h2 { (locale.t("extras")) }
+                a href=(path(buyer)) { (locale.t(if listed.is_empty() { "extra-add" } else { "extras-manage" })) }
+            }
+            @if listed.is_empty() { p.fine { (locale.t("extras-none")) } } @else {
+                ul.rows {
+                    @for (extra, period) in listed.iter().take(MAX_ON_CARD) {
+                        li { (in_words(locale, extra, *period)) }
+                    }
+                }
+            }
+        }
+    })
+}
+
+/// The monthly extras that have not ended, and then the others, latest first.
+fn in_order(extras: &Extras) -> Vec<&(Extra, Option<Period>)> {
+    let mut all: Vec<_> = extras.sold.iter().collect();
+    all.sort_by_key(|(extra, period)| {
+        let is_running = period.is_some_and(|period| !period.ends_before(extras.usual_date));
+        Reverse((is_running, extra.dates.first(), extra.id))
+    });
+    all
+}
+
+fn in_words(locale: &Locale, extra: &Extra, period: Option<Period>) -> Markup {
+    html! {
+        span {
+            strong.user-text { (locale.hundredths(extra.quantity.into())) " × " (extra.label()) }
+            br;
+            span.fine {
+                @match period {
+                    Some(period) => { (locale.t("extra-monthly")) ", " (dates::in_words(locale, period)) }
+                    None => (locale.short_date(extra.dates.first())),
+                }
+            }
+        }
+    }
+}
+
+pub(crate) async fn show(staff_ctx: StaffContext, RawQuery(query): RawQuery) -> PageResult {
+    let buyer = buyer_in(&Form::of_query(&staff_ctx.ctx, &query.unwrap_or_default()))?;
+    extras_page(&staff_ctx, &buyer, None).await
+}
+
+async fn extras_page(staff_ctx: &StaffContext, buyer: &NamedBuyer, sent: Sent<'_>) -> PageResult {
+    let StaffContext { ctx, staff, .. } = staff_ctx;
+    let locale = &ctx.locale;
+    let found = read(|consistency| ctx.service().extras(staff, consistency, buyer)).await?;
+    let extras = &found.indexed.value;
+
+    let (section, back) = match (buyer, extras.payer) {
+        (NamedBuyer::Booking(id), _) => (Section::Bookings, format!("/bookings/{id}")),
+        (_, Payer::Team(id)) => (Section::Teams, format!("/admin/teams/{id}")),
+        (_, payer) => (Section::Users, format!("/admin/users/{payer}")),
+    };
+    let listed = in_order(extras);
+    let main = html! {
+        a.to-list.user-text href=(back) { (icon("left")) (extras.name) }
+        div.page-head { h1 { (locale.t("extras")) } }
+        div.space-part.stack {
+            (alert(ctx, sent.map(|(_, problem)| problem)))
+            (new_form(ctx, buyer, extras, sent.filter(|(form, _)| form.has("quantity"))))
+            @if !listed.is_empty() {
+                section.card #sold {
+                    ul.rows {
+                        @for (extra, period) in listed.iter().take(MAX_LISTED) {
+                            li id=(extra.id) {
+                                (in_words(locale, extra, *period))
+                                (actions(ctx, buyer, extras, extra, sent))
+                            }
+                        }
+                    }
+                }
+            }
+        }
+    };
+
+    let status = sent.map(|(_, problem)| problem.code().status());
+    Ok(page(ctx, section, locale.t("extras"), &main)
+        .at_index(found.indexed.index, found.stale)
+        .status(status.unwrap_or_default())
+        .show(ctx))
+}
+
+fn hidden_buyer(ctx: &PageContext, buyer: &NamedBuyer) -> Markup {
+    let (name, value) = parameter(buyer);
+    html! { (ctx.hidden_fields()) input type="hidden" name=(name) value=(value); }
+}
+
+fn new_form(ctx: &PageContext, buyer: &NamedBuyer, extras: &Extras, sent: Sent<'_>) -> Markup {
+    let locale = &ctx.locale;
+    let prices = &extras.prices;
+    if prices.list.is_empty() {
+        return html! { p.lead { (locale.t("extras-need-prices")) } };
+    }
+
+    let option = |code| {
+        let price = prices.list.price_or_first(code, prices.current)?;
+        let name = price.description.as_ref().map_or(code.as_str(), |text| text.as_str());
+        let amount = price_fields::in_words(ctx, prices, code).unwrap_or_default();
+        Some((code.to_string(), format!("{name} · {amount}")))
+    };
+    let mut options: Vec<(String, String)> = prices.list.prices.keys().filter_map(option).collect();
+    sort_by_name(&mut options, |(_, text)| text.as_str());
+    options.insert(0, (String::new(), "–".to_owned()));
+
+    let draft = Draft::new(ctx, sent);
+    let code = Field::select("code", locale.t("extra"), options, &draft.value("code", ""));
+    let date = Field::input("date", "date", locale.t("date"))
+        .required(true)
+        .errors_at("/from")
+        .refused_as(Code::MonthClosed);
+
+    html! {
+        form.card.stack method="post" action=(PATH) data-send {
+            (hidden_buyer(ctx, buyer))
+            div.side-by-side {
+                (code.required(true).show(ctx, draft.problem()))
+                (draft.field(amount_field("quantity", locale.t("extra-quantity")).required(true), "1"))
+                (draft.field(date, &extras.usual_date.to_string()))
+            }
+            @if !matches!(buyer, NamedBuyer::Booking(_)) {
+                (draft.checkbox("monthly", locale.t("extra-every-month"), false))
+            }
+            button.main { (locale.t("extra-add")) }
+        }
+    }
+}
+
+/// The forms that end a monthly extra, and that remove one.
+fn actions(
+    ctx: &PageContext,
+    buyer: &NamedBuyer,
+    extras: &Extras,
+    extra: &Extra,
+    sent: Sent<'_>,
+) -> Markup {
+    let locale = &ctx.locale;
+    let hidden =
+        html! { (hidden_buyer(ctx, buyer)) input type="hidden" name="extra" value=(extra.id); };
+    let remove = html! {
+        form method="post" action={ (PATH) "/delete" } data-send {
+            (hidden)
+            p.hint { (locale.t("extra-remove-why")) }
+            button.small.danger { (locale.t("remove-do")) }
+        }
+    };
+    let ExtraDates::Monthly { from, until } = extra.dates else {
+        return html! { details { summary.grave { (locale.t("remove-do")) "…" } (remove) } };
+    };
+
+    let sent =
+        sent.filter(|(form, _)| form.has("until") && form.text("extra") == extra.id.to_string());
+    let month_ends = Month::of(extras.usual_date.max(from)).dates().last();
+    let suggested = until.or(month_ends).map(|date| date.to_string()).unwrap_or_default();
+    let last_day =
+        Field::input("date", "until", locale.t("last-day")).refused_as(Code::MonthClosed);
+
+    html! {
+        details open[sent.is_some()] {
+            summary { (locale.t("terms-end")) "…" }
+            form.inline method="post" action={ (PATH) "/end" } data-send {
+                (hidden)
+                (Draft::new(ctx, sent).field(last_day, &suggested))
+                button.small { (locale.t("save")) }
+            }
+            @if Month::of(from) >= extras.prices.first_open { (remove) }
+        }
+    }
+}
+
+fn request_of(form: &Form) -> Result<ExtraRequest, Failure> {
+    let quantity = money::parse_quantity("/quantity", &form.text("quantity"))
+        .map_err(|error| Failure::Fields(vec![error]))?;
+
+    let date = form.optional("date");
+    let (date, from) = if form.has("monthly") { (None, date) } else { (date, None) };
+    let sale = NewSale {
+        code: form.text("code"),
+        quantity: None,
+        user: form.optional("user"),
+        team: form.optional("team"),
+        booking: form.optional("booking"),
+        date,
+        from,
+        until: None,
+    };
+    Ok(ExtraRequest { quantity, ..sale.parse()? })
+}
+
+fn extra_in(form: &Form) -> Result<ExtraId, Failure> {
+    form.text("extra").parse().map_err(|_| Failure::NotFound("sale"))
+}
+
+pub(crate) async fn record(staff_ctx: StaffContext, form: Form) -> PageResult {
+    let StaffContext { ctx, staff, .. } = &staff_ctx;
+    let buyer = buyer_in(&form)?;
+    let write = form.write();
+
+    let recorded = async {
+        let request = request_of(&form)?;
+        let extra =
+            with_retries(|| ctx.service().record_extra(staff, &write, &request)).await?.value;
+
+        let quantity = ctx.locale.hundredths(extra.quantity.into());
+        let with = [("quantity", quantity.into()), ("name", extra.label().into())];
+        let undo_fields = [parameter(&buyer), ("extra", extra.id.to_string())];
+        Ok(Notice::new(ctx.locale.t_with("extra-recorded", &with))
+            .undo(format!("{PATH}/delete"), undo_fields))
+    };
+    finish(&staff_ctx, &buyer, &form, recorded.await).await
+}
+
+pub(crate) async fn end(staff_ctx: StaffContext, form: Form) -> PageResult {
+    let StaffContext { ctx, staff, .. } = &staff_ctx;
+    let buyer = buyer_in(&form)?;
+    let extra = extra_in(&form)?;
+    let write = form.write();
+
+    let ended = async {
+        let until = SalePatch { until: Some(form.optional("until")) }.parse()?;
+        with_retries(|| ctx.service().end_extra(staff, &write, extra, until)).await?;
+        Ok(done(ctx, "saved"))
+    };
+    finish(&staff_ctx, &buyer, &form, ended.await).await
+}
+
+pub(crate) async fn remove(staff_ctx: StaffContext, form: Form) -> PageResult {
+    let StaffContext { ctx, staff, .. } = &staff_ctx;
+    let buyer = buyer_in(&form)?;
+    let extra = extra_in(&form)?;
+    let write = form.write();
+
+    let removed = with_retries(|| ctx.service().remove_extra(staff, &write, extra)).await;
+    finish(&staff_ctx, &buyer, &form, removed.map(|_| done(ctx, "removed"))).await
+}
+
+/// Leads back to the buyer's extras, with a message or with the form's problem.
+async fn finish(
+    staff_ctx: &StaffContext,
+    buyer: &NamedBuyer,
+    form: &Form,
+    result: Result<Notice, Failure>,
+) -> PageResult {
+    match result {
+        Ok(notice) => Ok(notice.at(&staff_ctx.ctx, &path(buyer), "")),
+        Err(failure) => {
+            let problem = form_problem(failure, &staff_ctx.ctx, form)?;
+            extras_page(staff_ctx, buyer, Some((form, &problem))).await
+        }
+    }
+}

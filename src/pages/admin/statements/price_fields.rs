@@ -1,0 +1,189 @@
+//! The field for a price, beside the code in the form of a plan, a team or a place.
+//!
+//! Both fields have one prefix: `allowances/0/price` belongs to `allowances/0/code`. A price that
+//! is typed without a code gets one, so an owner need not know what codes are.
+
+use maud::{Markup, html};
+use mesto_booking::values::gate;
+use mesto_booking::values::text::Code;
+use mesto_service::shared::{money, text};
+use mesto_service::use_cases::statements::prices::{PriceRequest, Prices, code_from};
+use mesto_service::{Admin, Consistency, Failure, FieldError, Service, Write};
+
+use crate::admin::{context::AdminContext, inputs::require_valid};
+use crate::memberships::month_name;
+use crate::shared::{
+    context::PageContext,
+    draft::{Draft, first},
+    field::Field,
+    form::{Form, NEXT_MONTH, TERMS_FROM},
+};
+
+/// Something in a form that can have a price.
+pub(in crate::admin) struct Priced {
+    pub(in crate::admin) prefix: String,
+    /// A new code is made from it.
+    pub(in crate::admin) name: String,
+    /// The text of its invoice lines, unless those have a name of their own.
+    pub(in crate::admin) description: Option<String>,
+}
+
+/// The prices that a form changes, by the prefix of their fields.
+#[derive(Default)]
+pub(in crate::admin) struct PriceEdits(Vec<(String, PriceRequest)>);
+
+pub(in crate::admin) fn are_offered(ctx: &PageContext) -> bool {
+    ctx.service().is_enabled(gate::HAS_PRICES)
+}
+
+/// The field `{prefix}price`, with the price that `code` has this month.
+pub(in crate::admin) fn field(
+    ctx: &PageContext,
+    draft: Draft<'_>,
+    (prefix, label): (&str, &str),
+    code: Option<&Code>,
+) -> Markup {
+    let Some(prices) = ctx.service().prices_for_form().ok().filter(|_| are_offered(ctx)) else {
+        return html! {};
+    };
+
+    let locale = &ctx.locale;
+    let currency = prices.list.currency(prices.current);
+    let present = code.and_then(|code| prices.list.price(code, prices.current));
+    let present = present.map(|price| locale.typed_money(price.amount, currency));
+
+    let field = amount_field(&format!("{prefix}price"), locale.t(label))
+        .attribute("placeholder", currency.code().unwrap_or_default())
+        .hint(code.and_then(|code| next_in_words(ctx, &prices, code)));
+    draft.field(field, &present.unwrap_or_default())
+}
+
+pub(super) fn amount_field(name: &str, label: String) -> Field {
+    Field::text(name, label).attribute("inputmode", "decimal")
+}
+
+/// The price that a code has this month, such as "€150.00".
+pub(in crate::admin) fn in_words(
+    ctx: &PageContext,
+    prices: &Prices,
+    code: &Code,
+) -> Option<String> {
+    let price = prices.list.price(code, prices.current)?;
+    Some(ctx.locale.money(price.amount, prices.list.currency(prices.current)))
+}
+
+/// The next price that is planned for a code, such as "€160.00 from May 2027".
+pub(super) fn next_in_words(ctx: &PageContext, prices: &Prices, code: &Code) -> Option<String> {
+    let (month, next) = prices.list.prices.get(code)?.range(prices.current.next()..).next()?;
+    let amount = ctx.locale.money(next.amount, prices.list.currency(*month));
+    let with = [("amount", amount.into()), ("month", month_name(&ctx.locale, *month).into())];
+    Some(ctx.locale.t_with("price-from-month", &with))
+}
+
+/// Reads the prices of a form. Returns them, and the form with the codes that were made for them.
+pub(in crate::admin) async fn read(
+    admin_ctx: &AdminContext,
+    form: &Form,
+    all: Vec<Priced>,
+) -> Result<(Form, PriceEdits), Failure> {
+    let AdminContext { ctx, admin, .. } = admin_ctx;
+    let mut form = form.to(form.path());
+    let mut edits = PriceEdits::default();
+    if !form.has("price") {
+        return Ok((form, edits));
+    }
+
+    let prices = ctx.service().prices(admin, Consistency::Linearizable).await?.value;
+    let mut taken = ctx.service().codes_in_use(admin).await?;
+    let mut wrong = Vec::new();
+
+    for priced in all {
+        let code_name = format!("{}code", priced.prefix);
+        let has_price = form.optional(&format!("{}price", priced.prefix)).is_some();
+        if has_price
+            && form.optional(&code_name).is_none()
+            && let Some(code) = code_from(&priced.name, &taken)
+        {
+            form.set(&code_name, code.as_str());
+            taken.insert(code);
+        }
+
+        match edit_of(&form, &prices, &priced) {
+            Ok(Some(request)) => edits.add(priced.prefix, request, &mut wrong),
+            Ok(None) => {}
+            Err(error) => wrong.push(error),
+        }
+    }
+
+    require_valid(wrong)?;
+    Ok((form, edits))
+}
+
+/// The price to set for one pair of fields; `None` if it stays as it is.
+fn edit_of(
+    form: &Form,
+    prices: &Prices,
+    priced: &Priced,
+) -> Result<Option<PriceRequest>, FieldError> {
+    let name = format!("{}price", priced.prefix);
+    let pointer = format!("/{name}");
+
+    // The form's own parser reports a code that is not valid.
+    let Ok(code) = text::clean(&form.text(&format!("{}code", priced.prefix))).parse::<Code>()
+    else {
+        return Ok(None);
+    };
+    let has_price = prices.list.price(&code, prices.current).is_some();
+    let is_edited = form.text(&name).trim() != form.text(&first(&name));
+
+    // Another code brings its own price, unless the owner has typed one.
+    let Some(amount) = form.optional(&name).filter(|_| is_edited || !has_price) else {
+        let code_name = format!("{}code", priced.prefix);
+        let keeps_code = form.text(&first(&code_name)) == code.as_str();
+        if is_edited && has_price && keeps_code {
+            return Err(FieldError::new(&pointer, "price_emptied", "enter 0 if it is free"));
+        }
+        return Ok(None);
+    };
+
+    let waits = has_price && form.text(TERMS_FROM) == NEXT_MONTH;
+    let month = if waits { prices.current.next() } else { prices.current };
+    money::parse_price(&pointer, &amount, prices.list.currency(month))?;
+
+    let is_new = !prices.list.prices.contains_key(&code);
+    let description = priced.description.as_ref().filter(|_| is_new);
+    Ok(Some(PriceRequest {
+        code,
+        amount,
+        from: waits.then_some(month),
+        description: description.map(|text| text::clean(text).parse().ok()),
+        account: None,
+        tax: None,
+    }))
+}
+
+impl PriceEdits {
+    /// A code has one price, even if two rows of a form have that code.
+    fn add(&mut self, prefix: String, request: PriceRequest, wrong: &mut Vec<FieldError>) {
+        match self.0.iter().find(|(_, other)| other.code == request.code) {
+            None => self.0.push((prefix, request)),
+            Some((_, other)) if other.amount == request.amount => {}
+            Some(_) => {
+                let pointer = format!("/{prefix}price");
+                wrong.push(FieldError::new(&pointer, "two_prices", "its code has another price"));
+            }
+        }
+    }
+
+    pub(in crate::admin) async fn save(
+        &self,
+        service: &Service,
+        admin: &Admin,
+        write: &Write,
+    ) -> Result<(), Failure> {
+        for (prefix, request) in &self.0 {
+            service.set_price(admin, &write.step(format!("{prefix}price")), request).await?;
+        }
+        Ok(())
+    }
+}

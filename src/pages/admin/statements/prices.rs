@@ -1,0 +1,372 @@
+//! The page of the price list, and of the settings of invoices.
+//!
+//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
+
+use std::sync::Arc;
+
+use axum::{extract::RawQuery, response::Response};
+use maud::{Markup, html};
+use mesto_api::problem::{Code as ProblemCode, Problem};
+use mesto_api::statements::wire::price::{InvoicingPatch, NewPrice};
+use mesto_booking::model::statements::prices::{MAX_DUE_DAYS, Price};
+use mesto_booking::values::month::Month;
+use mesto_booking::values::text::Code;
+use mesto_service::use_cases::review::Reviewed;
+use mesto_service::use_cases::statements::prices::{Prices, code_from};
+use mesto_service::{Failure, Service};
+
+use super::price_fields::{self, amount_field};
+use crate::PageResult;
+use crate::admin::{
+    context::AdminContext,
+    done, form_problem,
+    inputs::{number, require_valid},
+    layout::{Section, page},
+    review::{self, Heading},
+    rows::{self, Fold},
+    typed_dates,
+};
+use crate::memberships::month_name;
+use crate::shared::{
+    alert::alert,
+    calls::read,
+    context::PageContext,
+    draft::{Draft, first},
+    field::Field,
+    form::Form,
+    links,
+    table::pager,
+};
+
+const PATH: &str = "/admin/prices";
+const SETTINGS_PATH: &str = "/admin/invoicing";
+const PAGE: usize = 50;
+/// The field that tells the form of a listed code from that of a new one.
+const LISTED: &str = "listed";
+
+type Sent<'a> = Option<(&'a Form, &'a Problem)>;
+
+/// The page, with the form that gives a code its missing price from a month on.
+pub(super) fn path_for(code: &Code, month: Month) -> String {
+    links::with_query(PATH, [("code", code.to_string()), ("from", month.to_string())])
+}
+
+pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
+    prices_page(&admin_ctx, &query.unwrap_or_default(), None).await
+}
+
+async fn prices_page(admin_ctx: &AdminContext, query: &str, sent: Sent<'_>) -> PageResult {
+    let AdminContext { ctx, admin, .. } = admin_ctx;
+    let locale = &ctx.locale;
+    let found = read(|consistency| ctx.service().prices(admin, consistency)).await?;
+    let prices = &found.indexed.value;
+    let codes = &prices.list.prices;
+
+    let of_settings = sent.filter(|(form, _)| form.path() == SETTINGS_PATH);
+    let of_listed = sent.filter(|(form, _)| form.has(LISTED));
+    let of_new = sent.filter(|_| of_settings.is_none() && of_listed.is_none());
+
+    // A refused form is shown on the page that has its code.
+    let refused_code = of_listed.map(|(form, _)| form.text("code"));
+    let is_refused = |code: &Code| refused_code.as_deref() == Some(code.as_str());
+    let asked = links::parameter(query, "offset").and_then(|text| text.parse::<u16>().ok());
+    let of_refused = codes.keys().position(is_refused).map(|position| position / PAGE * PAGE);
+    let offset = of_refused.or(asked.map(usize::from)).unwrap_or(0);
+
+    let wanted = Form::of_query(ctx, query);
+    let is_open = codes.is_empty() || of_new.is_some() || wanted.has("code");
+    let main = html! {
+        div.page-head { h1 { (locale.t("prices")) } }
+        p.lead { (locale.t("prices-why")) }
+        div.space-part {
+            section.card.folds { (settings_fold(ctx, prices, of_settings)) }
+            (rows::add(ctx, &locale.t("price-new"), is_open, &new_form(ctx, &wanted, of_new)))
+            @if !codes.is_empty() {
+                section.card.folds #price-list {
+                    @for (position, code) in codes.keys().enumerate().skip(offset).take(PAGE) {
+                        (price_fold(ctx, prices, (position, code), of_listed.filter(|_| is_refused(code))))
+                    }
+                }
+                (pager(ctx, PATH, offset, PAGE, codes.len()))
+            }
+        }
+    };
+
+    let status = sent.map(|(_, problem)| problem.code().status());
+    Ok(page(ctx, Section::Prices, locale.t("prices"), &main)
+        .at_index(found.indexed.index, found.stale)
+        .status(status.unwrap_or_default())
+        .show(ctx))
+}
+
+fn settings_fold(ctx: &PageContext, prices: &Prices, sent: Sent<'_>) -> Markup {
+    let locale = &ctx.locale;
+    let draft = Draft::new(ctx, sent);
+    let settings = prices.list.invoicing.of(prices.current);
+    let currency = settings.currency.code().unwrap_or_default();
+
+    let planned = prices.list.invoicing.0.range(prices.current.next()..).next();
+    let state = html! {
+        @if !currency.is_empty() { (currency) " · " }
+        (locale.t_with("invoicing-due-in", &[("days", settings.due_days.into())])) " · "
+        (locale.t(if settings.prorate { "invoicing-prorated" } else { "invoicing-whole-months" }))
+        @if let Some((month, _)) = planned {
+            " " span.tag {
+                (locale.t_with("invoicing-changes-in", &[("month", month_name(locale, *month).into())]))
+            }
+        }
+    };
+
+    let currency_field =
+        Field::text("currency", locale.t("currency")).attribute("placeholder", "EUR");
+    let due_days = Field::input("number", "due_days", locale.t("invoicing-due-days"));
+    let content = html! {
+        form.stack method="post" action=(SETTINGS_PATH) data-send {
+            (ctx.hidden_fields())
+            (alert(ctx, draft.problem()))
+            div.side-by-side {
+                (draft.field(currency_field, currency))
+                (draft.field(due_days, &settings.due_days.to_string()))
+            }
+            (draft.checkbox("prorate", locale.t("invoicing-prorate"), settings.prorate))
+            (draft.field(from_field(ctx), ""))
+            button.main { (locale.t("save")) }
+        }
+    };
+    let topic = locale.t("invoicing");
+    Fold { id: "invoicing", group: None, topic, state, is_open: sent.is_some() }.show(&content)
+}
+
+fn from_field(ctx: &PageContext) -> Field {
+    Field::input("month", "from", ctx.locale.t("price-from"))
+        .hint(ctx.locale.t("price-from-hint"))
+        .refused_as(ProblemCode::MonthClosed)
+}
+
+/// `wanted` has the code and the month that a link from month's end asks for.
+fn new_form(ctx: &PageContext, wanted: &Form, sent: Sent<'_>) -> Markup {
+    let draft = Draft::new(ctx, sent);
+    let code =
+        Field::text("code", ctx.locale.t("invoice-code")).hint(ctx.locale.t("price-code-hint"));
+    html! {
+        form.card.stack method="post" action=(PATH) data-send {
+            (ctx.hidden_fields())
+            (alert(ctx, draft.problem()))
+            (fields(ctx, draft, None, ""))
+            div.columns {
+                (draft.field(code, &wanted.text("code")))
+                (draft.field(from_field(ctx), &wanted.text("from")))
+            }
+            button.main { (ctx.locale.t("save")) }
+        }
+    }
+}
+
+/// The fields that every price has.
+fn fields(ctx: &PageContext, draft: Draft<'_>, price: Option<&Price>, amount: &str) -> Markup {
+    let locale = &ctx.locale;
+    let text_field = |name, label, value: Option<String>| {
+        draft.field(Field::text(name, locale.t(label)), &value.unwrap_or_default())
+    };
+    let description = price.and_then(|price| price.description.clone()).map(String::from);
+    let account = price.and_then(|price| price.account.clone()).map(String::from);
+    let tax = price.and_then(|price| price.tax.clone()).map(String::from);
+
+    html! {
+        div.columns {
+            (text_field("description", "price-description", description))
+            (draft.field(amount_field("amount", locale.t("price-net")).required(true), amount))
+        }
+        div.columns { (text_field("account", "price-account", account)) (text_field("tax", "price-tax", tax)) }
+    }
+}
+
+fn price_fold(
+    ctx: &PageContext,
+    prices: &Prices,
+    (position, code): (usize, &Code),
+    sent: Sent<'_>,
+) -> Markup {
+    let locale = &ctx.locale;
+    let Some(price) = prices.list.price_or_first(code, prices.current) else {
+        return html! {};
+    };
+
+    let present = price_fields::in_words(ctx, prices, code);
+    let amounts: Vec<_> =
+        present.into_iter().chain(price_fields::next_in_words(ctx, prices, code)).collect();
+    let state = html! {
+        b { (amounts.join(" · ")) }
+        @if let Some(description) = &price.description { " " (description) }
+    };
+
+    // The refused form may be one that removes a price.
+    let draft = Draft::new(ctx, sent.filter(|(form, _)| form.has("amount")));
+    let amount = locale.typed_money(price.amount, prices.currency_of(code, price.from));
+    let content = html! {
+        (alert(ctx, sent.map(|(_, problem)| problem)))
+        form.stack method="post" action=(PATH) data-send {
+            (hidden_code(ctx, code))
+            (fields(ctx, draft, Some(price), &amount))
+            (draft.field(from_field(ctx), ""))
+            button.main { (locale.t("save")) }
+        }
+        ul.rows {
+            @for price in prices.list.prices[code].values().rev() { (history_row(ctx, prices, price)) }
+        }
+    };
+
+    let id = format!("price-{position}");
+    let topic = code.to_string();
+    Fold { id: &id, group: Some("price"), topic, state, is_open: sent.is_some() }.show(&content)
+}
+
+fn hidden_code(ctx: &PageContext, code: &Code) -> Markup {
+    html! {
+        (ctx.hidden_fields())
+        input type="hidden" name="code" value=(code);
+        input type="hidden" name=(LISTED) value="yes";
+    }
+}
+
+fn history_row(ctx: &PageContext, prices: &Prices, price: &Price) -> Markup {
+    let locale = &ctx.locale;
+    let amount = locale.money(price.amount, prices.currency_of(&price.code, price.from));
+    let text = if price.from == Month::FIRST {
+        locale.t_with("price-from-start", &[("amount", amount.into())])
+    } else {
+        let month = month_name(locale, price.from);
+        locale.t_with("price-from-month", &[("amount", amount.into()), ("month", month.into())])
+    };
+
+    html! {
+        li {
+            span { (text) }
+            @if price.from >= prices.first_open {
+                form method="post" action={ (PATH) "/delete" } data-send {
+                    (hidden_code(ctx, &price.code))
+                    input type="hidden" name="month" value=(price.from);
+                    button.small aria-label={ (locale.t("remove-do")) ": " (text) } { (locale.t("remove-do")) }
+                }
+            }
+        }
+    }
+}
+
+/// The month in the field `from`, as the API writes it.
+fn first_month(form: &Form) -> Option<String> {
+    let typed = form.optional("from")?;
+    Some(typed_dates::month(&typed).map_or(typed, |month| month.to_string()))
+}
+
+pub(crate) async fn set(admin_ctx: AdminContext, form: Form) -> PageResult {
+    let AdminContext { ctx, admin, .. } = &admin_ctx;
+    let write = &form.write();
+
+    let saved = async {
+        let code = match (form.optional("code"), form.optional("description")) {
+            (Some(code), _) => code,
+            (None, Some(name)) => {
+                let taken = ctx.service().codes_in_use(admin).await?;
+                code_from(&name, &taken).map(String::from).unwrap_or_default()
+            }
+            (None, None) => return Err(Failure::field("/description", "missing_field", "name it")),
+        };
+
+        // The form of a new price has not shown the texts that its code may have.
+        let text = |name| Some(form.optional(name)).filter(|it| it.is_some() || form.has(LISTED));
+        let price = NewPrice {
+            amount: form.text("amount"),
+            from: first_month(&form),
+            description: text("description"),
+            account: text("account"),
+            tax: text("tax"),
+        };
+        let request = &price.parse(&code)?;
+
+        let change = |service: Arc<Service>| async move {
+            service.set_price(admin, write, request).await.map(drop)
+        };
+        let title = ctx.locale.t_with("review-price-of", &[("code", code.into())]);
+        respond(&admin_ctx, &form, title, review::run(&admin_ctx, &form, change).await?).await
+    };
+    finish(&admin_ctx, &form, saved.await).await
+}
+
+pub(crate) async fn remove(admin_ctx: AdminContext, form: Form) -> PageResult {
+    let AdminContext { ctx, admin, .. } = &admin_ctx;
+    let named = form.text("code").parse::<Code>().ok().zip(form.text("month").parse().ok());
+    let (code, from) = &named.ok_or(Failure::NotFound("price"))?;
+    let write = &form.write();
+
+    let change = |service: Arc<Service>| async move {
+        service.remove_price(admin, write, code.clone(), *from).await.map(drop)
+    };
+    let removed = async {
+        let title = ctx.locale.t_with("review-price-of", &[("code", code.as_str().into())]);
+        respond(&admin_ctx, &form, title, review::run(&admin_ctx, &form, change).await?).await
+    };
+    finish(&admin_ctx, &form, removed.await).await
+}
+
+pub(crate) async fn change_settings(admin_ctx: AdminContext, form: Form) -> PageResult {
+    let AdminContext { ctx, admin, .. } = &admin_ctx;
+    let write = &form.write();
+
+    let saved = async {
+        let mut wrong = Vec::new();
+        let due_days = number(&form, "due_days", 0..=MAX_DUE_DAYS, &mut wrong);
+        require_valid(wrong)?;
+
+        // A field that is left as it was must not reach the other months of the change.
+        let is_edited = |name| form.text(name) != form.text(&first(name));
+        let has_edit = ["currency", "due_days", "prorate"].into_iter().any(is_edited);
+        let is_sent = |name| is_edited(name) || !has_edit;
+        let patch = InvoicingPatch {
+            currency: form.optional("currency").filter(|_| is_sent("currency")),
+            due_days: due_days.filter(|_| is_sent("due_days")).map(i64::from),
+            prorate: is_sent("prorate").then(|| form.has("prorate")),
+            from: first_month(&form),
+        };
+        let (from, wanted) = patch.parse()?;
+
+        let change = |service: Arc<Service>| async move {
+            service.change_invoicing(admin, write, from, wanted).await.map(drop)
+        };
+        let title = ctx.locale.t("invoicing");
+        respond(&admin_ctx, &form, title, review::run(&admin_ctx, &form, change).await?).await
+    };
+    finish(&admin_ctx, &form, saved.await).await
+}
+
+/// Shows the review of a change, or the list once it is saved.
+async fn respond(
+    admin_ctx: &AdminContext,
+    form: &Form,
+    title: String,
+    reviewed: Reviewed<()>,
+) -> Result<Response, Failure> {
+    let ctx = &admin_ctx.ctx;
+    match reviewed {
+        Reviewed::Pending { review, .. } => {
+            review::page(admin_ctx, form, Heading::new(Section::Prices, title), &review).await
+        }
+        Reviewed::Saved { undo, .. } => {
+            Ok(review::with_undo(done(ctx, "saved"), undo).at(ctx, PATH, ""))
+        }
+    }
+}
+
+async fn finish(
+    admin_ctx: &AdminContext,
+    form: &Form,
+    result: Result<Response, Failure>,
+) -> PageResult {
+    match result {
+        Ok(response) => Ok(response),
+        Err(failure) => {
+            let problem = form_problem(failure, &admin_ctx.ctx, form)?;
+            prices_page(admin_ctx, "", Some((form, &problem))).await
+        }
+    }
+}

@@ -1,0 +1,103 @@
+## Prices, extras, draft invoices, and the list of payers at month's end
+
+prices = Preise
+menu-plans = Tarife und Preise
+prices-why = Preise sind netto und freiwillig. Aus ihnen entstehen die Beträge der Rechnungsentwürfe, und aus ihrer Liste verkauft das Personal Extras.
+price = Preis
+price-none = Kein Preis
+price-new = Neuer Preis
+price-net = Nettopreis
+price-monthly = Nettopreis im Monat
+overage-price = Preis des Mehrverbrauchs
+price-of-place = Pro Monat für ein Mitglied, dem der Platz zugewiesen ist, oder pro Stunde für externe Kunden.
+price-description = Text auf Rechnungen
+price-account = Konto (optional)
+price-tax = Name des Steuersatzes (optional)
+price-code-hint = Leer lassen, um einen neuen zu erhalten.
+price-from = Ab Monat (optional)
+price-from-hint = Bleibt das Feld leer, gilt der erste Eintrag für alle offenen Monate und eine Änderung ab diesem Monat.
+price-from-month = { $amount } ab { $month }
+price-from-start = { $amount } von Anfang an
+price-each = je { $amount }
+price-extra-hours = { $kinds }: zusätzliche Stunden
+price-extra-days = { $kinds }: zusätzliche Tage
+review-price-of = Preis von { $code }
+money-with-sign = { $amount } { $sign }
+money-with-code = { $amount } { $code }
+thousands-separator = { "." }
+invoicing = Rechnungen
+currency = Währung
+invoicing-due-days = Zahlungsziel in Tagen
+invoicing-due-in = { $days ->
+    [one] Fällig in { $days } Tag
+   *[other] Fällig in { $days } Tagen
+}
+invoicing-prorate = Monatsbeiträge tagesgenau berechnen, wenn jemand beginnt, wechselt, pausiert oder geht
+invoicing-prorated = Beiträge tagesgenau
+invoicing-whole-months = Beiträge für ganze Monate
+invoicing-changes-in = Ändert sich im { $month }
+billing-email = E-Mail für Rechnungen
+team-pays = Das Team zahlt für seine Mitglieder
+invoices = Rechnungsentwürfe
+invoices-without-fees = Rechnungen ohne Monatsbeiträge
+invoices-part = Rechnungen, Teil { $part } von { $parts }
+statement-export = Exportieren
+statement-ended = Vorbei, nicht abgeschlossen
+statement-payers = Zahler
+statement-all-payers = Alle
+statement-members = Mitglieder
+statement-outside = Extern
+statement-find = Zahler suchen
+statement-payer-count = Zahler: { $count }
+statement-to-invoice = Abzurechnen
+statement-to-invoice-net = Abzurechnen, netto
+statement-net-amount = Nettobetrag
+statement-net-total = Nettosumme
+statement-correction = Korrektur
+statement-pass = Pass
+statement-paid-by = bezahlt von { $team }
+statement-days-of-month = { $days } von { $all } Tagen
+statement-without-unpriced = Posten ohne Preis, nicht enthalten: { $count }
+statement-without-price = Codes ohne Preis: { $count }. Ein Preis lässt sich auch nach dem Abschluss ergänzen.
+checks = { $count ->
+    [0] Nichts zu prüfen
+    [one] { $count } Punkt zu prüfen
+   *[other] { $count } Punkte zu prüfen
+}
+check-no-price = { $code } hat keinen Preis
+check-set-price = Preis festlegen
+check-no-code = Posten ohne Code und Preis
+check-no-number = Keine Kundennummer
+check-namesakes = Gleicher Name: Die Buchhaltung führt sie womöglich zusammen
+check-two-units = { $code } wird in zwei Einheiten abgerechnet
+check-two-units-why = Sein Preis gilt für Stunden, Tage und Monate gleichermaßen. Geben Sie jedem einen eigenen Code.
+extras = Extras
+extra = Artikel
+extra-add = Extra hinzufügen
+extras-manage = Hinzufügen oder ändern
+extras-none = Keine, etwa Schließfach oder Mittagessen.
+extras-need-prices = Extras werden aus der Preisliste verkauft, die noch leer ist. Administratoren legen sie unter „Tarife und Preise“ an.
+extra-quantity = Menge
+extra-monthly = Monatlich
+extra-every-month = Ab diesem Datum jeden Monat
+extra-recorded = Hinzugefügt: { $quantity } × { $name }.
+extra-remove-why = Für Irrtümer. Ist der Monat abgeschlossen, erhält der nächste offene eine Korrektur.
+pass-pays-yesterday = Der gestrige Besuch lag über dem Kontingent. Ab diesem Datum bezahlt ihn der Pass.
+kind-price-changed = Preis geändert
+kind-invoicing-changed = Rechnungseinstellungen geändert
+kind-extra-saved = Extra gespeichert
+kind-extra-removed = Extra entfernt
+field-not-an-amount = Geben Sie einen Betrag ein, z. B. 20 oder 1.234,50.
+field-ambiguous-number = Das können Tausender oder Nachkommastellen sein. Lassen Sie das Trennzeichen weg oder geben Sie höchstens zwei Nachkommastellen an.
+field-too-many-decimals = Das sind mehr Nachkommastellen, als die Währung hat.
+field-other-currency = Das ist nicht die Währung Ihrer Rechnungen.
+field-price-out-of-range = Geben Sie einen Preis von 0 bis zu einer Milliarde ein.
+field-price-emptied = Geben Sie 0 ein, wenn es jetzt kostenlos ist.
+field-two-prices = Eine andere Zeile hat denselben Code und einen anderen Preis. Geben Sie dieser einen eigenen Code.
+field-not-a-quantity = Geben Sie eine Zahl von 0,01 bis 10000 ein.
+field-not-a-month = Geben Sie einen Monat ein, z. B. 2027-05.
+field-currency-malformed = Geben Sie die drei Buchstaben einer Währung ein, z. B. EUR oder CHF.
+limit-prices = Die Preisliste ist voll. Sie fasst 2.000 Preise, frühere eingeschlossen.
+limit-extras = Ein Zahler kann 200 Extras im Monat und 200 monatliche haben.
+limit-extra-without-payer = Diese Buchung nennt niemanden mehr, dem sich etwas berechnen ließe.
+limit-monthly-extra = Nur Extras von Mitgliedern oder Teams können monatlich sein.

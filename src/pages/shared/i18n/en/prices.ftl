@@ -1,0 +1,103 @@
+## Prices, extras, draft invoices, and the list of payers at month's end
+
+prices = Prices
+menu-plans = Plans and prices
+prices-why = Prices are net, and optional. They give the amounts of the draft invoices, and are the list from which staff sell extras.
+price = Price
+price-none = No price
+price-new = New price
+price-net = Net price
+price-monthly = Net price a month
+overage-price = Price of overage
+price-of-place = A month for a member it is assigned to, or an hour for an outside customer.
+price-description = Text on invoices
+price-account = Account code (optional)
+price-tax = Name of the tax rate (optional)
+price-code-hint = Leave it blank to get a new one.
+price-from = From the month (optional)
+price-from-hint = If blank, the first entry is for all open months, and a change begins this month.
+price-from-month = { $amount } from { $month }
+price-from-start = { $amount } from the start
+price-each = { $amount } each
+price-extra-hours = { $kinds }: extra hours
+price-extra-days = { $kinds }: extra days
+review-price-of = Price of { $code }
+money-with-sign = { $sign }{ $amount }
+money-with-code = { $code } { $amount }
+thousands-separator = ,
+invoicing = Invoices
+currency = Currency
+invoicing-due-days = Days until due
+invoicing-due-in = { $days ->
+    [one] Due in { $days } day
+   *[other] Due in { $days } days
+}
+invoicing-prorate = Charge monthly fees by the day when somebody joins, changes, pauses or leaves
+invoicing-prorated = Fees are prorated
+invoicing-whole-months = Fees are for whole months
+invoicing-changes-in = Changes in { $month }
+billing-email = Email for invoices
+team-pays = The team pays for its members
+invoices = Draft invoices
+invoices-without-fees = Invoices without monthly fees
+invoices-part = Invoices, part { $part } of { $parts }
+statement-export = Export
+statement-ended = Ended, not closed
+statement-payers = Payers
+statement-all-payers = All
+statement-members = Members
+statement-outside = Outside
+statement-find = Find a payer
+statement-payer-count = Payers: { $count }
+statement-to-invoice = To invoice
+statement-to-invoice-net = To invoice, net
+statement-net-amount = Net amount
+statement-net-total = Net total
+statement-correction = Correction
+statement-pass = Pass
+statement-paid-by = paid by { $team }
+statement-days-of-month = { $days } of { $all } days
+statement-without-unpriced = Lines without a price, left out: { $count }
+statement-without-price = Codes without a price: { $count }. You can still add one after closing.
+checks = { $count ->
+    [0] Nothing to check
+    [one] { $count } thing to check
+   *[other] { $count } things to check
+}
+check-no-price = { $code } has no price
+check-set-price = Set a price
+check-no-code = Lines without a code or a price
+check-no-number = No customer number
+check-namesakes = Same name: an accounting program may merge them
+check-two-units = { $code } is invoiced in two units
+check-two-units-why = Its one price counts for hours, days or months alike. Give each a code of its own.
+extras = Extras
+extra = Item
+extra-add = Add an extra
+extras-manage = Add or change
+extras-none = None, such as a locker or a lunch.
+extras-need-prices = Extras are sold from the price list, which is empty. An administrator adds them under “Plans and prices”.
+extra-quantity = Quantity
+extra-monthly = Monthly
+extra-every-month = Every month from this date on
+extra-recorded = Added: { $quantity } × { $name }.
+extra-remove-why = For a mistake. If its month is closed, the next open month gets a correction.
+pass-pays-yesterday = Yesterday’s visit went beyond the allowance. From this date, the pass pays for it.
+kind-price-changed = Price changed
+kind-invoicing-changed = Settings of invoices changed
+kind-extra-saved = Extra saved
+kind-extra-removed = Extra removed
+field-not-an-amount = Enter an amount, e.g. 20 or 1,234.50.
+field-ambiguous-number = This could be thousands or decimals. Leave the separator out, or give at most two decimals.
+field-too-many-decimals = This has more decimals than the currency.
+field-other-currency = This is not the currency of your invoices.
+field-price-out-of-range = Enter a price from 0 to one billion.
+field-price-emptied = Enter 0 if it is free now.
+field-two-prices = Another row has the same code and another price. Give this one its own code.
+field-not-a-quantity = Enter a number from 0.01 to 10000.
+field-not-a-month = Enter a month, e.g. 2027-05.
+field-currency-malformed = Enter the three letters of a currency, e.g. EUR or USD.
+limit-prices = The price list is full. It holds 2,000 prices, earlier ones included.
+limit-extras = A payer can have 200 extras in a month, and 200 monthly ones.
+limit-extra-without-payer = This booking no longer names anybody who could be invoiced.
+limit-monthly-extra = Only an extra of a member or a team can be monthly.

@@ -1,0 +1,103 @@
+## Prices, extras, draft invoices, and the list of payers at month's end
+
+prices = Precios
+menu-plans = Planes y precios
+prices-why = Los precios son netos y opcionales. Dan los importes de los borradores de factura, y de su lista vende extras el personal.
+price = Precio
+price-none = Sin precio
+price-new = Nuevo precio
+price-net = Precio neto
+price-monthly = Precio neto al mes
+overage-price = Precio del exceso
+price-of-place = Al mes para el miembro que lo tiene asignado, o por hora para un cliente externo.
+price-description = Texto en las facturas
+price-account = Cuenta contable (opcional)
+price-tax = Nombre del impuesto (opcional)
+price-code-hint = Déjelo en blanco para obtener uno nuevo.
+price-from = Desde el mes (opcional)
+price-from-hint = En blanco, el primer dato vale para todos los meses abiertos y un cambio empieza este mes.
+price-from-month = { $amount } desde { $month }
+price-from-start = { $amount } desde el principio
+price-each = a { $amount }
+price-extra-hours = { $kinds }: horas adicionales
+price-extra-days = { $kinds }: días adicionales
+review-price-of = Precio de { $code }
+money-with-sign = { $amount } { $sign }
+money-with-code = { $amount } { $code }
+thousands-separator = { "." }
+invoicing = Facturas
+currency = Moneda
+invoicing-due-days = Días hasta el vencimiento
+invoicing-due-in = { $days ->
+    [one] Vence en { $days } día
+   *[other] Vence en { $days } días
+}
+invoicing-prorate = Cobrar las cuotas por días cuando alguien entra, cambia, pausa o se va
+invoicing-prorated = Cuotas prorrateadas
+invoicing-whole-months = Cuotas por meses completos
+invoicing-changes-in = Cambia en { $month }
+billing-email = Correo para facturas
+team-pays = El equipo paga por sus miembros
+invoices = Borradores de factura
+invoices-without-fees = Facturas sin cuotas mensuales
+invoices-part = Facturas, parte { $part } de { $parts }
+statement-export = Exportar
+statement-ended = Terminado, sin cerrar
+statement-payers = Pagadores
+statement-all-payers = Todos
+statement-members = Miembros
+statement-outside = Externo
+statement-find = Buscar un pagador
+statement-payer-count = Pagadores: { $count }
+statement-to-invoice = A facturar
+statement-to-invoice-net = A facturar, neto
+statement-net-amount = Importe neto
+statement-net-total = Total neto
+statement-correction = Corrección
+statement-pass = Bono
+statement-paid-by = lo paga { $team }
+statement-days-of-month = { $days } de { $all } días
+statement-without-unpriced = Líneas sin precio, no incluidas: { $count }
+statement-without-price = Códigos sin precio: { $count }. Podrá añadirlo también después del cierre.
+checks = { $count ->
+    [0] Nada que revisar
+    [one] { $count } cosa que revisar
+   *[other] { $count } cosas que revisar
+}
+check-no-price = { $code } no tiene precio
+check-set-price = Poner precio
+check-no-code = Líneas sin código ni precio
+check-no-number = Sin número de cliente
+check-namesakes = Mismo nombre: el programa contable podría unirlos
+check-two-units = { $code } se factura en dos unidades
+check-two-units-why = Su precio vale igual para horas, días o meses. Dé a cada uno su propio código.
+extras = Extras
+extra = Artículo
+extra-add = Añadir un extra
+extras-manage = Añadir o cambiar
+extras-none = Ninguno, como una taquilla o un almuerzo.
+extras-need-prices = Los extras se venden de la lista de precios, que está vacía. Un administrador los añade en «Planes y precios».
+extra-quantity = Cantidad
+extra-monthly = Mensual
+extra-every-month = Cada mes a partir de esta fecha
+extra-recorded = Añadido: { $quantity } × { $name }.
+extra-remove-why = Para un error. Si su mes está cerrado, el siguiente mes abierto recibe una corrección.
+pass-pays-yesterday = La visita de ayer superó el cupo. Con esta fecha, la paga el bono.
+kind-price-changed = Precio cambiado
+kind-invoicing-changed = Ajustes de facturas cambiados
+kind-extra-saved = Extra guardado
+kind-extra-removed = Extra eliminado
+field-not-an-amount = Escriba un importe, p. ej. 20 o 1.234,50.
+field-ambiguous-number = Pueden ser miles o decimales. Quite el separador o escriba dos decimales como máximo.
+field-too-many-decimals = Tiene más decimales que la moneda.
+field-other-currency = Esta no es la moneda de sus facturas.
+field-price-out-of-range = Escriba un precio entre 0 y mil millones.
+field-price-emptied = Escriba 0 si ahora es gratis.
+field-two-prices = Otra fila tiene el mismo código y otro precio. Dé a esta su propio código.
+field-not-a-quantity = Escriba un número entre 0,01 y 10000.
+field-not-a-month = Escriba un mes, p. ej. 2027-05.
+field-currency-malformed = Escriba las tres letras de una moneda, p. ej. EUR o USD.
+limit-prices = La lista está llena. Admite 2000 precios, incluidos los anteriores.
+limit-extras = Un pagador puede tener 200 extras en un mes y 200 mensuales.
+limit-extra-without-payer = Esta reserva ya no nombra a nadie a quien facturar.
+limit-monthly-extra = Solo el extra de un miembro o de un equipo puede ser mensual.

@@ -1,0 +1,103 @@
+## Prices, extras, draft invoices, and the list of payers at month's end
+
+prices = Prix
+menu-plans = Formules et prix
+prices-why = Les prix sont hors taxes et facultatifs. Ils donnent les montants des brouillons de facture, et le personnel y choisit les suppléments.
+price = Prix
+price-none = Sans prix
+price-new = Nouveau prix
+price-net = Prix HT
+price-monthly = Prix HT par mois
+overage-price = Prix du dépassement
+price-of-place = Par mois pour le membre à qui la place est attribuée, ou par heure pour un client externe.
+price-description = Libellé sur les factures
+price-account = Compte comptable (facultatif)
+price-tax = Nom du taux de taxe (facultatif)
+price-code-hint = Laissez vide pour en obtenir un nouveau.
+price-from = À partir du mois (facultatif)
+price-from-hint = Sans mois, la première saisie vaut pour tous les mois ouverts, et un changement commence ce mois-ci.
+price-from-month = { $amount } à partir de { $month }
+price-from-start = { $amount } depuis le début
+price-each = à { $amount }
+price-extra-hours = { $kinds } : heures supplémentaires
+price-extra-days = { $kinds } : jours supplémentaires
+review-price-of = Prix de { $code }
+money-with-sign = { $amount } { $sign }
+money-with-code = { $amount } { $code }
+thousands-separator = { "\u00A0" }
+invoicing = Factures
+currency = Devise
+invoicing-due-days = Délai de paiement en jours
+invoicing-due-in = { $days ->
+    [one] Échéance à { $days } jour
+   *[other] Échéance à { $days } jours
+}
+invoicing-prorate = Facturer les mensualités au jour près en cas d’arrivée, de changement, de pause ou de départ
+invoicing-prorated = Mensualités au prorata
+invoicing-whole-months = Mensualités par mois entiers
+invoicing-changes-in = Change en { $month }
+billing-email = E-mail de facturation
+team-pays = L’équipe paie pour ses membres
+invoices = Brouillons de facture
+invoices-without-fees = Factures sans mensualités
+invoices-part = Factures, partie { $part } sur { $parts }
+statement-export = Exporter
+statement-ended = Terminé, non clôturé
+statement-payers = Payeurs
+statement-all-payers = Tous
+statement-members = Membres
+statement-outside = Externe
+statement-find = Chercher un payeur
+statement-payer-count = Payeurs : { $count }
+statement-to-invoice = À facturer
+statement-to-invoice-net = À facturer, HT
+statement-net-amount = Montant HT
+statement-net-total = Total HT
+statement-correction = Correction
+statement-pass = Pass
+statement-paid-by = payé par { $team }
+statement-days-of-month = { $days } sur { $all } jours
+statement-without-unpriced = Lignes sans prix, non comptées : { $count }
+statement-without-price = Codes sans prix : { $count }. Vous pourrez encore en ajouter un après la clôture.
+checks = { $count ->
+    [0] Rien à vérifier
+    [one] { $count } point à vérifier
+   *[other] { $count } points à vérifier
+}
+check-no-price = { $code } n’a pas de prix
+check-set-price = Fixer un prix
+check-no-code = Lignes sans code ni prix
+check-no-number = Sans numéro de client
+check-namesakes = Même nom : le logiciel comptable risque de les fusionner
+check-two-units = { $code } est facturé dans deux unités
+check-two-units-why = Son prix vaut aussi bien pour des heures, des jours ou des mois. Donnez à chacun son code.
+extras = Suppléments
+extra = Article
+extra-add = Ajouter un supplément
+extras-manage = Ajouter ou modifier
+extras-none = Aucun, comme un casier ou un déjeuner.
+extras-need-prices = Les suppléments se vendent depuis la liste des prix, qui est vide. Un administrateur les ajoute sous « Formules et prix ».
+extra-quantity = Quantité
+extra-monthly = Mensuel
+extra-every-month = Chaque mois à partir de cette date
+extra-recorded = Ajouté : { $quantity } × { $name }.
+extra-remove-why = En cas d’erreur. Si son mois est clôturé, le prochain mois ouvert reçoit une correction.
+pass-pays-yesterday = La visite d’hier a dépassé le forfait. Avec cette date, le pass la couvre.
+kind-price-changed = Prix modifié
+kind-invoicing-changed = Réglages des factures modifiés
+kind-extra-saved = Supplément enregistré
+kind-extra-removed = Supplément supprimé
+field-not-an-amount = Saisissez un montant, p. ex. 20 ou 1 234,50.
+field-ambiguous-number = Il peut s’agir de milliers ou de décimales. Retirez le séparateur ou saisissez deux décimales au plus.
+field-too-many-decimals = Il y a plus de décimales que dans la devise.
+field-other-currency = Ce n’est pas la devise de vos factures.
+field-price-out-of-range = Saisissez un prix entre 0 et un milliard.
+field-price-emptied = Saisissez 0 si c’est désormais gratuit.
+field-two-prices = Une autre ligne a le même code et un autre prix. Donnez à celle-ci son propre code.
+field-not-a-quantity = Saisissez un nombre entre 0,01 et 10000.
+field-not-a-month = Saisissez un mois, p. ex. 2027-05.
+field-currency-malformed = Saisissez les trois lettres d’une devise, p. ex. EUR ou CHF.
+limit-prices = La liste est pleine. Elle contient 2 000 prix au plus, anciens compris.
+limit-extras = Un payeur peut avoir 200 suppléments dans un mois, et 200 mensuels.
+limit-extra-without-payer = Cette réservation ne désigne plus personne à facturer.
+limit-monthly-extra = Seul le supplément d’un membre ou d’une équipe peut être mensuel.

@@ -1,0 +1,260 @@
+//! Reading amounts and quantities as people type them: `1.234,50`, `1,234.50` or `€ 20`.
+
+use mesto_booking::model::statements::extras::MAX_QUANTITY;
+use mesto_booking::values::money::{Amount, Currency, MAX_DECIMALS};
+
+use super::{FieldError, text};
+
+/// The currencies that the pages show with a sign.
+const SIGNS: [(&str, &str); 14] = [
+    ("EUR", "€"),
+    ("GBP", "£"),
+    ("USD", "$"),
+    ("AUD", "$"),
+    ("CAD", "$"),
+    ("NZD", "$"),
+    ("JPY", "¥"),
+    ("CNY", "¥"),
+    ("RUB", "₽"),
+    ("INR", "₹"),
+    ("KRW", "₩"),
+    ("TRY", "₺"),
+    ("UAH", "₴"),
+    ("ILS", "₪"),
+];
+/// Other names that people type beside an amount, in lower case.
+const WORDS: [(&str, &str); 11] = [
+    ("EUR", "euro"),
+    ("EUR", "euros"),
+    ("CHF", "fr"),
+    ("PLN", "zł"),
+    ("CZK", "kč"),
+    ("HUF", "ft"),
+    ("SEK", "kr"),
+    ("NOK", "kr"),
+    ("DKK", "kr"),
+    ("RUB", "руб"),
+    ("BRL", "r$"),
+];
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Problem {
+    Malformed,
+    Ambiguous,
+    TooPrecise,
+    OtherCurrency,
+    OutOfRange,
+}
+
+/// The sign of a currency, such as `€`.
+#[must_use]
+pub fn sign(currency: Currency) -> Option<&'static str> {
+    SIGNS.iter().find(|(code, _)| Some(*code) == currency.code()).map(|(_, sign)| *sign)
+}
+
+/// Parses a price in a currency.
+///
+/// # Errors
+/// The text is no amount in that currency, or could mean two amounts.
+pub fn parse_price(pointer: &str, typed: &str, currency: Currency) -> Result<Amount, FieldError> {
+    let error = |problem| {
+        let (code, detail) = match problem {
+            Problem::Malformed => ("not_an_amount", "must be an amount, such as 20 or 1234.50"),
+            Problem::Ambiguous => ("ambiguous_number", AMBIGUOUS),
+            Problem::TooPrecise => ("too_many_decimals", "has more decimals than the currency"),
+            Problem::OtherCurrency => ("other_currency", "is not in the currency of the invoices"),
+            Problem::OutOfRange => ("price_out_of_range", "must be from 0 to one billion"),
+        };
+        FieldError::new(pointer, code, detail)
+    };
+
+    let cleaned = text::clean(typed);
+    let digits = without_currency(&cleaned, currency).map_err(error)?;
+    let amount = Amount(thousandths(digits, currency.decimals()).map_err(error)?);
+    if amount > Amount::MAX_PRICE { Err(error(Problem::OutOfRange)) } else { Ok(amount) }
+}
+
+const AMBIGUOUS: &str =
+    "could be thousands or decimals; leave the separator out, or give at most two decimals";
+
+/// Parses the quantity of an extra, and returns it in hundredths.
+///
+/// # Errors
+/// The text is no such quantity, or could mean two.
+pub fn parse_quantity(pointer: &str, typed: &str) -> Result<u32, FieldError> {
+    let parsed = thousandths(&text::clean(typed), 2);
+    if parsed == Err(Problem::Ambiguous) {
+        return Err(FieldError::new(pointer, "ambiguous_number", AMBIGUOUS));
+    }
+
+    let hundredths = parsed.ok().and_then(|thousandths| u32::try_from(thousandths / 10).ok());
+    hundredths.filter(|quantity| (1..=MAX_QUANTITY).contains(quantity)).ok_or_else(|| {
+        FieldError::new(pointer, "not_a_quantity", "must be a number from 0.01 to 10000")
+    })
+}
+
+/// The number in a text, without the name of the currency before or after it.
+fn without_currency(text: &str, currency: Currency) -> Result<&str, Problem> {
+    let is_digit = |character: char| character.is_ascii_digit();
+    let mut start = text.find(is_digit).ok_or(Problem::Malformed)?;
+    let end = text.rfind(is_digit).ok_or(Problem::Malformed)? + 1;
+
+    // The point of `.50` belongs to the number, and that of `Fr.50` to the name.
+    if let Some(before) = text[..start].strip_suffix(['.', ','])
+        && !before.ends_with(char::is_alphabetic)
+    {
+        start = before.len();
+    }
+
+    // `20,-` is a whole amount in German.
+    let after = &text[end..];
+    let after =
+        [",-", ".-", ",–", ".–"].iter().find_map(|it| after.strip_prefix(it)).unwrap_or(after);
+
+    for name in [&text[..start], after] {
+        check_name(&name.trim().trim_end_matches('.').to_lowercase(), currency)?;
+    }
+    Ok(&text[start..end])
+}
+
+fn check_name(name: &str, currency: Currency) -> Result<(), Problem> {
+    if name.is_empty() {
+        return Ok(());
+    }
+    if name.starts_with(['-', '−']) || name.ends_with(['-', '−']) {
+        return Err(Problem::OutOfRange);
+    }
+
+    let known = SIGNS.iter().chain(&WORDS).filter(|(_, own)| *own == name);
+    let mut meant: Vec<&str> = known.map(|(code, _)| *code).collect();
+    if name.parse::<Currency>().is_ok() {
+        meant.push(name);
+    }
+    if meant.is_empty() {
+        return Err(Problem::Malformed);
+    }
+
+    // Many more currencies use `$` than the list has.
+    let Some(code) = currency.code().filter(|_| name != "$" || sign(currency).is_some()) else {
+        return Ok(());
+    };
+    let is_meant = meant.iter().any(|other| other.eq_ignore_ascii_case(code));
+    if is_meant { Ok(()) } else { Err(Problem::OtherCurrency) }
+}
+
+/// Parses a number that may have this many decimals.
+fn thousandths(number: &str, decimals: u32) -> Result<i64, Problem> {
+    let (whole, fraction) = split_at_decimal_mark(number, decimals)?;
+
+    let groups: Vec<&str> = whole.split(is_separator).collect();
+    let is_grouped = match groups.as_slice() {
+        // In India, the groups before the last have two digits.
+        [first, middle @ .., last] => {
+            (1..=3).contains(&first.len())
+                && middle.iter().all(|group| (2..=3).contains(&group.len()))
+                && last.len() == 3
+        }
+        _ => true,
+    };
+    let whole = groups.concat();
+    let digits = format!("{whole}{fraction}");
+    if !is_grouped || digits.is_empty() || !digits.bytes().all(|byte| byte.is_ascii_digit()) {
+        return Err(Problem::Malformed);
+    }
+
+    let fraction = fraction.trim_end_matches('0');
+    if fraction.len() > decimals as usize {
+        return Err(Problem::TooPrecise);
+    }
+    let scaled = format!("{whole}{fraction:0<width$}", width = MAX_DECIMALS as usize);
+    scaled.parse().map_err(|_| Problem::OutOfRange)
+}
+
+fn is_separator(character: char) -> bool {
+    character.is_whitespace() || ".,'’".contains(character)
+}
+
+/// The digits before and after the decimal mark. Those before it may still be grouped.
+fn split_at_decimal_mark(number: &str, decimals: u32) -> Result<(&str, &str), Problem> {
+    let Some(position) = number.rfind(['.', ',']) else {
+        return Ok((number, ""));
+    };
+    let (whole, rest) = number.split_at(position);
+    let (mark, fraction) = rest.split_at(1);
+
+    // A mark that occurs twice separates thousands.
+    if whole.contains(mark) {
+        return Ok((number, ""));
+    }
+
+    let may_group =
+        fraction.len() == 3 && (1..=3).contains(&whole.len()) && !whole.starts_with('0');
+    match decimals {
+        _ if !may_group => Ok((whole, fraction)),
+        0 => Ok((number, "")),
+        // This is how Mesto itself writes an amount with three decimals.
+        3 if mark == "." => Ok((whole, fraction)),
+        _ => Err(Problem::Ambiguous),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn price(typed: &str, currency: &str) -> Result<String, &'static str> {
+        let currency = currency.parse().unwrap_or_default();
+        let parsed = parse_price("/amount", typed, currency);
+        parsed.map(|amount| currency.text(amount)).map_err(|error| error.code)
+    }
+
+    #[test]
+    fn amounts_are_read_as_people_mean_them() {
+        for (typed, currency, wanted) in [
+            ("1.234,50", "EUR", "1234.50"),
+            ("1,234.50", "EUR", "1234.50"),
+            ("1\u{202f}234,5 €", "EUR", "1234.50"),
+            ("1'234.50", "CHF", "1234.50"),
+            ("Fr. 20.–", "CHF", "20.00"),
+            ("€ 20", "EUR", "20.00"),
+            ("€20,-", "", "20.00"),
+            (" 20 eur ", "EUR", "20.00"),
+            ("$.50", "MXN", "0.50"),
+            ("0,500", "EUR", "0.50"),
+            ("1.234.567", "EUR", "1234567.00"),
+            ("1,23,456.00", "INR", "123456.00"),
+            ("¥1,500", "JPY", "1500"),
+            ("1500.00", "JPY", "1500"),
+            ("20.125", "KWD", "20.125"),
+        ] {
+            assert_eq!(price(typed, currency).as_deref(), Ok(wanted), "{typed}");
+        }
+    }
+
+    #[test]
+    fn an_amount_that_is_unclear_names_the_cause() {
+        for (typed, currency, wanted) in [
+            ("1.234", "EUR", "ambiguous_number"),
+            ("1,234", "EUR", "ambiguous_number"),
+            ("12.3456", "EUR", "too_many_decimals"),
+            ("12.5", "JPY", "too_many_decimals"),
+            ("$20", "EUR", "other_currency"),
+            ("20 USD", "EUR", "other_currency"),
+            ("-20", "EUR", "price_out_of_range"),
+            ("99999999999999999999", "EUR", "price_out_of_range"),
+            ("20k", "EUR", "not_an_amount"),
+            ("1e3", "EUR", "not_an_amount"),
+            ("1.2.3", "EUR", "not_an_amount"),
+            ("10 20", "EUR", "not_an_amount"),
+            ("", "EUR", "not_an_amount"),
+        ] {
+            assert_eq!(price(typed, currency), Err(wanted), "{typed}");
+        }
+    }
+
+    #[test]
+    fn a_quantity_has_two_decimals_at_most() {
+        let quantities = ["2", "0,5", "0", "1.005", "10001"].map(|it| parse_quantity("", it).ok());
+        assert_eq!(quantities, [Some(200), Some(50), None, None, None]);
+    }
+}

@@ -1,0 +1,160 @@
+//! Draft invoices as a file, with the columns of Xero's template for sales invoices.
+
+use mesto_booking::model::memberships::allowance::Unit;
+use mesto_booking::model::statements::line::{Item, Line};
+use mesto_booking::model::statements::prices::{Cost, Owed, Price};
+use mesto_booking::values::money::Amount;
+use mesto_booking::values::month::Month;
+use mesto_booking::values::text::{Code, Name};
+
+use super::Selection;
+use super::csv::decimal_text;
+use super::spreadsheet::{
+    ExportCell::{Date, Hundredths, Key, Money, Text},
+    Heading, SpreadsheetWriter,
+};
+use crate::shared::Failure;
+use crate::use_cases::statements::invoices::{INVOICES_PER_PART, Invoice};
+use crate::use_cases::statements::read::{PayerStatement, Statement};
+
+/// The last three are not Xero's. Its `InventoryItemCode` is left out, because it refuses a code
+/// that is not among its own items. Invoice Ninja takes an invoice without a status as sent.
+const HEADINGS: [Heading<'_>; 15] = [
+    ("ContactName", 28),
+    ("EmailAddress", 32),
+    ("InvoiceNumber", 22),
+    ("Reference", 14),
+    ("InvoiceDate", 12),
+    ("DueDate", 12),
+    ("Description", 48),
+    ("Quantity", 10),
+    ("UnitAmount", 12),
+    ("AccountCode", 14),
+    ("TaxType", 20),
+    ("Currency", 10),
+    ("Code", 14),
+    ("Payer", 20),
+    ("Status", 8),
+];
+
+type OwedLine<'a> = (&'a PayerStatement, &'a Line, Owed);
+
+pub(super) fn write(
+    writer: &mut SpreadsheetWriter,
+    statement: &Statement,
+    selection: &Selection,
+) -> Result<(), Failure> {
+    writer.header(&HEADINGS)?;
+
+    let mut invoices = statement.invoices();
+    invoices.retain(|invoice| invoice.owed().next().is_some());
+    let skipped = selection.part.map_or(0, |part| (part - 1) * INVOICES_PER_PART);
+    let count = selection.part.map_or(usize::MAX, |_| INVOICES_PER_PART);
+
+    // A line without a price stays, with an empty amount, so that no program imports less than is
+    // owed without saying so.
+    let is_wanted = |(_, line, owed): &OwedLine<'_>| {
+        let is_free = owed.cost.is_some_and(|cost| cost.amount == Amount::ZERO);
+        !(is_free || selection.without_fees && line.item.is_fee())
+    };
+    for invoice in invoices.iter().skip(skipped).take(count) {
+        if selection.payer.is_none_or(|payer| payer == invoice.payer) {
+            for line in invoice.owed().filter(is_wanted) {
+                write_line(writer, statement, invoice, line)?;
+            }
+        }
+    }
+    Ok(())
+}
+
+fn write_line(
+    writer: &mut SpreadsheetWriter,
+    statement: &Statement,
+    invoice: &Invoice<'_>,
+    (entry, line, owed): OwedLine<'_>,
+) -> Result<(), Failure> {
+    let month = statement.month;
+    let settings = statement.prices.invoicing.of(month);
+    let date = month.dates().last().ok_or(Failure::NotFound("month"))?;
+    let due_date = date.plus_days(settings.due_days.into()).unwrap_or(date);
+
+    let code = line.code.as_ref();
+    let price = code.and_then(|code| statement.prices.price(code, line.corrects.unwrap_or(month)));
+
+    // Programs round a product in different ways, so a line that needs rounding is one item.
+    let quantity = if line.item.is_fee() && line.used == 0 { 100 } else { line.quantity() };
+    let rounded = owed.cost.filter(|cost| !is_exact(*cost, quantity));
+    let unit_amount = match rounded {
+        Some(cost) => Some(cost.amount),
+        None => owed.cost.map(|cost| cost.unit_amount),
+    };
+
+    let mut description = vec![subject(line, price)];
+    if entry.figures.payer != invoice.payer && !entry.name().is_empty() {
+        description.push(entry.name().to_owned());
+    }
+    description.extend(dates(line));
+    description.extend(calculation(line, owed, quantity, rounded));
+
+    let payer = invoice.payer.to_string();
+    writer.row([
+        Text(if invoice.name.is_empty() { &payer } else { invoice.name }),
+        Text(invoice.email),
+        Key(&invoice.number(month)),
+        Key(invoice.customer_ref.map_or("", Code::as_str)),
+        Date(&date.to_string()),
+        Date(&due_date.to_string()),
+        Text(&description.join(" · ")),
+        Hundredths(Some(if rounded.is_some() { 100 } else { quantity })),
+        Money(unit_amount.map(|amount| settings.currency.text(amount))),
+        Key(price.and_then(|price| price.account.as_ref()).map_or("", Code::as_str)),
+        Key(price.and_then(|price| price.tax.as_ref()).map_or("", Name::as_str)),
+        Key(settings.currency.code().unwrap_or_default()),
+        Key(code.map_or("", Code::as_str)),
+        Key(&payer),
+        Key("draft"),
+    ])
+}
+
+/// Whether a quantity in hundredths, times the unit amount, is the line's amount.
+fn is_exact(cost: Cost, quantity: i64) -> bool {
+    i128::from(cost.unit_amount.0) * i128::from(quantity) == i128::from(cost.amount.0) * 100
+}
+
+/// What a line is for. Only the owner's own words name it, so it is in their language.
+fn subject(line: &Line, price: Option<&Price>) -> String {
+    let described = price.and_then(|price| price.description.clone()).map(String::from);
+    match (line.item, described, &line.note) {
+        (Item::AssignedDesk(_), Some(text), Some(label)) if text != *label => {
+            format!("{text} {label}")
+        }
+        (_, Some(text), _) => text,
+        (_, None, Some(name)) => name.clone(),
+        (_, None, None) => line.code.as_ref().map_or(line.item.name(), Code::as_str).to_owned(),
+    }
+}
+
+/// The date of a sale, the dates of a fee that began or ended, or the month that is corrected.
+fn dates(line: &Line) -> Option<String> {
+    if !line.item.is_fee() {
+        let of_sale = line.from.map(|date| date.to_string());
+        return of_sale.or_else(|| line.corrects.map(|month| month.to_string()));
+    }
+
+    let month = Month::of(line.from.or(line.until)?);
+    let from = line.from.or_else(|| month.dates().next())?;
+    let until = line.until.or_else(|| month.dates().last())?;
+    Some(format!("{from} – {until}"))
+}
+
+/// How the amount of a line is made up, such as `7/31 × 240.00`, unless its columns say so.
+fn calculation(line: &Line, owed: Owed, quantity: i64, rounded: Option<Cost>) -> Option<String> {
+    let mut factors = Vec::new();
+    if rounded.is_some() && (quantity != 100 || owed.part.is_none()) {
+        let unit = if line.unit == Some(Unit::Hours) { " h" } else { "" };
+        factors.push(format!("{}{unit}", decimal_text(quantity)));
+    }
+    factors.extend(owed.part.map(|part| format!("{}/{}", part.days, part.days_of_month)));
+    factors.extend(rounded.map(|cost| cost.currency.text(cost.unit_amount)));
+    (!factors.is_empty()).then(|| factors.join(" × "))
+}

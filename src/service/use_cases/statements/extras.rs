@@ -1,0 +1,186 @@
+//! Extras: staff record, list, end and remove them.
+
+use mesto_booking::model::accounts::account::Role;
+use mesto_booking::model::memberships::timeline::Period;
+use mesto_booking::model::statements::StatementCommand;
+use mesto_booking::model::statements::extras::{Buyer, Extra, ExtraDates, NewExtra};
+use mesto_booking::model::statements::line::Payer;
+use mesto_booking::query;
+use mesto_booking::rules::statements::extras;
+use mesto_booking::values::calendar::LocalDate;
+use mesto_booking::values::format::Since;
+use mesto_booking::values::ids::{BookingId, ExtraId};
+use mesto_booking::values::month::Month;
+use mesto_booking::values::text::Code;
+
+use super::prices::Prices;
+use crate::shared::{Consistency, Failure, Indexed, ReadView, Staff, Write, boxed};
+use crate::use_cases::Service;
+use crate::use_cases::accounts::directory::{member_named, require_directory};
+use crate::use_cases::memberships::balances::today_for;
+use crate::use_cases::memberships::dates::RequestedDates;
+use crate::use_cases::memberships::teams::team_named;
+use crate::use_cases::write::outcome;
+
+/// No extra can be recorded for a month that is further away, so no list looks further.
+const MAX_MONTHS_AWAY: u32 = 13;
+
+/// Who an extra is for, as a request names them.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum NamedBuyer {
+    /// By id or email address.
+    User(String),
+    /// By id or name.
+    Team(String),
+    Booking(BookingId),
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ExtraRequest {
+    pub buyer: NamedBuyer,
+    pub code: Code,
+    /// In hundredths.
+    pub quantity: u32,
+    /// `None` is once, on the date of the booking or else today.
+    pub dates: Option<ExtraDates>,
+}
+
+/// One payer's extras, with all that the form for another one needs.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Extras {
+    pub payer: Payer,
+    pub name: String,
+    /// The date of the booking, or else today.
+    pub usual_date: LocalDate,
+    /// Oldest first. A monthly one comes with the days for which it is owed.
+    pub sold: Vec<(Extra, Option<Period>)>,
+    pub prices: Prices,
+}
+
+impl Service {
+    /// A buyer's monthly extras, and the others of the last year.
+    #[boxed]
+    pub async fn extras(
+        &self,
+        staff: &Staff,
+        consistency: Consistency,
+        buyer: &NamedBuyer,
+    ) -> Result<Indexed<Extras>, Failure> {
+        let today = self.latest_date();
+        let reader = |view: &ReadView<'_>| {
+            let (buyer, usual_date) = resolve(view, buyer, today)?;
+            let (payer, name) = extras::payer_of(view.store, buyer)
+                .map_err(|refusal| Failure::refused(refusal, view.index))?;
+
+            let current = Month::of(today).number();
+            let first = Month::from_number(current.saturating_sub(MAX_MONTHS_AWAY)).next();
+            let months = first.up_to(Month::from_number(current + MAX_MONTHS_AWAY));
+
+            let mut all = extras::monthly(view.store, payer);
+            all.extend(months.flat_map(|month| extras::sold_in(view.store, payer, month)));
+            all.sort_by_key(|extra| extra.id);
+
+            let sold = all.into_iter().map(|extra| {
+                let period = extras::period(view.store, &extra);
+                (extra, period)
+            });
+            Ok(Extras { payer, name, usual_date, sold: sold.collect(), prices: Prices::read(view) })
+        };
+        self.read(staff, consistency, reader).await?.transpose()
+    }
+
+    /// # Errors
+    /// Fails if there is no such buyer, or a monthly extra would begin in a closed month.
+    #[boxed]
+    pub async fn record_extra(
+        &self,
+        staff: &Staff,
+        write: &Write,
+        request: &ExtraRequest,
+    ) -> Result<Indexed<Extra>, Failure> {
+        let today = self.latest_date();
+        let prepared = self.read(staff, Consistency::Linearizable, |view| {
+            let (buyer, usual_date) = resolve(view, &request.buyer, today)?;
+            let extra = NewExtra {
+                buyer,
+                code: request.code.clone(),
+                quantity: request.quantity,
+                dates: request.dates.unwrap_or(ExtraDates::Once(usual_date)),
+            };
+            Ok(StatementCommand::RecordExtra { since: Since, extra }.into())
+        });
+
+        let command = prepared.await?.value;
+        let proposed = self.propose_or_replay(staff.actor(), write, command).await;
+        let proposed = proposed.map_err(|failure| at_field(failure, request.dates))?;
+        outcome!(proposed, Extra).map(|recorded| recorded.map(|extra| *extra))
+    }
+
+    /// Gives a monthly extra its last day, or takes that away.
+    #[boxed]
+    pub async fn end_extra(
+        &self,
+        staff: &Staff,
+        write: &Write,
+        extra: ExtraId,
+        until: Option<LocalDate>,
+    ) -> Result<Indexed<Extra>, Failure> {
+        let command = StatementCommand::EndExtra { since: Since, extra, until };
+        let proposed = self.propose(staff.actor(), write, command.into()).await?;
+        outcome!(proposed, Extra).map(|ended| ended.map(|extra| *extra))
+    }
+
+    /// Takes an extra back. If it was sold once in a closed month, that makes a correction.
+    #[boxed]
+    pub async fn remove_extra(
+        &self,
+        staff: &Staff,
+        write: &Write,
+        extra: ExtraId,
+    ) -> Result<u64, Failure> {
+        let command = StatementCommand::RemoveExtra { since: Since, extra };
+        Ok(self.propose(staff.actor(), write, command.into()).await?.index)
+    }
+}
+
+/// Finds a buyer, and the date that their extra has unless it names one.
+fn resolve(
+    view: &ReadView<'_>,
+    buyer: &NamedBuyer,
+    today: LocalDate,
+) -> Result<(Buyer, LocalDate), Failure> {
+    require_directory(view)?;
+    match buyer {
+        NamedBuyer::User(name) => {
+            let user = member_named(view, name)?;
+            Ok((Buyer::User(user.id), today_for(view, user.id)))
+        }
+        NamedBuyer::Team(name) => {
+            let team = team_named(view, name).ok_or(Failure::NotFound("team"))?;
+            Ok((Buyer::Team(team.id), today))
+        }
+        NamedBuyer::Booking(id) => {
+            let is_managed = |space| match view.caller.map(|caller| caller.role) {
+                Some(Role::FrontDesk(own)) => own == space,
+                _ => true,
+            };
+            let booking = query::booking(view.store, *id).filter(|it| is_managed(it.space));
+            let booking = booking.ok_or(Failure::NotFound("booking"))?;
+            Ok((Buyer::Booking(*id), booking.local.date))
+        }
+    }
+}
+
+/// Points a refusal of an extra's dates at their field.
+fn at_field(failure: Failure, dates: Option<ExtraDates>) -> Failure {
+    match dates {
+        Some(ExtraDates::Once(date)) => {
+            RequestedDates { from: Some(date), until: None }.at_field(failure, ("/date", "/date"))
+        }
+        Some(ExtraDates::Monthly { from, until }) => {
+            let dates = RequestedDates { from: Some(from), until: until.map(Some) };
+            dates.at_field(failure, ("/from", "/until"))
+        }
+        None => failure,
+    }
+}

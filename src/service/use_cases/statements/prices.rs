@@ -1,0 +1,207 @@
+//! The price list, and the settings of invoices.
+
+use std::collections::BTreeSet;
+
+use mesto_booking::model::statements::StatementCommand;
+use mesto_booking::model::statements::closed::ClosedMonths;
+use mesto_booking::model::statements::codes::Codes;
+use mesto_booking::model::statements::prices::{InvoicingChange, Price, PriceList};
+use mesto_booking::query;
+use mesto_booking::values::format::Since;
+use mesto_booking::values::money::Currency;
+use mesto_booking::values::month::Month;
+use mesto_booking::values::text::{Code, Name, Title};
+
+use crate::shared::{Admin, Consistency, Failure, Indexed, ReadView, Write, boxed, money};
+use crate::use_cases::Service;
+use crate::use_cases::memberships::all_spaces;
+use crate::use_cases::memberships::balances::current_month;
+
+/// The price list, with the months that a change of it depends on.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Prices {
+    pub list: PriceList,
+    pub current: Month,
+    /// The first month that is neither closed nor being closed.
+    pub first_open: Month,
+}
+
+/// A price to set. A text that is `None` stays as the code has it in that month.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct PriceRequest {
+    pub code: Code,
+    /// As it was typed. What it means depends on the currency.
+    pub amount: String,
+    /// See [`Prices::usual_first_month`].
+    pub from: Option<Month>,
+    pub description: Option<Option<Title>>,
+    pub account: Option<Option<Code>>,
+    pub tax: Option<Option<Name>>,
+}
+
+impl Prices {
+    pub(super) fn read(view: &ReadView<'_>) -> Self {
+        let first_open = ClosedMonths::get(view.store).first_untouched();
+        let current = current_month(view, None).max(first_open);
+        Self { list: PriceList::get(view.store), current, first_open }
+    }
+
+    /// When a price begins, unless a month is named. A code's first price is for all open months,
+    /// and a later one leaves the past as it is.
+    #[must_use]
+    pub fn usual_first_month(&self, code: &Code) -> Month {
+        if self.list.price(code, self.current).is_some() { self.current } else { self.first_open }
+    }
+
+    /// As [`Self::usual_first_month`], for the settings. The first ones also hold for closed months
+    /// that have no prices yet.
+    #[must_use]
+    pub fn usual_first_month_of_settings(&self) -> Month {
+        let has_closed_prices = self.list.first_month().is_some_and(|it| it < self.first_open);
+        match (self.list.invoicing.0.is_empty(), has_closed_prices) {
+            (true, false) => Month::FIRST,
+            (true, true) => self.first_open,
+            (false, _) => self.current,
+        }
+    }
+
+    /// The currency in which a price is typed and shown. One that is still running has today's.
+    #[must_use]
+    pub fn currency_of(&self, code: &Code, from: Month) -> Currency {
+        let firsts = self.list.prices.get(code).into_iter().flat_map(|prices| prices.keys());
+        let last = firsts.copied().find(|next| *next > from).and_then(Month::previous);
+        self.list.currency(last.unwrap_or(Month::LAST).min(self.current).max(from))
+    }
+
+    fn price_for(&self, request: &PriceRequest) -> Result<Price, Failure> {
+        let PriceRequest { code, amount, from, description, account, tax } = request.clone();
+        let month = from.unwrap_or_else(|| self.usual_first_month(&code));
+        let amount = money::parse_price("/amount", &amount, self.currency_of(&code, month))
+            .map_err(|error| Failure::Fields(vec![error]))?;
+
+        // New texts for the same amount also reach its earlier months that are still open.
+        let same = self.list.price(&code, month).filter(|it| from.is_none() && it.amount == amount);
+        let from = same.map_or(month, |price| price.from.max(self.first_open));
+
+        let old = self.list.price_or_first(&code, from);
+        Ok(Price {
+            since: Since,
+            from,
+            amount,
+            description: description.unwrap_or_else(|| old?.description.clone()),
+            account: account.unwrap_or_else(|| old?.account.clone()),
+            tax: tax.unwrap_or_else(|| old?.tax.clone()),
+            code,
+        })
+    }
+}
+
+impl Service {
+    #[boxed]
+    pub async fn prices(
+        &self,
+        admin: &Admin,
+        consistency: Consistency,
+    ) -> Result<Indexed<Prices>, Failure> {
+        self.read_as_admin_at(admin, consistency, Prices::read).await
+    }
+
+    /// The prices in this node's state, for a form that shows one beside its code.
+    pub fn prices_for_form(&self) -> Result<Prices, Failure> {
+        Ok(self.read_local(Prices::read)?.value)
+    }
+
+    /// Gives a code a price from a month on, and returns it with its currency.
+    ///
+    /// # Errors
+    /// Fails if the amount is unclear, or the price of a closed month would change.
+    #[boxed]
+    pub async fn set_price(
+        &self,
+        admin: &Admin,
+        write: &Write,
+        request: &PriceRequest,
+    ) -> Result<Indexed<(Price, Currency)>, Failure> {
+        let prices = self.read_as_admin(admin, Prices::read).await?.value;
+        let price = prices.price_for(request)?;
+        let currency = prices.currency_of(&price.code, price.from);
+
+        let command = StatementCommand::SetPrice { price: price.clone() };
+        let index = self.propose(admin.actor(), write, command.into()).await?.index;
+        Ok(Indexed { value: (price, currency), index })
+    }
+
+    /// Removes the price of a code that begins in a month.
+    #[boxed]
+    pub async fn remove_price(
+        &self,
+        admin: &Admin,
+        write: &Write,
+        code: Code,
+        from: Month,
+    ) -> Result<u64, Failure> {
+        let command = StatementCommand::RemovePrice { since: Since, code, from };
+        Ok(self.propose(admin.actor(), write, command.into()).await?.index)
+    }
+
+    /// Changes the settings of invoices from a month on. Returns the prices, and that month.
+    ///
+    /// # Errors
+    /// Fails if the amounts or the due dates of a closed month would change.
+    #[boxed]
+    pub async fn change_invoicing(
+        &self,
+        admin: &Admin,
+        write: &Write,
+        from: Option<Month>,
+        change: InvoicingChange,
+    ) -> Result<Indexed<(Prices, Month)>, Failure> {
+        let before = self.read_as_admin(admin, Prices::read).await?.value;
+        let from = from.unwrap_or_else(|| before.usual_first_month_of_settings());
+
+        let command = StatementCommand::ChangeInvoicing { since: Since, from, change };
+        let index = self.propose(admin.actor(), write, command.into()).await?.index;
+
+        let after = self.read_as_admin(admin, Prices::read).await.map_err(Failure::after)?;
+        Ok(Indexed { value: (after.value, from), index })
+    }
+
+    /// The codes that a price, a plan, a team or a desk has. A new one must be none of them.
+    #[boxed]
+    pub async fn codes_in_use(&self, admin: &Admin) -> Result<BTreeSet<Code>, Failure> {
+        let read = self.read_as_admin(admin, |view| {
+            let store = view.store;
+            let mut all: BTreeSet<_> = PriceList::get(store).prices.into_keys().collect();
+
+            let of_plans = query::membership_plans(store).into_iter().map(|plan| plan.codes);
+            let of_teams = query::teams(store).into_iter().map(|team| team.codes);
+            for Codes { own, of_allowances } in of_plans.chain(of_teams).filter_map(|it| it.0) {
+                all.extend(own.into_iter().chain(of_allowances.into_values()));
+            }
+
+            for space in all_spaces(view) {
+                let desks = query::desks_of_space(store, space.id);
+                all.extend(desks.into_iter().filter_map(|desk| desk.code.0));
+            }
+            all
+        });
+        Ok(read.await?.value)
+    }
+}
+
+/// A code that is made from a name, such as `FLEX-10` from "Flex 10", and is not yet `taken`.
+#[must_use]
+pub fn code_from(name: &str, taken: &BTreeSet<Code>) -> Option<Code> {
+    // This leaves room for a number.
+    const MAX_STEM_CHARS: usize = Code::MAX_CHARS - 8;
+
+    let words = name.split(|letter: char| !letter.is_alphanumeric()).filter(|it| !it.is_empty());
+    let stem = words.collect::<Vec<_>>().join("-").to_uppercase();
+    let stem: String = stem.chars().take(MAX_STEM_CHARS).collect();
+    let stem = if stem.is_empty() { "ITEM" } else { &stem };
+
+    let numbered = (2..taken.len() + 2).map(|number| format!("{stem}-{number}"));
+    let mut codes =
+        std::iter::once(stem.to_owned()).chain(numbered).filter_map(|it| it.parse().ok());
+    codes.find(|code| !taken.contains(code))
+}
