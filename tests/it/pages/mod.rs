@@ -35,6 +35,7 @@ mod people;
 mod picked_attendees;
 mod places;
 mod plus_in_queries;
+mod prices;
 mod privacy;
 mod public;
 mod refusals;

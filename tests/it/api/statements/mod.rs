@@ -4,8 +4,10 @@ mod closing;
 mod customers;
 mod date_events;
 mod dates;
+mod draft_invoices;
 mod dry_runs;
 mod exceptions;
+mod extras;
 mod former_members;
 mod invited_plans;
 mod invoicing;
@@ -16,6 +18,7 @@ mod lived_year;
 mod new_terms;
 mod past;
 mod pauses;
+mod prices;
 mod sales;
 mod team_ending;
 mod upgrade;
@@ -26,7 +29,7 @@ use serde_json::{Value, json};
 
 use super::{
     club::{Club, email, local, succeeded},
-    fixture::{OPERATOR, Response, get, patch, post},
+    fixture::{OPERATOR, Response, get, patch, post, put},
 };
 use mesto_booking::values::ids::UserId;
 
@@ -97,6 +100,34 @@ impl Club {
             self.app.send(get(&format!("/api/v1/admin/exports/{name}")).token(OPERATOR)).await;
         assert_eq!(file.status, 200, "{file:?}");
         file.text
+    }
+
+    pub(crate) async fn try_price(&self, code: &str, body: Value) -> Response {
+        self.app
+            .send(put(&format!("/api/v1/admin/prices/{code}")).token(OPERATOR).json(&body))
+            .await
+    }
+
+    pub(crate) async fn price(&self, code: &str, amount: &str) {
+        succeeded(self.try_price(code, json!({"amount": amount})).await);
+    }
+
+    /// Adds a plan without allowances, whose name is also its code.
+    pub(crate) async fn add_priced_plan(&self, name: &str, amount: &str) {
+        succeeded(self.admin_post("plans", &json!({"name": name, "code": name})).await);
+        self.price(name, amount).await;
+    }
+
+    /// Records an extra, and returns its id.
+    pub(crate) async fn sell(&self, body: Value) -> String {
+        succeeded(self.admin_post("sales", &body).await)["id"].as_str().expect("an id").to_owned()
+    }
+
+    /// A month's draft invoices as `who code quantity unit-amount`.
+    pub(crate) async fn invoices(&self, month: &str) -> Vec<String> {
+        let file = self.file(&format!("invoices?month=2026-{month}")).await;
+        let rows = cells(&file, &["ContactName", "Code", "Quantity", "UnitAmount"]);
+        rows.iter().map(|row| row.replace("@example.com", "")).collect()
     }
 
     pub(crate) async fn end(&self, name: &str, until: &str, cancel_bookings: bool) -> Response {

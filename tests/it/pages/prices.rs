@@ -1,0 +1,170 @@
+//! Prices in the forms of plans and places, the price list, extras, and amounts at month's end.
+
+use serde_json::json;
+
+use super::{
+    admin::admin,
+    review::undo_of,
+    statements::{id_of, page_of},
+};
+use crate::api::club::{Club, days, email, succeeded, with_overage};
+
+/// Anna has the plan "anna", and one day of overage. Returns the path of that plan too.
+async fn with_overage_day() -> (Club, String) {
+    let club = Club::with_front_desk(&["anna"]).await;
+    club.change("invoicing", json!({"currency": "EUR"})).await;
+    club.plan("anna", &[with_overage(days(0, "desk"))]).await;
+    club.book("anna", &club.desk, "03-09", (9, 10)).await;
+
+    let plan = format!("/admin/plans/{}", id_of(&club, "plans/anna").await);
+    (club, plan)
+}
+
+#[tokio::test]
+async fn a_plans_form_makes_codes_for_its_prices_and_its_review_shows_the_amounts() {
+    let (club, plan) = with_overage_day().await;
+    let mut root = admin(&club.app).await;
+    let form = root.open(&plan).await.form(&plan);
+    let form = form.fill("price", "1.234,50").fill("allowances/0/price", "€ 20");
+
+    let review = root.submit(&form).await;
+    assert!(review.words().contains("+€1,254.50"), "{}", review.words());
+    let saved = root.confirm(&review).await;
+    assert_eq!(club.invoices("03").await, ["anna ANNA 1 1234.50", "anna ANNA-DESK 1 20.00"]);
+    assert_eq!(root.open(&plan).await.form(&plan).value("price"), "1234.50");
+
+    let undo = undo_of(&mut root, &saved).await;
+    root.submit(&undo).await;
+    assert_eq!(club.invoices("03").await, ["anna 1", "anna 1"]);
+    assert_eq!(club.read("prices").await["items"], json!([]));
+}
+
+#[tokio::test]
+async fn an_unclear_price_keeps_the_form_and_saves_nothing() {
+    let (club, plan) = with_overage_day().await;
+    let mut root = admin(&club.app).await;
+    let form = root.open(&plan).await.form(&plan);
+
+    let refused = root.submit(&form.fill("name", "Flex").fill("price", "1,234")).await;
+    assert!(refused.words().contains("thousands or decimals"), "{}", refused.words());
+    assert_eq!(refused.form(&plan).value("price"), "1,234");
+    assert_eq!(club.read("plans/anna").await["name"], "anna");
+}
+
+#[tokio::test]
+async fn another_code_brings_its_own_price() {
+    let (club, plan) = with_overage_day().await;
+    club.change("plans/anna", json!({"code": "OLD"})).await;
+    club.price("OLD", "10").await;
+    club.price("OTHER", "99").await;
+
+    let mut root = admin(&club.app).await;
+    let form = root.open(&plan).await.form(&plan);
+    root.save(&form.fill("code", "OTHER")).await;
+    assert_eq!(club.invoices("03").await[0], "anna OTHER 1 99.00");
+}
+
+#[tokio::test]
+async fn a_room_gets_its_price_on_its_page() {
+    let (club, _) = with_overage_day().await;
+    club.walk_in("gil", "03-10", (9, 11)).await;
+
+    let mut root = admin(&club.app).await;
+    let page = format!("/admin/spaces/berlin/places/{}", club.room);
+    let form = root.open(&page).await.form(&format!("{page}/price"));
+    root.save(&form.fill("price", "40")).await;
+    assert_eq!(club.invoices("03").await[2], "gil R 2 40.00");
+}
+
+#[tokio::test]
+async fn an_owner_without_prices_sees_none() {
+    let (club, _) = with_overage_day().await;
+    let mut root = admin(&club.app).await;
+    for path in ["/admin/statement", &page_of(&club, "anna").await] {
+        let words = root.open(path).await.words();
+        assert!(words.contains("anna"), "{words}");
+        for word in ["€", "No price", "Draft invoices", "Extras"] {
+            assert!(!words.contains(word), "{path} has {word}");
+        }
+    }
+}
+
+#[tokio::test]
+async fn a_price_that_a_closed_month_lacks_is_set_from_its_page_and_can_be_undone() {
+    let (club, _) = with_overage_day().await;
+    club.price("LUNCH", "8").await;
+    club.sell(json!({"code": "MAILBOX", "user": email("anna")})).await;
+    club.go_to("04-02", 9).await;
+    succeeded(club.close("03").await);
+
+    let mut root = admin(&club.app).await;
+    let month = root.open("/admin/statement?month=2026-03").await;
+    assert!(month.words().contains("MAILBOX has no price"), "{}", month.words());
+    let page = root.open(&month.links("/admin/prices?").remove(0)).await;
+    let saved = root.save(&page.forms("/admin/prices").remove(0).fill("amount", "1500")).await;
+    assert_eq!(club.invoices("03").await[2], "anna MAILBOX 1 1500.00");
+
+    let undo = undo_of(&mut root, &saved).await;
+    root.submit(&undo).await;
+    assert_eq!(club.invoices("03").await[2], "anna MAILBOX 1");
+}
+
+#[tokio::test]
+async fn no_undo_takes_a_price_from_a_month_that_was_closed_with_it() {
+    let (club, _) = with_overage_day().await;
+    club.sell(json!({"code": "LUNCH", "user": email("anna")})).await;
+    club.go_to("04-02", 9).await;
+
+    let mut root = admin(&club.app).await;
+    let form = root.open("/admin/prices").await.form("/admin/prices");
+    let saved = root.save(&form.fill("description", "Lunch").fill("amount", "8")).await;
+    let undo = undo_of(&mut root, &saved).await;
+    succeeded(club.close("03").await);
+    root.submit(&undo).await;
+    assert_eq!(club.invoices("03").await[2], "anna LUNCH 1 8.00");
+}
+
+#[tokio::test]
+async fn staff_add_an_extra_from_a_members_page_and_undo_it() {
+    let (club, _) = with_overage_day().await;
+    club.price("LUNCH", "8").await;
+
+    let mut root = admin(&club.app).await;
+    let link = root.open(&page_of(&club, "anna").await).await.links("/admin/extras").remove(0);
+    let form = root.open(&link).await.form("/admin/extras");
+    let saved = root.submit(&form.fill("code", "LUNCH").fill("quantity", "2,5")).await;
+    assert_eq!(club.invoices("03").await[2], "anna LUNCH 2.5 8.00");
+    assert!(root.open("/admin/statement").await.words().contains("€20.00"));
+
+    let undo = root.follow(&saved).await.forms("/admin/extras/delete").remove(0);
+    root.submit(&undo).await;
+    assert_eq!(club.invoices("03").await.len(), 2);
+}
+
+#[tokio::test]
+async fn a_correction_names_its_booking() {
+    let club = Club::new(&["anna"]).await;
+    club.plan("anna", &[with_overage(days(0, "desk"))]).await;
+    club.book("anna", &club.desk, "03-09", (9, 10)).await;
+    let waived = club.book("anna", &club.desk, "03-10", (9, 10)).await;
+    club.go_to("04-02", 9).await;
+    succeeded(club.close("03").await);
+    club.waive(&waived).await;
+
+    let mut root = admin(&club.app).await;
+    let page = root.open("/admin/statement").await;
+    assert_eq!(page.links("/bookings/bkg_"), [format!("/bookings/{waived}")]);
+}
+
+#[tokio::test]
+async fn a_ticket_that_is_sold_today_pays_for_yesterdays_visit() {
+    let (club, _) = with_overage_day().await;
+    club.go_to("03-10", 9).await;
+
+    let mut root = admin(&club.app).await;
+    let page = page_of(&club, "anna").await;
+    let form = root.open(&page).await.form(&format!("{page}/passes"));
+    root.submit(&form).await;
+    assert_eq!(club.lines_with("03", "over").await, [""; 0]);
+    assert_eq!(club.lines_with("03", "pass_used").await, ["anna pass_used 1"]);
+}
