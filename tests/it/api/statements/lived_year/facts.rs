@@ -8,6 +8,8 @@ use jiff::{
 };
 use mesto_testing::rng::Rng;
 
+use super::extras::Extras;
+
 pub(super) const MEMBERS: usize = 8;
 /// These first members may be in the team, and have plans without room hours.
 const EMPLOYEES: usize = 3;
@@ -42,10 +44,10 @@ pub(super) enum Change {
 }
 
 #[derive(Debug, Clone, Copy, Default)]
-struct Status {
-    plan: Option<Plan>,
-    is_in_team: bool,
-    has_desk: bool,
+pub(super) struct Status {
+    pub(super) plan: Option<Plan>,
+    pub(super) is_in_team: bool,
+    pub(super) has_desk: bool,
 }
 
 #[derive(Debug, Clone, Copy)]
@@ -67,6 +69,7 @@ pub(super) struct Facts {
     pub(super) stays: Vec<Stay>,
     /// Each is valid from its date to the end of that month.
     pub(super) passes: Vec<(usize, Date)>,
+    pub(super) extras: Extras,
 }
 
 /// Hundredths of a quantity, by customer and code.
@@ -76,7 +79,7 @@ pub(super) fn months() -> impl Iterator<Item = Date> {
     FIRST_DAY.first_of_month().series(1.month()).take(12)
 }
 
-fn days_of(month: Date) -> Vec<Date> {
+pub(super) fn days_of(month: Date) -> Vec<Date> {
     let all = month.series(1.day()).take_while(|day| day.month() == month.month());
     all.filter(|day| *day >= FIRST_DAY).collect()
 }
@@ -88,7 +91,7 @@ pub(super) fn customer(member: usize) -> String {
 impl Facts {
     pub(super) fn new(seed: u64) -> Self {
         let mut rng = Rng::new(seed, "facts");
-        let mut facts = Self::default();
+        let mut facts = Self { extras: Extras::new(seed), ..Self::default() };
 
         for month in months() {
             for member in 0..MEMBERS {
@@ -144,7 +147,7 @@ impl Facts {
         }
     }
 
-    fn status(&self, member: usize, date: Date) -> Status {
+    pub(super) fn status(&self, member: usize, date: Date) -> Status {
         let mut status = Status::default();
         for (.., change) in
             self.changes.iter().filter(|(own, from, _)| *own == member && *from <= date)
@@ -169,11 +172,14 @@ impl Facts {
                 }
             }
         }
+        for (key, quantity) in self.extras.quantities(month) {
+            *all.entry(key).or_default() += quantity;
+        }
         all.retain(|_, quantity| *quantity != 0);
         all
     }
 
-    fn count(&self, month: Date, is_corrected: bool) -> Quantities {
+    pub(super) fn count(&self, month: Date, is_corrected: bool) -> Quantities {
         let stays =
             Vec::from_iter(self.stays.iter().filter(|stay| stay.date.first_of_month() == month));
         let length = |stay: &Stay| stay.hours - i64::from(stay.is_disputed && is_corrected);

@@ -1,13 +1,16 @@
 //! A year at two spaces, in which people join, change, pause and leave.
 //!
 //! Two offices enter the same facts on different days and with different mistakes. Each month they
-//! must get the same statement, and it must equal the test's own count. A third office uses the
-//! pages, where each change must also equal its [review](clerk).
+//! must get the same statement, and it must equal the test's own count, as must their
+//! [invoices](amounts): one office's in euros, and the other's in yen. A third office uses the pages,
+//! where each change must also equal its [review](clerk).
 //!
-//! `MESTO_YEAR_SEED` chooses another year. With `MESTO_YEAR_FILES`, the files and the test's totals
-//! are written to that folder, for `scripts/hledger`.
+//! `MESTO_YEAR_SEED` chooses another year. With `MESTO_YEAR_FILES`, the invoices and the test's
+//! totals are written to that folder, for `scripts/hledger`.
 
+mod amounts;
 mod clerk;
+mod extras;
 mod facts;
 mod office;
 mod on_pages;
@@ -23,23 +26,22 @@ use jiff::{ToSpan, civil::Date};
 use mesto_testing::rng::Rng;
 
 use self::{
+    amounts::{Currency, Totals},
     facts::{FIRST_DAY, Facts, Quantities, months},
     office::{Office, Way, diary},
     on_pages::TRIALS,
 };
-use super::rows;
+use super::{Row, rows};
 use crate::api::{
     club::succeeded,
     fixture::{OPERATOR, post},
 };
 
-const PRICES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/docs/guide/invoicing/prices.journal");
-
-/// The statement and the itemised file of a month.
-type Files = [String; 2];
+/// The statement, the itemised file and the draft invoices of a month.
+type Files = [String; 3];
 
 /// Returns the files of each month as they were just before its closing.
-async fn live(facts: &Facts, mut rng: Rng, way: Way) -> BTreeMap<Date, Files> {
+async fn live(facts: &Facts, mut rng: Rng, way: Way, currency: Currency) -> BTreeMap<Date, Files> {
     let diary = diary(facts, &mut rng);
     let mut office = Office::open(facts, way).await;
     let mut all = BTreeMap::new();
@@ -48,6 +50,8 @@ async fn live(facts: &Facts, mut rng: Rng, way: Way) -> BTreeMap<Date, Files> {
     for day in FIRST_DAY.series(1.day()) {
         office.go_to(day).await;
         eprintln!("{day}");
+        currency.enter(&office.club, day).await;
+        facts.extras.enter(&office.club, day).await;
         office.work(diary.get(&day).map_or(&[], Vec::as_slice)).await;
         if way == Way::Pages && day.day() == 20 && day.month() % 2 == 0 {
             tried.append(&mut office.try_others(&mut rng).await);
@@ -69,7 +73,7 @@ async fn live(facts: &Facts, mut rng: Rng, way: Way) -> BTreeMap<Date, Files> {
     // Only the outside customer's name has been erased since.
     for (month, files) in &all {
         for (then, now) in files.iter().zip(files_of(&office, *month).await) {
-            assert_same(then, &now, &["name", "email"]);
+            assert_same(then, &now, &["name", "email", "ContactName", "EmailAddress"]);
         }
     }
     all
@@ -80,6 +84,7 @@ async fn files_of(office: &Office<'_>, month: Date) -> Files {
     [
         office.club.file(&format!("statement?month={month}")).await,
         office.club.file(&format!("charges?month={month}")).await,
+        office.club.file(&format!("invoices?month={month}")).await,
     ]
 }
 
@@ -91,8 +96,8 @@ fn hundredths(text: &str) -> i64 {
 fn quantities(file: &str) -> Quantities {
     let mut all = Quantities::new();
     for row in rows(file) {
-        let customer = if row["customer_ref"].is_empty() { "name" } else { "customer_ref" };
-        let key = (row[customer].clone(), row["code"].clone());
+        let customer = ["customer_ref", "name", "team"].into_iter().find(|it| !row[*it].is_empty());
+        let key = (row[customer.unwrap_or("email")].clone(), row["code"].clone());
         *all.entry(key).or_default() += hundredths(&row["quantity"]);
     }
     all.retain(|_, quantity| *quantity != 0);
@@ -130,25 +135,39 @@ fn assert_same(one: &str, other: &str, ignored: &[&str]) {
     assert_eq!(one.len(), other.len());
 }
 
-/// Each customer's total at the guide's prices, as `scripts/hledger` compares it.
-fn totals(quantities: &Quantities) -> String {
-    let prices = fs::read_to_string(PRICES).expect("the guide has prices");
-    let price = |code: &str| {
-        let line = prices.lines().find(|line| line.split_whitespace().nth(2) == Some(code));
-        hundredths(line.and_then(|line| line.split_whitespace().nth(3)).expect("a price"))
-    };
-    let mut cents = BTreeMap::<_, i64>::new();
-    for ((customer, code), quantity) in quantities {
-        *cents.entry(customer).or_default() += quantity * price(code) / 100;
+/// The payer of a row of the invoices, as the test's own count names them.
+fn payer(row: &Row) -> &String {
+    &row[if row["Reference"].is_empty() { "ContactName" } else { "Reference" }]
+}
+
+/// The sums of quantity times unit amount. No product may need rounding.
+fn totals(invoices: &str) -> Totals {
+    let mut all = Totals::new();
+    for row in rows(invoices) {
+        let unit_amount: i64 = row["UnitAmount"].replace('.', "").parse().expect("a price");
+        let product = hundredths(&row["Quantity"]) * unit_amount;
+        assert_eq!(product % 100, 0, "{row:?}");
+        *all.entry(payer(&row).clone()).or_default() += product / 100;
+    }
+    all.retain(|_, total| *total != 0);
+    all
+}
+
+/// Writes a month's invoices and the test's own totals, as `scripts/hledger` compares them.
+fn write_files(folder: &Path, month: Date, currency: Currency, invoices: &str, own: &Totals) {
+    let rows = rows(invoices);
+    let mut totals = String::new();
+    for (number, total) in own {
+        let row = rows.iter().find(|row| payer(row) == number).expect("a row");
+        let account = format!("customers:{}:{}", row["ContactName"], row["Payer"]);
+        let amount = format!("{} {}", currency.text(*total), currency.code());
+        writeln!(totals, "\"{account}\",\"{amount}\"").expect("a string");
     }
 
-    let mut file = String::new();
-    for (customer, cents) in cents.into_iter().filter(|(_, cents)| *cents != 0) {
-        let sign = if cents < 0 { "-" } else { "" };
-        let amount = format!("{sign}{}.{:02}", cents.abs() / 100, cents.abs() % 100);
-        writeln!(file, "\"customers:{customer}\",\"{amount} EUR\"").expect("a string");
+    for (ending, text) in [("csv", invoices), ("totals", &totals)] {
+        let name = format!("{}-{}.{ending}", month.strftime("%Y-%m"), currency.code());
+        fs::write(folder.join(name), text).expect("the folder can be written");
     }
-    file
 }
 
 fn seed() -> u64 {
@@ -162,10 +181,11 @@ fn seed() -> u64 {
 async fn each_change_on_a_page_equals_its_review_and_can_be_undone() {
     let seed = seed();
     let facts = Facts::new(seed);
-    let files = live(&facts, Rng::new(seed, "a third office"), Way::Pages).await;
+    let files = live(&facts, Rng::new(seed, "a third office"), Way::Pages, Currency::Euro).await;
 
     for month in months() {
-        let [statement, _] = &files[&month];
+        let [statement, _, invoices] = &files[&month];
+        assert_eq!(totals(invoices), facts.totals(month), "{month}\n{invoices}");
         assert_eq!(quantities(statement), facts.invoiced(month), "{month}\n{statement}");
     }
 }
@@ -174,28 +194,26 @@ async fn each_change_on_a_page_equals_its_review_and_can_be_undone() {
 async fn the_statement_does_not_depend_on_when_a_fact_was_entered() {
     let seed = seed();
     let facts = Facts::new(seed);
-    let one = live(&facts, Rng::new(seed, "one office"), Way::Api).await;
-    let other = live(&facts, Rng::new(seed, "another office"), Way::Api).await;
+    let one = live(&facts, Rng::new(seed, "one office"), Way::Api, Currency::Euro).await;
+    let other = live(&facts, Rng::new(seed, "another office"), Way::Api, Currency::Yen).await;
 
     for month in months() {
         let invoiced = facts.invoiced(month);
-        for [statement, charges] in [&one[&month], &other[&month]] {
+        for [statement, charges, _] in [&one[&month], &other[&month]] {
             assert_eq!(quantities(statement), invoiced, "{month}\n{statement}");
             assert_eq!(quantities(charges), invoiced, "{month}\n{charges}");
             assert_eq!(sums(charges), sums(statement), "{month}");
         }
-        let [statement, charges] = &one[&month];
         // An outside customer gets an id on entry.
-        assert_same(statement, &other[&month][0], &["payer"]);
+        assert_same(&one[&month][0], &other[&month][0], &["payer"]);
 
-        if let Some(folder) = std::env::var_os("MESTO_YEAR_FILES") {
-            for (name, text) in [
-                ("statement.csv", statement),
-                ("charges.csv", charges),
-                ("totals", &totals(&invoiced)),
-            ] {
-                let path = Path::new(&folder).join(format!("{}.{name}", month.strftime("%Y-%m")));
-                fs::write(path, text).expect("the folder can be written");
+        let own = facts.totals(month);
+        for (currency, [.., invoices]) in
+            [(Currency::Euro, &one[&month]), (Currency::Yen, &other[&month])]
+        {
+            assert_eq!(totals(invoices), own, "{month}\n{invoices}");
+            if let Some(folder) = std::env::var_os("MESTO_YEAR_FILES") {
+                write_files(Path::new(&folder), month, currency, invoices, &own);
             }
         }
     }

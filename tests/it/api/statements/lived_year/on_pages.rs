@@ -11,8 +11,18 @@ use super::office::Office;
 use crate::pages::browser::Form;
 
 /// The kinds of change that the year's facts do not have.
-pub(super) const TRIALS: [&str; 9] =
-    ["pause", "renewal", "many", "allowances", "default plan", "team", "company", "end", "import"];
+pub(super) const TRIALS: [&str; 10] = [
+    "price",
+    "pause",
+    "renewal",
+    "many",
+    "allowances",
+    "default plan",
+    "team",
+    "company",
+    "end",
+    "import",
+];
 
 impl Office<'_> {
     async fn clerk(&self, today: Date) -> Clerk<'_> {
@@ -121,6 +131,7 @@ impl Office<'_> {
                 let path = format!("{team}?tab=details");
                 allowance_form(clerk, &path, "room").await.fill("allowances/0/amount", "1")
             }
+            "price" => clerk.form(&format!("/admin/plans/{plan}"), &[("price", "1.234,50")]).await,
             "default plan" => clerk.form("/admin/settings", &[("default_plan", plan)]).await,
             _ => {
                 let fields = [("until", from.as_str()), ("end_members", "yes"), cancels];
