@@ -1,5 +1,5 @@
 //! A closed month, and the mistakes that are found in it. Each story checks the hours of a member
-//! of its own. Staff also book against the rules.
+//! of its own. Staff also book against the rules, and sell extras.
 
 use serde_json::{Value, json};
 
@@ -85,6 +85,43 @@ impl Client {
                 "statements",
                 format!("{member} has used 5 hours, and is invoiced for {hours}"),
             );
+        }
+        Some(())
+    }
+
+    /// A member buys extras under a code of their own, across changes of the leader. Each is
+    /// invoiced once, at the price that its month had.
+    pub(super) async fn sell_extras(&mut self) -> Option<()> {
+        let (member, _) = self.somebody("buyer").await?;
+        let code = member.split('@').next()?;
+        let today = instant(SLOT)[..10].to_owned();
+        let month = &today[..7];
+        let next_year = &instant(SLOT + 365 * 24)[..7];
+
+        let price = format!("admin/prices/{code}");
+        for (amount, from) in [("7", month), ("900", next_year)] {
+            self.order(call("PUT", &price).body(json!({"amount": amount, "from": from}))).await?;
+        }
+        self.order(call("DELETE", &format!("{price}/{next_year}"))).await?;
+        self.order(call("PATCH", "admin/invoicing").body(json!({"due_days": 30, "from": month})))
+            .await?;
+
+        let mut sales = Vec::new();
+        for (field, quantity) in [("date", 1), ("date", 2), ("from", 4)] {
+            let body = json!({"code": code, "quantity": quantity, "user": member, field: today});
+            sales.push(self.order(call("POST", "admin/sales").body(body)).await?.body);
+            self.switch();
+        }
+        let path = |at: usize| format!("admin/sales/{}", text(&sales[at], "id"));
+        self.order(call("DELETE", &path(0))).await?;
+        self.order(call("PATCH", &path(2)).body(json!({"until": today}))).await?;
+
+        self.switch();
+        let statement = self.order(call("GET", &format!("admin/statements/{month}"))).await?;
+        let own = statement.body["lines"].as_array()?.iter().filter(|it| it["code"] == code);
+        let amounts: Vec<_> = own.map(|line| line["amount"].clone()).collect();
+        if amounts != ["28.00", "14.00"] {
+            self.clients.shared.fail("extras", format!("{member} is invoiced {amounts:?}"));
         }
         Some(())
     }

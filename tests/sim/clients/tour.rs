@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use super::{Client, accounts, maintenance};
 
-const STORIES: u64 = 28;
+const STORIES: u64 = 29;
 /// The longest pause between two stories, in milliseconds.
 const PAUSE_MS: u64 = 200;
 
@@ -68,6 +68,7 @@ impl Client {
             24 => self.join_and_leave().await,
             25 => self.keep_local_times().await,
             26 => self.book_anyway().await,
+            27 => self.sell_extras().await,
             _ => self.suspend_by_old_command().await,
         }
     }
