@@ -1,8 +1,8 @@
 //! Closing benchmark: the time to close a month, and the latency of other bookings meanwhile.
 //!
 //! Three nodes run as processes. Each member has a plan, a team and twelve days in each of three
-//! past months, which are closed in turn through a follower. It fails if closing takes 2 s, or if
-//! the 99th percentile of the bookings is 200 ms.
+//! past months, which are closed in turn through a follower. It fails if closing takes 2 s, if the
+//! 99th percentile of the bookings is 200 ms, or if a month's draft invoices take 2 s or 100 MiB.
 //!
 //! ```text
 //! cargo bench --bench closing -- --members 3000
@@ -11,6 +11,7 @@
 #![expect(clippy::print_stdout, reason = "a report is what this is for")]
 
 use std::cell::Cell;
+use std::fs;
 use std::time::{Duration, Instant};
 
 use futures_util::future::{join, join_all};
@@ -22,15 +23,25 @@ use serde_json::json;
 
 const MAX_CLOSING: Duration = Duration::from_secs(2);
 const MAX_P99: Duration = Duration::from_millis(200);
+const MAX_EXPORT: Duration = Duration::from_secs(2);
+const MAX_EXPORT_MIB: u64 = 100;
 const MONTHS: i64 = 3;
 const DAYS: usize = 12;
 const DESKS: usize = 200;
 const CLIENTS: usize = 8;
 
 async fn add_members(cluster: &Cluster, members: usize) {
-    let allowances = json!([{"unit": "days", "amount": 10, "kinds": ["desk"], "overage": true}]);
-    let plan = json!({"name": "Flex", "allowances": allowances});
+    let allowances =
+        json!([{"unit": "days", "amount": 10, "kinds": ["desk"], "overage": true, "code": "DAY"}]);
+    let plan = json!({"name": "Flex", "code": "FLEX", "allowances": allowances});
     assert_eq!(cluster.post(1, "/admin/plans", OPERATOR, &plan).await.status, 201);
+    for (code, amount) in [("FLEX", "190"), ("DAY", "25")] {
+        let price = json!({"amount": amount});
+        let path = format!("/admin/prices/{code}");
+        let set = cluster.call(1, Method::PUT, &path, Some(OPERATOR), None, Some(&price)).await;
+        assert_eq!(set.expect("a response").status, 200);
+    }
+
     let rows = String::from_iter(
         (0..members).map(|it| format!("m{it}@example.org,Member {it},Flex,Team {}\n", it / 10)),
     );
@@ -82,6 +93,29 @@ async fn keep_booking(
     times
 }
 
+fn status_kib(pid: u32, name: &str) -> u64 {
+    let text = fs::read_to_string(format!("/proc/{pid}/status")).expect("it runs");
+    let line = text.lines().find_map(|line| line.strip_prefix(name));
+    line.and_then(|line| line.split_whitespace().next()?.parse().ok()).expect("a size")
+}
+
+/// Exports a month's invoices. Returns the time, and by how many MiB the node grew.
+async fn export_invoices(cluster: &Cluster, node: u64, month: &str) -> (Duration, u64) {
+    let pid = cluster.pid(node);
+    // This sets the process's peak back to its present size.
+    fs::write(format!("/proc/{pid}/clear_refs"), "5").expect("it is our own child");
+    let before_kib = status_kib(pid, "VmRSS:");
+
+    let began = Instant::now();
+    let path = format!("/admin/exports/invoices?month={month}");
+    let request = cluster.endpoint(node).request(Method::GET, &path, Some(OPERATOR), None, None);
+    let file = request.send().await.expect("a response").text().await.expect("a file");
+    let took = began.elapsed();
+
+    assert!(file.contains(",2,25.00,"), "the file has no overage");
+    (took, status_kib(pid, "VmHWM:").saturating_sub(before_kib) / 1_024)
+}
+
 async fn run(members: usize) {
     let cluster = Cluster::start("").await;
     let desks = cluster.try_space("house", DESKS).await.expect("a space");
@@ -95,12 +129,13 @@ async fn run(members: usize) {
         fill_month(&cluster, &desks, members, first_of(ago)).await;
     }
     let mut hours = [(&today + 2.days()).timestamp(); CLIENTS];
-    println!("| lines | closing, ms | bookings meanwhile | their p99, ms |");
-    println!("|---|---|---|---|");
+    println!("| lines | closing, ms | bookings meanwhile | their p99, ms | invoices, ms | MiB |");
+    println!("|---|---|---|---|---|---|");
     for ago in (1..=MONTHS).rev() {
         let follower = cluster.leader().await % 3 + 1;
         let is_done = Cell::new(false);
-        let path = format!("/admin/statements/{}/close", first_of(ago).strftime("%Y-%m"));
+        let month = first_of(ago).strftime("%Y-%m").to_string();
+        let path = format!("/admin/statements/{month}/close");
         let close = async {
             let began = Instant::now();
             let closed =
@@ -116,9 +151,12 @@ async fn run(members: usize) {
         times.sort_unstable();
         let lines = closed["lines"].as_array().expect("lines").len();
         let p99 = times[times.len() * 99 / 100];
-        println!("| {lines} | {} | {} | {} |", took.as_millis(), times.len(), p99.as_millis());
+        let (export, mib) = export_invoices(&cluster, follower, &month).await;
+        let [closing_ms, p99_ms, export_ms] = [took, p99, export].map(|time| time.as_millis());
+        println!("| {lines} | {closing_ms} | {} | {p99_ms} | {export_ms} | {mib} |", times.len());
         assert!(lines >= 2 * members, "the month is not complete");
         assert!(took < MAX_CLOSING && p99 < MAX_P99, "closing is too slow");
+        assert!(export < MAX_EXPORT && mib < MAX_EXPORT_MIB, "the invoices cost too much");
     }
 }
 

@@ -141,6 +141,8 @@ impl Space {
             zones: None,
             codes: Added(None),
             customer_ref: Added(None),
+            pays_for_members: Added(None),
+            billing_email: Added(None),
             from: Added(None),
             until: Added(None),
         };
