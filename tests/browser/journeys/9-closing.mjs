@@ -22,7 +22,8 @@ async function addSpace(admin) {
 /** The text of a month's file, as the page offers it. */
 async function download(owner, month) {
   await owner.goto(`/admin/statement?month=${month}`);
-  const [file] = await Promise.all([owner.waitForEvent("download"), owner.click(".files a[href*='format=csv']")]);
+  await owner.click("#export summary");
+  const [file] = await Promise.all([owner.waitForEvent("download"), owner.getByRole("link", { name: "CSV: Statement" }).click()]);
   return readFileSync(await file.path(), "utf8");
 }
 

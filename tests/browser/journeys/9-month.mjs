@@ -35,6 +35,13 @@ async function create(page, path, name, [kinds, amount, unit], overage) {
   await page.waitForURL(/done=saved/);
 }
 
+async function exportStatement(page) {
+  await page.click("#export summary");
+  const [download] = await Promise.all([page.waitForEvent("download"), page.getByRole("link", { name: "CSV: Statement" }).click()]);
+  await page.click("#export summary");
+  return download;
+}
+
 export const alone = {
   async "a company of eight, from its plan to its invoice"() {
     const admin = await token(ADMIN);
@@ -121,15 +128,19 @@ export const alone = {
 
     const roomHours = booked.reduce((sum, it) => sum + it.roomHours, 0);
     await owner.goto(`/admin/statement?month=${MONTH}`);
-    assert.match(await owner.innerText(".statement tbody tr:nth-child(2)"), /Somebody/, "overage comes first");
+    assert.match(await owner.locator("summary.payer-row", { hasText: TEAM }).innerText(), new RegExp(`\\+${roomHours - TEAM_HOURS}\\sh`));
     await looked(owner, { language: "en" }, "statement");
-    const [download] = await Promise.all([owner.waitForEvent("download"), owner.click(".files a[href*='format=csv']")]);
-    await owner.getByRole("link", { name: "By team" }).click();
-    await owner.getByRole("link", { name: TEAM }).click();
+    const download = await exportStatement(owner);
+    await owner.click("#payers a[href$='by=team']");
+    await owner.waitForURL(/by=team/);
+    const row = owner.locator("#results > details", { hasText: TEAM });
+    if ((await row.getAttribute("open")) === null) await row.locator("summary").click();
+    await row.getByRole("link", { name: "Itemised by booking" }).click();
     await owner.locator("h1 small").waitFor();
-    assert.match(await owner.innerText(".statement .total"), new RegExp(`\\+${roomHours - TEAM_HOURS}\\sh`));
-    const [ofTeam] = await Promise.all([owner.waitForEvent("download"), owner.click(".files a[href*='format=csv']")]);
+    assert.match(await owner.innerText("#payers .total"), new RegExp(`\\+${roomHours - TEAM_HOURS}\\sh`));
+    const ofTeam = await exportStatement(owner);
     assert.doesNotMatch(readFileSync(await ofTeam.path(), "utf8"), /@/, "a team's file names no other payer");
+    await owner.click(`#${id} > summary`);
     await owner.locator(`#${id} a`).click();
     await owner.getByRole("link", { name: "Board" }).first().waitFor();
     await looked(owner, { language: "en" }, "statement-of-member");
