@@ -5,7 +5,8 @@ use serde_json::json;
 use super::cells;
 use crate::api::{
     club::{Club, days, email, hours, succeeded, with_overage},
-    fixture::get,
+    fixture::{OPERATOR, get},
+    imports,
 };
 use mesto_booking::values::ids::UserId;
 
@@ -30,6 +31,23 @@ async fn a_room_weighs_charged_hours_and_a_booking_keeps_its_weight() {
     let too_much = json!({"charge_percent": 1001});
     let refused = club.admin_patch(&format!("desks/{}", club.room), &too_much).await;
     refused.is_problem(422, "invalid_fields");
+}
+
+#[tokio::test]
+async fn a_file_of_desks_has_their_codes_and_weights() {
+    let club = Club::new(&[]).await;
+    club.set_desk(&club.room, json!({"code": "0471", "charge_percent": 200})).await;
+    let exported = club.file("desks").await;
+
+    let import = async |file: &str| {
+        let sent = imports::send(&club.app, OPERATOR, "desks?space=berlin", file.as_bytes());
+        succeeded(sent.await);
+        let room = club.read(&format!("desks/{}", club.room)).await;
+        json!([room["code"], room["charge_percent"]])
+    };
+    assert_eq!(import("Label,Code,Charge percent\nR,FLEX-10,50 %\n").await, json!(["FLEX-10", 50]));
+    assert_eq!(import("Label,Code,Charge percent\nR,,\n").await, json!(["FLEX-10", 50]));
+    assert_eq!(import(&exported).await, json!(["0471", 200]));
 }
 
 #[tokio::test]
