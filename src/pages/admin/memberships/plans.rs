@@ -228,6 +228,8 @@ async fn save(
             review::page(admin_ctx, form, Heading::new(Section::Plans, title), &review).await
         }
         Reviewed::Saved { undo, .. } => {
+            // The Undo of a new plan would only take its prices away.
+            let undo = undo.filter(|_| plan.is_some());
             Ok(review::with_undo(done(ctx, "saved"), undo).at(ctx, PATH, ""))
         }
     }
