@@ -74,6 +74,8 @@ pub struct PayerMonth {
     pub lines: Vec<Line>,
     /// A team's customer number. A member's is in the [`Contact`].
     pub customer_ref: Added<10, Code>,
+    /// The team that pays for a member's month, also for corrections of it.
+    pub paid_by: Added<11, TeamId>,
     /// The bookings behind the lines. A team has none: its members' rows name it.
     #[serde(skip)]
     pub rows: Vec<Row>,
@@ -88,6 +90,7 @@ impl PayerMonth {
             used: Used::default(),
             lines: Vec::new(),
             customer_ref: Added(None),
+            paid_by: Added(None),
             rows: Vec::new(),
         }
     }

@@ -159,9 +159,9 @@ pub fn lines_now(view: View<'_>, payer: Payer, month: Month) -> Option<PayerMont
             let own = member::lines_now(view, &user, month, &[]);
             let mut figures = with_extras(view, payer, month, own)?;
 
-            let paid_by = team::paying_for(view.store, &user, month, &figures);
+            figures.paid_by = Added(team::paying_for(view.store, &user, month, &figures));
             for line in &mut figures.lines {
-                line.paid_by = Added(paid_by);
+                line.paid_by = figures.paid_by;
             }
             Some(figures)
         }
@@ -222,9 +222,11 @@ fn corrections(view: View<'_>, payer: Payer, month: Month) -> Vec<Line> {
     }
 
     // A correction goes to whoever has paid for its month.
-    if let Some(old) = invoiced.first() {
+    let closed = keys::CLOSED_PAYER.get(view.store, (month, payer));
+    let of_month = closed.as_ref().map(|stored| stored.paid_by);
+    if let Some(paid_by) = invoiced.first().map(|old| old.paid_by).or(of_month) {
         for sum in sums.values_mut() {
-            sum.paid_by = old.paid_by;
+            sum.paid_by = paid_by;
         }
     }
 
@@ -232,7 +234,7 @@ fn corrections(view: View<'_>, payer: Payer, month: Month) -> Vec<Line> {
     let changed = sums.into_values().filter(|line| (line.used, line.overage) != (0, 0));
     let former_plan = gate::ITEMISES_STATEMENTS
         .is_enabled(view.format)
-        .then(|| keys::CLOSED_PAYER.get(view.store, (month, payer)).and_then(|stored| stored.plan));
+        .then(|| closed.and_then(|stored| stored.plan));
     let with_amount = |line: Line| {
         let included = match line.item {
             Item::PassGiven(_) => line.included.map(|amount| amount.abs() * line.used),

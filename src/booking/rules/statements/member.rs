@@ -123,6 +123,7 @@ pub fn lines_now(
         used: sums.used,
         lines,
         customer_ref: Added(None),
+        paid_by: Added(None),
         rows: rows.all,
     })
 }
@@ -211,9 +212,8 @@ fn dated_plans(
 
     // The default plan holds for as long as the membership does.
     let away = || spans.iter().filter(|span| span.status == Status::Left);
-    let returns = away().any(|span| span.end.is_some_and(|day| Month::of(day.date) == month));
     if let Some(id) = default
-        && returns
+        && away().next().is_some()
         && gate::LISTS_ALL_DEFAULT_PLAN_DAYS.is_enabled(format)
     {
         return between_absences(id, user, month, away().map(Span::period));

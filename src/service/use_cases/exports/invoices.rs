@@ -90,7 +90,7 @@ fn write_line(
     };
 
     let mut description = vec![subject(line, price)];
-    if entry.figures.payer != invoice.payer && !entry.name().is_empty() {
+    if entry.figures.payer != invoice.payer && !entry.is_erased && !entry.name().is_empty() {
         description.push(entry.name().to_owned());
     }
     description.extend(dates(line));

@@ -51,7 +51,7 @@ pub struct PayerStatement {
     /// For a team: the name of the member who made each of its bookings.
     pub members: BTreeMap<BookingId, String>,
     /// An erased member's name is kept for their own invoice, and not for their team's.
-    pub(super) is_erased: bool,
+    pub(crate) is_erased: bool,
     /// The teams that are invoiced for its lines.
     pub(super) teams: Vec<Team>,
 }
@@ -269,8 +269,10 @@ pub(crate) fn payer_statement(
         _ => payer_month(view.judged(), payer, month),
     }?;
     let contact = names::contact(view.judged(), month, &figures);
+    let may_reach_team =
+        !figures.rows.is_empty() || figures.lines.iter().any(|line| line.paid_by.is_some());
     let is_erased = match payer {
-        Payer::Member(id) if !figures.rows.is_empty() => {
+        Payer::Member(id) if may_reach_team => {
             query::user(view.store, id).is_none_or(|user| user.status == UserStatus::Erased)
         }
         _ => false,
