@@ -1,6 +1,6 @@
 //! Request and response bodies of prices, and of the settings of invoices.
 
-use mesto_booking::model::statements::prices::{InvoicingChange, MAX_DUE_DAYS, Price};
+use mesto_booking::model::statements::prices::{InvoicingChange, MAX_DUE_DAYS, Price, PricePeriod};
 use mesto_booking::values::money::Currency;
 use mesto_booking::values::month::Month;
 use mesto_service::Failure;
@@ -13,7 +13,15 @@ use crate::memberships::wire::dates::text_of;
 use crate::spaces::wire::given;
 use crate::wire::Fields;
 
-/// The price of a code from a month on. A text that is left out stays as it is, and `null` removes it.
+/// What the price of a room or a desk is for: an `hour` of an outside customer, or a `month` of a member that it is assigned to. Lines in the other unit then have no price.
+#[derive(Debug, Clone, Copy, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum PricePeriodBody {
+    Hour,
+    Month,
+}
+
+/// The price of a code from a month on. An optional field that is left out stays as it is, and `null` removes it.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct NewPrice {
@@ -24,6 +32,10 @@ pub struct NewPrice {
     #[serde(default)]
     #[schema(example = "2027-03")]
     pub from: Option<String>,
+    /// With `null`, the amount is for whatever unit a line has.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = Option<PricePeriodBody>)]
+    pub per: Option<Option<PricePeriodBody>>,
     /// The text of its invoice lines.
     #[serde(default, deserialize_with = "given")]
     #[schema(value_type = Option<String>, max_length = 100)]
@@ -48,6 +60,8 @@ pub struct PriceBody {
     /// Net, as a decimal string.
     #[schema(example = "190.00")]
     pub amount: String,
+    /// `null` if the amount is for whatever unit a line has.
+    pub per: Option<PricePeriodBody>,
     /// The text of its invoice lines.
     pub description: Option<String>,
     /// The code of its account.
@@ -90,6 +104,24 @@ pub struct InvoicingBody {
     pub from: String,
 }
 
+impl From<PricePeriodBody> for PricePeriod {
+    fn from(period: PricePeriodBody) -> Self {
+        match period {
+            PricePeriodBody::Hour => Self::Hour,
+            PricePeriodBody::Month => Self::Month,
+        }
+    }
+}
+
+impl From<PricePeriod> for PricePeriodBody {
+    fn from(period: PricePeriod) -> Self {
+        match period {
+            PricePeriod::Hour => Self::Hour,
+            PricePeriod::Month => Self::Month,
+        }
+    }
+}
+
 impl NewPrice {
     pub fn parse(self, code: &str) -> Result<PriceRequest, Failure> {
         let mut fields = Fields::new();
@@ -100,10 +132,12 @@ impl NewPrice {
         let tax = nullable(&mut fields, "/tax", self.tax);
 
         let amount = self.amount;
+        let per = self.per.map(|period| period.map(PricePeriod::from));
         fields.finish(code.map(|code| PriceRequest {
             code,
             amount,
             from,
+            per,
             description,
             account,
             tax,
@@ -156,6 +190,7 @@ impl PriceBody {
             code: price.code.to_string(),
             from: price.from.to_string(),
             amount: currency.text(price.amount),
+            per: price.per.map(PricePeriodBody::from),
             description: text_of(price.description.as_ref()),
             account: text_of(price.account.as_ref()),
             tax: text_of(price.tax.as_ref()),

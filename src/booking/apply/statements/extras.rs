@@ -20,8 +20,12 @@ use crate::values::month::Month;
 impl Applier<'_> {
     pub(super) fn record_extra(&mut self, new: NewExtra) -> Result<Extra, Refusal> {
         self.require_pass_giver()?;
-        if let Buyer::Booking(id) = new.buyer {
-            self.require_staff_of(own_booking(self.store, self.actor, id)?.space)?;
+        let space = match new.buyer {
+            Buyer::Booking(id) => Some(own_booking(self.store, self.actor, id)?.space),
+            Buyer::User(_) | Buyer::Team(_) => None,
+        };
+        if let Some(space) = space {
+            self.require_staff_of(space)?;
         }
         let (payer, _) = extras::payer_of(self.store, new.buyer)?;
 
@@ -40,6 +44,7 @@ impl Applier<'_> {
             code: new.code,
             quantity: new.quantity,
             dates: new.dates,
+            space: space.filter(|_| matches!(payer, Payer::Customer(_))),
         };
         if extras::sold_in(self.store, payer, extra.listed_in()).len() >= MAX_EXTRAS {
             return Err(Refusal::Invalid(Invalid::Extras));
@@ -136,6 +141,9 @@ impl Applier<'_> {
     fn extra_to_change(&self, id: ExtraId) -> Result<Extra, Refusal> {
         self.require_pass_giver()?;
         let extra = keys::EXTRA.get(self.store, id).ok_or(Refusal::NotFound(RecordKind::Extra))?;
+        if let Some(space) = extra.space {
+            self.require_staff_of(space)?;
+        }
 
         let buyer = match (extra.dates, extra.payer) {
             (ExtraDates::Monthly { .. }, Payer::Member(user)) => Buyer::User(user),

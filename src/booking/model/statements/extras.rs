@@ -3,7 +3,7 @@
 use super::line::Payer;
 use crate::values::calendar::LocalDate;
 use crate::values::format::Since;
-use crate::values::ids::{BookingId, ExtraId, TeamId, UserId};
+use crate::values::ids::{BookingId, ExtraId, SpaceId, TeamId, UserId};
 use crate::values::month::Month;
 use crate::values::text::{Code, Title};
 use serde::{Deserialize, Serialize};
@@ -26,6 +26,8 @@ pub struct Extra {
     /// In hundredths.
     pub quantity: u32,
     pub dates: ExtraDates,
+    /// For an outside customer: the space of their booking, whose staff may remove it.
+    pub space: Option<SpaceId>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -3,6 +3,7 @@
 //! No line stores its price. A closed month keeps its amounts because its prices cannot change, and
 //! a price that it lacks can still be filled in.
 
+use super::line::Item;
 use crate::values::format::Since;
 use crate::values::money::{Amount, Currency};
 use crate::values::month::Month;
@@ -23,16 +24,39 @@ pub struct Price {
     /// It holds until the next price of its code.
     pub from: Month,
     pub amount: Amount,
+    /// `None` if the amount is for whatever unit a line has.
+    pub per: Option<PricePeriod>,
     pub description: Option<Title>,
     /// The account and the tax rate, as the owner's accounting program names them.
     pub account: Option<Code>,
     pub tax: Option<Name>,
 }
 
+/// What the price of a place is for. Its one code is on lines in both units: the months of a member
+/// that it is assigned to, and the hours of an outside customer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum PricePeriod {
+    Hour,
+    Month,
+}
+
 impl Price {
+    /// Whether it is a price for the lines of this item. A month's rent is none for an hour.
+    #[must_use]
+    pub fn applies_to(&self, item: Item) -> bool {
+        match item {
+            Item::OutsideGuest => self.per != Some(PricePeriod::Month),
+            Item::AssignedDesk(_) => self.per != Some(PricePeriod::Hour),
+            // The line has the code of the whole pass, and counts the days or hours beyond it.
+            Item::PassUsed(_) => false,
+            _ => true,
+        }
+    }
+
     /// Whether it has the amount of `old`, and each text that `old` has.
     pub(crate) fn only_adds_to(&self, old: &Price) -> bool {
         self.amount == old.amount
+            && self.per == old.per
             && (old.description.is_none() || self.description == old.description)
             && (old.account.is_none() || self.account == old.account)
             && (old.tax.is_none() || self.tax == old.tax)

@@ -23,10 +23,15 @@ pub fn eventful_months(store: &dyn Store, current: Month) -> BTreeSet<Month> {
 }
 
 impl PriceList {
+    /// Only the settings of invoices.
+    #[must_use]
+    pub fn without_prices(store: &dyn Store) -> PriceList {
+        PriceList { invoicing: keys::INVOICING.get_or_default(store), ..PriceList::default() }
+    }
+
     #[must_use]
     pub fn get(store: &dyn Store) -> PriceList {
-        let mut list =
-            PriceList { invoicing: keys::INVOICING.get_or_default(store), ..PriceList::default() };
+        let mut list = PriceList::without_prices(store);
         for price in keys::PRICE.all(store) {
             list.prices.entry(price.code.clone()).or_default().insert(price.from, price);
         }
@@ -64,6 +69,9 @@ impl PriceList {
     fn cost(&self, month: Month, line: &Line, numerator: i64, denominator: i64) -> Option<Cost> {
         let own_month = line.corrects.unwrap_or(month);
         let price = self.price(line.code.as_ref()?, own_month)?;
+        if !price.applies_to(line.item) {
+            return None;
+        }
 
         // Nothing converts a correction of a month that had another currency.
         let currency = self.currency(month);

@@ -8,6 +8,7 @@ use axum::{extract::Path, response::Response};
 use maud::{Markup, html};
 use mesto_api::wire::Fields;
 use mesto_booking::model::spaces::layout::DeskKind;
+use mesto_booking::model::statements::prices::PricePeriod;
 use mesto_booking::values::ids::DeskId;
 use mesto_service::use_cases::memberships::assignments::AssignmentRequest;
 use mesto_service::use_cases::review::Reviewed;
@@ -43,13 +44,16 @@ pub(super) fn fold(view: &PlaceView<'_>) -> Markup {
     };
 
     let draft = Draft::new(ctx, view.sent(FOLD));
+    let usual = if place.kind() == DeskKind::Room { PricePeriod::Hour } else { PricePeriod::Month };
     let action = format!("{}/price", super::path(whole.space.details.slug.as_str(), place.id));
     let content = html! {
         form.stack method="post" action=(action) data-send {
             (ctx.hidden_fields())
             (alert(ctx, draft.problem()))
-            (price_fields::field(ctx, draft, ("", "price-net"), code))
-            p.hint { (ctx.locale.t("price-of-place")) }
+            div.columns {
+                (price_fields::field(ctx, draft, ("", "price-net"), code))
+                (price_fields::period_field(ctx, draft, code, usual))
+            }
             (dates::code_field(ctx, draft, ("code", "invoice-code"), code))
             (view.buttons(&html! {}))
         }

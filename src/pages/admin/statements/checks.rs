@@ -27,6 +27,8 @@ pub(super) struct Checks<'a> {
     statement: &'a Statement,
     /// By code, with the earliest month that needs its price.
     without_price: BTreeMap<&'a Code, (Month, Invoices<'a>)>,
+    /// Likewise, where a code has a price, but for another unit or in another currency.
+    priced_in_other_unit: BTreeMap<&'a Code, (Month, Invoices<'a>)>,
     without_code: Invoices<'a>,
     without_number: Invoices<'a>,
     /// Accounting programs find a customer by name, and would merge these.
@@ -58,10 +60,16 @@ impl<'a> Checks<'a> {
         let corrections =
             statement.lines().filter_map(|(it, line)| Some((it, line, line.corrects?)));
 
+        let is_code_priced = |line: &Line| {
+            let month = line.corrects.unwrap_or(statement.month);
+            line.code.as_ref().is_some_and(|code| statement.prices.price(code, month).is_some())
+        };
+
         let priced: &[_] = if has_prices { &due } else { &[] };
         Self {
             statement,
-            without_price: without_price(statement.month, priced),
+            without_price: unpriced(statement.month, priced, |line| !is_code_priced(line)),
+            priced_in_other_unit: unpriced(statement.month, priced, is_code_priced),
             without_code: due.iter().copied().filter(lacks_code).collect(),
             without_number: due.iter().copied().filter(lacks_number).collect(),
             namesakes: namesakes(priced),
@@ -73,7 +81,7 @@ impl<'a> Checks<'a> {
     /// The warnings in the form that closes the month.
     pub(super) fn before_closing(&self, locale: &Locale) -> Markup {
         let counts = [
-            ("statement-without-price", self.without_price.len()),
+            ("statement-without-price", self.without_price.len() + self.priced_in_other_unit.len()),
             ("statement-without-code", self.without_code.len()),
             ("statement-without-number", self.without_number.len()),
         ];
@@ -116,6 +124,13 @@ impl<'a> Checks<'a> {
             let names = named(locale, invoices, |_| None);
             let action = html! { a href=(link) { (locale.t("check-set-price")) } };
             rows.push(row(&title, &names, &action));
+        }
+
+        for (code, (_, invoices)) in &self.priced_in_other_unit {
+            let title = locale.t_with("check-other-unit", &[("code", code.as_str().into())]);
+            let names = named(locale, invoices, |invoice| Some(payers::path(month, invoice)));
+            let details = html! { (names) " · " (locale.t("check-other-unit-why")) };
+            rows.push(row(&title, &details, &html! {}));
         }
 
         let to_statement = |invoice: &Invoice<'_>| Some(payers::path(month, invoice));
@@ -213,13 +228,15 @@ fn and_more(locale: &Locale, all: usize) -> Markup {
     }
 }
 
-fn without_price<'a>(
+/// The codes of some of the lines that have no price.
+fn unpriced<'a>(
     month: Month,
     invoices: &[&'a Invoice<'a>],
+    is_wanted: impl Fn(&Line) -> bool,
 ) -> BTreeMap<&'a Code, (Month, Invoices<'a>)> {
     let mut by_code = BTreeMap::<_, (Month, Invoices<'a>)>::new();
     for &invoice in invoices {
-        for line in invoice.unpriced() {
+        for line in invoice.unpriced().filter(|line| is_wanted(line)) {
             let Some(code) = line.code.as_ref() else { continue };
             let (earliest, payers) = by_code.entry(code).or_insert((month, Vec::new()));
             *earliest = line.corrects.unwrap_or(month).min(*earliest);

@@ -191,8 +191,9 @@ fn new_form(ctx: &PageContext, buyer: &NamedBuyer, extras: &Extras, sent: Sent<'
     let option = |code| {
         let price = prices.list.price_or_first(code, prices.current)?;
         let name = price.description.as_ref().map_or(code.as_str(), |text| text.as_str());
-        let amount = price_fields::in_words(ctx, prices, code).unwrap_or_default();
-        Some((code.to_string(), format!("{name} · {amount}")))
+        let amount = price_fields::in_words(ctx, prices, code).filter(|_| extras.shows_amounts);
+        let text = amount.map_or_else(|| name.to_owned(), |amount| format!("{name} · {amount}"));
+        Some((code.to_string(), text))
     };
     let mut options: Vec<(String, String)> = prices.list.prices.keys().filter_map(option).collect();
     sort_by_name(&mut options, |(_, text)| text.as_str());

@@ -4,6 +4,7 @@
 //! is typed without a code gets one, so an owner need not know what codes are.
 
 use maud::{Markup, html};
+use mesto_booking::model::statements::prices::PricePeriod;
 use mesto_booking::values::gate;
 use mesto_booking::values::text::Code;
 use mesto_service::shared::{money, text};
@@ -18,6 +19,15 @@ use crate::shared::{
     field::Field,
     form::{Form, NEXT_MONTH, TERMS_FROM},
 };
+
+/// The field that says what the price of a place is for.
+const PER: &str = "per";
+/// Its values, with their messages.
+const PERIODS: [(Option<PricePeriod>, &str, &str); 3] = [
+    (Some(PricePeriod::Hour), "hour", "price-for-hour"),
+    (Some(PricePeriod::Month), "month", "price-for-month"),
+    (None, "any", "price-for-any"),
+];
 
 /// Something in a form that can have a price.
 pub(in crate::admin) struct Priced {
@@ -58,18 +68,46 @@ pub(in crate::admin) fn field(
     draft.field(field, &present.unwrap_or_default())
 }
 
+/// The choice of what the price of a place is for. `usual` is chosen until `code` has a price.
+pub(in crate::admin) fn period_field(
+    ctx: &PageContext,
+    draft: Draft<'_>,
+    code: Option<&Code>,
+    usual: PricePeriod,
+) -> Markup {
+    let Some(prices) = ctx.service().prices_for_form().ok().filter(|_| are_offered(ctx)) else {
+        return html! {};
+    };
+
+    let price = code.and_then(|code| prices.list.price(code, prices.current));
+    let present = price.map_or(Some(usual), |price| price.per);
+    let chosen = PERIODS.iter().find(|(period, ..)| *period == present).map_or("", |it| it.1);
+
+    // One amount for both is rarely meant, so it is only listed for a price that is saved so.
+    let offered = PERIODS.iter().filter(|(period, ..)| period.is_some() || present.is_none());
+    let options = offered.map(|(_, value, message)| ((*value).to_owned(), ctx.locale.t(message)));
+    draft.choice(PER, &ctx.locale.t("price-for"), options, chosen)
+}
+
 pub(super) fn amount_field(name: &str, label: String) -> Field {
     Field::text(name, label).attribute("inputmode", "decimal")
 }
 
-/// The price that a code has this month, such as "€150.00".
+/// The price that a code has this month, such as "€150.00" or "€40.00 an hour".
 pub(in crate::admin) fn in_words(
     ctx: &PageContext,
     prices: &Prices,
     code: &Code,
 ) -> Option<String> {
     let price = prices.list.price(code, prices.current)?;
-    Some(ctx.locale.money(price.amount, prices.list.currency(prices.current)))
+    let amount = ctx.locale.money(price.amount, prices.list.currency(prices.current));
+    Some(match price.per {
+        Some(PricePeriod::Hour) => ctx.locale.t_with("price-an-hour", &[("amount", amount.into())]),
+        Some(PricePeriod::Month) => {
+            ctx.locale.t_with("price-a-month", &[("amount", amount.into())])
+        }
+        None => amount,
+    })
 }
 
 /// The next price that is planned for a code, such as "€160.00 from May 2027".
@@ -134,7 +172,8 @@ fn edit_of(
         return Ok(None);
     };
     let has_price = prices.list.price(&code, prices.current).is_some();
-    let is_edited = form.text(&name).trim() != form.text(&first(&name));
+    let is_edited =
+        [name.as_str(), PER].iter().any(|name| form.text(name).trim() != form.text(&first(name)));
 
     // Another code brings its own price, unless the owner has typed one.
     let Some(amount) = form.optional(&name).filter(|_| is_edited || !has_price) else {
@@ -152,10 +191,12 @@ fn edit_of(
 
     let is_new = !prices.list.prices.contains_key(&code);
     let description = priced.description.as_ref().filter(|_| is_new);
+    let period = PERIODS.iter().find(|(_, value, _)| *value == form.text(PER));
     Ok(Some(PriceRequest {
         code,
         amount,
         from: waits.then_some(month),
+        per: period.map(|(period, ..)| *period),
         description: description.map(|text| text::clean(text).parse().ok()),
         account: None,
         tax: None,

@@ -278,6 +278,7 @@ pub(crate) async fn set(admin_ctx: AdminContext, form: Form) -> PageResult {
         let price = NewPrice {
             amount: form.text("amount"),
             from: first_month(&form),
+            per: None,
             description: text("description"),
             account: text("account"),
             tax: text("tax"),

@@ -13,7 +13,7 @@ use mesto_booking::values::ids::{BookingId, ExtraId};
 use mesto_booking::values::month::Month;
 use mesto_booking::values::text::Code;
 
-use super::prices::Prices;
+use super::prices::{Prices, codes_of_plans_and_teams};
 use crate::shared::{Consistency, Failure, Indexed, ReadView, Staff, Write, boxed};
 use crate::use_cases::Service;
 use crate::use_cases::accounts::directory::{member_named, require_directory};
@@ -54,7 +54,10 @@ pub struct Extras {
     pub usual_date: LocalDate,
     /// Oldest first. A monthly one comes with the days for which it is owed.
     pub sold: Vec<(Extra, Option<Period>)>,
+    /// For the front desk, without those of plans and teams.
     pub prices: Prices,
+    /// Only administrators may be shown the amounts of the prices.
+    pub shows_amounts: bool,
 }
 
 impl Service {
@@ -80,11 +83,18 @@ impl Service {
             all.extend(months.flat_map(|month| extras::sold_in(view.store, payer, month)));
             all.sort_by_key(|extra| extra.id);
 
+            let shows_amounts = view.caller.is_none_or(|caller| caller.role == Role::Admin);
+            let mut prices = Prices::read(view);
+            if !shows_amounts {
+                let fees = codes_of_plans_and_teams(view.store);
+                prices.list.prices.retain(|code, _| !fees.contains(code));
+            }
+
             let sold = all.into_iter().map(|extra| {
                 let period = extras::period(view.store, &extra);
                 (extra, period)
             });
-            Ok(Extras { payer, name, usual_date, sold: sold.collect(), prices: Prices::read(view) })
+            Ok(Extras { payer, name, usual_date, sold: sold.collect(), prices, shows_amounts })
         };
         self.read(staff, consistency, reader).await?.transpose()
     }

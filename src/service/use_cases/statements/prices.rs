@@ -5,12 +5,12 @@ use std::collections::BTreeSet;
 use mesto_booking::model::statements::StatementCommand;
 use mesto_booking::model::statements::closed::ClosedMonths;
 use mesto_booking::model::statements::codes::Codes;
-use mesto_booking::model::statements::prices::{InvoicingChange, Price, PriceList};
-use mesto_booking::query;
+use mesto_booking::model::statements::prices::{InvoicingChange, Price, PriceList, PricePeriod};
 use mesto_booking::values::format::Since;
 use mesto_booking::values::money::Currency;
 use mesto_booking::values::month::Month;
 use mesto_booking::values::text::{Code, Name, Title};
+use mesto_booking::{Store, query};
 
 use crate::shared::{Admin, Consistency, Failure, Indexed, ReadView, Write, boxed, money};
 use crate::use_cases::Service;
@@ -26,7 +26,7 @@ pub struct Prices {
     pub first_open: Month,
 }
 
-/// A price to set. A text that is `None` stays as the code has it in that month.
+/// A price to set. A period or a text that is `None` stays as the code has it in that month.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct PriceRequest {
     pub code: Code,
@@ -34,6 +34,7 @@ pub struct PriceRequest {
     pub amount: String,
     /// See [`Prices::usual_first_month`].
     pub from: Option<Month>,
+    pub per: Option<Option<PricePeriod>>,
     pub description: Option<Option<Title>>,
     pub account: Option<Option<Code>>,
     pub tax: Option<Option<Name>>,
@@ -74,13 +75,20 @@ impl Prices {
     }
 
     fn price_for(&self, request: &PriceRequest) -> Result<Price, Failure> {
-        let PriceRequest { code, amount, from, description, account, tax } = request.clone();
+        let PriceRequest { code, amount, from, per, description, account, tax } = request.clone();
         let month = from.unwrap_or_else(|| self.usual_first_month(&code));
-        let amount = money::parse_price("/amount", &amount, self.currency_of(&code, month))
+
+        // A price that is filled in for a closed month is in the currency of that month.
+        let is_filled_in = month < self.first_open && self.list.price(&code, month).is_none();
+        let former =
+            Some(self.list.currency(month)).filter(|it| is_filled_in && it.code().is_some());
+        let currency = former.unwrap_or_else(|| self.currency_of(&code, month));
+        let amount = money::parse_price("/amount", &amount, currency)
             .map_err(|error| Failure::Fields(vec![error]))?;
 
-        // New texts for the same amount also reach its earlier months that are still open.
-        let same = self.list.price(&code, month).filter(|it| from.is_none() && it.amount == amount);
+        // New texts for the same amount belong to its price, from its first month that is open.
+        let listed = self.list.price_or_first(&code, month);
+        let same = listed.filter(|it| from.is_none() && it.amount == amount);
         let from = same.map_or(month, |price| price.from.max(self.first_open));
 
         let old = self.list.price_or_first(&code, from);
@@ -88,6 +96,7 @@ impl Prices {
             since: Since,
             from,
             amount,
+            per: per.unwrap_or_else(|| old?.per),
             description: description.unwrap_or_else(|| old?.description.clone()),
             account: account.unwrap_or_else(|| old?.account.clone()),
             tax: tax.unwrap_or_else(|| old?.tax.clone()),
@@ -172,12 +181,7 @@ impl Service {
         let read = self.read_as_admin(admin, |view| {
             let store = view.store;
             let mut all: BTreeSet<_> = PriceList::get(store).prices.into_keys().collect();
-
-            let of_plans = query::membership_plans(store).into_iter().map(|plan| plan.codes);
-            let of_teams = query::teams(store).into_iter().map(|team| team.codes);
-            for Codes { own, of_allowances } in of_plans.chain(of_teams).filter_map(|it| it.0) {
-                all.extend(own.into_iter().chain(of_allowances.into_values()));
-            }
+            all.extend(codes_of_plans_and_teams(store));
 
             for space in all_spaces(view) {
                 let desks = query::desks_of_space(store, space.id);
@@ -187,6 +191,18 @@ impl Service {
         });
         Ok(read.await?.value)
     }
+}
+
+/// The codes of all plans and teams, and of their allowances.
+pub(super) fn codes_of_plans_and_teams(store: &dyn Store) -> BTreeSet<Code> {
+    let of_plans = query::membership_plans(store).into_iter().map(|plan| plan.codes);
+    let of_teams = query::teams(store).into_iter().map(|team| team.codes);
+
+    let mut all = BTreeSet::new();
+    for Codes { own, of_allowances } in of_plans.chain(of_teams).filter_map(|it| it.0) {
+        all.extend(own.into_iter().chain(of_allowances.into_values()));
+    }
+    all
 }
 
 /// A code that is made from a name, such as `FLEX-10` from "Flex 10", and is not yet `taken`.

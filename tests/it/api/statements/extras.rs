@@ -116,3 +116,17 @@ async fn the_front_desk_sells_once_it_may_see_members() {
     club.change("settings", json!({"front_desk_sees_members": true})).await;
     assert_eq!(sell().await.body["date"], "2026-03-02");
 }
+
+#[tokio::test]
+async fn only_the_front_desk_of_its_space_removes_an_outside_customers_extra() {
+    let club = with_prices().await;
+    club.change("settings", json!({"front_desk_sees_members": true})).await;
+    club.app.create_space().await;
+    club.app.front_desk(&email("far"), "nevsky").await;
+
+    let booking = club.walk_in("gil", "03-10", (9, 11)).await;
+    let sale = club.sell(json!({"code": "LUNCH", "booking": booking})).await;
+    let removal = || other("DELETE", &format!("/api/v1/admin/sales/{sale}"));
+    assert_eq!(club.call("far", removal()).await.status, 403);
+    assert!(club.call("desk", removal()).await.status.is_success());
+}

@@ -3,7 +3,7 @@
 use serde_json::json;
 
 use crate::api::{
-    club::{Club, days, succeeded, with_overage},
+    club::{Club, days, email, succeeded, with_overage},
     fixture::{OPERATOR, get, other},
 };
 
@@ -120,4 +120,28 @@ async fn members_get_no_amounts() {
     let own = club.call("anna", get("/api/v1/me/statements/2026-03")).await;
     assert_eq!(own.body["lines"][0]["code"], "FLEX");
     assert!(!own.text.contains("amount"), "{}", own.text);
+}
+
+#[tokio::test]
+async fn a_new_text_for_a_planned_price_does_not_make_it_begin_earlier() {
+    let club = Club::new(&[]).await;
+    succeeded(club.try_price("FLEX", json!({"amount": "200", "from": "2026-06"})).await);
+    succeeded(club.try_price("FLEX", json!({"amount": "200", "account": "4400"})).await);
+
+    let prices = club.read("prices").await;
+    let [price] = prices["items"].as_array().unwrap().as_slice() else { panic!("{prices}") };
+    assert_eq!([&price["from"], &price["account"]], ["2026-06", "4400"]);
+}
+
+#[tokio::test]
+async fn a_price_that_a_closed_month_lacks_is_read_in_that_months_currency() {
+    let club = Club::new(&["anna"]).await;
+    club.change("invoicing", json!({"currency": "EUR"})).await;
+    club.sell(json!({"code": "LUNCH", "user": email("anna")})).await;
+    club.go_to("04-02", 9).await;
+    succeeded(club.close("03").await);
+    club.change("invoicing", json!({"currency": "JPY"})).await;
+
+    succeeded(club.try_price("LUNCH", json!({"amount": "12.50", "from": "2026-03"})).await);
+    assert_eq!(club.invoices("03").await, ["anna LUNCH 1 12.50"]);
 }

@@ -7,7 +7,7 @@ use mesto_booking::model::statements::StatementCommand;
 use mesto_booking::model::statements::extras::{Buyer, Extra, ExtraDates, NewExtra};
 use mesto_booking::model::statements::line::{Item, Payer};
 use mesto_booking::model::statements::prices::{
-    Invoicing, InvoicingChange, InvoicingHistory, Price,
+    Invoicing, InvoicingChange, InvoicingHistory, Price, PricePeriod,
 };
 use mesto_booking::values::calendar::LocalDate;
 use mesto_booking::values::format::{Added, Since};
@@ -31,6 +31,7 @@ fn prices_and_extras_keep_their_bytes() {
         code: code.clone(),
         from,
         amount: Amount(10_500),
+        per: Some(PricePeriod::Month),
         description: "Locker".parse().ok(),
         account: "200".parse().ok(),
         tax: "VAT".parse().ok(),
@@ -50,7 +51,16 @@ fn prices_and_extras_keep_their_bytes() {
     let name = price.description.clone();
     golden.pin(
         "extra",
-        Extra { since: Since, id, payer, code: code.clone(), name, quantity: 150, dates },
+        Extra {
+            since: Since,
+            id,
+            payer,
+            code: code.clone(),
+            name,
+            quantity: 150,
+            dates,
+            space: None,
+        },
     );
     golden.pin("items", vec![Item::Extra(Since, id), Item::MonthlyExtra(Since, id)]);
 

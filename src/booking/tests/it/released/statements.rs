@@ -164,6 +164,7 @@ pub(crate) fn world_with_prices() -> World {
         code: code.clone(),
         from,
         amount: Amount(10_000),
+        per: None,
         description: "Locker".parse().ok(),
         account: None,
         tax: None,
