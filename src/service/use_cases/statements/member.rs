@@ -45,10 +45,13 @@ impl Service {
         let first = self.read_own(caller, consistency, |view| {
             let team = query::managed_team(view.store, caller.actor());
             let payers = team.map(Payer::Team).into_iter().chain([Payer::Member(caller.user)]);
-            let statement = Statement {
+            let mut statement = Statement {
                 entries: payers.filter_map(|payer| payer_statement(view, payer, month)).collect(),
                 ..Statement::empty(view, month)
             };
+
+            // A member sees for which days a fee is owed, but no amounts.
+            statement.apply_prices(PriceList::without_prices(view.store));
             (statement, team.map(|team| people_of(view, team)).unwrap_or_default())
         });
         let Indexed { value: (mut statement, mut colleagues), index } = first.await?;
