@@ -4,6 +4,7 @@ use serde_json::json;
 
 use super::{
     admin::admin,
+    browser::Browser,
     review::undo_of,
     statements::{id_of, page_of},
 };
@@ -74,6 +75,40 @@ async fn a_room_gets_its_price_on_its_page() {
     let form = root.open(&page).await.form(&format!("{page}/price"));
     root.save(&form.fill("price", "40")).await;
     assert_eq!(club.invoices("03").await[2], "gil R 2 40.00");
+}
+
+#[tokio::test]
+async fn a_monthly_rent_is_never_charged_for_each_hour() {
+    let (club, _) = with_overage_day().await;
+    club.walk_in("gil", "03-10", (9, 11)).await;
+
+    let mut root = admin(&club.app).await;
+    let page = format!("/admin/spaces/berlin/places/{}", club.room);
+    let action = format!("{page}/price");
+    let form = root.open(&page).await.form(&action);
+    root.save(&form.fill("price", "900").fill("per", "month")).await;
+
+    assert_eq!(club.invoices("03").await[2], "gil R 2");
+    let words = root.open("/admin/statement").await.words();
+    assert!(words.contains("The price of R is for another unit"), "{words}");
+
+    let form = root.open(&page).await.form(&action);
+    root.save(&form.fill("per", "hour")).await;
+    assert_eq!(club.invoices("03").await[2], "gil R 2 900.00");
+}
+
+#[tokio::test]
+async fn an_hourly_price_is_never_the_rent_of_a_month() {
+    let (club, _) = with_overage_day().await;
+    club.set_desk(&club.desk, json!({"assigned_to": email("anna"), "code": "DESK"})).await;
+    let has_line = async |line: &str| club.invoices("03").await.iter().any(|it| it == line);
+
+    succeeded(club.try_price("DESK", json!({"amount": "5", "per": "hour"})).await);
+    club.price("DESK", "6").await;
+    assert!(has_line("anna DESK 1").await);
+
+    succeeded(club.try_price("DESK", json!({"amount": "200", "per": "month"})).await);
+    assert!(has_line("anna DESK 1 200.00").await);
 }
 
 #[tokio::test]
@@ -167,4 +202,41 @@ async fn a_ticket_that_is_sold_today_pays_for_yesterdays_visit() {
     root.submit(&form).await;
     assert_eq!(club.lines_with("03", "over").await, [""; 0]);
     assert_eq!(club.lines_with("03", "pass_used").await, ["anna pass_used 1"]);
+}
+
+#[tokio::test]
+async fn the_front_desk_sells_extras_without_seeing_fees_or_amounts() {
+    let (club, _) = with_overage_day().await;
+    club.change("settings", json!({"front_desk_sees_members": true})).await;
+    club.add_priced_plan("SPECIAL", "4200").await;
+    club.price("LUNCH", "8").await;
+
+    let mut desk = Browser::signed_in_as(&club.app, &email("desk")).await;
+    let page = desk.open(&format!("/admin/extras?user={}", email("anna"))).await;
+    assert!(page.text.contains("LUNCH"));
+    assert!(!page.text.contains("SPECIAL") && !page.text.contains('€'));
+}
+
+#[tokio::test]
+async fn a_new_plan_offers_no_undo_that_would_only_remove_its_price() {
+    let (club, _) = with_overage_day().await;
+    let mut root = admin(&club.app).await;
+    let form = root.open("/admin/plans").await.form("/admin/plans");
+    let saved = root.save(&form.fill("name", "Flex").fill("price", "190")).await;
+    let words = root.follow(&saved).await.words();
+    assert!(words.contains("€190.00") && !words.contains("Undo"), "{words}");
+}
+
+#[tokio::test]
+async fn a_member_is_not_told_that_prorated_days_are_free() {
+    let (club, _) = with_overage_day().await;
+    club.change("invoicing", json!({"prorate": true})).await;
+    club.add_priced_plan("FLEX", "310").await;
+    club.set("anna", json!({"plan": "FLEX", "plan_from": "2026-04-11"})).await;
+    club.go_to("04-20", 9).await;
+
+    let mut anna = Browser::signed_in_as(&club.app, &email("anna")).await;
+    let words = anna.open("/membership?month=2026-04").await.words();
+    assert!(words.contains("10 of 30 days") && !words.contains("not counted"), "{words}");
+    assert!(!words.contains('€'), "{words}");
 }

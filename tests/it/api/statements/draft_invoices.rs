@@ -3,8 +3,8 @@
 use serde_json::json;
 
 use super::{cells, rows};
-use crate::api::club::{Club, email, hours, succeeded, with_overage};
-use crate::api::fixture::patch;
+use crate::api::club::{Club, days, email, hours, succeeded, with_overage};
+use crate::api::fixture::{OPERATOR, delete, patch};
 
 const GUIDE: &str = include_str!("../../../../docs/guide/invoicing/2026-03.csv");
 
@@ -43,6 +43,31 @@ async fn the_default_plan_is_owed_between_two_pauses() {
     pause(&club, "anna", "05-05", "05-10").await;
     pause(&club, "anna", "05-20", "06-05").await;
     assert_eq!(club.invoices("05").await, ["anna LITE 1 4.00", "anna LITE 1 9.00"]);
+}
+
+#[tokio::test]
+async fn the_default_plan_is_owed_from_joining_until_a_pause() {
+    // Anna joins on 2 March.
+    let club = prorating(&["anna"]).await;
+    club.change("settings", json!({"default_plan": "LITE"})).await;
+    pause(&club, "anna", "03-20", "04-30").await;
+    assert_eq!(club.invoices("03").await, ["anna LITE 1 18.00"]);
+}
+
+#[tokio::test]
+async fn a_day_beyond_a_pass_does_not_cost_another_pass() {
+    let club = prorating(&["anna"]).await;
+    club.plan("anna", &[days(0, "desk")]).await;
+    let mut pass = with_overage(days(1, "desk"));
+    pass["code"] = "FLEX".into();
+    club.pass("anna", pass).await;
+    for date in ["03-09", "03-10"] {
+        club.book("anna", &club.desk, date, (9, 10)).await;
+    }
+
+    let mut lines = club.invoices("03").await;
+    lines.retain(|line| line.contains("FLEX"));
+    assert_eq!(lines, ["anna FLEX 1", "anna FLEX 1 310.00"]);
 }
 
 #[tokio::test]
@@ -119,6 +144,31 @@ async fn a_correction_goes_to_whoever_has_paid_for_its_month() {
         club.invoices("05").await,
         ["Acme Ltd LITE 1 31.00", "anna FLEX 1 310.00", "boris FLEX 1 310.00"]
     );
+}
+
+#[tokio::test]
+async fn a_company_also_pays_the_correction_of_a_month_without_lines() {
+    let club = with_company().await;
+    club.set("anna", json!({"plan": null})).await;
+    club.go_to("05-02", 9).await;
+    succeeded(club.close("04").await);
+
+    club.change("teams/Acme", json!({"pays_for_members": false})).await;
+    club.sell(json!({"code": "LITE", "user": email("anna"), "date": "2026-04-20"})).await;
+    assert_eq!(club.invoices("05").await, ["Acme LITE 1 31.00", "boris FLEX 1 310.00"]);
+}
+
+#[tokio::test]
+async fn a_companys_invoice_does_not_name_an_erased_member() {
+    let club = with_company().await;
+    club.change("settings", json!({"invoice_names_days": 90})).await;
+    club.go_to("04-20", 9).await;
+    let erase = delete(&format!("/api/v1/admin/users/{}", email("anna")));
+    assert!(club.app.send(erase.token(OPERATOR)).await.status.is_success());
+
+    let file = club.file("invoices?month=2026-04").await;
+    assert_eq!(cells(&file, &["ContactName", "Code"]), ["Acme FLEX", "Acme FLEX"]);
+    assert!(file.contains("boris") && !file.contains("anna"), "{file}");
 }
 
 #[tokio::test]
