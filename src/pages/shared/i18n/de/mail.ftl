@@ -20,7 +20,7 @@ mail-ask-operator = Zuerst muss die Person handeln, die Ihre Server betreibt; si
 
 # The form
 mail-server = Mailserver
-mail-smtp-how = Jeder Mailserver ist geeignet. Ihr E-Mail-Anbieter nennt diese Angaben unter „SMTP“ oder „Postausgang“.
+mail-smtp-how = Ihr E-Mail-Anbieter nennt diese Angaben unter „SMTP“ oder „Postausgang“.
 mail-gmail-how = Gmail und Google Workspace brauchen ein App-Passwort, nicht Ihr übliches. Aktivieren Sie die 2-Faktor-Authentifizierung für das Konto und erstellen Sie eines unter
 mail-microsoft-how = Microsoft 365 schafft Passwörter für den Versand ab, daher verbinden Sie es als App (OAuth). Ein Administrator Ihres Microsoft 365 registriert die App einmalig.
 mail-microsoft-steps = So registrieren Sie die App

@@ -20,7 +20,7 @@ mail-ask-operator = The person who runs your servers must act first; see above.
 
 # The form
 mail-server = Mail server
-mail-smtp-how = Any mail server works. Your email provider lists these details under “SMTP” or “outgoing mail”.
+mail-smtp-how = Your email provider lists these details under “SMTP” or “outgoing mail”.
 mail-gmail-how = Gmail and Google Workspace need an app password, not your usual one. Turn on 2-Step Verification for the account, then create one at
 mail-microsoft-how = Microsoft 365 is retiring passwords for sending, so you connect it as an app (OAuth). An administrator of your Microsoft 365 registers the app once.
 mail-microsoft-steps = How to register the app

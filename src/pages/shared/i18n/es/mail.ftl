@@ -20,7 +20,7 @@ mail-ask-operator = Primero debe actuar quien administra sus servidores; véase 
 
 # The form
 mail-server = Servidor de correo
-mail-smtp-how = Sirve cualquier servidor de correo. Su proveedor indica estos datos en «SMTP» o «correo saliente».
+mail-smtp-how = Su proveedor indica estos datos en «SMTP» o «correo saliente».
 mail-gmail-how = Gmail y Google Workspace necesitan una contraseña de aplicación, no la habitual. Active la verificación en dos pasos en la cuenta y cree una en
 mail-microsoft-how = Microsoft 365 está retirando las contraseñas para enviar, así que se conecta como aplicación (OAuth). Un administrador de su Microsoft 365 la registra una sola vez.
 mail-microsoft-steps = Cómo registrar la aplicación

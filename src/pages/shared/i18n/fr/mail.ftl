@@ -20,7 +20,7 @@ mail-ask-operator = La personne qui gère vos serveurs doit d’abord intervenir
 
 # The form
 mail-server = Serveur de messagerie
-mail-smtp-how = Tout serveur de messagerie convient. Votre fournisseur indique ces informations sous « SMTP » ou « courrier sortant ».
+mail-smtp-how = Votre fournisseur indique ces informations sous « SMTP » ou « courrier sortant ».
 mail-gmail-how = Gmail et Google Workspace exigent un mot de passe d’application, et non votre mot de passe habituel. Activez la validation en deux étapes du compte, puis créez-en un sur
 mail-microsoft-how = Microsoft 365 abandonne les mots de passe pour l’envoi : la connexion passe par une application (OAuth). Un administrateur de votre Microsoft 365 l’inscrit une seule fois.
 mail-microsoft-steps = Comment inscrire l’application
