@@ -18,7 +18,7 @@ async function confirm(page) {
 }
 
 export const alone = {
-  async "invoices: from a price to a company's draft invoice"() {
+  async "from a price to a company's draft invoice"() {
     const admin = await token(ADMIN);
     const call = (method, path, body) => api(method, `/admin/${path}`, { token: admin, body });
     const plan = await call("POST", "plans", { name: PLAN });

@@ -129,7 +129,9 @@ async fn a_new_text_for_a_planned_price_does_not_make_it_begin_earlier() {
     succeeded(club.try_price("FLEX", json!({"amount": "200", "account": "4400"})).await);
 
     let prices = club.read("prices").await;
-    let [price] = prices["items"].as_array().unwrap().as_slice() else { panic!("{prices}") };
+    let [price] = prices["items"].as_array().expect("a list").as_slice() else {
+        panic!("{prices}")
+    };
     assert_eq!([&price["from"], &price["account"]], ["2026-06", "4400"]);
 }
 

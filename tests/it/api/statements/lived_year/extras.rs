@@ -48,7 +48,8 @@ impl Extras {
                 let date = *rng.pick(&days_of(month));
                 let entered = if is_late { month.last_of_month() + 9.days() } else { date };
                 let hundredths = *rng.pick(&[50, 100, 225, 1_200]);
-                sales.push(Sale { buyer: *rng.pick(&buyers), date, hundredths, entered });
+                let buyer = *rng.pick(&buyers);
+                sales.push(Sale { buyer, date, hundredths, entered });
             }
         }
         Self(sales)
