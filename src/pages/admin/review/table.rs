@@ -224,6 +224,8 @@ fn figures(locale: &Locale, line: &Line) -> Markup {
         } @else if line.corrects.is_some() {
             (lines::signed(locale, line, line.used)) ", " (locale.t("statement-overage")) " "
             (lines::signed(locale, line, line.overage))
+        } @else if line.owed.is_some_and(|owed| owed.part.is_some()) {
+            // A prorated fee is for days, which its remarks name.
         } @else if line.unit.is_none() {
             (locale.t_with("review-month-count", &[("count", line.used.into())]))
         } @else {

@@ -277,7 +277,8 @@ fn row(
 
 /// Such as "3 × Resident · G-12 +2 h".
 fn summary(locale: &Locale, invoice: &Invoice<'_>) -> Markup {
-    let mut counted: Vec<(String, usize)> = Vec::new();
+    // In hundredths.
+    let mut counted: Vec<(String, i64)> = Vec::new();
     for (_, line, _) in invoice.owed() {
         let name = match line.item {
             _ if line.corrects.is_some() => locale.t("statement-correction"),
@@ -290,15 +291,18 @@ fn summary(locale: &Locale, invoice: &Invoice<'_>) -> Markup {
             // Overage follows as one sum.
             _ => continue,
         };
+
+        let is_sold = line.item.is_extra() && line.corrects.is_none();
+        let quantity = if is_sold { line.used } else { 100 };
         match counted.iter_mut().find(|(known, _)| *known == name) {
-            Some((_, count)) => *count += 1,
-            None => counted.push((name, 1)),
+            Some((_, count)) => *count += quantity,
+            None => counted.push((name, quantity)),
         }
     }
 
     let named = counted.iter().take(MAX_SUMMARISED).map(|(name, count)| match count {
-        1 => name.clone(),
-        _ => format!("{count} × {name}"),
+        100 => name.clone(),
+        _ => format!("{} × {name}", locale.hundredths(*count)),
     });
     let overage = Overage::of(invoice.owed().map(|(_, line, _)| line));
     html! {

@@ -121,7 +121,7 @@ fn is_exact(cost: Cost, quantity: i64) -> bool {
     i128::from(cost.unit_amount.0) * i128::from(quantity) == i128::from(cost.amount.0) * 100
 }
 
-/// What a line is for. Only the owner's own words name it, so it is in their language.
+/// What a line is for. The owner's own words name it, so it is in their language.
 fn subject(line: &Line, price: Option<&Price>) -> String {
     let described = price.and_then(|price| price.description.clone()).map(String::from);
     match (line.item, described, &line.note) {
@@ -130,7 +130,22 @@ fn subject(line: &Line, price: Option<&Price>) -> String {
         }
         (_, Some(text), _) => text,
         (_, None, Some(name)) => name.clone(),
-        (_, None, None) => line.code.as_ref().map_or(line.item.name(), Code::as_str).to_owned(),
+        (_, None, None) => line.code.as_ref().map_or(unnamed(line.item), Code::as_str).to_owned(),
+    }
+}
+
+/// The subject of a line for which the owner has given no word at all.
+const fn unnamed(item: Item) -> &'static str {
+    match item {
+        Item::Team | Item::Plan => "Monthly fee",
+        Item::TeamAllowance | Item::PlanAllowance | Item::TeamShare(_) => {
+            "Use beyond the allowance"
+        }
+        Item::PassGiven(_) => "Pass",
+        Item::PassUsed(_) => "Use beyond the pass",
+        Item::AssignedDesk(_) => "Assigned desk",
+        Item::Unlimited | Item::Guests | Item::OutsideGuest => "Booked hours",
+        Item::Extra(..) | Item::MonthlyExtra(..) => "Extra",
     }
 }
 
