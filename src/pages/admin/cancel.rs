@@ -13,6 +13,7 @@ use super::{
     context::StaffContext,
     form_problem,
     layout::{Section, page},
+    statements::extras,
     undo::{self, StaffAction},
 };
 use crate::{
@@ -56,13 +57,15 @@ async fn confirmation_page(
     back: &str,
     sent: Option<(&Form, &Problem)>,
 ) -> PageResult {
-    let StaffContext { ctx, caller, .. } = staff_ctx;
+    let StaffContext { ctx, caller, staff, .. } = staff_ctx;
     let service = ctx.service();
     let id = booking_id(id)?;
     let read = read(|consistency| service.booking(caller, consistency, id)).await?;
     let shown = read.indexed.value;
     let user = service.whose(caller, &shown.details.booking)?;
     let listed = ListedBooking { shown, user };
+
+    let extras = extras::on_date_of(ctx, staff, id).await;
 
     let details = &listed.shown.details;
     let locale = &ctx.locale;
@@ -83,6 +86,7 @@ async fn confirmation_page(
                 dd { (ctx.interval(details.booking.interval, &details.time_zone)) }
             }
 
+            (extras)
             (alert(ctx, problem))
             @if listed.shown.status == BookingStatus::Cancelled {
                 p.lead { (locale.t("admin-done-cancelled")) }

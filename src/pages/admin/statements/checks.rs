@@ -80,9 +80,14 @@ impl<'a> Checks<'a> {
 
     /// The warnings in the form that closes the month.
     pub(super) fn before_closing(&self, locale: &Locale) -> Markup {
+        let without_code = if self.statement.prices.is_empty() {
+            "statement-without-code"
+        } else {
+            "statement-without-code-or-price"
+        };
         let counts = [
             ("statement-without-price", self.without_price.len() + self.priced_in_other_unit.len()),
-            ("statement-without-code", self.without_code.len()),
+            (without_code, self.without_code.len()),
             ("statement-without-number", self.without_number.len()),
         ];
         html! {

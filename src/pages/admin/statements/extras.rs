@@ -76,6 +76,31 @@ pub(super) fn booking_link(ctx: &PageContext, booking: BookingId) -> Markup {
     }
 }
 
+/// For the page that cancels a booking: what its payer has bought on its date, which stays owed.
+pub(in crate::admin) async fn on_date_of(
+    ctx: &PageContext,
+    staff: &Staff,
+    booking: BookingId,
+) -> Markup {
+    let buyer = NamedBuyer::Booking(booking);
+
+    // Not all staff may see extras, and not every booking has a payer.
+    let Ok(found) = ctx.service().extras(staff, Consistency::LOCAL, &buyer).await else {
+        return html! {};
+    };
+
+    let extras = found.value;
+    let sold = extras.sold.iter().map(|(extra, _)| extra);
+    let of_date: Vec<_> =
+        sold.filter(|extra| extra.dates == ExtraDates::Once(extras.usual_date)).collect();
+    html! {
+        @if !of_date.is_empty() {
+            p #extras { (ctx.locale.t("extras-stay")) " " a href=(path(&buyer)) { (ctx.locale.t("extras-manage")) } }
+            ul.rows { @for extra in of_date { li { (in_words(&ctx.locale, extra, None)) } } }
+        }
+    }
+}
+
 /// The card with a payer's running and latest extras. An owner who sells none does not see it.
 pub(in crate::admin) async fn card(
     ctx: &PageContext,

@@ -12,7 +12,7 @@ use mesto_booking::model::statements::prices::{MAX_DUE_DAYS, Price};
 use mesto_booking::values::month::Month;
 use mesto_booking::values::text::Code;
 use mesto_service::use_cases::review::Reviewed;
-use mesto_service::use_cases::statements::prices::{Prices, code_from};
+use mesto_service::use_cases::statements::prices::{PriceRequest, Prices, code_from};
 use mesto_service::{Failure, Service};
 
 use super::price_fields::{self, amount_field};
@@ -253,10 +253,24 @@ fn history_row(ctx: &PageContext, prices: &Prices, price: &Price) -> Markup {
     }
 }
 
-/// The month in the field `from`, as the API writes it.
-fn first_month(form: &Form) -> Option<String> {
-    let typed = form.optional("from")?;
+/// The month in a field, as the API writes it.
+pub(in crate::admin) fn month_in(form: &Form, name: &str) -> Option<String> {
+    let typed = form.optional(name)?;
     Some(typed_dates::month(&typed).map_or(typed, |month| month.to_string()))
+}
+
+/// Whether a new price would replace that of something with another name, or has a code that only
+/// differs from a listed one in its letter case.
+fn is_of_another_thing(prices: &Prices, request: &PriceRequest) -> bool {
+    let lowercase = request.code.as_str().to_lowercase();
+    let Some(old) = prices.list.price_or_first(&request.code, prices.current) else {
+        return prices.list.prices.keys().any(|code| code.as_str().to_lowercase() == lowercase);
+    };
+
+    let is_before_its_first =
+        request.from.is_some_and(|from| prices.list.price(&old.code, from).is_none());
+    let is_renamed = request.description.as_ref().is_some_and(|text| *text != old.description);
+    is_renamed && !is_before_its_first
 }
 
 pub(crate) async fn set(admin_ctx: AdminContext, form: Form) -> PageResult {
@@ -277,13 +291,16 @@ pub(crate) async fn set(admin_ctx: AdminContext, form: Form) -> PageResult {
         let text = |name| Some(form.optional(name)).filter(|it| it.is_some() || form.has(LISTED));
         let price = NewPrice {
             amount: form.text("amount"),
-            from: first_month(&form),
+            from: month_in(&form, "from"),
             per: None,
             description: text("description"),
             account: text("account"),
             tax: text("tax"),
         };
         let request = &price.parse(&code)?;
+        if !form.has(LISTED) && is_of_another_thing(&ctx.service().prices_for_form()?, request) {
+            return Err(Failure::field("/code", "has_price", "already has a price"));
+        }
 
         let change = |service: Arc<Service>| async move {
             service.set_price(admin, write, request).await.map(drop)
@@ -327,7 +344,7 @@ pub(crate) async fn change_settings(admin_ctx: AdminContext, form: Form) -> Page
             currency: form.optional("currency").filter(|_| is_sent("currency")),
             due_days: due_days.filter(|_| is_sent("due_days")).map(i64::from),
             prorate: is_sent("prorate").then(|| form.has("prorate")),
-            from: first_month(&form),
+            from: month_in(&form, "from"),
         };
         let (from, wanted) = patch.parse()?;
 

@@ -54,7 +54,7 @@ pub struct Extras {
     pub usual_date: LocalDate,
     /// Oldest first. A monthly one comes with the days for which it is owed.
     pub sold: Vec<(Extra, Option<Period>)>,
-    /// For the front desk, without those of plans and teams.
+    /// Without those of plans and teams.
     pub prices: Prices,
     /// Only administrators may be shown the amounts of the prices.
     pub shows_amounts: bool,
@@ -85,10 +85,8 @@ impl Service {
 
             let shows_amounts = view.caller.is_none_or(|caller| caller.role == Role::Admin);
             let mut prices = Prices::read(view);
-            if !shows_amounts {
-                let fees = codes_of_plans_and_teams(view.store);
-                prices.list.prices.retain(|code, _| !fees.contains(code));
-            }
+            let fees = codes_of_plans_and_teams(view.store);
+            prices.list.prices.retain(|code, _| !fees.contains(code));
 
             let sold = all.into_iter().map(|extra| {
                 let period = extras::period(view.store, &extra);
