@@ -1,9 +1,11 @@
 //! Request and response bodies of teams, and of the invitations to them.
 
 use mesto_booking::model::memberships::allowance::Unit;
+use mesto_booking::model::memberships::paying::PayingChange;
 use mesto_booking::model::memberships::team::{MAX_TEAM_ZONES, Team, TeamChange, TeamInvitation};
 use mesto_booking::model::statements::line::Overage;
 use mesto_booking::values::format::Added;
+use mesto_booking::values::month::Month;
 use mesto_booking::values::text::Name;
 use mesto_service::Failure;
 use mesto_service::use_cases::memberships::my_team::{MyTeam, TeamMember};
@@ -18,7 +20,7 @@ use super::{
 };
 use crate::{
     spaces::wire::given,
-    statements::wire::price::nullable,
+    statements::wire::price::{first_month, nullable},
     statements::wire::usage::{DaysByKindBody, MinutesByKindBody},
     wire::{Fields, show_utc},
 };
@@ -57,6 +59,10 @@ pub struct NewTeam {
     /// Whether its members' lines go on its invoice.
     #[serde(default)]
     pub pays_for_members: Option<bool>,
+    /// The first month for which `pays_for_members` holds. Without it, that is all open months.
+    #[serde(default)]
+    #[schema(example = "2027-03")]
+    pub pays_from: Option<String>,
     /// The email address on its invoices.
     #[serde(default)]
     #[schema(max_length = 254)]
@@ -95,9 +101,13 @@ pub struct TeamPatch {
     #[serde(default, deserialize_with = "given")]
     #[schema(value_type = Option<String>, max_length = 40)]
     pub customer_ref: Option<Option<String>>,
-    /// Whether its members' lines go on its invoice, in all open months.
+    /// Whether its members' lines go on its invoice.
     #[serde(default)]
     pub pays_for_members: Option<bool>,
+    /// The first month for which `pays_for_members` holds. Without it, that is all open months.
+    #[serde(default)]
+    #[schema(example = "2027-03")]
+    pub pays_from: Option<String>,
     /// The email address on its invoices; `null` for none.
     #[serde(default, deserialize_with = "given")]
     #[schema(value_type = Option<String>, max_length = 254)]
@@ -132,6 +142,9 @@ pub struct TeamBody {
     pub customer_ref: Option<String>,
     /// Whether its members' lines go on its invoice.
     pub pays_for_members: bool,
+    /// The first month for which that holds; left out if it holds for all.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub pays_from: Option<String>,
     /// The email address on its invoices; left out without one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub billing_email: Option<String>,
@@ -233,6 +246,7 @@ impl From<NewTeam> for TeamPatch {
             code: new.code.map(Some),
             customer_ref: new.customer_ref.map(Some),
             pays_for_members: new.pays_for_members,
+            pays_from: new.pays_from,
             billing_email: new.billing_email.map(Some),
         }
     }
@@ -258,6 +272,13 @@ impl TeamPatch {
             fields.check_length("/zones", zones.len(), 0..=MAX_TEAM_ZONES, why);
         }
 
+        let pays_from = first_month(&mut fields, "/pays_from", self.pays_from.as_deref());
+        if self.pays_from.is_some() && self.pays_for_members.is_none() {
+            fields.refuse("/pays_for_members", "missing_field", "is needed with `pays_from`");
+        }
+        let from = pays_from.unwrap_or(Month::FIRST);
+        let paying = self.pays_for_members.map(|pays| PayingChange { pays, from });
+
         let allowances = self.allowances.map(Option::unwrap_or_default);
         let codes =
             AllowanceTermsBody::codes(self.code.as_ref(), allowances.as_deref(), &mut fields);
@@ -266,7 +287,7 @@ impl TeamPatch {
             until: Added(fields.nullable_date("/until", self.until.as_ref())),
             codes: Added(Some(codes)),
             customer_ref: Added(fields.code("/customer_ref", self.customer_ref.as_ref())),
-            pays_for_members: Added(self.pays_for_members),
+            pays_for_members: Added(paying),
             billing_email: Added(nullable(&mut fields, "/billing_email", self.billing_email)),
             name: self.name.and_then(|name| fields.text("/name", &name)),
             allowances: allowances.map(|all| AllowanceTermsBody::parse_all(&all, &mut fields)),
@@ -279,6 +300,7 @@ impl TeamPatch {
 impl TeamBody {
     #[must_use]
     pub fn show(team: &Team) -> Self {
+        let paying = team.paying_months().latest();
         Self {
             id: team.id.to_string(),
             name: team.name.to_string(),
@@ -287,7 +309,8 @@ impl TeamBody {
             until: text_of(team.dates.and_then(|dates| dates.until)),
             code: text_of(team.codes.as_ref().and_then(|codes| codes.own.as_ref())),
             customer_ref: text_of(team.customer_ref.as_ref()),
-            pays_for_members: team.pays_for_members.is_some(),
+            pays_for_members: paying.pays,
+            pays_from: text_of(Some(paying.from).filter(|from| *from != Month::FIRST)),
             billing_email: text_of(team.billing_email.as_ref()),
             zones: team.zones.iter().map(ToString::to_string).collect(),
             members: team.members,

@@ -126,7 +126,7 @@ impl NewPrice {
     pub fn parse(self, code: &str) -> Result<PriceRequest, Failure> {
         let mut fields = Fields::new();
         let code = fields.text("/code", code);
-        let from = first_month(&mut fields, self.from.as_deref());
+        let from = first_month(&mut fields, "/from", self.from.as_deref());
         let description = nullable(&mut fields, "/description", self.description);
         let account = nullable(&mut fields, "/account", self.account);
         let tax = nullable(&mut fields, "/tax", self.tax);
@@ -160,15 +160,19 @@ impl InvoicingPatch {
         }
 
         let currency = self.currency.as_ref().and_then(|it| fields.parse("/currency", it.trim()));
-        let from = first_month(&mut fields, self.from.as_deref());
+        let from = first_month(&mut fields, "/from", self.from.as_deref());
         fields.finish(Some((from, InvoicingChange { currency, due_days, prorate: self.prorate })))
     }
 }
 
-fn first_month(fields: &mut Fields, typed: Option<&str>) -> Option<Month> {
+pub(crate) fn first_month(
+    fields: &mut Fields,
+    pointer: &str,
+    typed: Option<&str>,
+) -> Option<Month> {
     let month = typed?.trim().parse().ok();
     if month.is_none() {
-        fields.refuse("/from", "not_a_month", "must be a month from 1970-01 on, YYYY-MM");
+        fields.refuse(pointer, "not_a_month", "must be a month from 1970-01 on, YYYY-MM");
     }
     month
 }

@@ -61,6 +61,10 @@ impl Applier<'_> {
         };
 
         check_version(expected_version, old.version)?;
+        if let Some(paying) = change.pays_for_members.get() {
+            self.check_first_month(paying.from)?;
+        }
+
         let mut team = change.applied_to(old.clone()).map_err(Refusal::Invalid)?;
         if id.is_some() && team == old {
             return Ok(team);

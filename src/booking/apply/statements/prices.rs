@@ -25,7 +25,7 @@ impl Applier<'_> {
         month < ClosedMonths::get(self.store).first_untouched()
     }
 
-    fn check_first_month(&self, from: Month) -> Result<(), Refusal> {
+    pub(in crate::apply) fn check_first_month(&self, from: Month) -> Result<(), Refusal> {
         if from.number() > self.month().number() + MAX_MONTHS_AHEAD {
             return Err(Refusal::Invalid(Invalid::DateOutOfRange));
         }

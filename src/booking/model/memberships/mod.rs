@@ -8,6 +8,7 @@ pub mod counted_booking;
 pub mod dates;
 pub mod pass;
 pub mod pause;
+pub mod paying;
 pub mod plan;
 pub(crate) mod saved;
 pub(crate) mod settlement;

@@ -2,13 +2,14 @@
 
 use super::{
     allowance::{self, Allowance},
+    paying::{MAX_PAYING_CHANGES, PayingChange, PayingMonths},
     timeline::Period,
 };
 use crate::model::accounts::account::User;
 use crate::model::refusal::Invalid;
 use crate::model::statements::codes::{Codes, CodesChange};
 use crate::values::calendar::LocalDate;
-use crate::values::format::{Added, AddedFlag};
+use crate::values::format::Added;
 use crate::values::ids::{TeamId, TeamInvitationId, UserId, ZoneId};
 use crate::values::instant::{DAY_MS, Instant};
 use crate::values::text::{Code, Email, Name};
@@ -42,9 +43,16 @@ pub struct Team {
     pub codes: Added<10, Codes>,
     /// Its number in the owner's accounting program.
     pub customer_ref: Added<10, Code>,
-    /// Whether its members' lines go on its invoice.
-    pub pays_for_members: AddedFlag<11>,
+    /// When its members' lines go on its invoice; `None` for never.
+    pub pays_for_members: Added<11, PayingMonths>,
     pub billing_email: Added<11, Email>,
+}
+
+impl Team {
+    #[must_use]
+    pub fn paying_months(&self) -> PayingMonths {
+        self.pays_for_members.cloned().unwrap_or_default()
+    }
 }
 
 /// Changes to a team. A field that is `None` stays as it is.
@@ -57,7 +65,7 @@ pub struct TeamChange {
     pub until: Added<10, Option<LocalDate>>,
     pub codes: Added<10, CodesChange>,
     pub customer_ref: Added<10, Option<Code>>,
-    pub pays_for_members: Added<11, bool>,
+    pub pays_for_members: Added<11, PayingChange>,
     pub billing_email: Added<11, Option<Email>>,
 }
 
@@ -70,10 +78,17 @@ impl TeamChange {
             until: self.until.unwrap_or(old_dates.until),
         };
         let codes = self.codes.into_inner().unwrap_or_default();
-        let pays_for_members = self.pays_for_members.unwrap_or(team.pays_for_members.is_some());
+
+        let mut paying = team.paying_months();
+        if let Some(change) = self.pays_for_members.get() {
+            paying = paying.changed(change);
+        }
+        if paying.0.len() > MAX_PAYING_CHANGES {
+            return Err(Invalid::DateOutOfRange);
+        }
 
         let team = Team {
-            pays_for_members: Added(pays_for_members.then_some(())),
+            pays_for_members: Added((!paying.0.is_empty()).then_some(paying)),
             billing_email: self.billing_email.into_inner().map_or(team.billing_email, Added),
             dates: Added((dates != Period::default()).then_some(dates)),
             codes: Added(codes.applied_to(team.codes.into_inner())),

@@ -2,6 +2,7 @@
 
 use crate::model::statements::line::{Item, Line, PayerMonth};
 use crate::model::statements::prices::{Cost, Owed, PartOfMonth, PriceList};
+use crate::query;
 use crate::store::{Store, keys};
 use crate::values::calendar::LocalDate;
 use crate::values::month::Month;
@@ -13,12 +14,14 @@ pub(crate) fn key_of(code: &Code) -> [u8; 32] {
     blake3::hash(code.as_str().as_bytes()).into()
 }
 
-/// The months after `current` in which a price or a setting begins, or an extra is sold.
+/// The months after `current` in which a price or a setting begins, an extra is sold, or a team
+/// begins or stops to pay for its members.
 #[must_use]
 pub fn eventful_months(store: &dyn Store, current: Month) -> BTreeSet<Month> {
     let mut months = keys::PRICE.months_after(store, current);
     months.extend(keys::INVOICING.get_or_default(store).0.into_keys());
     months.extend(keys::EXTRA_OF_PAYER.months_after(store, current));
+    months.extend(query::teams(store).iter().flat_map(|team| team.paying_months().0));
     months.split_off(&current.next())
 }
 

@@ -90,7 +90,7 @@ pub(super) fn paying_for(
         }
         None => present_or_deleted(store, figures.team.as_ref()?.0)?,
     };
-    team.pays_for_members.map(|()| team.id)
+    team.paying_months().contains(month).then_some(team.id)
 }
 
 /// The team that an invoice goes to. It may have been deleted since.

@@ -13,6 +13,7 @@ use mesto_api::{
     wire::Fields,
 };
 use mesto_booking::model::memberships::team::{MAX_TEAM_ZONES, Team};
+use mesto_booking::values::month::Month;
 use mesto_service::shared::collation::sorted_by_name;
 use mesto_service::use_cases::accounts::user_list::UserChange;
 use mesto_service::use_cases::memberships::plans::SpaceWithHalls;
@@ -36,12 +37,20 @@ use crate::{
         people,
         review::{self, Heading},
         rows,
-        statements::price_fields,
+        statements::{price_fields, prices},
     },
-    memberships::{allowances::describe, zones},
+    memberships::{allowances::describe, month_name, zones},
     shared::{
-        alert::alert, calls::read, context::PageContext, draft::Draft, field::Field, form::Form,
-        links, notice::Notice, picker, table::pager,
+        alert::alert,
+        calls::read,
+        context::PageContext,
+        draft::{Draft, first},
+        field::Field,
+        form::Form,
+        links,
+        notice::Notice,
+        picker,
+        table::pager,
     },
 };
 
@@ -174,12 +183,25 @@ pub(super) fn fields(
 fn billing_fields(ctx: &PageContext, draft: Draft<'_>, team: Option<&Team>) -> Markup {
     let locale = &ctx.locale;
     let email = team.and_then(|team| team.billing_email.cloned()).map(String::from);
-    let pays = team.is_some_and(|team| team.pays_for_members.is_some());
+    let paying = team.map(Team::paying_months).unwrap_or_default().latest();
+
+    let mut pays_from = Field::input("month", "pays_from", locale.t("team-pays-from"))
+        .hint(locale.t("team-pays-from-hint"));
+    if paying.from != Month::FIRST {
+        let id = if paying.pays { "team-pays-since" } else { "team-pays-not-since" };
+        let month = month_name(locale, paying.from);
+        pays_from = pays_from.hint(locale.t_with(id, &[("month", month.into())]));
+    }
+
+    // A change must not reach last month unasked, which may be just about to be invoiced.
+    let prices = team.and_then(|_| ctx.service().prices_for_form().ok());
+    let usual_month = prices.map(|prices| prices.current.to_string());
 
     html! {
+        (draft.field(Field::email("billing_email", locale.t("billing-email")), &email.unwrap_or_default()))
         div.columns.billing {
-            (draft.field(Field::email("billing_email", locale.t("billing-email")), &email.unwrap_or_default()))
-            (draft.checkbox("pays_for_members", locale.t("team-pays"), pays))
+            (draft.checkbox("pays_for_members", locale.t("team-pays"), paying.pays))
+            (draft.field(pays_from, &usual_month.unwrap_or_default()))
         }
     }
 }
@@ -252,6 +274,9 @@ fn request_of(form: &Form) -> Result<TeamRequest, Failure> {
     let allowances = allowances::parse_rows(form, &mut wrong).map(Some);
     require_valid(wrong)?;
 
+    let is_edited = |name| form.text(name) != form.text(&first(name));
+    let changes_paying = is_edited("pays_for_members") || is_edited("pays_from");
+
     let patch = TeamPatch {
         name: Some(form.text("name")),
         allowances,
@@ -260,8 +285,8 @@ fn request_of(form: &Form) -> Result<TeamRequest, Failure> {
         until: dates::sent(form, "until"),
         code: dates::sent(form, "code"),
         customer_ref: dates::sent(form, "customer_ref"),
-        // An older form has neither field, and an unticked box sends nothing.
-        pays_for_members: form.has("billing_email").then(|| form.has("pays_for_members")),
+        pays_for_members: changes_paying.then(|| form.has("pays_for_members")),
+        pays_from: prices::month_in(form, "pays_from").filter(|_| changes_paying),
         billing_email: dates::sent(form, "billing_email"),
     };
     patch.parse()

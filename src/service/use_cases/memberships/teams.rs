@@ -157,9 +157,8 @@ fn resolve(
     change
         .customer_ref
         .take_if(|number| number.as_ref() == old.and_then(|old| old.customer_ref.as_ref()));
-    change
-        .pays_for_members
-        .take_if(|pays| *pays == old.is_some_and(|old| old.pays_for_members.is_some()));
+    let old_paying = old.map(Team::paying_months).unwrap_or_default();
+    change.pays_for_members.take_if(|paying| old_paying.clone().changed(*paying) == old_paying);
     change
         .billing_email
         .take_if(|email| email.as_ref() == old.and_then(|old| old.billing_email.as_ref()));

@@ -2,6 +2,7 @@
 
 use mesto_booking::Command;
 use mesto_booking::model::accounts::identity::AccountEvent;
+use mesto_booking::model::memberships::paying::{PayingChange, PayingMonths};
 use mesto_booking::model::memberships::team::TeamChange;
 use mesto_booking::model::statements::StatementCommand;
 use mesto_booking::model::statements::extras::{Buyer, Extra, ExtraDates, NewExtra};
@@ -77,11 +78,12 @@ fn prices_and_extras_keep_their_bytes() {
     golden.pin("commands", commands.map(Command::from).to_vec());
 
     let billing = TeamChange {
-        pays_for_members: Added(Some(true)),
+        pays_for_members: Added(Some(PayingChange { pays: true, from })),
         billing_email: Added(Some("pay@example.com".parse().ok())),
         ..TeamChange::default()
     };
     golden.pin("billing", billing);
+    golden.pin("paying_months", Added::<11, _>(Some(PayingMonths(vec![from, from.next()]))));
 
     let events = vec![
         AccountEvent::PriceChanged { since: Since, from, amount: Some((Amount(10_500), currency)) },
