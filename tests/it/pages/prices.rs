@@ -240,3 +240,57 @@ async fn a_member_is_not_told_that_prorated_days_are_free() {
     assert!(words.contains("10 of 30 days") && !words.contains("not counted"), "{words}");
     assert!(!words.contains('€'), "{words}");
 }
+
+#[tokio::test]
+async fn a_new_price_never_replaces_that_of_something_else() {
+    let (club, _) = with_overage_day().await;
+    succeeded(club.try_price("LUNCH", json!({"amount": "12", "description": "Lunch"})).await);
+    let before = club.read("prices").await;
+
+    let mut root = admin(&club.app).await;
+    for code in ["LUNCH", "lunch"] {
+        let form = root.open("/admin/prices").await.forms("/admin/prices").remove(0);
+        let form = form.fill("description", "Printing").fill("amount", "0.1").fill("code", code);
+        assert!(root.submit(&form).await.words().contains("already in the list"));
+    }
+    assert_eq!(club.read("prices").await, before);
+}
+
+#[tokio::test]
+async fn a_company_begins_to_pay_in_this_month_or_the_chosen_one() {
+    let (club, _) = with_overage_day().await;
+    club.team(&["anna"], &[]).await;
+    club.go_to("04-02", 9).await;
+    let is_annas = async |month| club.invoices(month).await.iter().any(|it| it.starts_with("anna"));
+
+    let mut root = admin(&club.app).await;
+    let team = format!("/admin/teams/{}", id_of(&club, "teams/Acme").await);
+    let details = format!("{team}?tab=details");
+    let form = root.open(&details).await.form(&team);
+    root.save(&form.fill("pays_for_members", "yes").fill("pays_from", "2026-07")).await;
+    assert_eq!([is_annas("06").await, is_annas("07").await], [true, false]);
+
+    // Saving something else leaves the month as it is.
+    let form = root.open(&details).await.form(&team);
+    root.save(&form.fill("billing_email", "pay@acme.example")).await;
+    assert!(is_annas("06").await);
+
+    club.change("teams/Acme", json!({"pays_for_members": false})).await;
+    let form = root.open(&details).await.form(&team);
+    root.save(&form.fill("pays_for_members", "yes")).await;
+    assert_eq!([is_annas("03").await, is_annas("04").await], [true, false]);
+}
+
+#[tokio::test]
+async fn the_extras_of_a_booking_are_added_up_and_named_before_it_is_cancelled() {
+    let (club, _) = with_overage_day().await;
+    let booking = club.book("anna", &club.desk, "03-10", (9, 10)).await;
+    for quantity in [8, 2] {
+        club.sell(json!({"code": "LUNCH", "booking": booking, "quantity": quantity})).await;
+    }
+
+    let mut root = admin(&club.app).await;
+    assert!(root.open("/admin/statement").await.words().contains("10 × LUNCH"));
+    let words = root.open(&format!("/admin/bookings/{booking}/cancel")).await.words();
+    assert!(words.contains("stay on the invoice") && words.contains("8 × LUNCH"), "{words}");
+}

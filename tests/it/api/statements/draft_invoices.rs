@@ -131,6 +131,31 @@ async fn a_company_gets_one_invoice_for_its_people() {
 }
 
 #[tokio::test]
+async fn a_company_pays_from_one_month_until_another() {
+    let club = with_company().await;
+    let change = |pays, from| json!({"pays_for_members": pays, "pays_from": from});
+    club.change("teams/Acme", json!({"pays_for_members": false})).await;
+    club.change("teams/Acme", change(true, "2026-05")).await;
+    club.change("teams/Acme", change(false, "2026-06")).await;
+
+    let own = ["anna FLEX 1 310.00", "boris FLEX 1 310.00"];
+    assert_eq!(club.invoices("04").await, own);
+    assert_eq!(club.invoices("05").await, ["Acme FLEX 1 310.00"; 2]);
+    assert_eq!(club.invoices("06").await, own);
+    assert_eq!(club.read("teams/Acme").await["pays_from"], "2026-06");
+}
+
+#[tokio::test]
+async fn a_line_without_any_name_is_described_in_words() {
+    let club = Club::new(&["anna"]).await;
+    club.plan("anna", &[with_overage(days(0, "desk"))]).await;
+    club.book("anna", &club.desk, "03-09", (9, 10)).await;
+
+    let file = club.file("invoices?month=2026-03").await;
+    assert_eq!(cells(&file, &["Description"])[1], "Use beyond the allowance");
+}
+
+#[tokio::test]
 async fn a_correction_goes_to_whoever_has_paid_for_its_month() {
     let club = with_company().await;
     club.go_to("05-02", 9).await;
