@@ -40,7 +40,7 @@ impl Applier<'_> {
             StatementCommand::Correct { correction, .. } => self
                 .atomically(|applier| applier.correct_booking(&correction))
                 .map(Outcome::Booking),
-            StatementCommand::SetPrice { price } => self.set_price(price).map(|()| Outcome::Done),
+            StatementCommand::SetPrice { price } => self.set_price(&price).map(|()| Outcome::Done),
             StatementCommand::RemovePrice { code, from, .. } => {
                 self.remove_price(from, &code).map(|()| Outcome::Done)
             }

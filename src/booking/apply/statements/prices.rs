@@ -32,7 +32,7 @@ impl Applier<'_> {
         Ok(())
     }
 
-    pub(super) fn set_price(&mut self, price: Price) -> Result<(), Refusal> {
+    pub(super) fn set_price(&mut self, price: &Price) -> Result<(), Refusal> {
         self.require_admin()?;
         self.check_first_month(price.from)?;
         if !(Amount::ZERO..=Amount::MAX_PRICE).contains(&price.amount) {
@@ -41,7 +41,7 @@ impl Applier<'_> {
 
         let list = PriceList::get(self.store);
         let old = list.price(&price.code, price.from);
-        if old == Some(&price) {
+        if old == Some(price) {
             return Ok(());
         }
         if self.is_closed(price.from) && old.is_some_and(|old| !price.only_adds_to(old)) {
@@ -51,7 +51,7 @@ impl Applier<'_> {
             return Err(Refusal::Invalid(Invalid::Prices));
         }
 
-        self.store_price(price.from, key_of(&price.code), Some(&price));
+        self.store_price(price.from, key_of(&price.code), Some(price));
         Ok(())
     }
 
