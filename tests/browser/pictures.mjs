@@ -28,6 +28,31 @@ function firstOfMonth(months) {
 /** @param {Date} date */
 const dateOf = (date) => date.toISOString().slice(0, 10);
 
+/** Gives the large example's plans, and their overage, codes and prices. */
+async function addPrices() {
+  const admin = await token(ADMIN);
+  await api("PATCH", "/admin/invoicing", { token: admin, body: { currency: "EUR" } });
+
+  const fees = { "Flex 40": "120", "Flex 100": "190", "Ten days": "150", Unlimited: "290" };
+  const prices = { "DESK-HOURS": "3", "DESK-DAYS": "20", "ROOM-HOURS": "18", TEAM: "80", MEMBER: "240" };
+  const withCode = (/** @type {{ kinds: string[], unit: string }} */ allowance) => ({
+    ...allowance,
+    code: `${allowance.kinds[0]}-${allowance.unit}`.toUpperCase(),
+  });
+
+  for (const [list, usualCode] of [["plans", "MEMBER"], ["teams", "TEAM"]]) {
+    const { items } = await api("GET", `/admin/${list}`, { token: admin });
+    for (const { id, name, allowances } of items) {
+      const code = name in fees ? name.toUpperCase().replace(" ", "-") : usualCode;
+      await api("PATCH", `/admin/${list}/${id}`, { token: admin, body: { code, allowances: allowances.map(withCode) } });
+    }
+  }
+
+  for (const [name, amount] of Object.entries({ ...fees, ...prices })) {
+    await api("PUT", `/admin/prices/${name.toUpperCase().replace(" ", "-")}`, { token: admin, body: { amount } });
+  }
+}
+
 /**
  * Gives a member of the large example a desk, and a later change of plan.
  * @returns {Promise<string>} the path of their page
@@ -159,6 +184,7 @@ const { error } = await travel("pictures", async () => {
   }
 
   await addLargeExample();
+  await addPrices();
   const member = await memberWithPlans();
   for (const [language, suffix] of [["en", ""], ["ru", ".ru"]]) {
     const admin = await person({ language });
