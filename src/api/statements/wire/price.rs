@@ -13,7 +13,7 @@ use crate::memberships::wire::dates::text_of;
 use crate::spaces::wire::given;
 use crate::wire::Fields;
 
-/// What the price of a room or a desk is for: an `hour` of an outside customer, or a `month` of a member that it is assigned to. Lines in the other unit then have no price.
+/// The period of a room's or a desk's price: an `hour` of an outside customer, or a `month` of a member that it is assigned to. Lines in the other unit then have no price.
 #[derive(Debug, Clone, Copy, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum PricePeriodBody {

@@ -126,7 +126,7 @@ impl Applier<'_> {
     pub(in crate::apply) fn end_extras_of(&mut self, payer: Payer) {
         // Somebody who leaves with a month is usually deleted on the next morning.
         let today = self.today();
-        let last_day = today.previous().filter(|_| today.day() == 1).unwrap_or(today);
+        let last_day = if today.day() == 1 { today.previous().unwrap_or(today) } else { today };
 
         for mut extra in extras::monthly(self.store, payer) {
             let from = extra.dates.first();

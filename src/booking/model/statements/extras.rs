@@ -40,7 +40,7 @@ pub enum ExtraDates {
     },
 }
 
-/// Who an extra is for.
+/// The buyer of an extra.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Buyer {
     User(UserId),

@@ -32,7 +32,7 @@ pub struct Price {
     pub tax: Option<Name>,
 }
 
-/// What the price of a place is for. Its one code is on lines in both units: the months of a member
+/// The period of a place's price. Its one code is on lines in both units: the months of a member
 /// that it is assigned to, and the hours of an outside customer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum PricePeriod {
@@ -171,7 +171,7 @@ impl PriceList {
     }
 }
 
-/// What a line adds to an invoice.
+/// A line's part of an invoice.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Owed {
     /// Set for a fee that is prorated.

@@ -161,7 +161,7 @@ pub(super) fn parse_rows(
     Some(rows.filter_map(|row| parse(form, &format!("allowances/{row}/"), wrong)).collect())
 }
 
-/// What the form of a plan or a team can give a price: the month, and the overage of each row.
+/// The prices in the form of a plan or a team: the month, and the overage of each row.
 /// `description` is that of the month.
 pub(super) fn priced(ctx: &PageContext, form: &Form, description: Option<String>) -> Vec<Priced> {
     let name = form.text("name");

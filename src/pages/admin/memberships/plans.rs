@@ -229,7 +229,7 @@ async fn save(
         }
         Reviewed::Saved { undo, .. } => {
             // The Undo of a new plan would only take its prices away.
-            let undo = undo.filter(|_| plan.is_some());
+            let undo = if plan.is_some() { undo } else { None };
             Ok(review::with_undo(done(ctx, "saved"), undo).at(ctx, PATH, ""))
         }
     }

@@ -286,7 +286,7 @@ fn request_of(form: &Form) -> Result<TeamRequest, Failure> {
         code: dates::sent(form, "code"),
         customer_ref: dates::sent(form, "customer_ref"),
         pays_for_members: changes_paying.then(|| form.has("pays_for_members")),
-        pays_from: prices::month_in(form, "pays_from").filter(|_| changes_paying),
+        pays_from: if changes_paying { prices::month_in(form, "pays_from") } else { None },
         billing_email: dates::sent(form, "billing_email"),
     };
     patch.parse()

@@ -121,7 +121,7 @@ fn is_exact(cost: Cost, quantity: i64) -> bool {
     i128::from(cost.unit_amount.0) * i128::from(quantity) == i128::from(cost.amount.0) * 100
 }
 
-/// What a line is for. The owner's own words name it, so it is in their language.
+/// The subject of a line. The owner's own words name it, so it is in their language.
 fn subject(line: &Line, price: Option<&Price>) -> String {
     let described = price.and_then(|price| price.description.clone()).map(String::from);
     match (line.item, described, &line.note) {
