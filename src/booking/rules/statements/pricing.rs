@@ -2,7 +2,6 @@
 
 use crate::model::statements::line::{Item, Line, PayerMonth};
 use crate::model::statements::prices::{Cost, Owed, PartOfMonth, PriceList};
-use crate::query;
 use crate::store::{Store, keys};
 use crate::values::calendar::LocalDate;
 use crate::values::month::Month;
@@ -21,7 +20,7 @@ pub fn eventful_months(store: &dyn Store, current: Month) -> BTreeSet<Month> {
     let mut months = keys::PRICE.months_after(store, current);
     months.extend(keys::INVOICING.get_or_default(store).0.into_keys());
     months.extend(keys::EXTRA_OF_PAYER.months_after(store, current));
-    months.extend(query::teams(store).iter().flat_map(|team| team.paying_months().0));
+    months.extend(keys::TEAM.all(store).iter().flat_map(|team| team.paying_months().0));
     months.split_off(&current.next())
 }
 
