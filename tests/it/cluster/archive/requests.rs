@@ -164,6 +164,10 @@ async fn a_server_that_returns_finds_its_successor_in_the_bucket() {
     old.shipped().await;
     let file = old.folder().join("backup");
     old.done(&["backup", super::text(&file)]);
+
+    // A node first records that it serves a quarter of a second into its life. Without that record,
+    // it cannot tell that it was down.
+    tokio::time::sleep(Duration::from_secs(2)).await;
     old.kill(1);
 
     let config = fs::read_to_string(old.config()).expect("our own file");
