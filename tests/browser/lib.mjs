@@ -305,11 +305,11 @@ const tags = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-prac
 /** What of all that axe looks at changes with the colours alone. */
 const ofColours = ["color-contrast", "link-in-text-block"];
 
-async function nothingWrong(page, name, runOnly) {
-  const violations = await page.evaluate(async (runOnly) => {
-    const { violations } = await window.axe.run(document, { runOnly, resultTypes: ["violations"] });
+async function nothingWrong(page, name, runOnly, covered) {
+  const violations = await page.evaluate(async ([runOnly, covered]) => {
+    const { violations } = await window.axe.run(covered ? { exclude: covered } : document, { runOnly, resultTypes: ["violations"] });
     return violations.map((one) => ({ id: one.id, help: one.help, nodes: one.nodes.map((at) => `${at.html.slice(0, 160)} ${at.failureSummary?.split("\n")[1] ?? ""}`) }));
-  }, runOnly);
+  }, [runOnly, covered]);
   const said = violations.map((one) => `${name}: ${one.id}: ${one.help}\n    ${one.nodes.slice(0, 4).join("\n    ")}`);
   assert.equal(said.join("\n"), "", `axe finds nothing on ${name}`);
 }
@@ -327,8 +327,9 @@ const smallTexts = (page) =>
     return shown.filter((it) => size(it) < 10.95).map((it) => `${it.closest("svg")?.parentElement.className ?? ""} ${it.tagName}.${it.getAttribute("class")} "${it.textContent.slice(0, 20)}" ${size(it).toFixed(1)} px`);
   });
 
-/** Looks at a page as it stands: its width, the size of its text, and in light and in dark axe, and a picture for whoever asked for them. */
-export async function looked(page, how, name) {
+/** Looks at a page as it stands: its width, the size of its text, and in light and in dark axe, and a picture for whoever asked for them.
+ * `covered` selects a part behind a popup's backdrop, where axe would take a half-hidden button for a small one. */
+export async function looked(page, how, name, covered) {
   await page.evaluate(() => document.fonts.ready);
   const width = await page.evaluate(() => document.documentElement.scrollWidth);
   assert.ok(width <= page.viewportSize().width, `${name} is ${width} wide`);
@@ -337,7 +338,7 @@ export async function looked(page, how, name) {
   for (const theme of ["light", "dark"]) {
     await page.emulateMedia({ colorScheme: theme });
     await pictured(page, `${called(how)}-${theme}-${name}`);
-    await nothingWrong(page, `${name}, ${theme}`, theme === "light" ? { type: "tag", values: tags } : { type: "rule", values: ofColours });
+    await nothingWrong(page, `${name}, ${theme}`, theme === "light" ? { type: "tag", values: tags } : { type: "rule", values: ofColours }, covered);
   }
   await page.emulateMedia({ colorScheme: "light" });
 }

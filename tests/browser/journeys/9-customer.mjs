@@ -56,6 +56,8 @@ export const journeys = {
     await owner.click("#add-holiday summary");
     await owner.locator("#add-holiday").getByLabel("First day").fill("2099-01-01");
     await owner.click("#add-holiday button.main");
+    // The old page has the mark too, and the new one gets its edits back once it has loaded.
+    await owner.waitForURL(/done=saved/);
     await owner.locator("#hours").getByText("Not saved yet").waitFor();
     assert.equal(await owner.getByRole("switch", { name: "Friday" }).isChecked(), false);
     await owner.getByRole("button", { name: "Save hours" }).click();

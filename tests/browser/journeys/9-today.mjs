@@ -63,7 +63,7 @@ export const alone = {
     await space.bookGuest("Visitor Early");
     await tab(page, "Expected 21").waitFor();
     await page.keyboard.type(" Walk-in");
-    await looked(page, PHONE, "today-add");
+    await looked(page, PHONE, "today-add", "#today-rows");
     await page.getByRole("button", { name: "Seat guest" }).click();
     await page.locator(".toast", { hasText: "Walter Walk-in is seated" }).getByRole("button", { name: "Undo" }).waitFor();
 
