@@ -25,8 +25,8 @@
 //! transport between peers, the server for clients, or sled; the chaos tests and the power-cut
 //! tests do.
 //!
-//! `cargo test --test sim` runs one tour and the [`liveness`] test, and with `-- --include-ignored`
-//! the quick set of CI; `scripts/simulate --help` tells the rest.
+//! `cargo test --test sim` runs one tour, and with `-- --include-ignored` the quick set of CI and
+//! the [`liveness`] test; `scripts/simulate --help` tells the rest.
 
 mod applied;
 mod audit;
@@ -192,7 +192,7 @@ fn run_chosen(arguments: &Arguments) -> Result<bool, String> {
         }
         (None, None) => {
             let tour = runs::Options { tour: true, ..options.clone() };
-            Ok(runs::seeds(&tour, 1..2, None) && liveness(&[]))
+            Ok(runs::seeds(&tour, 1..2, None))
         }
         (count, minutes) => {
             let count = count.unwrap_or(u64::MAX - arguments.from);
