@@ -34,6 +34,7 @@ jobs:
           - upgrade-0.3.0
           - upgrade-0.4.0
           - upgrade-0.5.0
+          - upgrade-0.6.0
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     container:

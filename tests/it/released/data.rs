@@ -18,7 +18,7 @@ use super::{Release, json, releases};
 use crate::cluster::processes::{Cluster, OPERATOR};
 
 /// The first byte of the key of every kind of record, by the format that added it.
-const RECORD_KINDS: [(u32, &[u8]); 5] = [
+const RECORD_KINDS: [(u32, &[u8]); 6] = [
     (
         6,
         &[
@@ -57,6 +57,13 @@ const RECORD_KINDS: [(u32, &[u8]); 5] = [
         &[
             0x31, 0x32, 0x33, 0x34, 0x35, 0x36, 0x37, 0x38, 0x39, 0x3a, 0x3b, 0x3c, 0x3d, 0x3e,
             0x3f, 0x41, 0x42, 0x43, 0x44, 0x45, 0x46, 0x47, 0x48, 0x49, 0x4a, 0x4b, 0x88,
+        ],
+    ),
+    (
+        11,
+        &[
+            0x18, 0x19, 0x1a, 0x1b, 0x1c, 0x1d, 0x1e, 0x1f, 0x29, 0x2a, 0x2b, 0x4c, 0x4d, 0x4e,
+            0x4f, 0x52, 0x8b,
         ],
     ),
 ];
@@ -142,6 +149,21 @@ fn calendar_lines(calendar: &str) -> Value {
     calendar.lines().filter(is_recorded).collect()
 }
 
+/// The rows of a CSV file as objects, so that it may gain columns. The description of an invoice's
+/// line is a text for people, and may change.
+fn csv_rows(file: &str) -> Value {
+    let mut reader = csv::Reader::from_reader(file.as_bytes());
+    let header = reader.headers().expect("a header").clone();
+
+    let mut rows = Vec::new();
+    for row in reader.records() {
+        let row = row.expect("a row of CSV");
+        let cells = header.iter().zip(&row).filter(|(column, _)| *column != "Description");
+        rows.push(cells.collect::<Value>());
+    }
+    Value::Array(rows)
+}
+
 async fn replay(cluster: &Cluster, exchange: &Exchange) -> Vec<String> {
     let method = exchange.method.parse().expect("an HTTP method");
     let url = cluster.url(1, &format!("/api/v1{}", exchange.path));
@@ -162,6 +184,10 @@ async fn replay(cluster: &Cluster, exchange: &Exchange) -> Vec<String> {
     if status != exchange.status {
         return vec![format!("{name}{status}, not {}: {body}", exchange.status)];
     }
+    if let Value::String(file) = &exchange.response {
+        return json::differences(&name, &csv_rows(file), &csv_rows(&body));
+    }
+
     let body = match body.as_str() {
         "" => Value::Null,
         body if body.starts_with("BEGIN:VCALENDAR") => calendar_lines(body),

@@ -32,12 +32,14 @@ pub(crate) const FORMAT_8: Release = Release { format: 8 };
 pub(crate) const FORMAT_9: Release = Release { format: 9 };
 /// 0.5.0, commit 6bd8d64.
 pub(crate) const FORMAT_10: Release = Release { format: 10 };
+/// 0.6.0, commit 7161a77.
+pub(crate) const FORMAT_11: Release = Release { format: 11 };
 
 /// Every release. Each is printed when its turn comes, so that the output of a failed test names
 /// it.
 fn releases() -> impl Iterator<Item = Release> {
     let announce = |release: &Release| eprintln!("the release of format {}", release.format);
-    [FORMAT_6, FORMAT_7, FORMAT_8, FORMAT_9, FORMAT_10].into_iter().inspect(announce)
+    [FORMAT_6, FORMAT_7, FORMAT_8, FORMAT_9, FORMAT_10, FORMAT_11].into_iter().inspect(announce)
 }
 
 /// A file of the first release.

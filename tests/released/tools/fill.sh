@@ -293,16 +293,28 @@ fill_format_8() {
 # Without jq, which takes too long to start.
 applied_index() { call "$operator" GET /cluster | grep -oP '"applied":\K\d+' | head -n 1; }
 
-has_applied_more_than() { (($(applied_index) > $1)); }
+# Leaves the index in `$applied`.
+has_applied_more_than() {
+  applied=$(applied_index)
+  ((applied > $1))
+}
 
 change_schedule() {
   schedule_changes=$((${schedule_changes:-0} + 1))
-  call "$operator" PATCH /admin/spaces/moika "{\"closures\": [{\"date\": \"2090-06-$((10 + schedule_changes))\"}]}" >/dev/null
+  call "$operator" PATCH /admin/spaces/moika "{\"closures\": [{\"date\": \"2090-06-$((10 + schedule_changes % 20))\"}]}" >/dev/null
 }
 
 # An outdated waitlist and an unfinished review exist only until the leader's next timer tick, at most 250 ms later. This makes
 # both just after a tick. `$view` is the cluster at that moment.
 leave_work_for_the_timer() {
+  for _ in {1..20}; do
+    if try_to_leave_work; then return; fi
+  done
+  die "the machine is too busy to make two changes between timer ticks"
+}
+
+# Fails if a tick has added an entry to the three that the last two changes make.
+try_to_leave_work() {
   local before
   call "$boris" PATCH "/bookings/$approved" "{$(slot "$studio_1" 17 12)}" >/dev/null
   # Lets the mailer and earlier ticks finish, whose entries would be counted below.
@@ -313,4 +325,5 @@ leave_work_for_the_timer() {
   change_schedule
   call "$vera" POST "/bookings/$approved/decline" '{"reason": "Painting"}' >/dev/null
   view=$(call "$operator" GET /cluster)
+  [[ $view =~ \"applied\":([0-9]+) ]] && ((BASH_REMATCH[1] == applied + 3))
 }

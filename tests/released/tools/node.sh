@@ -80,7 +80,7 @@ call() {
 
 # wait_until COMMAND...
 wait_until() {
-  local deadline=$((SECONDS + 30))
+  local deadline=$((SECONDS + 120))
   until "$@"; do
     ((SECONDS < deadline)) || die "timed out waiting for: $*"
     sleep 0.01

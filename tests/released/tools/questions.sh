@@ -3,7 +3,7 @@
 
 # ask TOKEN METHOD PATH [BODY [IDEMPOTENCY_KEY]]: prints the request and its response as a line of JSON. `$keep` is a jq filter
 # for the part of the response that is the same in every run. Of a problem only the code is kept, and of a calendar only the
-# lines that programs act on, since texts for people may change.
+# lines that programs act on, since texts for people may change. A CSV file is kept as one string.
 ask() {
   local response
   response=$(request "$@")
@@ -13,6 +13,7 @@ ask() {
       if $text == "" then null
       elif $text | startswith("BEGIN:VCALENDAR") then $text / "\r\n" | map(select(test("^(UID|DTSTART|DTEND|STATUS|SEQUENCE):")))
       elif $status >= 400 then $text | fromjson | {code}
+      elif $path | test("^/(admin/exports/|me/charges)") then $text
       else $text | fromjson | '"${keep:-.}"' end)}'
 }
 
@@ -41,6 +42,7 @@ ask_all() {
   ask_about_format_8
   ask_about_format_9
   ask_about_format_10
+  ask_about_format_11
 
   # Writes that depend on old records. New ids depend on the log index, which differs from run to run.
   ask "$anna" POST /bookings "$first_booking" first-booking
@@ -62,6 +64,8 @@ ask_all() {
   use_format_8
   use_format_9
   use_format_10
+  use_format_11
+  clear_fields
 }
 
 ask_about_format_8() {
@@ -138,4 +142,60 @@ use_format_10() {
 
   keep='{status}' ask "$vera" POST "/bookings/$wanted/cancel"
   keep='{items: [.items[] | {starts_at, status, title}]}' ask "$vera" GET "/admin/bookings?space=garden&desk=$gazebo"
+}
+
+ask_about_format_11() {
+  local path
+  for path in prices invoicing 'invoicing?month=2090-01' 'sales?user=lev@example.com' 'sales?team=Sailors' "sales?booking=$absent_customer" \
+    users/{lev,mila,nina,oleg,rita,sofia}@example.com teams/{Sailors,Divers} statements/2090-{05,09} "desks/"{"$bridge","$cabin","$rented_desk"} \
+    spaces/harbour/{messages,export} spaces/{nevsky,garden}/waitlist 'bookings?space=harbour&limit=100' \
+    'exports/invoices?month=2090-'{02,03,04,'03&fees=false'} exports/{statement,charges}'?month=2090-03' exports/members \
+    'exports/desks?space=harbour'; do
+    ask "$vera" GET "/admin/$path"
+  done
+  for path in "$overridden" "$absent_customer" "$paused_booking" series "series/$retried" "series/$handed_over"; do
+    ask "$vera" GET "/bookings/$path"
+  done
+  ask "$anna" GET "/bookings/$overridden"
+  ask "$anna" GET /admin/prices
+  ask "$boris" GET '/me/charges?month=2090-03'
+
+  keep='del(.bookings[].index)' ask "$vera" PUT '/admin/prices/RES?dry_run=true' '{"amount": "300", "from": "2090-03"}'
+  keep='del(.bookings[].index)' ask "$vera" PATCH '/admin/users/lev@example.com?dry_run=true' '{"plan": "Hourly", "plan_from": "2090-03-15"}'
+  keep='del(.bookings[].index)' ask "$vera" POST '/admin/teams/Sailors/end?dry_run=true' '{"until": "2090-03-15", "cancel_bookings": true}'
+}
+
+# Writes that depend on the records of format 11. February is closed by now.
+use_format_11() {
+  local dates='{skipped, bookings: [.bookings[] | {starts_at, status}]}'
+  ask "$vera" PUT /admin/prices/RES '{"amount": "1", "from": "2090-02"}'
+  ask "$vera" PATCH "/admin/sales/$locker" '{"until": null}'
+  ask "$vera" GET '/admin/exports/invoices?month=2090-02'
+
+  ask "$vera" POST /bookings "{$(slot "$pier" 22 10), \"user\": \"nina@example.com\"}"
+  ask "$vera" POST /admin/users/nina@example.com/membership/resume '{"from": "2090-03-20"}'
+  keep='{id, status}' ask "$vera" GET "/bookings/$paused_booking"
+  ask "$vera" POST /admin/users/mila@example.com/membership/undo
+
+  keep='{email}' ask "" POST /users "{$(credentials timur), \"invite\": \"$invite_with_plan\"}"
+  keep='{plan, next_plan}' ask "$vera" GET /admin/users/timur@example.com
+
+  ask "$vera" POST /bookings "{$(slot "$bridge" 9 10), \"ends_at\": \"$(at 9 13)\"}"
+  keep=$dates ask "$vera" PATCH "/bookings/series/$retried" '{"include": ["2090-03-17"], "skip_conflicts": true}'
+}
+
+# In a `PATCH`, `null` clears a field, and the fields that are left out keep their values.
+clear_fields() {
+  ask "$vera" PATCH /admin/users/boris@example.com '{"phone": null, "next_plan": null}'
+  ask "$vera" PATCH /admin/users/kira@example.com '{"plan_until": null}'
+  ask "$vera" PATCH /admin/teams/Florists '{"customer_ref": null, "until": null}'
+  ask "$vera" PATCH /admin/teams/Sailors '{"billing_email": null}'
+  ask "$vera" PATCH /admin/plans/Flex%2040 '{"hours_per_month": null}'
+  ask "$vera" PATCH "/admin/desks/$cabin" '{"code": null}'
+  ask "$vera" PATCH "/admin/desks/$library" '{"approval": null}'
+  ask "$vera" PATCH "/admin/desks/$leased_desk" '{"assigned_until": null}'
+  ask "$vera" PATCH /admin/settings '{"default_plan": null, "imprint_url": null}'
+  ask "$vera" PATCH /admin/spaces/harbour/messages '{"arrival_instructions": null}'
+  keep='{title, description}' ask "$vera" PATCH "/bookings/series/$weekly" '{"title": null}'
+  keep='{title}' ask "$vera" PATCH "/bookings/$overridden" '{"description": null}'
 }

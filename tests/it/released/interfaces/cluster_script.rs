@@ -50,7 +50,7 @@ fn breaks(release: Release, script: &Path) -> Vec<String> {
     calls.retain(|call| !understands(release, script, call));
 
     let source = fs::read_to_string(script).expect("the script");
-    let variables = help.split_whitespace();
+    let variables = help.split(|it: char| !it.is_ascii_alphanumeric() && it != '_');
     let unread = variables
         .filter(|name| name.starts_with("MESTO_") && !source.contains(&format!("${{{name}")));
     let gone = calls.iter().map(String::as_str).chain(unread);

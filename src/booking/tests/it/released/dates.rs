@@ -24,7 +24,7 @@ pub(crate) fn day(number: u64) -> DayStart {
     DayStart { date: local_of(at).date, at }
 }
 
-fn membership(command: MembershipCommand) -> Command {
+pub(super) fn membership(command: MembershipCommand) -> Command {
     Command::Membership { since: Since, command }
 }
 

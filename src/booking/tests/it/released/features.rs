@@ -36,7 +36,7 @@ use crate::{
     world::{World, desk_draft, hour, import_row, moment},
 };
 
-pub(super) fn worlds() -> [(String, World); 19] {
+pub(super) fn worlds() -> [(String, World); 21] {
     [
         ("keys", keys()),
         ("guests and titles", guests()),
@@ -57,6 +57,8 @@ pub(super) fn worlds() -> [(String, World); 19] {
         ("new rules of a time zone", shifts()),
         ("arrival instructions", arrival_instructions()),
         ("prices and extras", super::statements::world_with_prices()),
+        ("set, keep and clear", super::edits::world()),
+        ("timelines and exceptions by staff", super::timelines::world()),
     ]
     .map(|(name, world)| (name.to_owned(), world))
 }
@@ -324,24 +326,25 @@ fn imports() -> World {
     world
 }
 
+pub(super) fn upload(world: &mut World, owner: ImageOwner, byte: u8) -> ImageId {
+    let bytes = vec![byte; 20_000];
+    let info = ImageInfo {
+        id: ImageId::of(owner, &bytes),
+        owner,
+        format: ImageFormat::Png,
+        width: 3,
+        height: 2,
+        size_bytes: bytes.len(),
+    };
+    for part in ImagePart::all(info, &bytes) {
+        world.must(Actor::Operator, Command::AppendImage { since: Since, part });
+    }
+    info.id
+}
+
 fn images() -> World {
     let (mut world, desks, _) = office(None);
     let hall = query::desk(&world.store, desks[0]).unwrap().hall;
-    let upload = |world: &mut World, owner, byte| {
-        let bytes = vec![byte; 20_000];
-        let info = ImageInfo {
-            id: ImageId::of(owner, &bytes),
-            owner,
-            format: ImageFormat::Png,
-            width: 3,
-            height: 2,
-            size_bytes: bytes.len(),
-        };
-        for part in ImagePart::all(info, &bytes) {
-            world.must(Actor::Operator, Command::AppendImage { since: Since, part });
-        }
-        info.id
-    };
     let picture = upload(&mut world, ImageOwner::Hall(hall), 1);
     for image in [Some(picture), None] {
         let since = Since;

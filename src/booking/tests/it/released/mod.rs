@@ -11,11 +11,13 @@ mod allowances;
 mod coverage;
 pub(crate) mod dates;
 mod edge_cases;
+mod edits;
 mod features;
 mod meetings;
 mod record;
 mod series;
 pub(crate) mod statements;
+mod timelines;
 mod trace;
 mod variants;
 
@@ -31,7 +33,7 @@ struct Release {
     variants: Variants,
 }
 
-fn releases() -> [Release; 5] {
+fn releases() -> [Release; 6] {
     [
         Release {
             format: 6,
@@ -121,6 +123,28 @@ fn releases() -> [Release; 5] {
                     (65, 21),
                     (68, 7),
                     (72, 2),
+                ],
+                refusals: 81,
+            },
+        },
+        Release {
+            format: 11,
+            trace: include_bytes!("../../released/format-11.trace.gz"),
+            hash: "2002e115ce09fe226f60df7921bfe904c437aa78154559faecbda433ce9bdd31",
+            variants: Variants {
+                commands: 76,
+                nested: vec![
+                    (28, 13),
+                    (39, 6),
+                    (40, 8),
+                    (41, 4),
+                    (47, 5),
+                    (52, 20),
+                    (53, 2),
+                    (58, 5),
+                    (65, 21),
+                    (68, 13),
+                    (72, 4),
                 ],
                 refusals: 81,
             },
