@@ -1,5 +1,4 @@
-//! Failover benchmark: how long bookings stop when the leader is killed, falls silent, or is asked
-//! to stop.
+//! Failover benchmark: how long bookings stop when the leader is killed, goes silent or is stopped.
 //!
 //! Three real nodes; a careful client on each of them books one cell after another, each with its
 //! own idempotency key, and tries again on another node after a failed connection or a retryable

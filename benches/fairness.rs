@@ -1,5 +1,4 @@
-//! Fairness benchmark: the latency of one member's bookings while another account sends 100 large
-//! series at once.
+//! Fairness benchmark: one member's latency while another account sends 100 large series at once.
 //!
 //! Each series has 28 dates and 19 attendees, and its last date is taken, so all of it is decided
 //! before it is refused. The bursts go to the leader, to a follower, and to all three nodes. The

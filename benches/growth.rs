@@ -1,5 +1,6 @@
-//! Benchmark of a growing data set: rate, latency, memory, disk, restart, snapshot, and adding an
-//! empty node.
+//! Benchmark of a growing data set.
+//!
+//! It measures rate, latency, memory, disk, restart, snapshot, and adding an empty node.
 //!
 //! Three real nodes are filled step by step, and at each size the same is done. While a snapshot is
 //! built and while an empty node is brought up, people go on booking on a schedule; a latency

@@ -1,5 +1,4 @@
-//! Instruction counts of common operations: a guard against performance regressions that works on a
-//! busy machine.
+//! Instruction counts of common operations, to catch performance regressions on a busy machine.
 //!
 //! `scripts/guard` runs each piece under valgrind, which counts the instructions inside
 //! [`measured`] only, and compares them with `benches/guard.txt`. Run by hand, a piece takes its

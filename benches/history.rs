@@ -1,5 +1,6 @@
-//! History benchmark: the processor time of one page of a member's bookings by date, at 5,000
-//! bookings and at ten times as many.
+//! History benchmark: the processor time of one page of a member's bookings by date.
+//!
+//! It is measured at 5,000 bookings and at ten times as many.
 //!
 //! One node runs as a process. The member has an hour's booking in every hour, of which a tenth of
 //! the upcoming ones are cancelled. It fails if a page takes 20 ms.

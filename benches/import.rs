@@ -1,5 +1,6 @@
-//! Import benchmark: the time and memory of large files, what other bookings notice meanwhile, and
-//! how fast bad files are refused.
+//! Import benchmark: the time and memory that large files take.
+//!
+//! It also measures what other bookings notice meanwhile, and how fast bad files are refused.
 //!
 //! Each size gets three fresh nodes. Bookings go on at a fixed rate through the node that imports,
 //! and a latency counts from when its booking was due. Memory is the largest rise of that node's

@@ -1,5 +1,4 @@
-//! Mail benchmark: how long a member's confirmation takes to reach the mail server while another
-//! account floods the mailer.
+//! Mail benchmark: the delay of a confirmation while another account floods the mailer.
 //!
 //! That account makes a series of 40 dates with 10 attendees each, and then moves it as fast as
 //! three nodes take it. The limits for each recipient are off, so only merging and taking turns are

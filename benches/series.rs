@@ -1,5 +1,6 @@
-//! Series benchmark: the processor time that one node needs to change a series at its limits: 106
-//! dates with 50 attendees.
+//! Series benchmark: one node's processor time to change a series at its limits.
+//!
+//! These are 106 dates and 50 attendees.
 //!
 //! It measures the leader of three processes, which also serves the requests and sends no email. It fails at 50 ms for a change.
 //!

@@ -1,5 +1,6 @@
-//! Build script: records the commit and the optimisation level. `MESTO_COMMIT` names the commit
-//! where there is no git checkout.
+//! Build script: records the commit and the optimisation level.
+//!
+//! `MESTO_COMMIT` names the commit where there is no git checkout.
 
 use std::path::Path;
 use std::process::Command;

@@ -1,5 +1,6 @@
-//! A bounded queue of messages with a thread that writes them, so that a reader who has stopped
-//! reading blocks only that thread.
+//! A bounded queue of messages with a thread that writes them.
+//!
+//! So a reader who has stopped reading blocks only that thread.
 
 use std::collections::VecDeque;
 use std::io;

@@ -1,5 +1,7 @@
-//! Three members of etcd with its default timeouts, and their failover, measured as Mesto's is:
-//! three clients write one key after another, and the leader is killed.
+//! Three members of etcd with its default timeouts, and their failover.
+//!
+//! It is measured as Mesto's is: three clients write one key after another, and the leader is
+//! killed.
 
 use std::process::{Child, Command, Stdio};
 use std::sync::atomic::{AtomicBool, Ordering};

@@ -1,5 +1,4 @@
-//! The replicated record of how nodes are admitted: join tokens, and which learners are read-only
-//! or still joining.
+//! The replicated record of join tokens, and of which learners are read-only or still joining.
 //!
 //! To openraft a read-only member is a learner. Its membership cannot say more, and released builds
 //! must read its bytes. So the rest is recorded here, and changed by log entries of this package's

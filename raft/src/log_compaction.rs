@@ -1,5 +1,4 @@
-//! Log compaction: how far the log is purged behind a snapshot, and what is retained for a member
-//! that is catching up.
+//! Log compaction: how far the log is purged behind a snapshot, and what is kept for a slow member.
 //!
 //! A member that is too far behind is sent a snapshot, and then needs the entries after it. If the
 //! log were purged behind each newer snapshot meanwhile, a slow member could need one snapshot

@@ -1,5 +1,6 @@
-//! openraft's log storage, on `mesto_storage`'s log: entries become records, and the vote becomes
-//! durable metadata.
+//! openraft's log storage, on `mesto_storage`'s log.
+//!
+//! Entries become records, and the vote becomes durable metadata.
 //!
 //! Raft is safe only if a node remembers, across a crash, what it has told its peers. This module
 //! keeps three promises:

@@ -1,5 +1,6 @@
-//! Restore and disaster recovery: creates a new cluster from a backup, from an archive, or from one
-//! surviving disk of a lost cluster.
+//! Restore and disaster recovery: creates a new cluster from what is left of a lost one.
+//!
+//! The source is a backup, an archive, or one surviving disk.
 //!
 //! ```text
 //!   backup ────────────────────┐  state    ┌────────────┐  snapshot   ┌───────────────┐

@@ -1,5 +1,7 @@
-//! The asynchronous runtime that consensus runs on: tokio, with the node's
-//! [slowed clock](crate::patience) and a source of randomness that a simulation can seed.
+//! The asynchronous runtime that consensus runs on.
+//!
+//! It is tokio, with the node's [slowed clock](crate::patience) and a source of randomness that a
+//! simulation can seed.
 //!
 //! openraft asks its runtime for randomness when it draws an election time-out. In production that
 //! comes from the operating system. A simulation runs every node on one thread and calls

@@ -1,5 +1,4 @@
-//! The types that consensus uses: ids, members, commands and replies as bytes, and the stored form
-//! of a log entry.
+//! The types of consensus: ids, members, commands and replies as bytes, and stored log entries.
 //!
 //! openraft is configured here, once. A term has at most one leader (`leader_id_std`), as in the
 //! Raft paper, so a log id is a term and an index. The stored form of an entry is this package's

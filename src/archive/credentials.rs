@@ -1,5 +1,7 @@
-//! The credentials and the address of an S3 server: from the usual `AWS_` environment variables,
-//! the file that one of them names, or else the settings.
+//! The credentials and the address of an S3 server.
+//!
+//! They come from the usual `AWS_` environment variables, the file that one of them names, or else
+//! the settings.
 //!
 //! There is no other source. In particular, the metadata service of a cloud instance is never
 //! asked.

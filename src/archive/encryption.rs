@@ -1,5 +1,6 @@
-//! Encryption of an archive's files with age. Nodes have only the public key, so they cannot read
-//! what they have shipped.
+//! Encryption of an archive's files with age.
+//!
+//! Nodes have only the public key, so they cannot read what they have shipped.
 
 use std::fs;
 use std::io::{self, Read, Write};

@@ -1,5 +1,4 @@
-//! Forks within one folder: the files that two writers have shipped before either noticed the
-//! other.
+//! Forks in one folder: the files that two writers have shipped before either noticed the other.
 //!
 //! Successive leaders write overlapping segments with equal entries. Only different entries at one
 //! index are a fork. From there on, the [links](super::catalog::SegmentHashes) tell which file

@@ -1,5 +1,4 @@
-//! Questions about an archive that need no shipper: whether a place can hold one, and where one
-//! ends.
+//! Inspects an archive without a shipper: whether a place can hold one, and where one ends.
 
 use std::fs;
 use std::os::unix::fs::MetadataExt as _;

@@ -1,5 +1,4 @@
-//! The inventory: the files of the newest chain that this node has written or seen, with their
-//! sizes.
+//! The inventory: the files of the newest chain that this node has written or seen, with sizes.
 //!
 //! A node cannot read an encrypted archive, and a listing alone shows neither a lost last file nor
 //! a truncated one. Comparing it with the inventory shows both. The inventory is also kept in the

@@ -1,5 +1,6 @@
-//! Writing bases and pruning. Both can take minutes, so they run on a thread beside the shipper's,
-//! one at a time.
+//! Writing an archive's bases, and pruning it.
+//!
+//! Both can take minutes, so they run on a thread beside the shipper's, one at a time.
 
 use std::io::Write;
 use std::thread::{self, JoinHandle};

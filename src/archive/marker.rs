@@ -1,5 +1,6 @@
-//! The marker of an archive in a directory: the cluster's folder, which is created once for each
-//! cluster and place.
+//! The marker of an archive in a directory: the cluster's folder.
+//!
+//! It is created once for each cluster and place.
 //!
 //! A node that lacks a folder which it or another voter has seen has probably not mounted the
 //! volume. Files would then go to its own disk, below the mount point, so it writes nothing.

@@ -1,5 +1,6 @@
-//! The shipper: the leader writes segments and bases to the archive, checks its newest chain, and
-//! has it pruned.
+//! The shipper: the leader writes segments and bases to the archive.
+//!
+//! It also checks the newest chain, and has the archive pruned.
 //!
 //! Every voter follows the archive's end, and keeps the later entries in its log, so a new leader
 //! resumes where the old one stopped. In a directory, a follower lists the files, and so notices

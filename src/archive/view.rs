@@ -1,5 +1,4 @@
-//! A node's view of its cluster's archive: the bases, the end of the log, and whether the newest
-//! chain is whole.
+//! A node's view of the archive: its bases, its log's end, and whether the newest chain is whole.
 
 use std::time::Duration;
 

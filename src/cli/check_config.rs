@@ -1,5 +1,4 @@
-//! `mesto check-config`: finds what would stop a node's start, without starting one and without
-//! changing anything.
+//! `mesto check-config`: finds what would stop a node's start, and starts or changes nothing.
 //!
 //! Secrets and certificates are read by the functions that the start uses. Folders and addresses
 //! are tried with the rights of the user who runs the command. The content of a store is left to

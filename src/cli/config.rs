@@ -1,5 +1,4 @@
-//! `mesto config` and `mesto mail`: the settings that the cluster stores, and a test of its mail
-//! server.
+//! `mesto config` and `mesto mail`: the cluster's stored settings, and a test of its mail server.
 
 use std::io::{self, BufRead as _, IsTerminal as _};
 use std::process::{Command, ExitStatus};

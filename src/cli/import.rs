@@ -1,5 +1,4 @@
-//! `mesto import`: sends a file of members, desks or bookings to the cluster, and shows the
-//! progress and the result.
+//! `mesto import`: sends a file of members, desks or bookings, and shows the progress and result.
 
 use std::fs::File;
 use std::io::Read as _;

@@ -1,5 +1,6 @@
-//! `mesto completions` and `mesto manual`: shell completions and manual pages, generated from the
-//! command line's definition.
+//! `mesto completions` and `mesto manual`: shell completions and manual pages.
+//!
+//! Both are generated from the command line's definition.
 
 use std::fs;
 use std::path::PathBuf;

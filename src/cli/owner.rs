@@ -1,5 +1,6 @@
-//! Keeps root from writing among another user's files. The service runs as that user, and could not
-//! open what root has made.
+//! Keeps root from writing among another user's files.
+//!
+//! The service runs as that user, and could not open what root has made.
 //!
 //! Any other wrong user is stopped by the files' permissions.
 

@@ -1,5 +1,6 @@
-//! The file of data keys: one key a line, oldest first. Older keys stay, because older backups need
-//! them.
+//! The file of data keys: one key a line, oldest first.
+//!
+//! Older keys stay, because older backups need them.
 
 use std::fs;
 use std::io::ErrorKind::{NotADirectory, NotFound, PermissionDenied};

@@ -1,5 +1,4 @@
-//! The configuration files that `mesto init` and `mesto join` write, each of which names only its
-//! own node.
+//! The configuration files that `mesto init` and `mesto join` write, each for a single node.
 
 use std::path::PathBuf;
 

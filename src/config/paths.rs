@@ -1,5 +1,6 @@
-//! Paths in the configuration: relative ones start at the file's directory, and `~` is the home
-//! directory.
+//! Paths in the configuration.
+//!
+//! Relative ones start at the file's directory, and `~` is the home directory.
 
 use std::{
     env,

@@ -1,5 +1,6 @@
-//! The tables of `cluster.toml` and their defaults. `[mail]`, `[backup]` and `[tls]` have files of
-//! their own.
+//! The tables of `cluster.toml` and their defaults.
+//!
+//! `[mail]`, `[backup]` and `[tls]` have files of their own.
 
 use std::path::PathBuf;
 

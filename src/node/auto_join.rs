@@ -1,5 +1,6 @@
-//! `auto_join` in a running node that is empty: it waits to be part of a new cluster, or ends so
-//! that its process can join one.
+//! `auto_join` in a running node that is empty.
+//!
+//! It waits to be part of a new cluster, or ends so that its process can join one.
 //!
 //! Only the first listed node bootstraps, and a bootstrap needs an answer from every listed node
 //! that it is empty. A machine that remembers a cluster, or has another node's data, runs no empty

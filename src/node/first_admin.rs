@@ -1,5 +1,4 @@
-//! The one-use link that makes the first administrator, printed at the first start after `mesto
-//! init`.
+//! The one-use link for the first administrator, printed at the first start after `mesto init`.
 //!
 //! The link is an ordinary invitation. It goes to standard error and not to the log, which must
 //! hold no token.

@@ -1,5 +1,6 @@
-//! Finds another node's data beside this node's directory, which is the sign of a volume that is
-//! bound to the wrong machine.
+//! Finds another node's data beside this node's directory.
+//!
+//! That is the sign of a volume that is bound to the wrong machine.
 
 use std::fs::{File, TryLockError};
 use std::path::Path;

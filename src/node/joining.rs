@@ -1,5 +1,6 @@
-//! A running node's part in `mesto init` and `mesto join`: the first bootstrap, the setup of
-//! newcomers, and the list of members.
+//! A running node's part in `mesto init` and `mesto join`.
+//!
+//! This is the first bootstrap, the setup of newcomers, and the list of members.
 
 use std::collections::BTreeMap;
 use std::fs::{self, File};

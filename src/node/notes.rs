@@ -1,5 +1,4 @@
-//! A node's notes that outlive a restart but are not replicated: `notes.json` in its data
-//! directory.
+//! A node's notes that outlive a restart but are not replicated: `notes.json` in its directory.
 //!
 //! The file is a cache. Without it, a node may repeat an alert, or write a few emails to files
 //! before it has heard from the others.

@@ -1,5 +1,6 @@
-//! Exchanges notices with related clusters through the backup archive, so that a server and its
-//! restore learn of each other although neither can call the other.
+//! Exchanges notices with related clusters through the backup archive.
+//!
+//! So a server and its restore learn of each other although neither can call the other.
 
 use std::sync::Arc;
 use std::time::{Duration, Instant};

@@ -1,5 +1,4 @@
-//! Starts and stops everything by which a node reaches the outside: mail, alerts, webhooks and
-//! continuous backup.
+//! Starts and stops a node's outbound traffic: mail, alerts, webhooks and continuous backup.
 
 use std::path::Path;
 use std::sync::Arc;

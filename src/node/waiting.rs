@@ -1,5 +1,6 @@
-//! Signs of life from a process whose node does not serve yet: during a long start, and while it
-//! waits to join or to repair itself.
+//! Signs of life from a process whose node does not serve yet.
+//!
+//! They are given during a long start, and while it waits to join or to repair itself.
 
 use std::sync::Arc;
 use std::sync::mpsc::{self, RecvTimeoutError};

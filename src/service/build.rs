@@ -1,5 +1,4 @@
-//! Build script: compiles in every `<tag>/*.ftl` of the package's translations, so that a new
-//! language needs no code.
+//! Build script: compiles in every translation (`<tag>/*.ftl`), so a new language needs no code.
 //!
 //! The pages use it too, through a symbolic link, which `cargo package` replaces with a copy.
 

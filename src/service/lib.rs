@@ -1,5 +1,6 @@
-//! The service layer: the use cases under the API and the pages. It authenticates, parses, resolves
-//! times, proposes and reads.
+//! The service layer: the use cases under the API and the pages.
+//!
+//! It authenticates, parses, resolves times, proposes and reads.
 //!
 //! It never decides about a booking: only `apply` does. Each use case is a method of [`Service`]
 //! that takes parsed values and returns a typed outcome or a [`Failure`]; it knows neither HTTP nor

@@ -1,5 +1,4 @@
-//! Certificates and their verification, for the client port of a node and for the commands that
-//! call it.
+//! Certificates and their verification, for a node's client port and the commands that call it.
 
 mod certificate;
 mod operator_key;

@@ -1,5 +1,4 @@
-//! The key by which commands recognise a node that uses ACME, whether or not it has a certificate
-//! yet.
+//! The key by which commands recognise a node that uses ACME, even before it has a certificate.
 //!
 //! Both sides derive it from the operator token, so a server that signs a handshake with it knows
 //! the token already. A command asks for it by offering [`OPERATOR_ALPN`]; other clients never get

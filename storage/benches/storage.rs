@@ -1,7 +1,8 @@
-//! The store beside the physical limit: groups appended durably through the log, and the same
-//! bytes into a bare file with one `fdatasync` a group, one that grows and one whose length and
-//! blocks are there already; state commits (with the writer flushing them at the same time), gets
-//! and scans.
+//! Benchmark of the store beside the physical limit.
+//!
+//! Groups are appended durably through the log, and the same bytes go into a bare file with one
+//! `fdatasync` a group: once a file that grows, and once one whose length and blocks are there
+//! already. It also measures state commits (while the writer flushes them), gets and scans.
 //!
 //! `cargo bench -p mesto-storage`
 

@@ -1,5 +1,7 @@
-//! Sustained write cost of the state, flushes and compaction included: processor time for each
-//! booking of eight entries, over a million existing ones, and the size of the files afterwards.
+//! Benchmark of the state's sustained write cost, flushes and compaction included.
+//!
+//! It measures the processor time for each booking of eight entries, over a million existing ones,
+//! and the size of the files afterwards.
 //!
 //! `cargo bench -p mesto-storage --bench sustained`; `MESTO_BENCH_EXISTING` and
 //! `MESTO_BENCH_BOOKINGS` choose other numbers. Wall times depend on what else the machine does;

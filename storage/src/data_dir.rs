@@ -1,5 +1,4 @@
-//! A node's data directory: its layout, its lock, and the marker file that detects a damaged or
-//! swapped store.
+//! A node's data directory: its layout, its lock, and its check for a damaged or swapped store.
 //!
 //! ```text
 //! DIR/lock           held for as long as the directory is open

@@ -1,5 +1,6 @@
-//! The checksum frame around each metadata value (vote, purge mark, storage id, the state's head)
-//! and each piece of a table.
+//! The checksum frame around each metadata value and each piece of a table.
+//!
+//! The metadata values are the vote, the purge mark, the storage id and the state's head.
 //!
 //! ```text
 //! 0      version, 1

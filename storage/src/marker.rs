@@ -1,5 +1,4 @@
-//! The marker file of a data directory, which says which database belongs there and how often it
-//! was sealed.
+//! The marker file of a data directory: which database belongs there, and how often it was sealed.
 //!
 //! `data_dir.rs` explains how it reveals a damaged or swapped store.
 

@@ -1,5 +1,4 @@
-//! An in-memory disk with fault injection, for tests and simulation: it can lose, tear and fail
-//! writes.
+//! An in-memory disk with fault injection for tests: it can lose, tear and fail writes.
 //!
 //! It keeps the live content, and an undo log of the writes since the last flush: one for the log
 //! and the metadata, and one for the state. A power cut undoes a random suffix of each, which is

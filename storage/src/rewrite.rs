@@ -1,5 +1,4 @@
-//! Offline compaction: rewrites the store of a stopped node into new files, which hold nothing that
-//! was deleted.
+//! Offline compaction: rewrites a stopped node's store into new files that hold nothing deleted.
 //!
 //! The new database is built beside the old one, with the same storage id and count of seals, so
 //! the marker fits both. It is reopened and checked, and then one atomic rename exchanges the two.

@@ -1,5 +1,6 @@
-//! The workload: clients that book, cancel, move and read through all nodes, retry with the same
-//! key, and sometimes give up.
+//! The workload: clients that book, cancel, move and read through all nodes.
+//!
+//! They retry with the same key, and sometimes give up.
 //!
 //! A client does one thing after another. A failed request is retried on another node; an operation
 //! counts as failed for availability if it is not settled within two seconds, but a client goes on

@@ -1,5 +1,6 @@
-//! The cluster of a chaos run: real nodes behind proxies, with clocks, `strace` and small disks to
-//! inject faults.
+//! The cluster of a chaos run: real nodes behind proxies.
+//!
+//! Their clocks, `strace` and small disks inject faults.
 
 use std::collections::BTreeMap;
 use std::fs;

@@ -1,5 +1,4 @@
-//! The network between the nodes: a proxy in front of each node's peer port, and a rule for each
-//! directed link.
+//! The network between the nodes: a proxy at each peer port, and a rule for each directed link.
 //!
 //! All nodes reach node *j* at one address, the proxy's, since that is what the cluster's
 //! membership says. Which node a connection comes from is asked of the kernel ([`crate::origin`]).

@@ -1,5 +1,6 @@
-//! Records the history of an epoch for the checker, and a sample of each operation and every
-//! unexpected response for the report.
+//! Records the history of an epoch for the checker.
+//!
+//! For the report, it keeps a sample of each operation and every unexpected response.
 
 use std::time::Instant;
 

@@ -1,5 +1,4 @@
-//! The fuzz target for request bodies: every body with checks beyond its JSON shape, and a valid
-//! example of each.
+//! The fuzz target for request bodies with checks beyond their JSON shape, and an example of each.
 
 use mesto_api::accounts::wire::{account, admin as user_admin, credentials, settings};
 use mesto_api::bookings::groups::wire::GroupRequest;

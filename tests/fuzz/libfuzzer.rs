@@ -1,5 +1,6 @@
-//! The entry point for libFuzzer. One binary serves all targets, because each instrumented binary
-//! is slow to link.
+//! The entry point for libFuzzer.
+//!
+//! One binary serves all targets, because each instrumented binary is slow to link.
 //!
 //! `MESTO_FUZZ_TARGET` names the target. With `MESTO_FUZZ_EXAMPLES`, the binary writes each
 //! target's examples into a folder below that one, and exits.

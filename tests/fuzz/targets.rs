@@ -1,5 +1,6 @@
-//! The fuzz targets and their example inputs. Those of storage and raft are in each package's
-//! `fuzzing.rs`.
+//! The fuzz targets and their example inputs.
+//!
+//! Those of storage and raft are in each package's `fuzzing.rs`.
 
 use std::path::Path;
 use std::sync::OnceLock;

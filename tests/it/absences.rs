@@ -1,6 +1,7 @@
-//! Architecture rules that can be read off the sources and manifests: which way packages and
-//! modules depend, and which file may use what. Rules that Clippy can express are in
-//! `.cargo/clippy.toml`.
+//! Architecture rules that can be read off the sources and manifests.
+//!
+//! They say which way packages and modules depend, and which file may use what. Rules that Clippy
+//! can express are in `.cargo/clippy.toml`.
 //!
 //! Comments may name anything; only code counts. Each kind of rule is also checked against a
 //! planted violation.

@@ -1,5 +1,6 @@
-//! Checks that the links in the docs lead to existing files, headings and tests, and that the
-//! manual leads to every page.
+//! Checks the links in the docs.
+//!
+//! They must lead to existing files, headings and tests, and the manual must lead to every page.
 
 use std::collections::BTreeSet;
 use std::fs;

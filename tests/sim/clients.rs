@@ -1,5 +1,4 @@
-//! Simulated clients: they book, move, cancel, read, and sign in and out, on any node and with
-//! retries.
+//! Simulated clients that book, move, cancel, read, and sign in and out, on any node, with retries.
 //!
 //! All clients share a few users, desks and slots, so that nearly every write competes with
 //! another.

@@ -1,5 +1,6 @@
-//! The kinds of commands, each of which the workload must bring about: every variant of `Command`
-//! and of the enums inside it.
+//! The kinds of commands that the workload must bring about.
+//!
+//! These are all variants of `Command` and of the enums inside it.
 
 #[path = "../../src/booking/tests/it/released/variants.rs"]
 mod variants;

@@ -1,5 +1,6 @@
-//! The checks after the fault phase: liveness of a quorum, then convergence and linearizability
-//! once all is healed.
+//! The checks after the fault phase.
+//!
+//! First a quorum must be live. Once all is healed, convergence and linearizability are checked.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

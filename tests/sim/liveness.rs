@@ -1,5 +1,6 @@
-//! The liveness test: one node gets a fault that never heals, and the other two must serve. See
-//! [`mesto_testing::liveness`].
+//! The liveness test: one node gets a fault that never heals, and the other two must serve.
+//!
+//! See [`mesto_testing::liveness`].
 
 mod load;
 mod stalling;

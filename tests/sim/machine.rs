@@ -1,5 +1,4 @@
-//! A machine: a disk, a wall clock, and at most one process, which is a whole node on a runtime of
-//! its own.
+//! A machine: a disk, a wall clock, and at most one process, a whole node on its own runtime.
 //!
 //! A process runs only while it is stepped. Not stepping it pauses it, as SIGSTOP does: when it
 //! goes on, its monotonic clock has leapt, all its timers are due at once, and messages that

@@ -1,5 +1,6 @@
-//! The deterministic simulator: whole clusters in one process, with simulated time, network, disks
-//! and randomness.
+//! The deterministic simulator: whole clusters in one process.
+//!
+//! Time, the network, disks and randomness are simulated.
 //!
 //! A seed stands for one run: a cluster of real nodes (consensus, log, state, domain, service layer
 //! and HTTP handlers, all as in production), clients that compete for a few desks, an operator, and

@@ -1,5 +1,4 @@
-//! The simulated operator: bootstraps the cluster, creates the space, and runs the plan's operator
-//! jobs.
+//! The simulated operator: bootstraps the cluster, creates the space, and runs the plan's jobs.
 //!
 //! It speaks to the cluster as operators do, over HTTP, on a node that may be down; so each job is
 //! tried until its outcome is known.

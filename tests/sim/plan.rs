@@ -1,5 +1,4 @@
-//! The plan that a seed determines: the size of the cluster, the tuning, the load, and the rates of
-//! faults.
+//! The plan that a seed determines: the cluster's size, the tuning, the load and the fault rates.
 //!
 //! A swarm (Groce and others, "Swarm Testing", 2012): each seed enables a random part of the faults
 //! only, with random weights, because some failures hide behind others when everything goes wrong

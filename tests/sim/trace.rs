@@ -1,5 +1,4 @@
-//! The trace of a run: every line is hashed, the last lines are kept, and all can be written to a
-//! file.
+//! The trace of a run: every line is hashed, the last are kept, and all can be written to a file.
 //!
 //! Two runs of a seed must give the same bytes. Every message, answer, fault and observation is a
 //! line, so whatever is not determined by the seed shows up in the hash sooner or later.

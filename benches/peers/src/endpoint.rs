@@ -1,5 +1,4 @@
-//! The HTTP endpoint that a team would put in front of a store: JSON in and out, and a verified
-//! token.
+//! The HTTP endpoint that a team would put in front of a store, with JSON and a verified token.
 //!
 //! As little as can be called an API: no idempotency, no rules, no problem documents, no limits of
 //! its own. The user is the one that the token names.

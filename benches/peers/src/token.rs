@@ -1,5 +1,4 @@
-//! Tokens as a team would check them in front of a database: JSON Web Tokens, signed with
-//! HMAC-SHA-256.
+//! JSON Web Tokens signed with HMAC-SHA-256, as a team would check them in front of a database.
 
 use std::time::{SystemTime, UNIX_EPOCH};
 

@@ -1,5 +1,6 @@
-//! A backup that is built while it is read, for a node that has no directory for a file. It holds
-//! one page at a time.
+//! A backup that is built while it is read, for a node that has no directory for a file.
+//!
+//! It holds one page at a time.
 
 use std::io;
 use std::sync::Arc;

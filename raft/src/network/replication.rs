@@ -1,5 +1,4 @@
-//! Pipelined replication: sends a follower the next entries while earlier ones are still on their
-//! way.
+//! Pipelined replication: sends a follower more entries while earlier ones are still on their way.
 //!
 //! Entries are read from the log only when the [window](crate::window) has room, so a slow follower
 //! costs the leader one window of memory.

@@ -1,5 +1,4 @@
-//! A node's support for continuous backup: its committed entries, a hold on log compaction, and an
-//! alarm.
+//! A node's part in continuous backup: committed entries, a hold on log compaction, and an alarm.
 
 use std::io;
 

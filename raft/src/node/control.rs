@@ -1,5 +1,4 @@
-//! Routes an operator's requests to the leader: membership changes, leadership transfer and format
-//! upgrades.
+//! Routes membership changes, leadership transfers and format upgrades to the leader.
 
 use std::sync::Arc;
 use std::time::Duration;

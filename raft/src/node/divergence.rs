@@ -1,5 +1,6 @@
-//! Divergence checks: compares this node's state and log with other members'. See
-//! [`crate::health::divergence`].
+//! Divergence checks: compares this node's state and log with other members'.
+//!
+//! See [`crate::health::divergence`].
 
 use std::sync::atomic::Ordering;
 

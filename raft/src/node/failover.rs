@@ -1,5 +1,4 @@
-//! Fast failover: replaces a leader that has died, is cut off or is faulty, without waiting for the
-//! election timeout.
+//! Fast failover: replaces a dead, cut-off or faulty leader before the election timeout.
 //!
 //! A voter that has missed two heartbeats probes the leader. It takes the leader for dead if the
 //! connection fails, or if neither an answer nor a heartbeat comes for some time more, which

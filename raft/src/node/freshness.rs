@@ -1,5 +1,6 @@
-//! How stale a node's state may be. Readiness and reads with bounded staleness depend on it, and
-//! linearizable reads do not.
+//! How stale a node's state may be.
+//!
+//! Readiness and reads with bounded staleness depend on it, and linearizable reads do not.
 //!
 //! A node is *fresh* at a moment if it has applied every write that was acknowledged before. Each
 //! linearizable read proves that. At rest, messages that travel anyway prove it too: the answers to

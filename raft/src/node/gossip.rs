@@ -1,5 +1,4 @@
-//! Communication between the members' applications outside the log: notes in the status, and direct
-//! messages.
+//! Communication between the members' applications outside the log: status notes and messages.
 
 use std::sync::OnceLock;
 

@@ -1,5 +1,4 @@
-//! The health monitor: runs a node's checks, logs its problems, and keeps an unfit node from
-//! leading.
+//! The health monitor: runs a node's checks, logs its problems, and keeps it from leading if unfit.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

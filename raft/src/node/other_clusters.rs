@@ -1,5 +1,6 @@
-//! Finds other clusters at this one's addresses, such as those that `restore` makes when it is run
-//! on each machine.
+//! Finds other clusters at this one's addresses.
+//!
+//! Running `restore` on each machine makes such clusters, for example.
 //!
 //! Each of them would book the same desks. A node keeps asking every address of its cluster at
 //! which no member answers, and [`rivals`] decides from the answers whether it may serve. The

@@ -1,5 +1,4 @@
-//! Handles messages from peers: checks the sender, then passes each message to openraft or to the
-//! node.
+//! Handles messages from peers: checks the sender, and passes each to openraft or to the node.
 
 mod snapshot;
 

@@ -1,5 +1,6 @@
-//! Stall detection: measures how late this node's timers fire, and sets the
-//! [factor of its timeouts](crate::patience) from what the voters have measured.
+//! Stall detection: measures how late this node's timers fire.
+//!
+//! The [factor of its timeouts](crate::patience) is set from what the voters have measured.
 //!
 //! The factor follows the steadiest majority. So one machine that stalls among healthy ones raises
 //! no timeout, and is replaced at once if it leads.

@@ -1,5 +1,6 @@
-//! Runs an operator's change on every member, step by step. The application rotates its secrets
-//! this way.
+//! Runs an operator's change on every member, step by step.
+//!
+//! The application rotates its secrets this way.
 //!
 //! Steps are not in the log, because they carry what must not be on a data disk. The leader sends
 //! each step to all members, and begins the next only when every member has done it. It holds the

@@ -1,5 +1,4 @@
-//! The announcement: a node tells anybody who asks which cluster it belongs to, and whether that
-//! cluster serves.
+//! The announcement: a node tells anybody which cluster it belongs to, and whether that serves.
 //!
 //! Clusters at the same addresses may have different secrets, so the question needs none. It
 //! travels in TLS under an application protocol of its own, and neither end checks a certificate.

@@ -1,5 +1,4 @@
-//! Raft's own messages as they travel between nodes, and their conversions to and from openraft's
-//! types.
+//! Raft's own messages on the wire, and their conversions to and from openraft's types.
 //!
 //! Nodes of different releases must read each other's bytes, and openraft's types change with its
 //! versions. So openraft is built without serde, and the layouts are fixed here.

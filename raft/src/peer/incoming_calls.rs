@@ -1,5 +1,6 @@
-//! The record of calls from members, which proves that this process is the one at its node's
-//! address. See [`clones`](crate::node::clones).
+//! The record of calls from members, which proves that this process is at its node's address.
+//!
+//! See [`clones`](crate::node::clones).
 
 use std::time::Duration;
 

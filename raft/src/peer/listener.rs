@@ -1,5 +1,4 @@
-//! The server side of [`crate::peer::transport`]: accepts and authenticates the connections of
-//! peers.
+//! The server side of [`crate::peer::transport`]: accepts and authenticates peers' connections.
 //!
 //! The first byte tells TLS from the protocol in clear. TLS is always accepted, because a blank
 //! node, or one that has missed the raise of the format, is called by peers that speak nothing

@@ -1,5 +1,4 @@
-//! A pipelined connection: calls are sent without waiting for earlier answers, and are answered in
-//! the same order.
+//! A pipelined connection: calls do not wait for earlier answers, and are answered in order.
 //!
 //! One task owns the connection, so a caller may give up without disturbing the calls behind it. If
 //! the connection breaks or an answer is overdue, the task ends, and every call that it has sent is

@@ -1,5 +1,7 @@
-//! The short form of a status poll. A member's status rarely changes, so the request names the one
-//! that the caller has, as HTTP's `If-None-Match` does, and the answer leaves that out.
+//! The short form of a status poll.
+//!
+//! A member's status rarely changes, so the request names the one that the caller has, as HTTP's
+//! `If-None-Match` does, and the answer leaves that out.
 
 use std::time::Duration;
 

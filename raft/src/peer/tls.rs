@@ -1,5 +1,4 @@
-//! Mutual TLS 1.3 between peers, with a certificate authority that is derived from the cluster
-//! secret.
+//! Mutual TLS 1.3 between peers, with a certificate authority derived from the cluster secret.
 //!
 //! Every node derives the same authority, and issues a certificate for a new key of its own at each
 //! start. So there are no files and nothing expires. A certificate proves only that its holder has

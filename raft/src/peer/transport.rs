@@ -1,5 +1,6 @@
-//! The transport for frames between nodes: a trait, so that a simulated network can replace
-//! sockets, and its implementation over TCP.
+//! The transport for frames between nodes, and its implementation over TCP.
+//!
+//! It is a trait, so that a simulated network can replace sockets.
 //!
 //! A connection carries frames: questions one way, and their answers in the same order the other
 //! way. The other end is [`crate::peer::listener`]. A node whose disk has [`gate::REQUIRES_TLS`]

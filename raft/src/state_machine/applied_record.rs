@@ -1,5 +1,4 @@
-//! The applied record: the state's own metadata, which is committed together with the application's
-//! data.
+//! The applied record: the state's own metadata, committed together with the application's data.
 
 use std::collections::BTreeSet;
 use std::io;

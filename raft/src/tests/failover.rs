@@ -1,5 +1,4 @@
-//! Fast failover: a dead leader is replaced before the election timeout, and a live one is not
-//! replaced.
+//! Fast failover: a dead leader is replaced before the election timeout, and a live one is kept.
 
 use std::sync::atomic::Ordering;
 use std::time::Duration;

@@ -1,5 +1,6 @@
-//! The test fixture: nodes in one process, with an in-memory network whose links can be cut,
-//! in-memory disks that survive a node, and a small replicated application.
+//! The test fixture: nodes in one process, with a small replicated application.
+//!
+//! The network and the disks are in memory. Links can be cut, and a disk survives its node.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;

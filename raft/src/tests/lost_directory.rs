@@ -1,5 +1,4 @@
-//! A node acknowledges nothing once its directory is lost, not even the write whose sync has found
-//! the loss.
+//! A node whose directory is lost acknowledges nothing, not even the write that found the loss.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};

@@ -1,5 +1,4 @@
-//! Tests of whole parts: openraft's own conformance suite, and clusters of nodes in one process on
-//! simulated time.
+//! Tests of whole parts: openraft's conformance suite, and in-process clusters on simulated time.
 
 mod clones;
 mod cluster;

@@ -1,5 +1,6 @@
-//! Several clusters at the same addresses: restored ones, their ancestors, and new ones on wiped
-//! machines.
+//! Several clusters at the same addresses.
+//!
+//! These are restored ones, their ancestors, and new ones on wiped machines.
 
 mod descent;
 mod elsewhere;

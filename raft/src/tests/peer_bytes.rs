@@ -1,5 +1,4 @@
-//! The exact bytes of every peer message, which released nodes send and expect during a rolling
-//! upgrade.
+//! The exact bytes of every peer message, which released nodes rely on in a rolling upgrade.
 //!
 //! If a line of a golden file differs, change the code. To pin a new message or variant, add a
 //! value here and run the tests with `MESTO_GOLDEN=write`, which only appends.

@@ -1,5 +1,6 @@
-//! Between distant nodes, a write or a read does not wait for the answer to the one before. All
-//! times are simulated.
+//! Between distant nodes, a write or a read does not wait for the answer to the one before.
+//!
+//! All times are simulated.
 
 use std::sync::atomic::Ordering;
 use std::time::Duration;

@@ -1,5 +1,6 @@
-//! A faulty leader is replaced only by a majority that is better off without it. The simulator has
-//! the table of faults.
+//! A faulty leader is replaced only by a majority that is better off without it.
+//!
+//! The simulator has the table of faults.
 
 use std::sync::atomic::Ordering;
 use std::time::Duration;

@@ -1,5 +1,6 @@
-//! Timeouts grow while all machines stall, and shrink again. The simulator has the rows in which
-//! they stall at different times.
+//! Timeouts grow while all machines stall, and shrink again.
+//!
+//! The simulator has the rows in which they stall at different times.
 
 use std::sync::atomic::Ordering;
 use std::time::Duration;

@@ -1,5 +1,6 @@
-//! How many messages a cluster needs at rest, for reads, and for a read-only member. All times are
-//! simulated.
+//! How many messages a cluster needs at rest, for reads, and for a read-only member.
+//!
+//! All times are simulated.
 
 use std::future::poll_fn;
 use std::time::Duration;

@@ -1,5 +1,4 @@
-//! Write-behind of the state: restarts, log compaction and snapshot installation while memtables
-//! are not flushed.
+//! Write-behind: restarts, log compaction and snapshot installation with unflushed memtables.
 
 use std::time::Duration;
 

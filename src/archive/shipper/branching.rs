@@ -1,5 +1,6 @@
-//! The shipper's choice of a folder, so that each folder holds one history. See
-//! [`crate::archive::branch`].
+//! The shipper's choice of a folder, so that each folder holds one history.
+//!
+//! See [`crate::archive::branch`].
 //!
 //! A writer that finds somebody else's entries leaves the folder to them, and begins another with a
 //! new base. So neither spoils or stops the other's backup. Both raise the alarm for as long as the

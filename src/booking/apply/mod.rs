@@ -1,5 +1,4 @@
-//! The state machine: applies one stamped command to the state, synchronously and
-//! deterministically.
+//! The state machine: applies one stamped command, synchronously and deterministically.
 //!
 //! This file has the life of one log entry. `decide.rs` hands its command to a handler, and the
 //! other modules hold the handlers, as methods of [`Applier`]. Read `bookings/create.rs` first.

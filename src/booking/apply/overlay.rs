@@ -1,5 +1,6 @@
-//! An overlay: log entries that are applied over a snapshot of the state, and never stored. A dry
-//! run sends its commands here instead of to the log.
+//! An overlay: log entries that are applied over a snapshot of the state, and never stored.
+//!
+//! A dry run sends its commands here instead of to the log.
 
 use super::{Applier, apply};
 use crate::query::changed::{self, Changed};

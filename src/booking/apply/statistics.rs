@@ -1,5 +1,6 @@
-//! Updating the statistics: see [`crate::model::statistics`], and [`crate::model::spaces::recount`]
-//! for a change of time zone.
+//! Updating the [statistics](crate::model::statistics).
+//!
+//! For a change of time zone, see [`crate::model::spaces::recount`].
 
 use super::Applier;
 use crate::model::actor::Actor;

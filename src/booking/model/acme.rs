@@ -1,5 +1,4 @@
-//! The ACME records that nodes share: the account, the pending challenges, the certificate and the
-//! latest attempt.
+//! The ACME records that nodes share: account, pending challenges, certificate and last attempt.
 //!
 //! The state machine only stores them. The leader talks to the certificate authority, and every
 //! node reads the records.

@@ -1,5 +1,4 @@
-//! The configuration that is stored in the cluster: the keys of `[mail]`, `[backup]` and
-//! `[webhooks]`, and their secrets.
+//! The configuration stored in the cluster: `[mail]`, `[backup]`, `[webhooks]` and their secrets.
 //!
 //! The state machine stores the values without reading them; nodes parse and apply them. It decides
 //! only who may change a key, and that a secret does not follow an administrator to another server.

@@ -1,5 +1,4 @@
-//! Keys at rest: values that the cluster's data key wraps (encrypts), and the places in the state
-//! that hold them.
+//! Keys at rest: the values that the data key wraps (encrypts), and where the state holds them.
 //!
 //! The data key itself is in files on the nodes. The state has only its id. Proposers wrap and
 //! readers unwrap, so `apply` never needs it.

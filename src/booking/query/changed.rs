@@ -1,5 +1,6 @@
-//! Finding the payers, bookings and desks that some writes may have affected, so that a review
-//! compares only those.
+//! Finds the payers, bookings and desks that some writes may have affected.
+//!
+//! A review compares only those.
 
 use crate::model::spaces::layout::Desk;
 use crate::model::statements::line::Payer;

@@ -1,5 +1,6 @@
-//! Whether a member's terms cover the bookings that they have. A change of terms cancels none by
-//! itself, so a review lists those that it leaves without cover.
+//! Whether a member's terms cover the bookings that they have.
+//!
+//! A change of terms cancels none by itself, so a review lists those that it leaves without cover.
 
 use crate::model::accounts::account::User;
 use crate::model::bookings::booking::Booking;

@@ -1,5 +1,6 @@
-//! What a reader may see of a booking. Its texts leave the domain only through [`booking_details`]
-//! and [`part_details`].
+//! What a reader may see of a booking.
+//!
+//! Its texts leave the domain only through [`booking_details`] and [`part_details`].
 
 use crate::model::actor::Actor;
 use crate::model::bookings::booking::Booking;

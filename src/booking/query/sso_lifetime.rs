@@ -1,5 +1,4 @@
-//! How long a sign-in through a provider counts: for its session, and for the user's API tokens and
-//! calendar feed.
+//! How long a sign-in through a provider counts for its session, API tokens and calendar feed.
 //!
 //! A provider does not report when it removes a user, so access must end unless the person signs in
 //! there again.

@@ -1,5 +1,6 @@
-//! Serialization of stored values: a version byte, then bincode (variable-length little-endian
-//! integers).
+//! Serialization of stored values: a version byte, then bincode.
+//!
+//! Integers are little-endian and of variable length.
 //!
 //! bincode is no longer maintained. Nothing outside this file names it, the golden files under
 //! `tests/golden/` pin its bytes, and the version byte lets another encoding take its place.

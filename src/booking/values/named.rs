@@ -1,5 +1,6 @@
-//! The `named!` macro: generates an enum's variant names and their list from one table, so that the
-//! two cannot differ.
+//! The `named!` macro: generates an enum's variant names and their list from one table.
+//!
+//! So the two cannot differ.
 
 /// Generates `name` and `NAMES` of an enum. Variants after the semicolon take the name of the value that they hold.
 macro_rules! named {

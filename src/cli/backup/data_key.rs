@@ -1,5 +1,4 @@
-//! The data key in `mesto verify`: finds the keys that a restore needs, and says whether this
-//! machine has them.
+//! The data key in `mesto verify`: which keys a restore needs, and whether this machine has them.
 
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;

@@ -1,5 +1,4 @@
-//! The destination of a backup: a file that is replaced atomically, or a stream that is written
-//! once.
+//! The destination of a backup: a file that is replaced atomically, or a stream written once.
 
 use std::fs::{self, File, Metadata, OpenOptions};
 use std::io::{self, ErrorKind, IsTerminal as _, Write as _};

@@ -1,5 +1,6 @@
-//! Progress bars for backup, restore, verify and import. They are drawn on standard error, and only
-//! if that is a terminal.
+//! Progress bars for backup, restore, verify and import.
+//!
+//! They are drawn on standard error, and only if that is a terminal.
 
 use std::sync::Arc;
 use std::time::Duration;

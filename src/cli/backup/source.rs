@@ -1,5 +1,6 @@
-//! The source of a restore: a backup file, or a chain of an archive. All of it is fetched,
-//! decrypted and checked before a node's directory is touched.
+//! The source of a restore: a backup file, or a chain of an archive.
+//!
+//! All of it is fetched, decrypted and checked before a node's directory is touched.
 //!
 //! Decrypted data goes into temporary files without a name, which the system removes however the
 //! command ends.

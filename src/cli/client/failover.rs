@@ -1,5 +1,7 @@
-//! Failover for one request: which node to try next, when to leave a hung node, and what to report
-//! when none serves.
+//! Failover for one request.
+//!
+//! It decides which node to try next, when to leave a hung node, and what to report when none
+//! serves.
 //!
 //! A slow node and a hung node both stay silent for a while. `/livez` tells them apart, because a
 //! node responds to it however busy it is. The client waits for a slow node, and leaves a hung one

@@ -1,5 +1,4 @@
-//! Plain HTTP or HTTPS to the nodes: the values of `--server`, and how a node's certificate is
-//! verified.
+//! HTTP or HTTPS to the nodes: the values of `--server`, and how a certificate is verified.
 
 use std::path::PathBuf;
 use std::str::FromStr;

@@ -1,5 +1,4 @@
-//! The bookings of the large example: a year in which the space fills up, a busy today, and the
-//! next two weeks.
+//! The large example's bookings: a year that fills up, a busy today, and the next two weeks.
 
 use jiff::{ToSpan, civil::Date};
 use rand::{RngExt, SeedableRng, rngs::StdRng, seq::SliceRandom};

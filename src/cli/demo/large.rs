@@ -1,5 +1,6 @@
-//! The large example: a space of a real size, with 300 members, 200 desks, rooms, teams, a year of
-//! bookings and a busy today.
+//! The large example: a space of a real size.
+//!
+//! It has 300 members, 200 desks, rooms, teams, a year of bookings and a busy today.
 //!
 //! Nobody can sign in as one of its members: they have no password, or a random one that is not
 //! kept.

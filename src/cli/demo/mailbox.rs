@@ -1,5 +1,6 @@
-//! Reads the emails that nodes on this machine write to files, because a request from the public is
-//! confirmed by an emailed token.
+//! Reads the emails that nodes on this machine write to files.
+//!
+//! The demo needs them because a request from the public is confirmed by an emailed token.
 
 use std::collections::BTreeSet;
 use std::fs;

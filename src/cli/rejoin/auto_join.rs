@@ -1,5 +1,6 @@
-//! `auto_join` before a node starts: an empty machine joins the cluster that serves at the listed
-//! addresses, as `mesto rejoin` would.
+//! `auto_join` before a node starts: an empty machine joins the cluster at the listed addresses.
+//!
+//! It does so as `mesto rejoin` would, if that cluster serves.
 //!
 //! [`crate::node`] has the other half, for a node that finds no cluster at its start.
 

@@ -1,5 +1,4 @@
-//! The steps of a rejoin on a stopped node's machine: has a new store admitted, and puts it in
-//! place of the old one.
+//! A rejoin on a stopped node's machine: a new store is admitted, and replaces the old one.
 
 use std::net::TcpListener;
 use std::path::{Path, PathBuf};

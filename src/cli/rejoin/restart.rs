@@ -1,5 +1,6 @@
-//! Replacing a node's process with a new one, under the same process id. So no thread of the old
-//! node can still write to the data directory, and no supervisor is needed.
+//! Replacing a node's process with a new one, under the same process id.
+//!
+//! So no thread of the old node can still write to the data directory, and no supervisor is needed.
 
 use std::os::unix::process::CommandExt as _;
 use std::process::Command;

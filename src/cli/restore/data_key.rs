@@ -1,5 +1,4 @@
-//! The data key in a restore: finds the stored keys that this machine cannot unwrap, and says what
-//! is lost with them.
+//! The data key in a restore: which stored keys this machine cannot unwrap, and what is lost.
 
 use std::ops::RangeInclusive;
 use std::path::PathBuf;

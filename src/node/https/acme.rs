@@ -1,5 +1,4 @@
-//! ACME in a cluster: every node serves the certificate in its state, and the leader orders and
-//! renews it.
+//! ACME: every node serves the certificate in its state, and the leader orders and renews it.
 //!
 //! An attempt is recorded before it begins, with the time of the next. So neither elections nor
 //! restarts make the cluster ask the authority more often than the backoff allows, or sooner than

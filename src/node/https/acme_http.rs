@@ -1,5 +1,6 @@
-//! The HTTP client for an ACME directory: HTTPS only, with limits on time and size. It notes
-//! `Retry-After`, which the ACME library does not report.
+//! The HTTP client for an ACME directory: HTTPS only, with limits on time and size.
+//!
+//! It notes `Retry-After`, which the ACME library does not report.
 
 use std::pin::Pin;
 use std::sync::Arc;

@@ -1,5 +1,6 @@
-//! Renewal information (RFC 9773): the authority says when to renew, which is at once if it has
-//! revoked the certificate.
+//! Renewal information (RFC 9773): the authority says when to renew a certificate.
+//!
+//! That is at once if it has revoked the certificate.
 
 use std::time::Duration;
 

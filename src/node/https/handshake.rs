@@ -1,5 +1,4 @@
-//! The TLS handshake: picks the certificate for a client, and answers ACME's TLS-ALPN-01 challenge
-//! (RFC 8737).
+//! The TLS handshake: picks the certificate, and answers ACME's TLS-ALPN-01 challenge (RFC 8737).
 
 use std::sync::Arc;
 

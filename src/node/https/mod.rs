@@ -1,5 +1,4 @@
-//! HTTPS on a node's client port: the certificate in use, and its effects on requests, health and
-//! metrics.
+//! HTTPS on the client port: the certificate, and its effects on requests, health and metrics.
 
 mod acme;
 mod acme_http;

@@ -1,5 +1,4 @@
-//! A node's data keys: its key file, the keys that members send to each other, and the problem of a
-//! missing key.
+//! A node's data keys: its key file, their exchange between members, and a missing key's problem.
 
 use std::os::unix::fs::MetadataExt as _;
 use std::path::{Path, PathBuf};

@@ -1,5 +1,6 @@
-//! Builds the layers above a running Raft node: the replica, outbound traffic, the service, metrics
-//! and the router.
+//! Builds the layers above a running Raft node.
+//!
+//! These are the replica, outbound traffic, the service, metrics and the router.
 
 use std::path::PathBuf;
 use std::sync::Arc;

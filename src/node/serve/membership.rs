@@ -1,5 +1,6 @@
-//! How a starting node finds or bootstraps its cluster, and notices later that it must join one
-//! under a new id.
+//! How a starting node finds or bootstraps its cluster.
+//!
+//! It may notice later that it must join one under a new id.
 
 use super::consensus::initial_members;
 use super::local_node::LocalNode;

@@ -1,5 +1,4 @@
-//! Tells a restore drill from a real restore, so that a drill does not email the members or call
-//! their webhooks.
+//! Tells a restore drill from a real restore, so that a drill sends no emails or webhooks.
 //!
 //! `mesto restore --copy` says so. Without it, the restored settings stay off while the old cluster
 //! shows signs of life: it serves at its addresses, or its archive grows. A restore that has been

@@ -1,5 +1,6 @@
-//! The settings in effect on one node: the defaults, under the cluster's stored values, under the
-//! node's file and environment.
+//! The settings in effect on one node.
+//!
+//! Its file and environment override the cluster's stored values, which override the defaults.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;

@@ -1,5 +1,4 @@
-//! Natural order of names (collation): 1, 2, 10, with letter case and accents as a dictionary
-//! treats them.
+//! Natural order of names (collation): 1, 2, 10, with case and accents as in a dictionary.
 //!
 //! The pages and their downloads use it. API responses keep their released order. The collation
 //! data may change between builds, so nothing that is stored or decided may depend on it.

@@ -1,5 +1,4 @@
-//! The data keys that a node holds, and wrapping and unwrapping of stored keys with
-//! ChaCha20-Poly1305.
+//! A node's data keys, which wrap and unwrap stored keys with ChaCha20-Poly1305.
 
 use std::fmt;
 

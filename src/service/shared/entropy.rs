@@ -1,5 +1,4 @@
-//! The source of randomness for tokens, salts, keys, and the dedup keys of commands that came
-//! without one.
+//! The source of randomness for tokens, salts, keys, and generated deduplication keys.
 //!
 //! Randomness is generated before a command is proposed, never while one is applied. In production
 //! it comes from a cryptographic generator that the operating system seeds; a test or the simulator

@@ -1,5 +1,4 @@
-//! Code shared by use cases: callers, failures, limits, text, schedules, and the interface to a
-//! node.
+//! Code shared by use cases: callers, failures, limits, text, schedules, and a node's interface.
 //!
 //! This is the lowest layer. It knows no use case, and no [`Service`](crate::use_cases::Service).
 

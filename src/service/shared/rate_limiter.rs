@@ -1,5 +1,4 @@
-//! Rate limiting: counts failed sign-ins and requested emails within a window, by account and by IP
-//! address.
+//! Rate limiting of failed sign-ins and requested emails in a window, by account and IP address.
 //!
 //! Each node counts for itself, in memory: an attacker who spreads guesses over all nodes gets that
 //! many times the limit, which changes nothing about its order of magnitude and keeps failed

@@ -1,5 +1,7 @@
-//! Timer coalescing for background tasks. Waking an idle thread costs more than most of them do, so
-//! they count their intervals from one origin, and those that are due wake together.
+//! Timer coalescing for background tasks.
+//!
+//! Waking an idle thread costs more than most of them do, so they count their intervals from one
+//! origin, and those that are due wake together.
 
 use std::{sync::OnceLock, time::Duration};
 

@@ -1,5 +1,6 @@
-//! Turns: an account has little costly work in progress, and the rest waits in a bounded queue, in
-//! order of arrival.
+//! Turns: limits the costly work that one account has in progress.
+//!
+//! The rest waits in a bounded queue, in order of arrival.
 
 use std::{
     collections::BTreeMap,

@@ -1,5 +1,7 @@
-//! The leader's steps that roll series on. Only the proposer has the time-zone data that places a
-//! date, so no timer of the state machine can do this.
+//! The leader's steps that roll series on.
+//!
+//! Only the proposer has the time-zone data that places a date, so no timer of the state machine
+//! can do this.
 
 use mesto_booking::model::bookings::series::{Intent, NextRoll, RollStep, SeriesCommand};
 use mesto_booking::values::gate;

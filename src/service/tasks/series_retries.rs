@@ -1,5 +1,6 @@
-//! The leader's passes over the series that have refused dates. It tries each one on a scratch
-//! store, and proposes only a step that brings a date back.
+//! The leader's passes over the series that have refused dates.
+//!
+//! It tries each one on a scratch store, and proposes only a step that brings a date back.
 //!
 //! Any change may have removed an obstacle, and so may the passing of time. A pass therefore follows
 //! every event, and at least every few minutes. The pause after it grows with its work, which

@@ -1,5 +1,6 @@
-//! The leader's search for bookings and waitlist entries whose local times a release has moved, and
-//! the commands that [shift](mesto_booking::model::bookings::shift) them back.
+//! The leader's search for bookings and waitlist entries whose local times a release has moved.
+//!
+//! It proposes the commands that [shift](mesto_booking::model::bookings::shift) them back.
 //!
 //! Nothing records which time-zone data placed a booking. So the leader compares all upcoming
 //! bookings once in each term, and again whenever the data of a member changes.

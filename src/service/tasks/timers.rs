@@ -1,5 +1,6 @@
-//! The leader's timer loop: fires due timers while nobody writes, and continues the work that edits
-//! and upgrades leave behind.
+//! The leader's timer loop: fires due timers while nobody writes.
+//!
+//! It also continues the work that edits and upgrades leave behind.
 //!
 //! Due timers fire in the next log entry, whatever its command. To ensure that there is such an
 //! entry, the leader checks a few times a second whether a timer is due, and if so proposes an

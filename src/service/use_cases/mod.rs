@@ -1,5 +1,6 @@
-//! The use cases, by feature. Each is a method of [`Service`], which holds a node's caches and rate
-//! limiters.
+//! The use cases, by feature.
+//!
+//! Each is a method of [`Service`], which holds a node's caches and rate limiters.
 //!
 //! They reach the replicated state through `read.rs` and `write.rs`.
 

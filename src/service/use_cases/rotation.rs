@@ -1,5 +1,4 @@
-//! Key rotation for operators: the signing key, the secret of desk codes, the webhook key and the
-//! data key.
+//! Key rotation: the signing key, the secret of desk codes, the webhook key and the data key.
 //!
 //! A retry under the same `Idempotency-Key` rotates nothing again.
 

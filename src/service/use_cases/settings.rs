@@ -1,5 +1,7 @@
-//! Cluster-wide settings: registration policy, email verification, language, common passwords,
-//! retention and legal links.
+//! Cluster-wide settings.
+//!
+//! These are the registration policy, email verification, language, common passwords, retention and
+//! legal links.
 
 use mesto_booking::model::accounts::access::AccessCommand;
 use mesto_booking::model::legal_links::LegalLinksChange;

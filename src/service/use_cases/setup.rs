@@ -1,5 +1,6 @@
-//! First-run setup: how far a cluster is set up. It is derived from the state, so nothing is stored
-//! and nothing can be out of date.
+//! First-run setup: how far a cluster is set up.
+//!
+//! It is derived from the state, so nothing is stored and nothing can be out of date.
 
 use mesto_booking::model::accounts::account::RoleKind;
 use mesto_booking::model::ledger::Totals;

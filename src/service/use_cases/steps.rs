@@ -1,5 +1,6 @@
-//! Work that takes several commands. A use case may take the first steps, and the leader's timer
-//! loop takes the rest.
+//! Work that takes several commands.
+//!
+//! A use case may take the first steps, and the leader's timer loop takes the rest.
 
 use super::set_aside::Item;
 use crate::shared::{Context, Failure, ReadView, Write};

@@ -1,5 +1,4 @@
-//! The write-ahead log (WAL), called the journal: append-only segment files for log records and
-//! metadata.
+//! The write-ahead log (WAL), or journal: append-only segment files for log records and metadata.
 //!
 //! Every acknowledged write waits for a sync of this file, so nothing stands between the two: a
 //! write is appended to a buffer, a flush is one `pwrite` and one `fdatasync` on the caller's

@@ -1,5 +1,4 @@
-//! Crash recovery of the journal: replays valid records in order, and detects missing or damaged
-//! ones.
+//! Crash recovery of the journal: replays valid records, and detects missing or damaged ones.
 
 use std::collections::BTreeMap;
 use std::fs::{self, File};

@@ -1,5 +1,6 @@
-//! The file format of a journal segment: a header, then records. Nothing here reads or writes
-//! files.
+//! The file format of a journal segment: a header, then records.
+//!
+//! Nothing here reads or writes files.
 //!
 //! # Layout (all numbers little-endian)
 //! ```text

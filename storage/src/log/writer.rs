@@ -1,5 +1,4 @@
-//! The log writer: group commit. It writes all queued changes in order, syncs once, and notifies
-//! every caller.
+//! The log writer (group commit): writes all queued changes, syncs once, and notifies each caller.
 
 use std::sync::Arc;
 

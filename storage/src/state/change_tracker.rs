@@ -1,5 +1,4 @@
-//! Tracks when groups of keys last changed, so that a cache can tell whether a response is still
-//! valid.
+//! Tracks when groups of keys last changed, so that a cache knows whether a response is valid.
 //!
 //! The caller says which keys belong together: [`StateOptions::mark`](super::StateOptions::mark).
 //! The tracker is in memory only. After a start or an import, and when there are too many groups to

@@ -1,5 +1,6 @@
-//! The head of the stored state: one record that says which tables it consists of, how far it was
-//! applied, and what its digest is. One write replaces it, so the stored state changes in one step.
+//! The head of the stored state: one record of its tables, how far it was applied, and its digest.
+//!
+//! One write replaces it, so the stored state changes in one step.
 //!
 //! ```text
 //! key    0        the only key of one byte, smaller than all others

@@ -1,5 +1,4 @@
-//! Imports a whole state: new tables are written beside the live ones, and then replace them in one
-//! atomic step.
+//! Imports a whole state: new tables are written beside the live ones, and replace them atomically.
 //!
 //! Until then the new tables are invisible, and commits go on. After a crash half-way, or when the
 //! import is dropped, the written data is garbage and is removed gradually.

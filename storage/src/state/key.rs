@@ -1,5 +1,6 @@
-//! The in-memory key type. Short keys are stored inline, so that a search follows no pointer and
-//! compares numbers.
+//! The in-memory key type.
+//!
+//! Short keys are stored inline, so that a search follows no pointer and compares numbers.
 
 use std::cmp::Ordering;
 use std::hash::{Hash, Hasher};

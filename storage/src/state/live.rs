@@ -1,5 +1,4 @@
-//! The live state: the memtables, the entry cache and the tables, and the order in which a read
-//! asks them.
+//! The live state: the memtables, the entry cache and the tables, and the order of reading them.
 //!
 //! ```text
 //!   commit ──► active ──(full, or asked for)──► frozen, frozen ──► tables

@@ -1,5 +1,6 @@
-//! Schedules scrubbing (`tables/scrub.rs`): after each start and then periodically, slowly, and
-//! only while the writer is idle.
+//! Schedules scrubbing (`tables/scrub.rs`).
+//!
+//! It runs after each start and then periodically, slowly, and only while the writer is idle.
 
 use std::sync::atomic::Ordering;
 use std::time::{Duration, Instant};

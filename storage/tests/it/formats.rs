@@ -1,5 +1,6 @@
-//! The stored bytes, pinned: this build's output equals the golden files, and the golden files
-//! still open. A new format gets a new version and new files.
+//! The stored bytes: this build's output equals the golden files, and those still open.
+//!
+//! A new format gets a new version and new files.
 //!
 //! `MESTO_GOLDEN=write cargo test -p mesto-storage --test it formats` writes files that are
 //! missing; it never changes one that is there.

@@ -1,5 +1,6 @@
-//! The log against a naive model, on both engines: random appends, truncations, purges, metadata
-//! values, reads and reopenings, in every order.
+//! The log against a naive model, on both engines.
+//!
+//! Random appends, truncations, purges, metadata values, reads and reopenings run in every order.
 
 use std::collections::BTreeMap;
 

@@ -1,6 +1,7 @@
-//! Power cuts on the memory disk, over hundreds of seeds: whatever prefix of the un-flushed writes
-//! survives, acknowledged writes are present, and log and state are consistent. And a disk that
-//! lies about its flushes is found out, so these tests can fail.
+//! Power cuts on the memory disk, over hundreds of seeds.
+//!
+//! Whatever prefix of the unflushed writes survives, acknowledged writes are present, and log and
+//! state are consistent. A disk that lies about its flushes is found out, so these tests can fail.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;

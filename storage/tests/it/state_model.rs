@@ -1,5 +1,7 @@
-//! The state against a `BTreeMap`, on both engines: transactions that read their own writes,
-//! the digest, memtables flushed at any moment, reopenings, room and back pressure.
+//! The state against a `BTreeMap`, on both engines.
+//!
+//! This covers transactions that read their own writes, the digest, memtables flushed at any
+//! moment, reopenings, room and back pressure.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

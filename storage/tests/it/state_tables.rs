@@ -1,5 +1,4 @@
-//! Read and write amplification of the tables under several key patterns, counted in calls to the
-//! engine.
+//! Read and write amplification of the tables under several key patterns, in calls to the engine.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

@@ -1,5 +1,4 @@
-//! `mesto admin`: creating, inviting and rescuing accounts in a cluster whose registration is
-//! closed.
+//! `mesto admin`: creating, inviting and rescuing accounts while registration is closed.
 
 use std::io::Write as _;
 use std::process::{Output, Stdio};

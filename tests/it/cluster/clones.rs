@@ -1,5 +1,4 @@
-//! Copies of a single node's machine that ship to its archive, and the operator's other slips with
-//! one node.
+//! Copies of a single node's machine that ship to its archive, and other slips with one node.
 
 use std::fs;
 use std::os::unix::fs::{MetadataExt as _, chown};

@@ -1,5 +1,4 @@
-//! Client commands against real nodes: streamed backups, the guard of `demo`, and the causes that
-//! failures name.
+//! Client commands against real nodes: streamed backups, the guard of `demo`, and failures' causes.
 
 use std::fs;
 use std::process::{Command, Output};

@@ -1,5 +1,7 @@
-//! The configuration through the commands: `~` in paths, `mail.public_url`, `check-config`, and a
-//! broken file beside `--server`.
+//! The configuration through the commands.
+//!
+//! This covers `~` in paths, `mail.public_url`, `check-config`, and a broken file beside
+//! `--server`.
 
 use std::io::ErrorKind;
 use std::net::TcpListener;

@@ -1,5 +1,6 @@
-//! `mesto init`, `mesto cluster token` and `mesto join` with real processes, each machine in a
-//! directory of its own.
+//! `mesto init`, `mesto cluster token` and `mesto join` with real processes.
+//!
+//! Each machine has a directory of its own.
 
 mod addresses;
 mod auto_join;

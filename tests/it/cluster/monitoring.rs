@@ -1,5 +1,4 @@
-//! Monitoring of a real node: the files in `packaging/monitoring/`, the disk alarm and the metrics
-//! token.
+//! Monitoring of a real node: `packaging/monitoring/`, the disk alarm and the metrics token.
 
 use std::collections::BTreeSet;
 use std::fs;

@@ -1,5 +1,4 @@
-//! Wraps the support package's cluster in a type of this crate, so that test modules can add
-//! methods to it.
+//! Wraps the support package's cluster in a local type, so that test modules can add methods.
 
 use std::ops::{Deref, DerefMut};
 

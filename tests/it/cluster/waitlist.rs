@@ -1,5 +1,6 @@
-//! A test of waitlist promotion under failover: 200 users wait for a desk that is cancelled 50
-//! times while leaders die.
+//! Waitlist promotion under failover.
+//!
+//! 200 users wait for a desk that is cancelled 50 times while leaders die.
 
 use std::time::Duration;
 

@@ -1,5 +1,7 @@
-//! The checker of linearizability, checked: against brute force, against planted violations,
-//! against histories that are fine by construction.
+//! Tests of the linearizability checker.
+//!
+//! It is checked against brute force, planted violations, and histories that are correct by
+//! construction.
 
 mod brute;
 mod generate;

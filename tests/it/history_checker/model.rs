@@ -1,5 +1,6 @@
-//! A sequential model of bookings, from which the checker's histories are generated and against
-//! which brute force compares. It is one map of bookings, independent of the checker's own objects.
+//! A sequential model of bookings, for generating histories and for checking them by brute force.
+//!
+//! It is one map of bookings, independent of the checker's own objects.
 
 use std::collections::BTreeMap;
 

@@ -1,5 +1,4 @@
-//! Calls that make and use bookings in the other ways: groups, series, check-in, waitlists,
-//! assigned desks and imports.
+//! Calls for groups, series, check-in, waitlists, assigned desks and imports.
 
 use jiff::ToSpan;
 use mesto_booking::values::instant::{DAY_MS, HOUR_MS, MINUTE_MS};

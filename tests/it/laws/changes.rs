@@ -1,5 +1,6 @@
-//! Law 1: giving back is never refused, a change is judged on what it adds, and it leaves the rest
-//! of the booking as it is.
+//! Law 1: giving back is never refused, and a change is judged on what it adds.
+//!
+//! A change leaves the rest of the booking as it is.
 
 use mesto_booking::model::bookings::booking::Booking;
 use mesto_booking::values::instant::{HOUR_MS, MINUTE_MS};

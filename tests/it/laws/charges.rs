@@ -1,5 +1,6 @@
-//! Law 5, for allowances: after every step, the charges equal a recount of the bookings, and the
-//! balances a recount of the charges.
+//! Law 5, for allowances: charges and balances equal a recount after every step.
+//!
+//! The charges are recounted from the bookings, and the balances from the charges.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,5 +1,4 @@
-//! The coverage of a run: commands that succeeded, booking rules that refused, and features that
-//! were on.
+//! The coverage of a run: commands that succeeded, rules that refused, and features that were on.
 
 #[path = "../../sim/commands.rs"]
 mod commands;

@@ -1,5 +1,6 @@
-//! Dates of plans, teams and desks, the end of a membership, weights and corrections, among all
-//! other features. Backdating into earlier months is in `months`.
+//! Dates of plans, teams and desks, leaving, weights and corrections, among all other features.
+//!
+//! Backdating into earlier months is in `months`.
 
 use jiff::{ToSpan, civil::Date};
 use mesto_booking::Interval;

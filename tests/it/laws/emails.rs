@@ -1,5 +1,4 @@
-//! Law 3: a person who was told of a booking is told of its changes, and the last email describes
-//! its state.
+//! Law 3: whoever was told of a booking is told of its changes, and the last email has its state.
 
 use std::{
     collections::{BTreeMap, BTreeSet},

@@ -1,5 +1,4 @@
-//! Waivers, recorded visits, bookings beyond an allowance or the rules, and closing, among all
-//! other features.
+//! Waivers, recorded visits, bookings beyond allowances or rules, and closing, among all features.
 
 use mesto_booking::Interval;
 use mesto_booking::model::bookings::booking::Booking;

@@ -1,5 +1,4 @@
-//! Law 4: importing an export changes nothing, and importing it into an empty space gives an equal
-//! one.
+//! Law 4: importing an export changes nothing, and in an empty space it gives an equal space.
 
 use std::collections::BTreeSet;
 

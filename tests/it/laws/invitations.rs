@@ -1,5 +1,6 @@
-//! Recurring meetings, replies to invitations and the feeds of rooms. `emails.rs` compares each
-//! recipient's calendar with the result.
+//! Recurring meetings, replies to invitations and the feeds of rooms.
+//!
+//! `emails.rs` compares each recipient's calendar with the result.
 
 use std::collections::BTreeSet;
 

@@ -1,5 +1,6 @@
-//! Law 6, for teams: a manager can see, invite, remove and book for members, and nothing else. An
-//! invitation ends with that right.
+//! Law 6, for teams: a manager can see, invite, remove and book for members, and nothing else.
+//!
+//! An invitation ends with that right.
 
 use mesto_booking::{query, values::ids::TeamId};
 use serde_json::{Value, json};

@@ -1,5 +1,4 @@
-//! Approval, attendees, visitors, requests from the public and changes of a series, held to laws 1
-//! and 6.
+//! Approval, attendees, visitors, public requests and changes of a series, held to laws 1 and 6.
 
 use mesto_booking::model::bookings::booking::Booking;
 use mesto_booking::model::meetings::approval::Approval;

@@ -1,5 +1,4 @@
-//! Administrators' changes of plans, teams and passes, and the bookings and waits that cross the
-//! ends of days and months.
+//! Changes of plans, teams and passes, and bookings and waits across the ends of days and months.
 
 use jiff::{ToSpan, civil::Date};
 use mesto_booking::{

@@ -1,5 +1,6 @@
-//! Law 2: every offer can be booked. Dry runs, alternatives, suggestions and availability agree
-//! with the booking itself.
+//! Law 2: every offer can be booked.
+//!
+//! Dry runs, alternatives, suggestions and availability agree with the booking itself.
 
 use std::collections::BTreeSet;
 

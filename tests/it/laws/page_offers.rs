@@ -1,5 +1,4 @@
-//! Law 2 on the pages: a desk that Home offers can be booked, and no Cancel or Undo button is
-//! refused.
+//! Law 2 on the pages: what Home offers can be booked, and no Cancel or Undo button is refused.
 
 use super::{
     Checked, Law,

@@ -1,5 +1,6 @@
-//! Law 10: after a new password, no earlier session or emailed link lets anybody in. The member
-//! signs in at once, and is told.
+//! Law 10: after a new password, no earlier session or emailed link lets anybody in.
+//!
+//! The member signs in at once, and is told.
 
 use serde_json::json;
 

@@ -1,5 +1,6 @@
-//! Law 6: a right ends with its source, an unverified address proves nothing, and a refusal tells
-//! no more than a read.
+//! Law 6: a right ends with its source.
+//!
+//! An unverified address proves nothing, and a refusal tells no more than a read.
 
 use mesto_service::Context;
 use serde_json::{Value, json};

@@ -1,5 +1,6 @@
-//! A model of the terms that each member's month is charged by. It is kept step by step, without
-//! the product's own history.
+//! A model of the terms that each member's month is charged by.
+//!
+//! It is kept step by step, without the product's own history.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,5 +1,4 @@
-//! Law 1 for a new booking: its maker can take it back for two minutes, at no charge, and nobody
-//! else can.
+//! Law 1 for a new booking: only its maker can take it back, for two minutes and at no charge.
 
 use mesto_booking::model::bookings::booking::Booking;
 use mesto_booking::query;

@@ -1,5 +1,4 @@
-//! Law 9: an integrator who reads a booking only when a webhook names it knows the bookings that
-//! the API shows.
+//! Law 9: an integrator who reads only the bookings that webhooks name knows what the API shows.
 
 use std::{sync::Arc, time::Duration};
 

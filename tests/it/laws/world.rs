@@ -1,5 +1,4 @@
-//! One node with its spaces and people, the log of calls, and the random choices that steps make
-//! among them.
+//! One node with its spaces and people, the log of calls, and the random choices among them.
 
 use std::{
     collections::{BTreeMap, BTreeSet},

@@ -1,5 +1,4 @@
-//! Tests of edge cases of the admin pages: concurrent edits, pagination, desks in use and other
-//! users' bookings.
+//! Edge cases of the admin pages: concurrent edits, pagination, desks in use and others' bookings.
 
 use axum::http::StatusCode;
 use serde_json::{Value, json};

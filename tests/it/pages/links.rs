@@ -1,5 +1,6 @@
-//! Tests of the links on members' pages: booking times, alternative desks, freed slots and the
-//! return after sign-in.
+//! Tests of the links on members' pages.
+//!
+//! They cover booking times, alternative desks, freed slots and the return after sign-in.
 
 use axum::http::StatusCode;
 use serde_json::json;

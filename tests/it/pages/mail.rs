@@ -1,5 +1,6 @@
-//! Tests of the mail settings page and of the doctor's part of the cluster page, with a node's real
-//! settings and a mock mail server.
+//! Tests of the mail settings page and of the doctor's part of the cluster page.
+//!
+//! They use a node's real settings and a mock mail server.
 
 use std::{collections::BTreeSet, path::Path, sync::Arc};
 

@@ -1,5 +1,4 @@
-//! Tests of members' pages without scripts, and of their security: CSRF, cookies and the content
-//! security policy.
+//! Tests of members' pages without scripts, and of CSRF, cookies and the content security policy.
 
 use std::io::Read;
 

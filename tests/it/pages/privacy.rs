@@ -1,5 +1,4 @@
-//! Tests of the pages for private spaces, for the privacy card of the profile, and for finding
-//! colleagues.
+//! Tests of the pages for private spaces, the profile's privacy card, and finding colleagues.
 
 use axum::http::StatusCode;
 use serde_json::json;

@@ -1,5 +1,4 @@
-//! What somebody without an account sees: Home, a room's request form, and the lack of a mail
-//! server.
+//! What somebody without an account sees: Home, a room's request form, and a missing mail server.
 
 use serde_json::json;
 

@@ -1,5 +1,6 @@
-//! Tests of the home page's offer and of running bookings, click by click. The fixture starts
-//! on Monday at 09:30.
+//! Tests of the home page's offer and of running bookings, click by click.
+//!
+//! The fixture starts on Monday at 09:30.
 
 use serde_json::{Value, json};
 

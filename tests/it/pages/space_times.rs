@@ -1,5 +1,4 @@
-//! Tests of the form of a space that earlier releases showed: typed opening hours and closures, and
-//! the time zone.
+//! Tests of earlier releases' form of a space: typed opening hours and closures, and the time zone.
 
 use axum::http::StatusCode;
 use serde_json::Value;

@@ -1,5 +1,6 @@
-//! Tests of how members' pages show time zones, days beyond the booking window, blocked desks and
-//! existing bookings.
+//! Tests of how members' pages show times and places.
+//!
+//! They cover time zones, days beyond the booking window, blocked desks and existing bookings.
 
 use axum::http::StatusCode;
 use serde_json::json;

@@ -1,5 +1,4 @@
-//! The record of acknowledged bookings, and the rules for which cluster may book and which bookings
-//! it must have.
+//! The acknowledged bookings, and the rules for which cluster may book and what it must have.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, Instant};

@@ -1,5 +1,4 @@
-//! The load: one client for each machine, and all try to book the same desk and hour at the same
-//! time.
+//! The load: one client for each machine, all trying to book the same desk and hour at once.
 
 use std::path::PathBuf;
 use std::sync::Arc;

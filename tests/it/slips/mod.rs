@@ -1,5 +1,6 @@
-//! Seeded runs of an operator's slips on real nodes under load. `scripts/slips` runs them;
-//! docs/internals/slips.md explains them.
+//! Seeded runs of an operator's slips on real nodes under load.
+//!
+//! `scripts/slips` runs them; docs/internals/slips.md explains them.
 
 mod archive;
 mod auto_join;

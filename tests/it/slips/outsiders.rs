@@ -1,5 +1,4 @@
-//! The slips with a machine that is not the cluster's own: a clone of a member, and a stranger at a
-//! member's address.
+//! The slips with a foreign machine: a clone of a member, and a stranger at a member's address.
 
 use std::fs;
 use std::sync::atomic::Ordering;

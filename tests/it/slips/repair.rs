@@ -1,5 +1,4 @@
-//! The wait after each slip, the repairs that the docs advise, and the check of the bookings
-//! afterwards.
+//! The wait after each slip, the repairs that the docs advise, and the check of the bookings.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, Instant};

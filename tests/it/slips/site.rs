@@ -1,5 +1,4 @@
-//! Three machines that `init` and `join` set up, their processes and clocks, and the record of the
-//! steps so far.
+//! Three machines set up by `init` and `join`, their processes and clocks, and the steps so far.
 
 use std::collections::BTreeSet;
 use std::fmt::Display;

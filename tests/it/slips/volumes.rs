@@ -1,5 +1,6 @@
-//! Slips with the volumes of nodes that have `auto_join`. Once every volume is back, the cluster
-//! must become whole without a repair.
+//! Slips with the volumes of nodes that have `auto_join`.
+//!
+//! Once every volume is back, the cluster must become whole without a repair.
 
 use std::fs;
 use std::path::PathBuf;

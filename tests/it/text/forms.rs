@@ -1,5 +1,4 @@
-//! Numbers and texts in the pages' forms: nothing is changed in silence, and errors name the wanted
-//! form.
+//! Numbers and texts in forms: nothing is changed silently, and errors name the wanted form.
 
 use crate::{
     api::fixture::{Fixture, TOMORROW, get},

@@ -1,5 +1,4 @@
-//! Tests of text as people type, paste and save it, through the API, the pages and the
-//! configuration.
+//! Tests of text as people type, paste and save it, in the API, the pages and the configuration.
 
 mod addresses;
 mod files;

@@ -1,5 +1,4 @@
-//! Tries the mutants of a package, as cargo-mutants lists them, with one build instead of one for
-//! each.
+//! Tries a package's mutants, as cargo-mutants lists them, with one build for all.
 //!
 //! All changes are written into a copy of the sources, each behind a switch (R. Untch, J. Offutt
 //! and M. J. Harrold, *Mutation analysis using mutant schemata*, 1993). One run of each test finds

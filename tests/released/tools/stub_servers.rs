@@ -1,4 +1,6 @@
-//! Two servers on loopback for `record-data`, which compiles this file by itself: `stub_servers SMTP_PORT HTTP_PORT FOLDER`.
+//! Two servers on loopback for `record-data`, which compiles this file by itself.
+//!
+//! Usage: `stub_servers SMTP_PORT HTTP_PORT FOLDER`.
 //!
 //! The mail server refuses every recipient. The HTTP server answers a path below `/provider/` with the file in `FOLDER`
 //! that its last segment names. Any other request is a webhook, whose body it prints on a line.

@@ -1,5 +1,7 @@
-//! Audits teams and passes: their sums equal the stored charges and stay within their amounts, and
-//! teams count their members.
+//! Audits teams and passes.
+//!
+//! Their sums equal the stored charges and stay within their amounts, and teams count their
+//! members.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,5 +1,4 @@
-//! A model of the cluster's stored settings: no change is lost, applied twice, or applied to a
-//! stale version.
+//! A model of the stored settings: no change is lost, applied twice, or applied to a stale version.
 //!
 //! Every change sets [`MARK`] to a value of its own, by which the log, the responses and the state
 //! name it.

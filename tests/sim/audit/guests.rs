@@ -1,5 +1,4 @@
-//! Audits guests: each is on their host's list and on nobody's timetable, and has a timer that
-//! erases them.
+//! Audits guests: each is on their host's list and on no timetable, and has a timer for erasure.
 
 use std::collections::{BTreeMap, BTreeSet};
 

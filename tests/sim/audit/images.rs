@@ -1,5 +1,7 @@
-//! Audits images: one that a hall shows is whole, any other has a timer that deletes it, and no
-//! chunk outlives its image.
+//! Audits images.
+//!
+//! One that a hall shows is whole, any other has a timer that deletes it, and no chunk outlives its
+//! image.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,5 +1,6 @@
-//! Audits the stored keys: each can be unwrapped, and a rotation that was acknowledged has left
-//! none under an older data key.
+//! Audits the stored keys.
+//!
+//! Each can be unwrapped, and an acknowledged rotation has left none under an older data key.
 
 use mesto_booking::{Store, query};
 use mesto_service::shared::data_keys::DataKeys;

@@ -1,5 +1,7 @@
-//! Audits meetings: a request is decided once and before its start, and the indexes and timers
-//! agree with the records.
+//! Audits meetings.
+//!
+//! A request is decided once and before its start, and the indexes and timers agree with the
+//! records.
 
 use std::collections::{BTreeMap, BTreeSet};
 

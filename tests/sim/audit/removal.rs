@@ -1,5 +1,6 @@
-//! Audits removals: no booking or waitlist entry loses its desk's record, and nothing archived is
-//! booked afterwards.
+//! Audits removals.
+//!
+//! No booking or waitlist entry loses its desk's record, and nothing archived is booked afterwards.
 
 use mesto_booking::model::bookings::booking::Booking;
 

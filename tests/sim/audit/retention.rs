@@ -1,5 +1,4 @@
-//! Audits anonymous bookings: none loses its user too early, and a finished pass leaves out none
-//! that is old enough.
+//! Audits anonymous bookings: none loses its user too early, and a finished pass misses no old one.
 
 use std::collections::BTreeMap;
 

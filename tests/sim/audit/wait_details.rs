@@ -1,5 +1,6 @@
-//! Audits the details of waitlist entries: none outlives its entry or an attendee's account, and
-//! the indexes agree with the attendees.
+//! Audits the details of waitlist entries.
+//!
+//! None outlives its entry or an attendee's account, and the indexes agree with the attendees.
 
 use std::collections::BTreeSet;
 

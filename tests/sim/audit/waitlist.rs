@@ -1,5 +1,6 @@
-//! Audits the waitlist: no entry is lost, promoted twice, promoted out of order, or left waiting
-//! for a free desk.
+//! Audits the waitlist.
+//!
+//! No entry is lost, promoted twice, promoted out of order, or left waiting for a free desk.
 //!
 //! The audit replays the ledger from its beginning over plain maps, tracking the entries that
 //! joined, left and were served, and the holder of each desk at each record. It shares no code with

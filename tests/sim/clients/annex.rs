@@ -1,5 +1,6 @@
-//! Stories in an annex: a space that is always open, and that only one story uses. So each step can
-//! count on the one before.
+//! Stories in an annex: a space that is always open, and that only one story uses.
+//!
+//! So each step can count on the one before.
 
 use mesto_booking::{
     Actor, Command, Instant, Interval, Placement,

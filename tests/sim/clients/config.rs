@@ -1,5 +1,6 @@
-//! Changes of the cluster's stored settings, two at a time. [`crate::audit::config`] has the model
-//! that judges them.
+//! Changes of the cluster's stored settings, two at a time.
+//!
+//! [`crate::audit::config`] has the model that judges them.
 
 use std::sync::Arc;
 

@@ -1,5 +1,4 @@
-//! API tokens, invitations, password resets and two-factor codes: single use and revocation hold on
-//! all nodes.
+//! Single use and revocation of API tokens, invitations, resets and two-factor codes on all nodes.
 
 use std::time::Duration;
 

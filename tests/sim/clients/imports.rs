@@ -1,5 +1,6 @@
-//! Imports from files, and the invitations of imported members. A file that is imported again finds
-//! its rows stored.
+//! Imports from files, and the invitations of imported members.
+//!
+//! A file that is imported again finds its rows stored.
 
 use serde_json::{Value, json};
 

@@ -1,5 +1,6 @@
-//! Meetings and changes of a series, each in an annex with two rooms. `audit/meetings.rs` checks
-//! the outcome.
+//! Meetings and changes of a series, each in an annex with two rooms.
+//!
+//! `audit/meetings.rs` checks the outcome.
 
 use serde_json::{Value, json};
 

@@ -1,5 +1,6 @@
-//! The life of a private space: it is made, perhaps booked, removed and restored, while other nodes
-//! are asked about it.
+//! The life of a private space: it is made, perhaps booked, removed and restored.
+//!
+//! Meanwhile, other nodes are asked about it.
 //!
 //! The story ends at its first request that is not acknowledged, so the audit also sees removals
 //! that were cut short.

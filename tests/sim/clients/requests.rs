@@ -1,5 +1,4 @@
-//! Sends a client's requests, with retries, timeouts and switches of node, and records them in the
-//! history.
+//! Sends a client's requests with retries, timeouts and switches of node, and records the history.
 
 use std::sync::Arc;
 use std::time::Duration;

@@ -1,5 +1,6 @@
-//! Old bookings, and the setting that makes them anonymous. `audit/retention.rs` checks the
-//! outcome.
+//! Old bookings, and the setting that makes them anonymous.
+//!
+//! `audit/retention.rs` checks the outcome.
 
 use std::ops::RangeInclusive;
 

@@ -1,5 +1,7 @@
-//! A closed month, and the mistakes that are found in it. Each story checks the hours of a member
-//! of its own. Staff also book against the rules, and sell extras.
+//! A closed month, and the mistakes that are found in it.
+//!
+//! Each story checks the hours of a member of its own. Staff also book against the rules, and sell
+//! extras.
 
 use serde_json::{Value, json};
 

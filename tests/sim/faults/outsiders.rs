@@ -1,5 +1,4 @@
-//! Machines that are not the cluster's own: clones of its members, and strangers at their
-//! addresses.
+//! Machines that are not the cluster's own: clones of members, and strangers at their addresses.
 
 use mesto_raft::{NodeId, ProblemKind, Severity, gate};
 

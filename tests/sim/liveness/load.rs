@@ -1,5 +1,4 @@
-//! The clients of the liveness test: each books and reads through one healthy node, and asks its
-//! doctor.
+//! The liveness test's clients: each books, reads and asks the doctor through one healthy node.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

@@ -1,5 +1,6 @@
-//! A node's side of the stored settings. It takes any value and puts none into effect, since mail
-//! and webhooks are simulated.
+//! A node's side of the stored settings.
+//!
+//! It takes any value and puts none into effect, since mail and webhooks are simulated.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

@@ -1,5 +1,6 @@
-//! The cluster's controls, with new data keys from the seed. All nodes have such a key at once,
-//! since key files are not simulated.
+//! The cluster's controls, with new data keys from the seed.
+//!
+//! All nodes have such a key at once, since key files are not simulated.
 
 use std::sync::Arc;
 use std::time::Duration;

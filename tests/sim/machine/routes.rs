@@ -1,5 +1,6 @@
-//! Routes that only simulated nodes have. Each enters the product just behind an exchange that
-//! needs a real socket or a browser.
+//! Routes that only simulated nodes have.
+//!
+//! Each enters the product just behind an exchange that needs a real socket or a browser.
 
 use std::net::Ipv4Addr;
 use std::sync::Arc;

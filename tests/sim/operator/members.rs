@@ -1,5 +1,4 @@
-//! The operator's membership changes: adding a node by its id or with a join token, replacing one,
-//! and removing one.
+//! The operator's membership changes: adding a node by id or join token, replacing and removing.
 
 use std::time::Duration;
 

@@ -1,5 +1,4 @@
-//! The messages of etcd's API that a booking needs, as its documentation of version 3 numbers their
-//! fields.
+//! The messages of etcd's API that a booking needs, with the field numbers of version 3.
 
 use prost::{Message, Oneof};
 use tonic::codegen::http::uri::PathAndQuery;

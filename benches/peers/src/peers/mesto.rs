@@ -1,5 +1,6 @@
-//! Mesto itself: three nodes through `scripts/cluster`; HTTP, a token, and an idempotency key for
-//! each booking.
+//! Mesto itself: three nodes through `scripts/cluster`.
+//!
+//! Each booking is sent over HTTP, with a token and an idempotency key.
 
 use std::sync::Arc;
 use std::time::Duration;

@@ -1,5 +1,6 @@
-//! PostgreSQL in three ways: the transaction from the client, the whole booking in one stored
-//! function, and the transaction behind an HTTP endpoint.
+//! Booking on PostgreSQL in three ways.
+//!
+//! The transaction runs from the client, in one stored function, or behind an HTTP endpoint.
 
 use std::path::PathBuf;
 use std::process::Command;

@@ -1,5 +1,4 @@
-//! PostgreSQL's three servers: a primary and two standbys, of which any one must have synced a
-//! commit.
+//! PostgreSQL's servers: a primary and two standbys, either of which must have synced a commit.
 
 use std::fs;
 use std::path::{Path, PathBuf};

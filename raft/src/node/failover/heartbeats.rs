@@ -1,5 +1,4 @@
-//! A follower's record of its leader's heartbeats: when the last one came, and how far apart they
-//! have recently been.
+//! A follower's record of its leader's heartbeats: the last one, and their recent intervals.
 
 use std::time::Duration;
 

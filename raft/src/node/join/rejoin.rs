@@ -1,5 +1,6 @@
-//! The cluster's side of a rejoin: it removes the member at the newcomer's addresses, so that an
-//! ordinary join can follow.
+//! The cluster's side of a rejoin: removes the member at the newcomer's addresses.
+//!
+//! An ordinary join can then follow.
 //!
 //! The node that is asked does this with requests that every leader of format 7 knows. The limit on
 //! replacements is the leader's decision, because several machines may ask different nodes at once.

@@ -1,5 +1,6 @@
-//! Where this cluster comes from: its ancestor and history, and the list of members that a machine
-//! keeps outside its data directory.
+//! Where this cluster comes from: its ancestor and its history.
+//!
+//! This includes the list of members that a machine keeps outside its data directory.
 
 use std::collections::BTreeMap;
 

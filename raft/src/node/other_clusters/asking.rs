@@ -1,5 +1,4 @@
-//! Asks one address which cluster runs there, also if the node has a build that makes no
-//! announcement.
+//! Asks one address which cluster runs there, even if the node's build makes no announcement.
 
 use std::time::Duration;
 

@@ -1,5 +1,6 @@
-//! The operator's way out of fencing: a cluster overrules one rival, which holds until the operator
-//! decides for that rival.
+//! The operator's way out of fencing: a cluster overrules one rival.
+//!
+//! That holds until the operator decides for the rival.
 //!
 //! The decision is log metadata that members pass on in their reports, so it needs neither a
 //! majority nor a format.

@@ -1,5 +1,6 @@
-//! A node's records of its probes: what it knows of each other voter, when a large probe is due,
-//! and the latest verdicts.
+//! A node's records of its probes.
+//!
+//! They say what it knows of each other voter, when a large probe is due, and the latest verdicts.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;

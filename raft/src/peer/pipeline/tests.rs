@@ -1,5 +1,6 @@
-//! Random callers and a faulty peer on one pipeline, on paused time. The simulator replaces the
-//! transport, so it never runs this code.
+//! Random callers and a faulty peer on one pipeline, on paused time.
+//!
+//! The simulator replaces the transport, so it never runs this code.
 
 use std::collections::BTreeSet;
 use std::future::pending;

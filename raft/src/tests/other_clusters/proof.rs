@@ -1,5 +1,4 @@
-//! Relatives with different secrets that both serve when they meet, and a stranger that poses as
-//! one.
+//! Relatives with different secrets that both serve when they meet, and a stranger posing as one.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

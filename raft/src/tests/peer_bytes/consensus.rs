@@ -1,5 +1,6 @@
-//! Raft's own messages, made from openraft's types. Neighbouring fields have different values, so
-//! that swapping them changes the bytes.
+//! Raft's own messages, made from openraft's types.
+//!
+//! Neighbouring fields have different values, so that swapping them changes the bytes.
 
 use bytes::Bytes;
 use openraft::raft::{

@@ -1,5 +1,6 @@
-//! What surrounds a message: headers, MACs, refusals, the opening of a connection, and the values
-//! derived from the secret.
+//! What surrounds a message: headers, MACs, refusals and the opening of a connection.
+//!
+//! The values derived from the secret are pinned here too.
 
 use std::io::Cursor;
 use std::ops::Range;

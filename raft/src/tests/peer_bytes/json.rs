@@ -1,5 +1,7 @@
-//! The JSON messages. A build may add fields, but it must read the released text and write each of
-//! its fields back unchanged.
+//! The JSON messages between peers.
+//!
+//! A build may add fields, but it must read the released text and write each of its fields back
+//! unchanged.
 
 use serde::Serialize;
 use serde::de::DeserializeOwned;

@@ -1,6 +1,7 @@
-//! Invitation links that an administrator copies for an imported member. Each is separate from the
-//! emailed link, and from the links of other administrators, so that it can end with its maker's
-//! right.
+//! Invitation links that an administrator copies for an imported member.
+//!
+//! Each is separate from the emailed link, and from the links of other administrators, so that it
+//! can end with its maker's right.
 
 use crate::apply::{Applier, check_unknown};
 use crate::model::accounts::identity::AccountEvent;

@@ -1,5 +1,6 @@
-//! An administrator's changes of an account's name, address, phone number, staff note, team and
-//! next plan.
+//! An administrator's changes of an account's details.
+//!
+//! These are the name, address, phone number, staff note, team and next plan.
 
 use crate::apply::{Applier, check_version};
 use crate::model::accounts::account::{AccountDetailsChange, Role, User, UserStatus};

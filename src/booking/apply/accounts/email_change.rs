@@ -1,5 +1,6 @@
-//! Changing an account's address. A member's request takes effect when a token that was sent to the
-//! new address comes back.
+//! Changing an account's email address.
+//!
+//! A member's request takes effect when a token that was sent to the new address comes back.
 
 use crate::apply::Applier;
 use crate::model::accounts::account::User;

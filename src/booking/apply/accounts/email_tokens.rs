@@ -1,5 +1,6 @@
-//! Password reset, email verification and emailed invitations. Their tokens are single-use and
-//! expire, and a new one replaces the previous one.
+//! Password reset, email verification and emailed invitations.
+//!
+//! Their tokens are single-use and expire, and a new one replaces the previous one.
 
 use crate::apply::{Applier, check_unknown};
 use crate::model::accounts::account::User;

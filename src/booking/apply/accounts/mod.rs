@@ -1,5 +1,4 @@
-//! Commands about accounts: users, sessions, tokens, invitations, two-factor authentication and
-//! keys.
+//! Commands about accounts: users, sessions, tokens, invitations, second factors and keys.
 
 mod access;
 mod address_erasure;

@@ -1,5 +1,6 @@
-//! Sign-in through an identity provider: links or creates the account, applies its claims, and
-//! opens a session.
+//! Sign-in through an identity provider.
+//!
+//! It links or creates the account, applies its claims, and opens a session.
 
 use super::sessions::check_new_session;
 use crate::apply::Applier;

@@ -1,5 +1,4 @@
-//! Administration of single sign-on: identity providers, turning passwords off, and unlinking
-//! identities.
+//! Administration of single sign-on: providers, turning passwords off, and unlinking identities.
 
 use super::rotation::check_wrapping;
 use crate::apply::{Applier, check_version};

@@ -1,5 +1,6 @@
-//! Installing and rotating the keys in the state: signing keys, the secret of desk codes, the
-//! webhook key and the data key.
+//! Installing and rotating the keys in the state.
+//!
+//! These are the signing keys, the secret of desk codes, the webhook key and the data key.
 
 use crate::apply::Applier;
 use crate::model::accounts::account::SigningKey;

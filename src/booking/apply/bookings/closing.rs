@@ -1,5 +1,6 @@
-//! The effects of a block or a bulk cancel beyond the bookings that it cancels: on bookings that are
-//! running, on the waitlist, and on desks that are added later.
+//! The effects of a block or a bulk cancel beyond the bookings that it cancels.
+//!
+//! It also affects running bookings, the waitlist, and desks that are added later.
 
 use crate::apply::Applier;
 use crate::model::bookings::booking::Booking;

@@ -1,5 +1,7 @@
-//! Stores bookings. No other file does, so a booking's indexes, timers, statistics, charges, events
-//! and emails follow every change.
+//! Stores bookings.
+//!
+//! No other file does, so a booking's indexes, timers, statistics, charges, events and emails
+//! follow every change.
 
 use crate::apply::Applier;
 use crate::model::actor::Actor;

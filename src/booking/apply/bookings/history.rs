@@ -1,5 +1,6 @@
-//! Keeps the indexes of a user's [history](crate::query::history) and groups, and fills them after
-//! an upgrade.
+//! Keeps the indexes of a user's [history](crate::query::history) and groups.
+//!
+//! It also fills them after an upgrade.
 
 use crate::apply::Applier;
 use crate::model::bookings::booking::Booking;

@@ -1,5 +1,4 @@
-//! The Undo of a move: the booking returns to its place, with the approval, the replies and the
-//! charges that it had there.
+//! The Undo of a move: the booking gets back its place, approval, replies and charges.
 //!
 //! A reply that was given after the move stays. The place is judged again, so nobody who has taken
 //! it meanwhile loses it.

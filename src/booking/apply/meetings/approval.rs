@@ -1,5 +1,6 @@
-//! Pending bookings: approving, declining and expiring them. See
-//! [`crate::model::meetings::approval`].
+//! Pending bookings: approving, declining and expiring them.
+//!
+//! See [`crate::model::meetings::approval`].
 
 use crate::apply::{Applier, check_version};
 use crate::model::bookings::booking::Booking;

@@ -1,5 +1,6 @@
-//! Changing a booking's attendees, and the attendees' emails. See
-//! [`crate::model::meetings::attendee`].
+//! Changing a booking's attendees, and the attendees' emails.
+//!
+//! See [`crate::model::meetings::attendee`].
 
 use crate::apply::Applier;
 use crate::model::actor::Actor;

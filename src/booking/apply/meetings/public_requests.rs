@@ -1,5 +1,6 @@
-//! Requests from the public. A requester is a guest without a host, whose booking always needs
-//! approval.
+//! Requests from the public.
+//!
+//! A requester is a guest without a host, whose booking always needs approval.
 
 use crate::apply::Applier;
 use crate::apply::bookings::Draft;

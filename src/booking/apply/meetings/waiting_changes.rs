@@ -1,5 +1,6 @@
-//! Changes that wait for approval: reserving the approved place, and returning to it. See
-//! [`crate::model::meetings::approval`].
+//! Changes that wait for approval: reserving the approved place, and returning to it.
+//!
+//! See [`crate::model::meetings::approval`].
 
 use crate::apply::Applier;
 use crate::model::bookings::booking::Booking;

@@ -1,5 +1,6 @@
-//! Keeping [the terms that an end has cut off](CutOff), so that they return when it is withdrawn or
-//! moved, whatever else has changed in between.
+//! Keeps [the terms that an end has cut off](CutOff).
+//!
+//! They return when the end is withdrawn or moved, whatever else has changed in between.
 
 use crate::apply::Applier;
 use crate::model::accounts::account::User;

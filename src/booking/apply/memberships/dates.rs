@@ -1,5 +1,6 @@
-//! Changing a member's [dates](crate::model::memberships::dates), and keeping the account's present
-//! plan and team in step with them.
+//! Changing a member's [dates](crate::model::memberships::dates).
+//!
+//! The account's present plan and team are kept in step with them.
 
 use crate::apply::Applier;
 use crate::model::accounts::account::{User, UserStatus};

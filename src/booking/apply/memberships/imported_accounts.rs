@@ -1,5 +1,6 @@
-//! Deleting the accounts that an import has made, for [its Undo](super::undo). If they stayed, they
-//! would be members under the default plan.
+//! Deleting the accounts that an import has made, for [its Undo](super::undo).
+//!
+//! If they stayed, they would be members under the default plan.
 
 use super::undo::TOO_LATE;
 use crate::apply::Applier;

@@ -1,5 +1,6 @@
-//! Saving charges before a change, and restoring them for its Undo: see
-//! [`crate::model::memberships::saved`].
+//! Saving charges before a change, and restoring them for its Undo.
+//!
+//! See [`crate::model::memberships::saved`].
 
 use crate::apply::Applier;
 use crate::model::accounts::account::User;

@@ -1,5 +1,4 @@
-//! The exceptions that staff make: waivers, recorded visits, and bookings beyond an allowance or
-//! against the rules.
+//! Staff's exceptions: waivers, recorded visits, and bookings beyond an allowance or the rules.
 
 use crate::apply::Applier;
 use crate::model::actor::Actor;

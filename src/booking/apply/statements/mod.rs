@@ -1,5 +1,4 @@
-//! Commands about [statements](crate::model::statements), and the upkeep of the facts that they are
-//! made from.
+//! Commands about [statements](crate::model::statements), and the upkeep of their facts.
 
 mod closing;
 mod corrections;

@@ -1,4 +1,6 @@
-//! Access commands: settings, invitations, API tokens, second factors, password resets and email
+//! Commands about access to accounts.
+//!
+//! They cover settings, invitations, API tokens, second factors, password resets and email
 //! verification.
 
 use super::{

@@ -1,5 +1,6 @@
-//! Audit log events about accounts, memberships, settings and invitations. They hold only ids,
-//! never a name or an address.
+//! Audit log events about accounts, memberships, settings and invitations.
+//!
+//! They hold only ids, never a name or an address.
 
 use super::account::Role;
 use crate::model::memberships::timeline::Period;

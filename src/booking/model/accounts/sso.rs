@@ -1,5 +1,4 @@
-//! Single sign-on (SSO): identity providers, the identities that they vouch for, and their
-//! commands.
+//! Single sign-on (SSO): identity providers, the identities they vouch for, and their commands.
 
 use std::ops::RangeInclusive;
 

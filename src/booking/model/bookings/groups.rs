@@ -1,5 +1,6 @@
-//! Group bookings: several desks at once, made as one [batch](super::batch). The record says who
-//! may cancel them together.
+//! Group bookings: several desks at once, made as one [batch](super::batch).
+//!
+//! The record says who may cancel them together.
 
 use super::batch::ids_after;
 use crate::model::bookings::placement::Placement;

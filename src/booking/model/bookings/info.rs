@@ -1,5 +1,4 @@
-//! The personal text of a booking: its title, its guest, its answers, and the reason for its
-//! cancellation.
+//! The personal text of a booking: its title, guest, answers, and reason for cancellation.
 //!
 //! It is stored apart from the [`Booking`](super::booking::Booking), so that no stored reply and no
 //! ledger record holds it, and deleting one value erases it.

@@ -1,5 +1,4 @@
-//! A timetable: the bookings of one desk or one user on a day, in order of time, none overlapping
-//! another.
+//! A timetable: the bookings of one desk or one user on a day, in order and without overlaps.
 //!
 //! ```text
 //! 0       version, 3

@@ -1,5 +1,6 @@
-//! Branding: the name, accent colour and logo of a cluster. [`image`] stores the logo and the
-//! pictures of halls.
+//! Branding: the name, accent colour and logo of a cluster.
+//!
+//! [`image`] stores the logo and the pictures of halls.
 
 pub mod image;
 

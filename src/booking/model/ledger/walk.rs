@@ -1,5 +1,4 @@
-//! Audit log verification: walks the ledger and recomputes each hash from the record and the
-//! previous hash.
+//! Audit log verification: recomputes each hash of the ledger from its record and the hash before.
 //!
 //! A record that was altered, omitted, added or moved breaks the chain at that point. A truncated
 //! ledger ends at a different place than the head says. A walk cannot detect a ledger that was

@@ -1,5 +1,6 @@
-//! Devices: displays at rooms and in the lobby, and doors. Each has a token that is good for
-//! nothing else.
+//! Devices: displays at rooms and in the lobby, and doors.
+//!
+//! Each has a token that is good for nothing else.
 
 use crate::model::actor::Actor;
 use crate::model::bookings::placement::Placement;

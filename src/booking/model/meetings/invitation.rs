@@ -1,5 +1,6 @@
-//! The token in an invitation's link, by which an attendee replies, checks in or opts out without
-//! signing in.
+//! The token in an invitation's link.
+//!
+//! With it, an attendee replies, checks in or opts out without signing in.
 //!
 //! It is derived from the meeting, the attendee's number and their address, so it needs no record,
 //! and every email has the same one. It ends when the attendee is erased, or when an operator

@@ -1,5 +1,6 @@
-//! Meetings: approval, questions, attendees, visitors, requests from the public, and devices. All
-//! of it is from format 8 on.
+//! Meetings: approval, questions, attendees, visitors, requests from the public, and devices.
+//!
+//! All of it is from format 8 on.
 
 pub mod approval;
 pub mod attendee;

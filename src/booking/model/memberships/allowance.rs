@@ -1,5 +1,6 @@
-//! Allowances: an amount of hours or days for some kinds of desks. Plans and teams grant one each
-//! month, and a pass grants one once.
+//! Allowances: an amount of hours or days for some kinds of desks.
+//!
+//! Plans and teams grant one each month, and a pass grants one once.
 
 use crate::model::refusal::Invalid;
 use crate::model::spaces::desk_kind::DeskKind;

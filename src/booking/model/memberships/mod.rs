@@ -1,5 +1,4 @@
-//! Memberships: plans, teams and passes with their allowances, and desks that are assigned to one
-//! member.
+//! Memberships: plans, teams and passes with their allowances, and assigned desks.
 
 pub mod allowance;
 pub mod assignment;

@@ -1,5 +1,6 @@
-//! Charges as they were before a change of terms, a waiver, a move or a cancellation, so that an
-//! Undo restores them exactly.
+//! Saved charges, which an Undo restores exactly.
+//!
+//! They are saved before a change of terms, a waiver, a move or a cancellation.
 //!
 //! Settling again would not do that: who pays depends on the order in which things happened. A
 //! change saves the days of its member, and of the colleagues who take over time that the team gets

@@ -1,5 +1,4 @@
-//! A member's terms in one month: the plan and team of that month, with the allowances that they
-//! had then.
+//! A member's terms in one month: the plan and team, with the allowances that they had then.
 //!
 //! A change of plan, team or allowances holds from the start of the current month. The former value
 //! is stored under the month before, so the value for any month is the first one stored under that

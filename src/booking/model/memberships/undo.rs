@@ -1,5 +1,6 @@
-//! The records from which any change of terms is undone: what a log entry found, for each member,
-//! desk, team, plan or price that it changed.
+//! The records from which any change of terms is undone.
+//!
+//! They hold what a log entry found, for each member, desk, team, plan or price that it changed.
 
 use super::dates::{LastChange, MembershipDates};
 use super::plan::MembershipPlan;

@@ -1,5 +1,4 @@
-//! A desk's attributes: the stored record, the draft that commands carry, and the conversions
-//! between the two.
+//! A desk's attributes: the stored record, the draft that commands carry, and their conversions.
 //!
 //! Other modules build both through these conversions and [`DeskDraft::new`], so a new attribute
 //! does not concern them.

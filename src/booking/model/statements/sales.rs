@@ -1,5 +1,6 @@
-//! Sales: passes, the dates of plans, assigned desks and teams. Their records outlive the things
-//! that were sold.
+//! Sales: passes, the dates of plans, assigned desks and teams.
+//!
+//! Their records outlive the things that were sold.
 
 use super::line::{Item, Line};
 use crate::model::memberships::allowance::DeskKinds;

@@ -1,5 +1,6 @@
-//! Finding a member's [terms](crate::model::memberships::terms) in a month, from the history of
-//! their plan and team.
+//! Finds a member's [terms](crate::model::memberships::terms) in a month.
+//!
+//! They follow from the history of the member's plan and team.
 
 use super::team;
 use crate::model::accounts::account::User;

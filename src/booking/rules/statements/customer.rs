@@ -1,5 +1,6 @@
-//! Outside customers: walk-ins, public requests and bookings at a display. Guests without a host
-//! who have the same name and address are one.
+//! Outside customers: walk-ins, public requests and bookings at a display.
+//!
+//! Guests without a host who have the same name and address are one.
 
 use super::itemised::{Rows, describe_lines, shared};
 use crate::model::bookings::booking::Booking;

@@ -1,5 +1,6 @@
-//! The names on a statement. They are stored apart from the lines, so that erasing one leaves the
-//! figures.
+//! The names on a statement.
+//!
+//! They are stored apart from the lines, so that erasing one leaves the figures.
 
 use crate::model::accounts::account::UserStatus;
 use crate::model::statements::line::{Contact, Payer, PayerMonth};

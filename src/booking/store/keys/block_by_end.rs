@@ -1,5 +1,4 @@
-//! The blocks of a space in order of their end, so that those that ended long ago are found and
-//! removed.
+//! The blocks of a space in order of their end, so that old ones are found and removed.
 //!
 //! Key: `0x26`, space 8, end in milliseconds 8, block 8. Value: empty.
 

@@ -1,5 +1,6 @@
-//! A skip scan over the records of some desks, where keys are space, period, desk: desk timetables
-//! and monthly statistics.
+//! A skip scan over the records of some desks, where keys are space, period, desk.
+//!
+//! It serves desk timetables and monthly statistics.
 //!
 //! Each step is one seek, and skips to the next wanted desk or period. So its caller bounds the
 //! work by counting steps.

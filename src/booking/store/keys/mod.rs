@@ -1,5 +1,7 @@
-//! The state's keys. [`tables`] declares the plain kinds of record; each of the others has a file
-//! with its byte layout.
+//! The state's keys.
+//!
+//! [`tables`] declares the plain kinds of record; each of the others has a file with its byte
+//! layout.
 //!
 //! Every key starts with one byte for its kind. Numbers are big-endian, so that bytes sort as
 //! numbers do; the only variable part (an address, a slug) comes last. Every value goes through

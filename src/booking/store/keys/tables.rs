@@ -1,5 +1,6 @@
-//! The kinds of record that are plain tables, indexes or single values. The type of each is the
-//! layout of its key.
+//! The kinds of record that are plain tables, indexes or single values.
+//!
+//! The type of each is the layout of its key.
 
 use super::{
     Key,

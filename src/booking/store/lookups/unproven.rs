@@ -1,5 +1,6 @@
-//! Unproven addresses: anybody can register one, so the account may belong to somebody other than
-//! the address's owner.
+//! Unproven email addresses.
+//!
+//! Anybody can register one, so the account may belong to somebody other than the address's owner.
 //!
 //! Staff are exempt, because the person who gave them their role vouched for them.
 

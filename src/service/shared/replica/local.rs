@@ -1,5 +1,4 @@
-//! A single replica in memory, which applies at once: for tests of the layers above, never for
-//! service.
+//! A single replica in memory that applies at once, only for tests of the layers above.
 //!
 //! It keeps its state in an ordered map, orders commands by a lock, and stamps them with the given
 //! clock as a leader would. A [`Fault`] makes it behave like a failing node. It is deliberately not

@@ -1,5 +1,6 @@
-//! A replica that applies commands over a snapshot of another one, and stores nothing. Use cases
-//! run on it unchanged, which makes a dry run of any of them.
+//! A replica that applies commands over a snapshot of another one, and stores nothing.
+//!
+//! Use cases run on it unchanged, which makes a dry run of any of them.
 
 use std::sync::Arc;
 use std::time::Duration;

@@ -1,5 +1,6 @@
-//! Email addresses, domains and URLs. International domains are stored in their ASCII form (IDNA,
-//! UTS 46).
+//! Email addresses, domains and URLs.
+//!
+//! International domains are stored in their ASCII form (IDNA, UTS 46).
 
 use mesto_booking::values::text::Email;
 

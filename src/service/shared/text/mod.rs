@@ -1,5 +1,4 @@
-//! Text from people: the one place that turns typed, pasted and saved text into the domain's
-//! values.
+//! Text from people: the one place that turns typed, pasted and saved text into domain values.
 //!
 //! The API, the pages and the configuration call it before a command is proposed. `apply` and the
 //! decoders never do: Unicode's tables change with a library's version, and two builds must decide

@@ -1,5 +1,6 @@
-//! A summary of the ledger after the mail cursor, so that the mailer can merge emails and take
-//! turns between accounts.
+//! The mail backlog: a summary of the ledger after the mail cursor.
+//!
+//! It lets the mailer merge emails and take turns between accounts.
 //!
 //! It lives in the leader's memory. Losing it costs at most a few emails that could have been
 //! merged.

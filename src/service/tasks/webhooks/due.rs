@@ -1,5 +1,6 @@
-//! Reads the webhook deliveries that are due, and proposes their progress, for the
-//! [`Dispatcher`](super::dispatcher::Dispatcher).
+//! Reads the webhook deliveries that are due, and proposes their progress.
+//!
+//! The [`Dispatcher`](super::dispatcher::Dispatcher) calls this.
 
 use std::collections::BTreeMap;
 

@@ -1,5 +1,6 @@
-//! The member directory: searching, sorting and counting accounts, for staff and for members who
-//! look for a colleague.
+//! The member directory: searching, sorting and counting accounts.
+//!
+//! It serves staff, and members who look for a colleague.
 //!
 //! There is no index by name. A search reads the accounts a page at a time, so that writes never
 //! wait for it.

@@ -1,5 +1,6 @@
-//! Two-factor authentication (2FA): time-based one-time codes (TOTP, RFC 6238, on HOTP, RFC 4226)
-//! and recovery codes.
+//! Two-factor authentication (2FA): time-based one-time codes (TOTP) and recovery codes.
+//!
+//! TOTP is RFC 6238, which builds on HOTP, RFC 4226.
 //!
 //! Codes have six digits, a thirty-second step and HMAC-SHA-1, the defaults of every authenticator
 //! app. The codes of the previous and the next step are also accepted, because phones' clocks

@@ -1,5 +1,4 @@
-//! Code shared by group bookings and series: proposing several bookings as one command, and
-//! reporting every conflict.
+//! Proposes a group's or a series' bookings as one command, and reports every conflict.
 
 use std::collections::BTreeSet;
 

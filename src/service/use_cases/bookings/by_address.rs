@@ -1,5 +1,4 @@
-//! Bookings, series, waitlist entries and dry runs for a user whom a program names by email
-//! address.
+//! Bookings, series, waitlist entries and dry runs for a user who is named by email address.
 //!
 //! Only those who manage the space's bookings learn whether an address has an account; a team's
 //! manager finds its members. A retried write gets its first response, even if the address no

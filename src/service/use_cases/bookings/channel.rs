@@ -1,5 +1,4 @@
-//! The channel of a request, a program or a form, which decides what is asked before a booking is
-//! made.
+//! The channel of a request, a program or a form, which decides what is asked before booking.
 
 use mesto_booking::model::memberships::charges::Cover;
 use mesto_booking::{Command, Preview};

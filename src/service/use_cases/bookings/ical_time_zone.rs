@@ -1,5 +1,4 @@
-//! The observances of an iCalendar time zone: when its clocks change, as yearly rules if it has
-//! those.
+//! The observances of an iCalendar time zone: its clock changes, as yearly rules if it has those.
 //!
 //! Outlook reads one `STANDARD` and one `DAYLIGHT` observance with their rules (MS-OXCICAL), so a
 //! list of single changes would leave it an hour off for half of the year.

@@ -1,5 +1,7 @@
-//! Finds the bookings that an edit of desks or opening hours affects: before it is saved, and for
-//! the steps of the [review](mesto_booking::model::bookings::review) that follows.
+//! Finds the bookings that an edit of desks or opening hours affects.
+//!
+//! This is done before the edit is saved, and for the steps of the
+//! [review](mesto_booking::model::bookings::review) that follows.
 //!
 //! The request that makes the edit takes the first steps, which in most spaces are all. The leader
 //! takes the rest.

@@ -1,5 +1,6 @@
-//! The feed of a room's busy times. People share such links, so it has its own token and its own
-//! UIDs, and names nobody.
+//! The feed of a room's busy times.
+//!
+//! People share such links, so it has its own token and its own UIDs, and names nobody.
 
 use mesto_booking::model::bookings::feed::RoomFeed;
 use mesto_booking::model::meetings::MeetingCommand;

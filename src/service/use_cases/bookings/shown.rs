@@ -1,5 +1,6 @@
-//! Bookings as a reader gets them, from a read or from the reply to a command. The domain
-//! [decides](query::booking_details) what each reader sees.
+//! Bookings as a reader gets them, from a read or from the reply to a command.
+//!
+//! The domain [decides](query::booking_details) what each reader sees.
 
 use mesto_booking::model::bookings::booking::Booking;
 use mesto_booking::query::{self, BookingDetails, DetailsReader};

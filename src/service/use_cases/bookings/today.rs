@@ -1,5 +1,4 @@
-//! A day in a space, for the front desk: who is expected, who has come, and which desks a walk-in
-//! can have.
+//! The front desk's day: who is expected, who has come, and which desks a walk-in can have.
 
 use std::collections::{BTreeMap, BTreeSet, btree_map::Entry};
 

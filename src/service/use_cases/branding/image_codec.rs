@@ -1,5 +1,4 @@
-//! Converts an uploaded image: decodes it under limits, turns it upright, scales it down and
-//! encodes it anew.
+//! Converts an uploaded image: decodes it under limits, rotates, scales down and encodes it anew.
 //!
 //! Only pixels survive, so no metadata and nothing hidden in the file is served. A drawing stays
 //! lossless (PNG) while that fits; a photo becomes JPEG; an image with transparency is always PNG.

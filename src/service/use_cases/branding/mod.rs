@@ -1,5 +1,4 @@
-//! Branding (name, accent colour and logo), and the pictures of halls, which are stored like the
-//! logo.
+//! Branding (name, accent colour and logo), and the pictures of halls, stored like the logo.
 
 mod image_check;
 mod image_codec;

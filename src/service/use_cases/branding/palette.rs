@@ -1,5 +1,4 @@
-//! The colours that follow from an accent colour, adjusted to the contrast that WCAG 2 level AA
-//! asks for.
+//! The colours that follow from an accent colour, adjusted to the contrast of WCAG 2 level AA.
 //!
 //! The backgrounds and the secondary text here are those of the pages' style sheets; a test of the
 //! pages compares them.

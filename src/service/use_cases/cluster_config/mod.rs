@@ -1,5 +1,4 @@
-//! The configuration that is stored in the cluster: showing it, changing it, and sending a test
-//! email with it.
+//! The configuration stored in the cluster: showing it, changing it, and sending a test email.
 //!
 //! A key has its name in `cluster.toml`, such as `mail.smtp_host`. A node's file or environment
 //! overrides the stored value on that node. The node parses and applies the values, and the service

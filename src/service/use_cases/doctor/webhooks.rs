@@ -1,5 +1,4 @@
-//! The doctor's findings about webhooks that deliver nothing, though no administrator has switched
-//! them off.
+//! The doctor's findings about webhooks that deliver nothing, though nobody has switched them off.
 
 use mesto_booking::model::webhooks::{DeliveryFailure, Webhook, WebhookState};
 use mesto_booking::{Actor, Store, query};

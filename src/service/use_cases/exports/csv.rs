@@ -1,5 +1,4 @@
-//! Writing CSV in which text stays text in a spreadsheet, and undoing that protection when such a
-//! file is read.
+//! Writes CSV in which text stays text in a spreadsheet, and undoes that protection on reading.
 //!
 //! The `csv` crate, which reads imports, quotes a field only for the file's own separator. A
 //! spreadsheet may split at another one.

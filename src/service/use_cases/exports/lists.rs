@@ -1,5 +1,6 @@
-//! The columns and rows of the exports of desks, bookings and usage. Their headers are those that
-//! an import reads.
+//! The columns and rows of the exports of desks, bookings and usage.
+//!
+//! Their headers are those that an import reads.
 
 use mesto_booking::Instant;
 use mesto_booking::model::bookings::booking::Booking;

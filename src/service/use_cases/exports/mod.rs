@@ -1,5 +1,4 @@
-//! Exports of members, desks, bookings, usage, the statement and draft invoices as CSV and XLSX
-//! files.
+//! CSV and XLSX exports of members, desks, bookings, usage, the statement and draft invoices.
 
 mod charges;
 pub mod csv;

@@ -1,5 +1,4 @@
-//! Importing bookings: finding their members, and making one booking of each row, or of each of its
-//! days.
+//! Importing bookings: finds their members, and makes a booking of each row or each of its days.
 
 use std::collections::HashMap;
 

@@ -1,5 +1,4 @@
-//! Importing desks: the rows are merged into the floors of a space in memory, and the changed
-//! floors are then saved.
+//! Importing desks: merges the rows into a space's floors in memory, and saves the changed floors.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,5 +1,4 @@
-//! Automatic layout: places desks that have no position in rows, beside the existing contents of a
-//! floor plan.
+//! Automatic layout: places desks without a position in rows, beside what a floor plan has.
 
 use mesto_booking::model::spaces::layout::{Desk, DeskKind, FloorPlan, MAX_PLAN_SIDE, Point, Size};
 

@@ -1,5 +1,4 @@
-//! Importing members: their addresses, roles, plans and teams, and the protection of
-//! administrators.
+//! Importing members: addresses, roles, plans and teams, and the protection of administrators.
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 

@@ -1,5 +1,4 @@
-//! The desks and schedules of a space: finding the desk of an imported booking, and placing its
-//! local times on the grid.
+//! Finds the desk of an imported booking, and places its local times on the space's grid.
 
 use std::collections::BTreeMap;
 

@@ -1,5 +1,4 @@
-//! Renders the emails about an account: password reset, verification, invitation and a change of
-//! address.
+//! Renders the emails about an account: password reset, verification, invitation and new address.
 
 use maud::html;
 use mesto_booking::Instant;

@@ -1,5 +1,6 @@
-//! Resolves the host of a mail server or a token endpoint, and applies the SSRF protection if an
-//! administrator chose it.
+//! Resolves the host of a mail server or a token endpoint, with SSRF protection.
+//!
+//! The protection applies if an administrator chose the host.
 //!
 //! The caller connects to the returned addresses and resolves nothing again, so DNS rebinding has
 //! no effect.

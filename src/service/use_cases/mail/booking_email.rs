@@ -1,5 +1,7 @@
-//! The content of an email about a booking or a waitlist entry. It describes the state at the time
-//! when it is written, so the order in which emails arrive does not matter.
+//! The content of an email about a booking or a waitlist entry.
+//!
+//! It describes the state at the time when it is written, so the order in which emails arrive does
+//! not matter.
 
 use mesto_booking::model::bookings::booking::Booking;
 use mesto_booking::model::bookings::review::Unavailable;

@@ -1,5 +1,4 @@
-//! The details of a booking that one recipient of an email may see, and the calendar event that
-//! they get for it.
+//! The details of a booking that one recipient of an email may see, and their calendar event.
 
 use mesto_booking::Actor;
 use mesto_booking::model::bookings::booking::Booking;

@@ -1,5 +1,4 @@
-//! Outage detection: distinguishes a mail server that accepts no email from one that refuses only
-//! some recipients.
+//! Outage detection: tells a mail server that accepts no email from one that refuses only some.
 //!
 //! An inconclusive failure is the recipient's own once the server has accepted another email
 //! between two such failures. Until then it may be an outage. While that is open, retries go one at

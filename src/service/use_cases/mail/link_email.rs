@@ -1,5 +1,7 @@
-//! Short emails that link to a page: a team invitation, a pass, a request for staff to decide, a
-//! visitor who has come, a group, and a change of security.
+//! Short emails that link to a page.
+//!
+//! They are about a team invitation, a pass, a request for staff to decide, a visitor who has come,
+//! a group, or a change of security.
 
 use mesto_booking::model::accounts::account::{Role, User};
 use mesto_booking::model::accounts::identity::AccountEvent;

@@ -1,5 +1,6 @@
-//! Access tokens for XOAUTH2: the OAuth client credentials grant (RFC 6749, section 4.4), and a
-//! cache of its token.
+//! Access tokens for XOAUTH2, and their cache.
+//!
+//! They come from the OAuth client credentials grant (RFC 6749, section 4.4).
 
 use std::{error::Error, iter, time::Duration};
 

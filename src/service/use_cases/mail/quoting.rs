@@ -1,5 +1,6 @@
-//! Users' text in emails. Anybody can register, and type anybody's address, so an email must not
-//! advertise for a stranger.
+//! Users' text in emails.
+//!
+//! Anybody can register, and type anybody's address, so an email must not advertise for a stranger.
 
 use mesto_booking::model::accounts::account::{Role, User};
 use mesto_booking::model::bookings::booking::Booking;

@@ -1,5 +1,4 @@
-//! The email that tells a member of a change to their account's security, and of the credentials
-//! that ended with it.
+//! The email about a change to an account's security, and the credentials that ended with it.
 
 use std::collections::BTreeSet;
 

@@ -1,5 +1,4 @@
-//! The parts of an email that are about a series: the event of a part, and the rows that list the
-//! series' rule and its unusual dates.
+//! What an email says about a series: a part's event, the series' rule and its unusual dates.
 
 use mesto_booking::model::bookings::series::Intent;
 use mesto_booking::model::bookings::series::record::Series;

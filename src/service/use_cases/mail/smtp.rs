@@ -1,5 +1,4 @@
-//! The SMTP transport: sends the emails of the mailer and the queue, and tests the settings for a
-//! person who waits.
+//! The SMTP transport: sends the emails of the mailer and the queue, and tests the settings.
 //!
 //! A connection is used again only after a complete success: any other may have a reply
 //! outstanding, which the next email would take for its own.

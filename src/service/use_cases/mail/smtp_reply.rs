@@ -1,5 +1,4 @@
-//! Classifies a mail server's refusal of a recipient or a message: is it about this email, or may
-//! it be about all of them?
+//! Classifies a mail server's refusal: is it about this email, or may it be about all of them?
 //!
 //! Only a reply that clearly names the mailbox is taken as final. Servers give the same `554 5.7.1`
 //! to one recipient and to a client that may not relay at all, so every other reply is

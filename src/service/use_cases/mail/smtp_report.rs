@@ -1,5 +1,4 @@
-//! Explains a failed SMTP session to the person who tests it: the step, the server's reply and the
-//! likely remedy.
+//! Explains a failed SMTP test: the step, the server's reply and the likely remedy.
 //!
 //! A reply may name people, so a report goes to that person and never to a log.
 

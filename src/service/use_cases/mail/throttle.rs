@@ -1,5 +1,6 @@
-//! The rate limits that protect a recipient. An email that is over one waits, and then tells the
-//! state at that time.
+//! The rate limits that protect a recipient.
+//!
+//! An email that is over one waits, and then tells the state at that time.
 
 use mesto_booking::rules::mail::notification::Thread;
 use mesto_booking::values::instant::DAY_MS;

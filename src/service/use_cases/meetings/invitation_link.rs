@@ -1,5 +1,6 @@
-//! The link in an invitation: showing the meeting, replying, checking in and opting out, all
-//! without signing in.
+//! The link in an invitation: seeing the meeting, replying, checking in and opting out.
+//!
+//! None of these needs a sign-in.
 
 use base64::{Engine, prelude::BASE64_URL_SAFE_NO_PAD};
 use mesto_booking::model::meetings::MeetingCommand;

@@ -1,5 +1,4 @@
-//! A member's plan and allowances in a month, and the time zone that says which month it is for
-//! them.
+//! A member's plan and allowances in a month, and the time zone that decides their month.
 
 use mesto_booking::model::accounts::account::User;
 use mesto_booking::model::memberships::dates::Upcoming;

@@ -1,5 +1,6 @@
-//! Usage statistics of a space by month: occupancy by desk, zone, hour and weekday, lead times,
-//! no-shows, cancellations.
+//! Usage statistics of a space by month.
+//!
+//! They give occupancy by desk, zone, hour and weekday, lead times, no-shows and cancellations.
 //!
 //! The state machine keeps all counts by desk and local month. This module sums the records of the
 //! requested months and compares them with the minutes for which the desks were bookable, from the

@@ -1,5 +1,4 @@
-//! The review of a change of terms: what it does to statements, bookings and desks, before it is
-//! made.
+//! The review of a change of terms: what it would do to statements, bookings and desks.
 //!
 //! ```text
 //! snapshot ─▶ the real use case, on an overlay ─▶ compare before and after ─▶ Review

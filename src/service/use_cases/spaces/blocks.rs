@@ -1,5 +1,4 @@
-//! Desk blocks: creating, listing and removing them. For administrators and the front desk of the
-//! space.
+//! Desk blocks: creating, listing and removing them, for administrators and the front desk.
 
 use mesto_booking::Command;
 use mesto_booking::model::spaces::block::{Block, BlockDraft};

@@ -1,5 +1,4 @@
-//! The calendar of a space: the bookings of some days as labelled blocks, as far as the viewer may
-//! know them.
+//! The calendar of a space: some days' bookings as labelled blocks, as the viewer may see them.
 //!
 //! Staff see names and titles. A member sees the titles of their own meetings and of those they are
 //! invited to, and the names of members who have agreed to be shown. Everybody else sees times

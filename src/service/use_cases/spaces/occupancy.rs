@@ -1,5 +1,6 @@
-//! Whether a desk is free, and until when. Floor plans, lists, Home, the front desk, displays and
-//! the page for the public all ask here.
+//! Whether a desk is free, and until when.
+//!
+//! Floor plans, lists, Home, the front desk, displays and the page for the public all ask here.
 //!
 //! [`Occupancy`] reads the bookings and blocks of many desks at once, and [`DeskOccupancy`] answers
 //! for one of them.

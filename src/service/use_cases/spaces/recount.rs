@@ -1,5 +1,6 @@
-//! Proposing the steps of a [recount](mesto_booking::model::spaces::recount) after a change of a
-//! space's time zone.
+//! Proposes the steps of a recount after a change of a space's time zone.
+//!
+//! See [`mesto_booking::model::spaces::recount`].
 //!
 //! The request that changes the time zone takes the first steps, which in most clusters are all.
 //! The leader takes the rest.

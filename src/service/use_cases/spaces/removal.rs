@@ -1,5 +1,4 @@
-//! Removing and restoring spaces, halls and desks, and listing the archived ones. For
-//! administrators.
+//! Removing and restoring spaces, halls and desks, and listing archived ones, for administrators.
 //!
 //! A large removal takes several log entries. With a client's key, each has a key derived from it,
 //! so a retry gets the same result.

@@ -1,5 +1,4 @@
-//! Use cases of statements: reading and closing a month, prices, extras, draft invoices, usage by
-//! member, and waivers.
+//! Statements: reading and closing a month, prices, extras, draft invoices, usage and waivers.
 
 mod closing;
 pub mod extras;

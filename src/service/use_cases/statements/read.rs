@@ -1,5 +1,6 @@
-//! Reading the statement of a month. Each view reads a few payers, so that a large month does not
-//! hold up writes.
+//! Reading the statement of a month.
+//!
+//! Each view reads a few payers, so that a large month does not hold up writes.
 
 use std::collections::{BTreeMap, BTreeSet};
 

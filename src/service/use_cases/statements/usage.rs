@@ -1,5 +1,4 @@
-//! Usage by member and month: the figures of the [statement](super::read), by the people who
-//! booked.
+//! Usage by member and month: the figures of the [statement](super::read), by who booked.
 //!
 //! The statement covers all spaces, so the time in one space is read from its desks. Each day is
 //! read in a view of its own.

@@ -1,5 +1,4 @@
-//! Webhook administration: creating, changing, testing and deleting webhooks, and replaying their
-//! messages.
+//! Webhook administration: creating, changing, testing and deleting them, and replaying messages.
 
 use mesto_booking::model::webhooks::{
     EventKinds, SigningSecret, Webhook, WebhookCommand, WebhookUrl,

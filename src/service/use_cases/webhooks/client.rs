@@ -1,5 +1,4 @@
-//! The HTTP client for webhook deliveries, which connects only to addresses that pass the SSRF
-//! check.
+//! The HTTP client for webhooks, which connects only to addresses that pass the SSRF check.
 //!
 //! A host name is resolved once for each connection, by a resolver that returns only the addresses
 //! that may be called, so DNS rebinding has no effect. An IP literal bypasses resolvers and is

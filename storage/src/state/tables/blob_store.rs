@@ -1,5 +1,4 @@
-//! The blob store: tables and manifests in the engine, as immutable blobs of any length under an
-//! id.
+//! The blob store: tables and manifests in the engine, as immutable blobs of any length, by id.
 //!
 //! ```text
 //! key    0        1

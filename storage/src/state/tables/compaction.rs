@@ -1,5 +1,6 @@
-//! Compaction of sorted tables: merges a flushed memtable into them, partition by partition, a few
-//! entries a step.
+//! Compaction of sorted tables: merges a flushed memtable into them.
+//!
+//! It works partition by partition, a few entries a step.
 //!
 //! The memtable's changes to a partition are merged with the partition's newest tables into one new
 //! table. The number of tables to merge affects only cost ([`depth`]): few tables make reads fast,

@@ -1,5 +1,6 @@
-//! The manifest: the list of the tables that make up the state. It is one block, stored as blob 0
-//! under an id of its own, which the head names.
+//! The manifest: the list of the tables that make up the state.
+//!
+//! It is one block, stored as blob 0 under an id of its own, which the head names.
 //!
 //! ```text
 //! key     the first key of a partition

@@ -1,5 +1,6 @@
-//! Scrubbing: every table is read once, so that damage is found before the data is needed, and
-//! while other nodes still have their copies.
+//! Scrubbing: reads every table once to find damage.
+//!
+//! So damage is found before the data is needed, and while other nodes still have their copies.
 //!
 //! A scrub also checks that a lookup would find each key, through the bounds of its partition, the
 //! filter and the index. It bypasses the caches of the blob store, and keeps no table alive: one

@@ -1,4 +1,6 @@
-//! A sorted table (SSTable): changes in key order, written once. Its blobs in the blob store:
+//! A sorted table (SSTable): changes in key order, written once.
+//!
+//! Its blobs in the blob store:
 //!
 //! ```text
 //! 0, 1, ..    its blocks

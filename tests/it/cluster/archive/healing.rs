@@ -1,5 +1,4 @@
-//! Files of the newest chain that are lost or truncated under a cluster: an alarm, a new base, and
-//! a whole restore.
+//! Lost or truncated files of the newest chain: an alarm, a new base, and a whole restore.
 
 use std::fs;
 use std::path::Path;

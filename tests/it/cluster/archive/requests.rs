@@ -1,5 +1,4 @@
-//! The requests that a cluster sends to S3: how many, with which credentials, and with or without
-//! checksums.
+//! The requests that a cluster sends to S3: their number, credentials and checksums.
 
 use std::fs;
 use std::sync::Arc;

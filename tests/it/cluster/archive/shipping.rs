@@ -1,5 +1,4 @@
-//! Shipping: what survives the loss of all disks, changes of the leader, an archive that is away,
-//! and pruning.
+//! Shipping to the archive: the loss of all disks, leader changes, an absent archive, and pruning.
 
 use std::collections::BTreeSet;
 use std::fs;

@@ -1,5 +1,6 @@
-//! Restores and bootstraps that would put a second cluster at the addresses of machines made by
-//! `init` and `join`.
+//! Restores and bootstraps that would put a second cluster at the addresses of joined machines.
+//!
+//! The machines are made by `init` and `join`.
 
 use std::fs;
 

@@ -1,5 +1,4 @@
-//! Closing a month races with a waiver and an import through three nodes, while the leader is
-//! killed.
+//! Closing a month races with a waiver and an import on three nodes, while the leader is killed.
 
 use std::time::Duration;
 

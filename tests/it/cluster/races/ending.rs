@@ -1,5 +1,6 @@
-//! A desk changes hands within its slot through all nodes, while the leader is killed. The history
-//! checker judges what the clients saw.
+//! A desk changes hands within its slot through all nodes, while the leader is killed.
+//!
+//! The history checker judges what the clients saw.
 
 use std::{
     sync::atomic::{AtomicU64, Ordering},

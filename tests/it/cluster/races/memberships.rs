@@ -1,5 +1,4 @@
-//! Races through all nodes of a real cluster: for the last hour of an allowance, and for a released
-//! desk.
+//! Races through all nodes for the last hour of an allowance, and for a released desk.
 
 use futures_util::future::{join, join_all};
 use reqwest::Method;

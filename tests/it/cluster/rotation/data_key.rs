@@ -1,5 +1,6 @@
-//! The data key on machines with their own files: what disks and backups hold, members that lack
-//! it, and restores without it.
+//! The data key on machines with their own files.
+//!
+//! This covers what disks and backups hold, members that lack the key, and restores without it.
 
 use std::collections::BTreeSet;
 use std::fs;

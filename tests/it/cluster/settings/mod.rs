@@ -1,5 +1,4 @@
-//! Settings that the cluster stores, the doctor and its alerts, with real nodes and a mock mail
-//! server.
+//! Stored settings, the doctor and its alerts, with real nodes and a mock mail server.
 
 mod changes;
 mod doctor;

@@ -1,5 +1,4 @@
-//! A review equals the real difference, over all months and payers, and its Undo restores every
-//! line.
+//! A review equals the real difference over all months and payers, and Undo restores every line.
 
 use std::collections::{BTreeMap, BTreeSet};
 

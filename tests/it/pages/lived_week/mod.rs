@@ -1,5 +1,7 @@
-//! A lived week: thirty members share twenty desks and two rooms, on a moved clock. They come early,
-//! late or never, stay longer, leave and wait, and act only on what pages and emails offer.
+//! A lived week: thirty members share twenty desks and two rooms, on a moved clock.
+//!
+//! They come early, late or never, stay longer, leave and wait, and act only on what pages and
+//! emails offer.
 //!
 //! `members.rs` has what they do, and `checks.rs` what must hold after every step.
 

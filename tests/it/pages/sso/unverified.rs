@@ -1,5 +1,6 @@
-//! Providers that call no address verified: authentik sends `email_verified: false`, and AD FS
-//! sends no such claim.
+//! Providers that call no address verified.
+//!
+//! authentik sends `email_verified: false`, and AD FS sends no such claim.
 
 use serde_json::{Value, json};
 

@@ -1,5 +1,7 @@
-//! A rolling series while its user is paused or has left. The absence is an
-//! [obstacle](crate::model::bookings::series::obstacles) like any other, but is known in advance.
+//! A rolling series while its user is paused or has left.
+//!
+//! The absence is an [obstacle](crate::model::bookings::series::obstacles) like any other, but is
+//! known in advance.
 
 use std::ops::RangeInclusive;
 

@@ -1,5 +1,4 @@
-//! The attendees of a series as a whole: the people whom each new date invites, and their replies
-//! to all dates.
+//! The attendees of a whole series: whom each new date invites, and their replies to all dates.
 
 use crate::apply::Applier;
 use crate::model::bookings::booking::Booking;

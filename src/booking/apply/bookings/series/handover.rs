@@ -1,5 +1,7 @@
-//! Handing a series to another member. Its upcoming bookings become theirs, and keep their ids,
-//! texts, attendees and approval. The past ones stay with the former user, who has paid for them.
+//! Handing a series to another member.
+//!
+//! Its upcoming bookings become theirs, and keep their ids, texts, attendees and approval. The past
+//! ones stay with the former user, who has paid for them.
 
 use crate::apply::Applier;
 use crate::apply::bookings::batch::refuse_all;

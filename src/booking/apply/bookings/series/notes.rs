@@ -1,5 +1,7 @@
-//! The notes that one entry takes about recurring events: who is to be emailed about which date or
-//! part, and the one number that a person has on all dates.
+//! The notes that one entry takes about recurring events.
+//!
+//! They say who is to be emailed about which date or part, and the one number that a person has on
+//! all dates.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,5 +1,6 @@
-//! Rolling a series on as format 10 does. Each date is judged once, and a lasting obstacle ends the
-//! series.
+//! Rolling a series on as format 10 does.
+//!
+//! Each date is judged once, and a lasting obstacle ends the series.
 
 use super::attempt::months_of;
 use super::dates::{Booker, add_date, has_to_wait};

@@ -1,5 +1,6 @@
-//! Tells a user that the desk which they wait for is free, where their
-//! [fallback](crate::query::Fallback) keeps the waitlist from giving it to them.
+//! Tells a user that the desk which they wait for is free, though they cannot be given it.
+//!
+//! Their [fallback](crate::query::Fallback) keeps the waitlist from doing so.
 
 use super::promotion::PromotionCache;
 use crate::apply::Applier;

@@ -1,5 +1,6 @@
-//! Joining and leaving a waitlist, and confirming holds. `promotion.rs` hands out the desks, and
-//! `timers.rs` ends holds and entries.
+//! Joining and leaving a waitlist, and confirming holds.
+//!
+//! `promotion.rs` hands out the desks, and `timers.rs` ends holds and entries.
 //!
 //! An entry depends on the schedule by which it was placed. When that changes, the leader
 //! re-resolves the list

@@ -1,5 +1,6 @@
-//! Tells a user that a desk is free for most of the time that they wait for. The waitlist gives
-//! only whole times, so they would otherwise wait beside a free desk.
+//! Tells a user that a desk is free for most of the time that they wait for.
+//!
+//! The waitlist gives only whole times, so they would otherwise wait beside a free desk.
 
 use super::promotion::PromotionCache;
 use crate::apply::Applier;

@@ -1,5 +1,6 @@
-//! The intent of a series: what its organiser meant, from which later dates are booked and
-//! calendar events are written.
+//! The intent of a series: what its organiser meant.
+//!
+//! Later dates are booked from it, and calendar events are written from it.
 //!
 //! A series has one or more [`Part`]s. Each has a rule, a desk and local times, and is one
 //! recurring event in calendars. A change of "this and later dates" starts a new part.

@@ -1,5 +1,6 @@
-//! Obstacles: whatever refuses a date of a rolling series. None of them changes what its organiser
-//! meant, so the dates return when it goes.
+//! Obstacles: whatever refuses a date of a rolling series.
+//!
+//! None of them changes what its organiser meant, so the dates return when it goes.
 //!
 //! | an obstacle that | leaves | people are told |
 //! |---|---|---|

@@ -1,5 +1,6 @@
-//! The rules about time that has started (rule 4): booking the running slot, and changing a
-//! running booking. Both are possible from format 7 on.
+//! The rules about started time (rule 4): booking the running slot, and changing a running booking.
+//!
+//! Both are possible from format 7 on.
 //!
 //! A running booking that moves to another desk is split. The time that has passed, its *used
 //! time*, stays at the old desk as a booking of its own.

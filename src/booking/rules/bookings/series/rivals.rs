@@ -1,5 +1,7 @@
-//! Rolling series that want one desk at one time. An undecided date holds no desk, so the booking
-//! rules cannot tell them apart. The series that has wanted the place first gets it.
+//! Rolling series that want one desk at one time.
+//!
+//! An undecided date holds no desk, so the booking rules cannot tell them apart. The series that
+//! has wanted the place first gets it.
 
 use crate::model::bookings::series::record::Series;
 use crate::model::bookings::series::{Intent, Template};

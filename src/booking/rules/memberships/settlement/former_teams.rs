@@ -1,5 +1,6 @@
-//! The charges to a team that a member has left. Their time stays with that team, and its allowance
-//! says how much is overage.
+//! The charges to a team that a member has left.
+//!
+//! Their time stays with that team, and its allowance says how much is overage.
 
 use super::{Occasion, SettlementCause, days};
 use crate::model::memberships::allowance::Unit;

@@ -1,5 +1,7 @@
-//! Charging a month afresh, after its plan or the days of its teams have changed, or because an
-//! allowance is only for some of its dates.
+//! Charging a month afresh.
+//!
+//! This is needed after its plan or the days of its teams have changed, or because an allowance is
+//! only for some of its dates.
 //!
 //! No earlier charge counts, so the result does not depend on when anything was entered.
 

@@ -1,5 +1,4 @@
-//! The OpenID Connect protocol: discovery, the authorization request, the code exchange and the
-//! check of the ID token.
+//! OpenID Connect: discovery, the authorization request, the code exchange and the ID token check.
 
 use std::sync::{Arc, OnceLock};
 

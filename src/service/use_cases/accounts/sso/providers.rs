@@ -1,5 +1,4 @@
-//! Administration of single sign-on: identity providers, turning passwords off, and unlinking
-//! identities.
+//! Administration of single sign-on: providers, turning passwords off, and unlinking identities.
 
 use mesto_booking::model::accounts::account::Role;
 use mesto_booking::model::accounts::sso::{

@@ -1,5 +1,6 @@
-//! Sign-in through an identity provider. Nothing is proposed before the person is authenticated and
-//! has an account to sign in to.
+//! Sign-in through an identity provider.
+//!
+//! Nothing is proposed before the person is authenticated and has an account to sign in to.
 
 use std::net::IpAddr;
 

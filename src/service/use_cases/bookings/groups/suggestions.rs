@@ -1,5 +1,6 @@
-//! Suggestions of free desks near each other, for a group booking. Rooms and parking spaces are not
-//! suggested.
+//! Suggestions of free desks near each other, for a group booking.
+//!
+//! Rooms and parking spaces are not suggested.
 //!
 //! A desk is free here if the caller could book it: see [`DeskFilter::for_organiser`]. The limits
 //! of the colleagues who will sit there come to light when the group is booked.

@@ -1,5 +1,7 @@
-//! A series without an [intent](mesto_booking::model::bookings::series) as one recurring event with
-//! exceptions. Its emails are sent so until the cluster has format 10.
+//! A series without an intent, as one recurring event with exceptions.
+//!
+//! Its emails are sent so until the cluster has format 10, which brings the
+//! [intent](mesto_booking::model::bookings::series).
 //!
 //! The most common time and text make the rule. A booking that differs is an exception: of the
 //! occurrence on its own date, or else of the nearest one that no booking has.

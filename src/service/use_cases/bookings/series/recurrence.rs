@@ -1,5 +1,6 @@
-//! Recurrence rules of a series, as requested: the supported subset of RRULE (RFC 5545, section
-//! 3.3.10). The `rrule` library parses a rule, and this module limits what it may say.
+//! Recurrence rules of a series: the supported subset of RRULE (RFC 5545, section 3.3.10).
+//!
+//! The `rrule` library parses a rule, and this module limits what it may say.
 //!
 //! | `FREQ` | with |
 //! |---|---|

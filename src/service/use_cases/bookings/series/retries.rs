@@ -1,5 +1,6 @@
-//! How far this node has come in retrying refused dates. It is not replicated: a new leader simply
-//! begins a pass.
+//! How far this node has come in retrying refused dates.
+//!
+//! It is not replicated: a new leader simply begins a pass.
 
 use mesto_booking::Instant;
 use mesto_booking::values::calendar::LocalDate;

@@ -1,5 +1,4 @@
-//! Reading CSV and TSV: finding the separator, checking the quotes, and numbering rows as a
-//! spreadsheet does.
+//! Reading CSV and TSV: the separator, the quotes, and row numbers as a spreadsheet shows them.
 
 use std::{cmp::Reverse, collections::BTreeMap};
 

@@ -1,5 +1,6 @@
-//! The remark of a header, as in `Start (UTC)`: a time zone, a date format, words that change
-//! nothing, or something unclear.
+//! The remark of a header, as in `Start (UTC)`.
+//!
+//! It is a time zone, a date format, words that change nothing, or something unclear.
 
 use jiff::tz::TimeZone;
 

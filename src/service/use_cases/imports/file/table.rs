@@ -1,5 +1,4 @@
-//! A file whose format is recognised and whose header is found: its columns, its preview and its
-//! refused rows.
+//! A file with a recognised format and header: its columns, its preview and its refused rows.
 
 use std::{borrow::Cow, collections::BTreeMap, sync::Arc};
 

@@ -1,5 +1,4 @@
-//! The start and the end of a booking from its date and time columns, and the order of day and
-//! month in a file.
+//! A booking's start and end from its date and time columns, and a file's order of day and month.
 
 use jiff::{
     SignedDuration,

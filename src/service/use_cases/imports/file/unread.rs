@@ -1,5 +1,6 @@
-//! Refusing a row whose result could depend on a column that is not read, unless the administrator
-//! has chosen to ignore it.
+//! Refuses a row whose result could depend on a column that is not read.
+//!
+//! The administrator can choose to ignore the column instead.
 
 use jiff::civil::Date;
 

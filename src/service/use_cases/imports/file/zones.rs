@@ -1,5 +1,4 @@
-//! The time zones that files name: those of IANA, also behind a vendor's prefix, and those of
-//! Windows.
+//! The time zones that files name: IANA's, also behind a vendor's prefix, and those of Windows.
 
 use jiff::tz::TimeZone;
 use windows_timezones::WindowsTimezone;

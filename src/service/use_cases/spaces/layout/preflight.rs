@@ -1,5 +1,4 @@
-//! The checks of a space's document before its first command, so that a limit does not leave half a
-//! space.
+//! Checks a space's document before its first command, so that no limit leaves half a space.
 //!
 //! The checks repeat the state machine's checks of each step, so only a concurrent change can still
 //! make a step fail.

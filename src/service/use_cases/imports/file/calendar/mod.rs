@@ -1,5 +1,4 @@
-//! Reading iCalendar (RFC 5545) as a table of bookings, with one row for each event and each of its
-//! repetitions.
+//! Reading iCalendar (RFC 5545) as a table of bookings, with a row for each event and repetition.
 
 mod components;
 mod event;

@@ -1,5 +1,4 @@
-//! The text of a workbook's cell: its value in a form that the import can parse, or what its number
-//! format shows.
+//! The text of a workbook's cell: its value in a form that the import parses, or as formatted.
 
 use std::{borrow::Cow, collections::HashMap};
 
