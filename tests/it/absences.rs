@@ -3,8 +3,8 @@
 //! They say which way packages and modules depend, and which file may use what. Rules that Clippy
 //! can express are in `.cargo/clippy.toml`.
 //!
-//! Comments may name anything; only code counts. Each kind of rule is also checked against a
-//! planted violation.
+//! Comments may name anything; only code counts. The one rule about comments is that a module's
+//! first line is a sentence. Each kind of rule is also checked against a planted violation.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -207,6 +207,12 @@ fn upward_imports(layers: Names, path: &Path, source: &str) -> BTreeSet<String> 
     found
 }
 
+/// Whether a file begins with a `//!` line that ends a sentence within 100 columns.
+fn begins_with_summary(source: &str) -> bool {
+    let first = source.lines().next().unwrap_or_default();
+    first.starts_with("//! ") && first.ends_with(['.', '?']) && first.chars().count() <= 100
+}
+
 #[test]
 fn packages_depend_one_way() {
     for (package, allowed) in PACKAGES {
@@ -295,6 +301,30 @@ fn restricted_words_appear_exactly_where_they_are_allowed() {
         }
     }
     assert!(faults.is_empty(), "{faults:#?}");
+}
+
+/// `git grep -m1 '^//!'` lists what a folder does, and shows only that line of each file.
+#[test]
+fn every_module_begins_with_a_whole_sentence() {
+    let mut faults = Vec::new();
+    for folder in ["benches", "raft", "src", "storage", "tests"] {
+        for path in files(Path::new(folder), &|_| true) {
+            // This file is appended to another one, where `//!` would not compile.
+            let is_fragment = path == Path::new("tests/mutants/src/switch.rs");
+            if !is_fragment && !begins_with_summary(&read(&path)) {
+                faults.push(path);
+            }
+        }
+    }
+    assert!(faults.is_empty(), "the first line is not a whole sentence: {faults:#?}");
+}
+
+#[test]
+fn a_planted_broken_summary_is_found() {
+    assert!(begins_with_summary("//! Stores bookings.\n//!\n//! No other file does."));
+    assert!(!begins_with_summary("//! Stores bookings. No other\n//! file does."));
+    assert!(!begins_with_summary(&format!("//! {}.", "a".repeat(96))));
+    assert!(!begins_with_summary("use std::fs;"));
 }
 
 #[test]
