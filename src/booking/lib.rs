@@ -7,9 +7,10 @@
 //! service ─ query::…(store) ◀────────── keys (tables and indexes)
 //! ```
 //!
-//! The only entry point for writes is [`apply`], a synchronous function over a [`StoreMut`] and a
-//! stamped command; the only one for reads is [`query`], over a [`Store`]. Both are plain data in,
-//! plain data out.
+//! A running cluster writes only through [`apply`], a synchronous function over a [`StoreMut`] and
+//! a stamped command. A restore may also call [`reset_time`] and [`remove_unreadable`]. Reads go
+//! through [`query`], over a [`Store`]. [`preview`], [`read_after`] and [`Overlay`] decide commands
+//! without storing anything.
 //!
 //! Its six layers are, from the bottom, [`values`], [`model`], [`store`], [`rules`], [`query`] and
 //! `apply`. Each imports only those below it.
@@ -18,25 +19,26 @@
 //! - At most one booking that isn't cancelled holds a desk at a time, and at most one of each kind
 //!   of desk holds a user. The timetables under [`query::Taken`] and [`query::Stay`] assert it with
 //!   every entry.
-//! - Between the bookings of two users a desk is empty for as long as the buffer was when the later
-//!   of the two was made.
-//! - No booking that isn't cancelled overlaps a block of its desk.
-//! - A booking without a timely check-in is released, and counts as cancelled for the invariants
-//!   above.
+//! - A new or moved booking keeps the buffer to other users' bookings of its desk. Staff can
+//!   override that, and it is not asked of visits that have happened or of shifts by a time zone.
+//! - No booking that isn't cancelled overlaps a block of its desk, unless it had started when staff
+//!   closed the desk.
+//! - A booking that is released as a no-show counts as cancelled for the invariants above.
 //! - No command but the empty one is decided while a timer is due.
 //! - A freed desk goes to the first waitlist entry that satisfies all rules, before anything else
 //!   is decided.
-//! - The bookings of a group, and those of a series, were made by one entry, all of them or none.
-//! - Timetables mirror the blocks that haven't ended, and the bookings that aren't cancelled
-//!   exactly.
-//! - The ledger records every change, in order, in one unbroken chain. Its booking events agree
-//!   with the stored bookings, except for imported ones.
-//! - A dedup key gets the same reply for at least 24 hours.
-//! - Values are valid by construction: every value of these types has passed its checks, even a
+//! - One entry makes the bookings of a group, or the first bookings of a series: all of them or
+//!   none. Later entries add the further dates of a rolling series.
+//! - Timetables have every block that hasn't ended, and every booking that isn't cancelled. They
+//!   also keep the approved time of a booking whose change is pending.
+//! - The ledger's events are in log order, in one unbroken chain. Its booking events agree with the
+//!   stored bookings, except for imported ones.
+//! - A dedup key gets the same reply for at least 24 hours, unless that is a transient refusal.
+//! - The types in [`values`] are valid by construction: each value has passed its checks, even a
 //!   decoded one.
 //!
 //! The domain is a separate package, so that its dependencies (see its `Cargo.toml`) enforce its
-//! purity, and so that it builds and is tested alone, in seconds.
+//! purity, and so that it builds and is tested alone.
 //!
 //! Deliberately absent: Raft, the store's engine, HTTP, clocks, randomness, time-zone data, any
 //! configuration of a node, unordered maps. Local time is worked out by the proposer and arrives as

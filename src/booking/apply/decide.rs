@@ -1,7 +1,8 @@
 //! The dispatch of commands: hands each one to its handler.
 //!
-//! Old formats stop here. A superseded command is converted to the arguments of the handler that
-//! its successor has, so handlers need not know which of the two was sent.
+//! A superseded command is converted here to the arguments of its successor's handler. Only
+//! `ImportBookings` keeps a handler of its own. Handlers still depend on the format: where one has
+//! changed a decision, they ask its [gate](crate::values::gate).
 
 use super::Applier;
 use super::accounts::Opening;
@@ -224,7 +225,7 @@ impl Applier<'_> {
             Command::Statement { command, .. } => self.decide_statement(command),
             Command::Webhook(command) => self.decide_webhook(command),
 
-            // The rest is superseded: a newer command can do the same and more. They are still in
+            // The rest is superseded: a newer command can do the same and more. Most are still in
             // daily use, because a request is sent as the oldest command that can express it. Every
             // plain booking is a `CreateBooking`.
 

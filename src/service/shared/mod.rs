@@ -29,6 +29,10 @@ pub mod ticks;
 pub(crate) mod turns;
 pub mod write;
 
+// `#[boxed]` makes an async function return a boxed future. Its body is then compiled once, and
+// not again in each package that awaits it, which shortens the build. `async_recursion` does just
+// that, and is renamed because recursion is not the purpose. The lifetime of the future keeps the
+// macro's name, `'async_recursion`.
 pub(crate) use async_recursion::async_recursion as boxed;
 
 pub use cache::CachedBody;
