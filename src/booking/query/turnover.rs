@@ -38,15 +38,15 @@ pub fn turns(view: View<'_>, user: &User, months: &RangeInclusive<Month>) -> Vec
     let joining = first_day(view.store, user).map(|date| Turn { date, kind: TurnKind::Joins });
     let mut all = Vec::from_iter(joining);
     if let Some(dates) = user.dates.as_deref() {
-        // A last day is the eve of its step.
+        // Leaving is dated the day before the change, which may be in another month.
         let is_near = |day: &LocalDate| {
             [Some(*day), day.previous()]
                 .into_iter()
                 .flatten()
                 .any(|date| months.contains(&Month::of(date)))
         };
-        let steps = steps(view.store, dates).into_iter().filter(is_near);
-        all.extend(steps.filter_map(|day| turn_at(view, user, dates, day)));
+        let days = days_of_change(view.store, dates).into_iter().filter(is_near);
+        all.extend(days.filter_map(|day| turn_at(view, user, dates, day)));
     }
 
     all.retain(|turn| months.contains(&Month::of(turn.date)));
@@ -93,12 +93,14 @@ fn first_day(store: &dyn Store, user: &User) -> Option<LocalDate> {
     }
 }
 
-/// The days on which a member may stand otherwise than the day before.
-fn steps(store: &dyn Store, dates: &MembershipDates) -> BTreeSet<LocalDate> {
+/// The days on which a member's plan, team or pause begins or ends. Only on these can the member
+/// have a turn, and [`turn_at`] decides whether they do.
+fn days_of_change(store: &dyn Store, dates: &MembershipDates) -> BTreeSet<LocalDate> {
     let of_plans = dates.plans.steps().iter().map(|step| step.day.date);
     let of_teams = dates.teams.steps().iter().map(|step| step.day.date);
     let of_pauses = dates.pause_steps().iter().map(|step| step.day.date);
 
+    // A team's own end is not on its members' timelines.
     let teams = dates.teams.spans().filter_map(|span| span.status.id());
     let after_teams = teams.filter_map(|team| team_period(store, team).until?.plus_days(1));
     of_plans.chain(of_teams).chain(of_pauses).chain(after_teams).collect()

@@ -108,6 +108,7 @@ impl Service {
         }
 
         sort_for_shifting(&mut found);
+        silence_all_but_last_dates(&mut found);
         for batch in found.chunks(MAX_SHIFTS) {
             self.propose_until_done(|view| shift_command(view, batch)).await?;
         }
@@ -215,14 +216,18 @@ impl Service {
     }
 }
 
-/// Puts each booking before the neighbour that needs its place, and lets only the last date of a
-/// recurring event send that event.
+/// Puts each booking before the neighbour that needs its place: those that move later go last to
+/// first, and the others first to last.
 fn sort_for_shifting(found: &mut [Misplaced]) {
     found.sort_by_key(|misplaced| {
         let starts_ms = misplaced.from.starts().as_ms().cast_signed();
         if misplaced.to > misplaced.from { -starts_ms } else { starts_ms }
     });
+}
 
+/// Lets only the date of a recurring event that is shifted last send an email. That email carries
+/// the whole event, so one is enough.
+fn silence_all_but_last_dates(found: &mut [Misplaced]) {
     let mut sent = BTreeSet::new();
     for misplaced in found.iter_mut().rev() {
         misplaced.is_silent = misplaced.event.is_some_and(|event| !sent.insert(event));

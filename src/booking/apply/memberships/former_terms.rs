@@ -32,7 +32,7 @@ impl Applier<'_> {
     ) -> Result<Outcome, Refusal> {
         let mut before = BTreeMap::new();
         for subject in self.subjects_of(command) {
-            before.insert(subject, self.terms_of(subject));
+            before.insert(subject, self.read_terms(subject));
         }
 
         let outcome = self.decide(command.clone())?;
@@ -44,7 +44,7 @@ impl Applier<'_> {
 
         let mut changed = Vec::new();
         for (subject, before) in before {
-            let after = self.terms_of(subject);
+            let after = self.read_terms(subject);
             if before.is_none() && after.as_ref().is_none_or(is_bare_account) {
                 continue;
             }
@@ -142,8 +142,11 @@ impl Applier<'_> {
         subjects
     }
 
-    /// A subject's terms now; `None` if it does not exist.
-    pub(super) fn terms_of(&self, subject: Subject) -> Option<SubjectTerms> {
+    /// Reads what an Undo would have to restore of a subject, or `None` if it does not exist.
+    ///
+    /// The result is also [hashed](hash), to find out whether the terms have changed since. So the
+    /// counters and the version of a team or a plan are set to zero: they change without its terms.
+    pub(super) fn read_terms(&self, subject: Subject) -> Option<SubjectTerms> {
         Some(match subject {
             Subject::Member(id) => {
                 let user = keys::USER.get(self.store, id)?;
@@ -154,7 +157,8 @@ impl Applier<'_> {
                 SubjectTerms::LastChange(keys::LAST_MEMBERSHIP_CHANGE.get(self.store, id)?)
             }
             Subject::Desk(id) => SubjectTerms::Desk(self.owners_of(&self.desk(id).ok()?)),
-            // The counters are left out, because they change without the terms.
+
+            // `this_month` has the allowances that still apply while new ones wait for next month.
             Subject::Team(id) => SubjectTerms::Team {
                 team: Team { members: 0, version: 0, ..self.team(id).ok()? },
                 this_month: keys::FORMER_TEAM.get(self.store, (id, self.month())),
@@ -168,6 +172,8 @@ impl Applier<'_> {
                 },
                 this_month: keys::FORMER_PLAN.get(self.store, (id, self.month())),
             },
+
+            // A missing price is recorded too, so that an Undo can remove a new one.
             Subject::Price(from, code) => SubjectTerms::Price(
                 keys::PRICE.get(self.store, (from, code)),
                 self.first_open_month(),

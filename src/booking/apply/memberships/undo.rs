@@ -35,7 +35,7 @@ impl Applier<'_> {
         }
 
         let all = keys::FORMER_TERMS.all_of(self.store, index);
-        if all.iter().any(|former| hash(self.terms_of(former.subject)) != former.after) {
+        if all.iter().any(|former| hash(self.read_terms(former.subject)) != former.after) {
             return Err(TOO_LATE);
         }
         if all.iter().any(|former| self.would_cut_off_more(former, &all, last_index)) {
@@ -46,7 +46,7 @@ impl Applier<'_> {
         for user in self.accounts_made_by(index) {
             let subject = Subject::Member(user.id);
             let is_recorded = all.iter().any(|former| former.subject == subject);
-            if !is_recorded && !self.terms_of(subject).as_ref().is_some_and(is_bare_account) {
+            if !is_recorded && !self.read_terms(subject).as_ref().is_some_and(is_bare_account) {
                 return Err(TOO_LATE);
             }
             self.delete_imported(user)?;

@@ -52,10 +52,13 @@ impl Schedule<'_> {
             return usual;
         }
 
-        // The grid may start after the instant, so both are reduced before they are subtracted.
+        // The grid continues in both directions from its start, which may be after `at`. So the
+        // distance can be negative, and `rem_euclid` still gives the time since a slot began.
         let slot_ms = self.slot_ms();
-        let grid_offset_ms = self.grid_start(at)?.as_ms() % slot_ms;
-        let starts = at.minus_ms((at.as_ms() % slot_ms + slot_ms - grid_offset_ms) % slot_ms);
+        let distance_ms = at.as_ms().cast_signed() - self.grid_start(at)?.as_ms().cast_signed();
+        let into_slot_ms = distance_ms.rem_euclid(slot_ms.cast_signed()).cast_unsigned();
+
+        let starts = at.minus_ms(into_slot_ms);
         Interval::new(starts, starts.plus_ms(slot_ms)).ok()
     }
 

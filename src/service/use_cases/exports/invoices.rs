@@ -37,6 +37,9 @@ const HEADINGS: [Heading<'_>; 15] = [
     ("Status", 8),
 ];
 
+/// A quantity of one. Quantities are counted in hundredths.
+const ONE_ITEM: i64 = 100;
+
 type OwedLine<'a> = (&'a PayerStatement, &'a Line, Owed);
 
 pub(super) fn write(
@@ -67,6 +70,7 @@ pub(super) fn write(
     Ok(())
 }
 
+/// Writes one line of an invoice as a row under [`HEADINGS`].
 fn write_line(
     writer: &mut SpreadsheetWriter,
     statement: &Statement,
@@ -81,14 +85,18 @@ fn write_line(
     let code = line.code.as_ref();
     let price = code.and_then(|code| statement.prices.price(code, line.corrects.unwrap_or(month)));
 
-    // Programs round a product in different ways, so a line that needs rounding is one item.
-    let quantity = if line.item.is_fee() && line.used == 0 { 100 } else { line.quantity() };
+    // A plan or a desk that another has followed counts no month, but is owed for its days.
+    let quantity = if line.item.is_fee() && line.used == 0 { ONE_ITEM } else { line.quantity() };
+
+    // Programs round a product in different ways, so a line that needs rounding is written as one
+    // item at the line's whole amount.
     let rounded = owed.cost.filter(|cost| !is_exact(*cost, quantity));
     let unit_amount = match rounded {
         Some(cost) => Some(cost.amount),
         None => owed.cost.map(|cost| cost.unit_amount),
     };
 
+    // A line on the invoice of another payer, such as a company, says whose it is.
     let mut description = vec![subject(line, price)];
     if entry.figures.payer != invoice.payer && !entry.is_erased && !entry.name().is_empty() {
         description.push(entry.name().to_owned());
@@ -105,7 +113,7 @@ fn write_line(
         Date(&date.to_string()),
         Date(&due_date.to_string()),
         Text(&description.join(" · ")),
-        Hundredths(Some(if rounded.is_some() { 100 } else { quantity })),
+        Hundredths(Some(if rounded.is_some() { ONE_ITEM } else { quantity })),
         Money(unit_amount.map(|amount| settings.currency.text(amount))),
         Key(price.and_then(|price| price.account.as_ref()).map_or("", Code::as_str)),
         Key(price.and_then(|price| price.tax.as_ref()).map_or("", Name::as_str)),
@@ -118,7 +126,8 @@ fn write_line(
 
 /// Whether a quantity in hundredths, times the unit amount, is the line's amount.
 fn is_exact(cost: Cost, quantity: i64) -> bool {
-    i128::from(cost.unit_amount.0) * i128::from(quantity) == i128::from(cost.amount.0) * 100
+    let product = i128::from(cost.unit_amount.0) * i128::from(quantity);
+    product == i128::from(cost.amount.0) * i128::from(ONE_ITEM)
 }
 
 /// The subject of a line. The owner's own words name it, so it is in their language.
@@ -165,7 +174,7 @@ fn dates(line: &Line) -> Option<String> {
 /// How the amount of a line is made up, such as `7/31 × 240.00`, unless its columns say so.
 fn calculation(line: &Line, owed: Owed, quantity: i64, rounded: Option<Cost>) -> Option<String> {
     let mut factors = Vec::new();
-    if rounded.is_some() && (quantity != 100 || owed.part.is_none()) {
+    if rounded.is_some() && (quantity != ONE_ITEM || owed.part.is_none()) {
         let unit = if line.unit == Some(Unit::Hours) { " h" } else { "" };
         factors.push(format!("{}{unit}", decimal_text(quantity)));
     }
