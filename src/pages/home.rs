@@ -68,8 +68,7 @@ pub(super) async fn show(ctx: PageContext, RawQuery(query): RawQuery) -> PageRes
     };
 
     let main = anonymous_main(&ctx, day.as_ref());
-    let page = Page::new(ctx.locale.t("start-title"), NavItem::Home, main);
-    Ok(page.at_index(spaces.indexed.index, spaces.stale).wide().show(&ctx))
+    Ok(Page::new(ctx.locale.t("start-title"), NavItem::Home, main).as_of(&spaces).wide().show(&ctx))
 }
 
 /// The spaces that the visitor may see, oldest first.

@@ -107,7 +107,7 @@ pub(crate) async fn show(
     let page = Page::new(room.desk.label.to_string(), NavItem::Calendar, main)
         .scripts(calendar::SCRIPTS)
         .wide();
-    Ok(page.at_index(week.read.indexed.index, week.read.stale).show(ctx))
+    Ok(page.as_of(&week.read).show(ctx))
 }
 
 pub(crate) async fn photo(

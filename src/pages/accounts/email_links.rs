@@ -5,11 +5,7 @@
 
 use std::net::IpAddr;
 
-use axum::{
-    body::Body,
-    extract::RawQuery,
-    http::{Response, StatusCode},
-};
+use axum::{body::Body, extract::RawQuery, http::Response};
 use maud::{Markup, html};
 use mesto_api::{
     accounts::wire::credentials::{ForgottenBody, PasswordResetBody},
@@ -325,9 +321,7 @@ fn result_page(
 }
 
 fn page(ctx: &PageContext, main: Markup, problem: Option<&Problem>) -> Response<Body> {
-    let status = problem.map_or(StatusCode::OK, |problem| problem.code().status());
-    let page = Page::new(ctx.locale.t("letters"), NavItem::SignIn, main);
-    page.status(status).show(ctx)
+    Page::new(ctx.locale.t("letters"), NavItem::SignIn, main).status_of(problem).show(ctx)
 }
 
 fn success_message(ctx: &PageContext, message: &str) -> Markup {

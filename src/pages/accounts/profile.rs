@@ -80,11 +80,10 @@ async fn page(ctx: &PageContext, sent: FormResult<'_>) -> PageResult {
     };
 
     let problem = sent.name.map(|(problem, _)| problem).or(sent.password).or(sent.erase);
-    let status = problem.map(|problem| problem.code().status());
     let page = Page::new(locale.t("nav-profile"), NavItem::Profile, main)
         .once(sent.calendar.is_some())
-        .at_index(user.indexed.index, user.stale);
-    Ok(page.status(status.unwrap_or_default()).show(ctx))
+        .as_of(&user);
+    Ok(page.status_of(problem).show(ctx))
 }
 
 fn name_card(ctx: &PageContext, user: &User, sent: Option<(&Problem, &str)>) -> Markup {

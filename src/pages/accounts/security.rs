@@ -68,13 +68,11 @@ async fn page(ctx: &PageContext, result: FormResult<'_>) -> PageResult {
     };
 
     let problem = result.factor_problem.or(result.token_problem);
-    let status = problem.map(|problem| problem.code().status());
     let shows_secret =
         result.factor.is_some() || result.recovery.is_some() || result.token.is_some();
-    let page = Page::new(locale.t("security"), NavItem::Profile, main)
-        .once(shows_secret)
-        .at_index(factor.indexed.index, factor.stale);
-    Ok(page.status(status.unwrap_or_default()).show(ctx))
+    let page =
+        Page::new(locale.t("security"), NavItem::Profile, main).once(shows_secret).as_of(&factor);
+    Ok(page.status_of(problem).show(ctx))
 }
 
 fn factor_card(ctx: &PageContext, factor: &TotpBody, result: &FormResult<'_>) -> Markup {

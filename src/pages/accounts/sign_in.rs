@@ -4,11 +4,7 @@
 
 use std::net::IpAddr;
 
-use axum::{
-    body::Body,
-    extract::RawQuery,
-    http::{Response, StatusCode},
-};
+use axum::{body::Body, extract::RawQuery, http::Response};
 use maud::html;
 use mesto_api::{
     accounts::wire::account::{Credentials, NewUser},
@@ -107,8 +103,7 @@ async fn sign_in_page(
         }
     };
 
-    let status = problem.map_or(StatusCode::OK, |problem| problem.code().status());
-    Ok(Page::new(locale.t("sign-in"), NavItem::SignIn, main).status(status).show(ctx))
+    Ok(Page::new(locale.t("sign-in"), NavItem::SignIn, main).status_of(problem).show(ctx))
 }
 
 pub(crate) async fn sign_in(
@@ -293,8 +288,7 @@ async fn register_page(
         }
     };
 
-    let status = problem.map_or(StatusCode::OK, |problem| problem.code().status());
-    Ok(Page::new(locale.t("register"), NavItem::SignIn, main).status(status).show(ctx))
+    Ok(Page::new(locale.t("register"), NavItem::SignIn, main).status_of(problem).show(ctx))
 }
 
 /// Whether the failure may be due to a missing invitation.

@@ -80,10 +80,7 @@ pub(super) fn without_passwords(
             (legal_links::beside_button(ctx))
         }
     };
-    let status = problem.map(|problem| problem.code().status());
-    Page::new(ctx.locale.t("sign-in"), NavItem::SignIn, main)
-        .status(status.unwrap_or_default())
-        .show(ctx)
+    Page::new(ctx.locale.t("sign-in"), NavItem::SignIn, main).status_of(problem).show(ctx)
 }
 
 fn provider_number(text: &str) -> Result<u8, Failure> {
@@ -225,10 +222,7 @@ fn code_page(ctx: &PageContext, next: &str, problem: Option<&Problem>) -> Respon
         }
     };
 
-    let status = problem.map(|problem| problem.code().status());
-    Page::new(locale.t("sign-in"), NavItem::SignIn, main)
-        .status(status.unwrap_or_default())
-        .show(ctx)
+    Page::new(locale.t("sign-in"), NavItem::SignIn, main).status_of(problem).show(ctx)
 }
 
 /// The page that says why a sign-in did not go through.

@@ -157,9 +157,7 @@ pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
         }
     };
 
-    Ok(page(ctx, Section::Audit, locale.t("admin-audit"), &main)
-        .at_index(spaces.indexed.index, spaces.stale)
-        .show(ctx))
+    Ok(page(ctx, Section::Audit, locale.t("admin-audit"), &main).as_of(&spaces).show(ctx))
 }
 
 /// Renders the end of the chain, and whether the verified part is intact.

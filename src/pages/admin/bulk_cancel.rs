@@ -156,10 +156,9 @@ async fn bulk_cancel_page(
         }
     };
 
-    let status = problem.map(|problem| problem.code().status());
     Ok(page(ctx, Section::Bookings, title, &main)
         .at_index(read.indexed.index, read.stale)
-        .status(status.unwrap_or_default())
+        .status_of(problem)
         .show(ctx))
 }
 

@@ -103,10 +103,9 @@ async fn confirmation_page(
         }
     };
 
-    let status = problem.map(|problem| problem.code().status());
     Ok(page(ctx, Section::Bookings, locale.t("cancel-question"), &main)
         .at_index(read.indexed.index, read.stale)
-        .status(status.unwrap_or_default())
+        .status_of(problem)
         .show(ctx))
 }
 

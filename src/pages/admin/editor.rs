@@ -129,7 +129,7 @@ pub(crate) async fn show(
 
     Ok(page(ctx, Section::Places, name, &main)
         .scripts(if floor.hall.is_archived() { &[] } else { &["editor.js"] })
-        .at_index(found.indexed.index, found.stale)
+        .as_of(&found)
         .show(ctx))
 }
 
@@ -161,10 +161,7 @@ pub(crate) async fn blank(admin_ctx: AdminContext, Path(space): Path<String>) ->
         (editor(ctx, &space, None, &empty))
     };
 
-    Ok(page(ctx, Section::Places, title, &main)
-        .scripts(&["editor.js"])
-        .at_index(whole.indexed.index, whole.stale)
-        .show(ctx))
+    Ok(page(ctx, Section::Places, title, &main).scripts(&["editor.js"]).as_of(&whole).show(ctx))
 }
 
 /// Returns the current hall, for an editor that hit a concurrent change.

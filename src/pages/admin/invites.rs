@@ -116,11 +116,11 @@ async fn list_page(
         }
     };
 
-    let status = result.sent.map(|(_, problem)| problem.code().status());
+    let problem = result.sent.map(|(_, problem)| problem);
     Ok(page(ctx, Section::Invites, locale.t("invites"), &main)
         .once(!result.created.is_empty())
-        .at_index(invites.indexed.index, invites.stale)
-        .status(status.unwrap_or_default())
+        .as_of(&invites)
+        .status_of(problem)
         .show(ctx))
 }
 

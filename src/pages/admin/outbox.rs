@@ -92,9 +92,7 @@ pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
         }
     };
 
-    Ok(page(ctx, Section::Settings, locale.t("letters"), &main)
-        .at_index(read.indexed.index, read.stale)
-        .show(ctx))
+    Ok(page(ctx, Section::Settings, locale.t("letters"), &main).as_of(&read).show(ctx))
 }
 
 fn outage_banner(ctx: &PageContext, Outage { since, reason }: Outage) -> Markup {

@@ -147,10 +147,7 @@ async fn removal_page(
     };
 
     let section = if hall.is_some() { Section::Places } else { Section::Spaces };
-    Ok(page(ctx, section, title, &main)
-        .at_index(found.indexed.index, found.stale)
-        .status(problem.map(|problem| problem.code().status()).unwrap_or_default())
-        .show(ctx))
+    Ok(page(ctx, section, title, &main).as_of(&found).status_of(problem).show(ctx))
 }
 
 /// Renders a booking that is in the way of a removal, with its occupant.

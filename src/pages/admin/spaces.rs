@@ -95,11 +95,10 @@ async fn list_page(
         }
     };
 
-    let status = problem.map(|problem| problem.code().status());
     Ok(page(ctx, Section::Spaces, locale.t("admin-spaces"), &main)
         .scripts(&["new-space.js"])
-        .at_index(read.indexed.index, read.stale)
-        .status(status.unwrap_or_default())
+        .as_of(&read)
+        .status_of(problem)
         .show(ctx))
 }
 

@@ -145,9 +145,7 @@ pub(crate) async fn show(
         p.hint { (locale.t("statistics-how")) }
     };
 
-    Ok(page(ctx, Section::Statistics, title, &main)
-        .at_index(read.indexed.index, read.stale)
-        .show(ctx))
+    Ok(page(ctx, Section::Statistics, title, &main).as_of(&read).show(ctx))
 }
 
 /// Formats a share in permille as a percentage with one decimal, or as a dash if there is none.

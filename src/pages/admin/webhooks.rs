@@ -106,9 +106,8 @@ impl<'a> FormResult<'a> {
         self.sent.filter(|(form, _)| form.path() == path)
     }
 
-    fn status(self) -> axum::http::StatusCode {
-        let status = self.sent.map(|(_, problem)| problem.code().status());
-        status.unwrap_or_default()
+    fn problem(self) -> Option<&'a Problem> {
+        self.sent.map(|(_, problem)| problem)
     }
 }
 
@@ -166,8 +165,8 @@ async fn list_page(admin_ctx: &AdminContext, result: FormResult<'_>) -> PageResu
     };
 
     Ok(page(ctx, Section::Webhooks, locale.t("webhooks"), &main)
-        .at_index(hooks.indexed.index, hooks.stale)
-        .status(result.status())
+        .as_of(&hooks)
+        .status_of(result.problem())
         .show(ctx))
 }
 
@@ -366,8 +365,8 @@ async fn webhook_page(
     let title = locale.t("webhooks");
     Ok(page(ctx, Section::Webhooks, title, &main)
         .once(result.secret.is_some())
-        .at_index(read.indexed.index, read.stale)
-        .status(result.status())
+        .as_of(&read)
+        .status_of(result.problem())
         .show(ctx))
 }
 

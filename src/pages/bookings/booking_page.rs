@@ -60,8 +60,7 @@ pub(crate) async fn show(ctx: PageContext, Path(id): Path<String>) -> PageResult
         placed.desk.kind(),
         &[("desk", placed.desk.label.to_string().into())],
     );
-    let page = Page::new(title, NavItem::Bookings, main);
-    Ok(page.at_index(read.indexed.index, read.stale).show(&ctx))
+    Ok(Page::new(title, NavItem::Bookings, main).as_of(&read).show(&ctx))
 }
 
 /// Renders links to the booking's series and, for the organiser, to its group.

@@ -136,8 +136,7 @@ async fn desk_page(
         }
     };
 
-    let status = problem.map(|problem| problem.code().status()).unwrap_or_default();
-    Ok(Page::new(locale.t("check-in"), NavItem::Bookings, main).status(status).show(ctx))
+    Ok(Page::new(locale.t("check-in"), NavItem::Bookings, main).status_of(problem).show(ctx))
 }
 
 /// Chooses what to offer at `desk` to a member whose current and upcoming bookings are `own`.

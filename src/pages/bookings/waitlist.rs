@@ -294,8 +294,7 @@ pub(crate) async fn list(ctx: PageContext) -> PageResult {
         }
         ol.bookings { @for wait in waits { (row(&ctx, wait)) } }
     };
-    let page = Page::new(locale.t("waitlist"), NavItem::Bookings, main);
-    Ok(page.at_index(read.indexed.index, read.stale).show(&ctx))
+    Ok(Page::new(locale.t("waitlist"), NavItem::Bookings, main).as_of(&read).show(&ctx))
 }
 
 fn row(ctx: &PageContext, placed: &WaitWithPlace) -> Markup {

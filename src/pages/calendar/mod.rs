@@ -114,7 +114,7 @@ pub(super) async fn show(
     let details = &shown.calendar().space.details;
     let title = format!("{} · {}", ctx.locale.t("calendar"), details.name);
     let page = Page::new(title, NavItem::Calendar, shown.show()).scripts(SCRIPTS).wide();
-    let mut response = page.at_index(shown.read.indexed.index, shown.read.stale).show(&ctx);
+    let mut response = page.as_of(&shown.read).show(&ctx);
 
     crate::spaces::last_space::remember(&ctx, &headers, &shown.calendar().space, &mut response);
     Ok(response)

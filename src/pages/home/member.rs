@@ -170,7 +170,7 @@ impl<'a> Home<'a> {
         };
 
         let page = Page::new(locale.t("start-title"), NavItem::Home, main).scripts(&["home.js"]);
-        Ok(page.at_index(self.spaces.indexed.index, self.spaces.stale))
+        Ok(page.as_of(&self.spaces))
     }
 
     fn without_planner(&self) -> Markup {

@@ -277,9 +277,7 @@ fn pairing(ctx: &PageContext, typed: &str, problem: Option<&Problem>) -> axum::r
         }
     } };
 
-    Page::new(locale.t("display-pair"), NavItem::Elsewhere, main)
-        .status(problem.map(|problem| problem.code().status()).unwrap_or_default())
-        .show(ctx)
+    Page::new(locale.t("display-pair"), NavItem::Elsewhere, main).status_of(problem).show(ctx)
 }
 
 pub(crate) async fn pair(

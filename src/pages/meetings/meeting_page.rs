@@ -58,8 +58,7 @@ pub(crate) async fn show(ctx: &PageContext, id: BookingId) -> PageResult {
             p { a href="/bookings" { (locale.t("all-bookings")) } }
         }
     };
-    let page = Page::new(title.to_owned(), NavItem::Bookings, main);
-    Ok(page.at_index(read.indexed.index, read.stale).show(ctx))
+    Ok(Page::new(title.to_owned(), NavItem::Bookings, main).as_of(&read).show(ctx))
 }
 
 fn state(ctx: &PageContext, invitation: &Invitation) -> Markup {

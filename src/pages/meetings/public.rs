@@ -125,11 +125,8 @@ async fn page(
         }
     };
 
-    let status = sent.and_then(|(_, problem)| Some(problem?.code().status())).unwrap_or_default();
-    Ok(Page::new(title, NavItem::Elsewhere, main)
-        .status(status)
-        .at_index(found.indexed.index, found.stale)
-        .show(ctx))
+    let problem = sent.and_then(|(_, problem)| problem);
+    Ok(Page::new(title, NavItem::Elsewhere, main).status_of(problem).as_of(&found).show(ctx))
 }
 
 /// The address of the list of rooms on a date.

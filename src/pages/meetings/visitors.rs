@@ -98,11 +98,10 @@ async fn page(ctx: &PageContext, space: &Space, sent: Option<(&Form, &Problem)>)
         }
     };
 
-    let status = problem.map(|problem| problem.code().status()).unwrap_or_default();
     ctx.set_return_page(&path(space));
     Ok(Page::new(locale.t("visitor-expect"), NavItem::Bookings, main)
-        .status(status)
-        .at_index(found.indexed.index, found.stale)
+        .status_of(problem)
+        .as_of(&found)
         .show(ctx))
 }
 

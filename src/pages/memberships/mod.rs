@@ -112,10 +112,9 @@ async fn page(
         }
     };
 
-    let status = refused.map(|refused| refused.problem.code().status());
-    let page = Page::new(locale.t("membership"), NavItem::Bookings, main);
-    let page = page.at_index(this.indexed.index, this.stale);
-    Ok(page.status(status.unwrap_or_default()).show(ctx))
+    let problem = refused.map(|refused| &refused.problem);
+    let page = Page::new(locale.t("membership"), NavItem::Bookings, main).as_of(&this);
+    Ok(page.status_of(problem).show(ctx))
 }
 
 /// Meters for other pages, with what is left in a month and a link here. Empty for a member without

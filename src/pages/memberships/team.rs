@@ -82,9 +82,7 @@ async fn page(ctx: &PageContext, query: &str, sent: Option<(&Form, &Problem)>) -
         }
     };
 
-    let status = sent.map(|(_, problem)| problem.code().status());
-    let page = Page::new(title, NavItem::Bookings, main).at_index(found.indexed.index, found.stale);
-    Ok(page.status(status.unwrap_or_default()).show(ctx))
+    Ok(Page::new(title, NavItem::Bookings, main).as_of(&found).status_of(problem).show(ctx))
 }
 
 fn invitation_card(ctx: &PageContext, invitation: &TeamInvitation, team: &Name) -> Markup {

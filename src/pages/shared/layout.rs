@@ -9,12 +9,14 @@ use axum::{
 };
 use maud::{DOCTYPE, Markup, html};
 use mesto_api::middleware::{Rendered, ResponseIndex};
+use mesto_api::problem::Problem;
 use mesto_booking::model::accounts::account::Role;
 use mesto_booking::model::branding::Branding;
 use mesto_booking::model::legal_links::LegalLinks;
 
 pub use super::icons::{icon, mark};
 use super::{
+    calls::Read,
     context::{PageContext, SignInState},
     legal_links,
     locale::{Language, Locale, Theme},
@@ -96,6 +98,18 @@ impl Page {
         self.index = Some(index);
         self.stale = stale;
         self
+    }
+
+    /// As [`Self::at_index`], for a page that shows the result of `read`.
+    #[must_use]
+    pub fn as_of<T>(self, read: &Read<T>) -> Self {
+        self.at_index(read.indexed.index, read.stale)
+    }
+
+    /// Gives the page of a refused form the status of its problem. Without one, the status is 200.
+    #[must_use]
+    pub fn status_of(self, problem: Option<&Problem>) -> Self {
+        self.status(problem.map_or(StatusCode::OK, |problem| problem.code().status()))
     }
 
     /// With another status than 200.

@@ -136,7 +136,7 @@ pub(super) async fn show(
     let title = ctx.locale.t_of("desk-kind-find", view.kind(), &[]);
     let title = format!("{title} · {}", view.day.space.details.name);
     let page = Page::new(title, NavItem::Find, main).scripts(&["plan.js"]).wide();
-    let mut response = page.at_index(search.read.indexed.index, search.read.stale).show(&ctx);
+    let mut response = page.as_of(&search.read).show(&ctx);
     last_space::remember(&ctx, &headers, &view.day.space, &mut response);
     Ok(response)
 }

@@ -78,8 +78,7 @@ pub(crate) async fn show(
         p.hint { (locale.t("people-why")) " " a href="/profile#privacy" { (locale.t("privacy")) } }
     };
 
-    let page = Page::new(locale.t("people"), NavItem::Find, main);
-    Ok(page.at_index(found.indexed.index, found.stale).show(&ctx))
+    Ok(Page::new(locale.t("people"), NavItem::Find, main).as_of(&found).show(&ctx))
 }
 
 fn row(ctx: &PageContext, space: &Space, colleague: &Colleague) -> Markup {

@@ -47,11 +47,8 @@ async fn branding_page(admin_ctx: &AdminContext, sent: Option<(&Form, &Problem)>
         (branding_form(ctx, &read.indexed.value, sent))
     };
 
-    let status = sent.map(|(_, problem)| problem.code().status());
-    Ok(page(ctx, Section::Settings, title, &main)
-        .at_index(read.indexed.index, read.stale)
-        .status(status.unwrap_or_default())
-        .show(ctx))
+    let problem = sent.map(|(_, problem)| problem);
+    Ok(page(ctx, Section::Settings, title, &main).as_of(&read).status_of(problem).show(ctx))
 }
 
 fn branding_form(ctx: &PageContext, current: &Branding, sent: Option<(&Form, &Problem)>) -> Markup {

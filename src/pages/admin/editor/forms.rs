@@ -313,11 +313,7 @@ async fn new_desk_page(
         }
     };
 
-    let status = draft.problem().map(|problem| problem.code().status());
-    Ok(page(ctx, Section::Places, title, &main)
-        .at_index(found.indexed.index, found.stale)
-        .status(status.unwrap_or_default())
-        .show(ctx))
+    Ok(page(ctx, Section::Places, title, &main).as_of(&found).status_of(draft.problem()).show(ctx))
 }
 
 /// The fields of a desk, in two groups.

@@ -4,7 +4,7 @@
 mod form;
 mod provider;
 
-use axum::{extract::RawQuery, http::StatusCode};
+use axum::extract::RawQuery;
 use maud::{Markup, html};
 use mesto_api::problem::{Code, Problem};
 use mesto_booking::model::accounts::account::Role;
@@ -189,10 +189,9 @@ async fn render(admin_ctx: &AdminContext, trigger: Trigger<'_>) -> PageResult {
         }
     };
 
-    let status = problem.map_or(StatusCode::OK, |problem| problem.code().status());
     Ok(page(ctx, Section::Settings, locale.t("mail-settings"), &main)
-        .at_index(found.indexed.index, found.stale)
-        .status(status)
+        .as_of(&found)
+        .status_of(problem)
         .show(ctx))
 }
 

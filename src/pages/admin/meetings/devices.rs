@@ -81,11 +81,11 @@ async fn devices_page(
         (add_form(ctx, &places, sent))
     };
 
-    let status = sent.map(|(_, problem)| problem.code().status()).unwrap_or_default();
+    let problem = sent.map(|(_, problem)| problem);
     Ok(page(ctx, Section::Settings, locale.t("devices"), &main)
-        .status(status)
+        .status_of(problem)
         .once(secret.is_some())
-        .at_index(devices.indexed.index, devices.stale)
+        .as_of(&devices)
         .show(ctx))
 }
 

@@ -122,9 +122,7 @@ async fn queue_page(staff_ctx: &StaffContext, sent: RefusedForm<'_>) -> PageResu
         }
     };
 
-    let status = problem.map(|problem| problem.code().status());
-    let page = page(ctx, Section::Requests, locale.t("requests"), &main);
-    Ok(page.status(status.unwrap_or_default()).show(ctx))
+    Ok(page(ctx, Section::Requests, locale.t("requests"), &main).status_of(problem).show(ctx))
 }
 
 /// The requests in order, each with all pending dates of its series.

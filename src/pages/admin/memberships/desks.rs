@@ -82,10 +82,9 @@ async fn list_page(
         }
     };
 
-    let status = problem.map(|problem| problem.code().status());
     Ok(page(ctx, Section::Places, locale.t("assignments"), &main)
         .at_index(found.indexed.index, found.stale)
-        .status(status.unwrap_or_default())
+        .status_of(problem)
         .show(ctx))
 }
 

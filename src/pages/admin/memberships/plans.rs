@@ -117,10 +117,9 @@ async fn plans_page(
 
     let title = open.map_or_else(|| locale.t("membership-plans"), |plan| plan.name.to_string());
     let problem = sent.map(|(_, problem)| problem).or(not_deleted);
-    let status = problem.map(|problem| problem.code().status());
     Ok(page(ctx, Section::Plans, title, &main)
         .at_index(found.indexed.index, found.stale)
-        .status(status.unwrap_or_default())
+        .status_of(problem)
         .show(ctx))
 }
 

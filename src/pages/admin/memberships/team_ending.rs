@@ -72,11 +72,7 @@ async fn form_page(admin_ctx: &AdminContext, name: &str, sent: RefusedForm<'_>) 
         }
     };
 
-    let status = problem.map(|problem| problem.code().status());
-    Ok(page(ctx, Section::Teams, title, &main)
-        .at_index(found.indexed.index, found.stale)
-        .status(status.unwrap_or_default())
-        .show(ctx))
+    Ok(page(ctx, Section::Teams, title, &main).as_of(&found).status_of(problem).show(ctx))
 }
 
 pub(crate) async fn end(

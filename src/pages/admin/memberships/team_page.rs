@@ -110,10 +110,9 @@ async fn team_page(
         div.tab-page { (content) }
     };
 
-    let status = problem.map(|problem| problem.code().status());
     Ok(page(ctx, Section::Teams, team.name.to_string(), &main)
-        .at_index(found.indexed.index, found.stale)
-        .status(status.unwrap_or_default())
+        .as_of(&found)
+        .status_of(problem)
         .show(ctx))
 }
 

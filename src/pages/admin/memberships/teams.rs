@@ -114,10 +114,10 @@ async fn list_page(admin_ctx: &AdminContext, query: &str, sent: RefusedForm<'_>)
         }
     };
 
-    let status = sent.map(|(_, problem)| problem.code().status());
+    let problem = sent.map(|(_, problem)| problem);
     Ok(page(ctx, Section::Teams, locale.t("teams"), &main)
-        .at_index(found.indexed.index, found.stale)
-        .status(status.unwrap_or_default())
+        .as_of(&found)
+        .status_of(problem)
         .show(ctx))
 }
 

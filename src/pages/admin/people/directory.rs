@@ -191,9 +191,7 @@ pub(crate) async fn show(staff_ctx: StaffContext, RawQuery(query): RawQuery) -> 
         @if is_admin { (imports::file_links(ctx, ExportKind::Members, &[])) }
     };
 
-    Ok(page(ctx, Section::Users, locale.t("admin-users"), &main)
-        .at_index(found.indexed.index, found.stale)
-        .show(ctx))
+    Ok(page(ctx, Section::Users, locale.t("admin-users"), &main).as_of(&found).show(ctx))
 }
 
 fn totals(ctx: &PageContext, directory: &MemberDirectory) -> Markup {

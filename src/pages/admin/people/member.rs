@@ -103,10 +103,9 @@ pub(super) async fn page_of(
         div.tab-page { (content) }
     };
 
-    let status = problem.map(|problem| problem.code().status());
     Ok(page(ctx, Section::Users, name(ctx, &member.user), &main)
-        .at_index(found.indexed.index, found.stale)
-        .status(status.unwrap_or_default())
+        .as_of(&found)
+        .status_of(problem)
         .show(ctx))
 }
 

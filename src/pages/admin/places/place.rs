@@ -64,10 +64,10 @@ pub(in crate::admin) async fn render(
     };
     let main = html! { div.place-page { (head(&view)) (outage_banners(&view, &outages)) (cards) } };
 
-    let status = refused.map(|refused| refused.problem.code().status());
+    let problem = refused.map(|refused| refused.problem);
     Ok(page(ctx, Section::Places, place.label.to_string(), &main)
-        .at_index(found.indexed.index, found.stale)
-        .status(status.unwrap_or_default())
+        .as_of(&found)
+        .status_of(problem)
         .show(ctx))
 }
 

@@ -94,11 +94,8 @@ async fn settings_page(admin_ctx: &AdminContext, sent: RefusedForm<'_>) -> PageR
         }
     };
 
-    let status = sent.map(|(_, problem)| problem.code().status());
-    Ok(page(ctx, Section::Settings, title, &main)
-        .at_index(found.indexed.index, found.stale)
-        .status(status.unwrap_or_default())
-        .show(ctx))
+    let problem = sent.map(|(_, problem)| problem);
+    Ok(page(ctx, Section::Settings, title, &main).as_of(&found).status_of(problem).show(ctx))
 }
 
 fn row(view: &SettingsView<'_>, subject: Subject, sent: RefusedForm<'_>) -> Markup {

@@ -102,10 +102,9 @@ async fn step_page(
         }
     };
 
-    let status = problem.map(|problem| problem.code().status()).unwrap_or_default();
     Ok(page(admin_ctx, SetupStep::Access, space, locale.t("setup-access"), &main)
         .await?
-        .status(status)
+        .status_of(problem)
         .show(ctx))
 }
 

@@ -1,6 +1,5 @@
 //! The setup step for the name and the logo.
 
-use axum::http::StatusCode;
 use maud::html;
 use mesto_api::problem::Problem;
 use mesto_booking::model::branding::BrandingChange;
@@ -71,8 +70,7 @@ async fn step_page(admin_ctx: &AdminContext, sent: Option<(&Form, &Problem)>) ->
     };
 
     let page = page(admin_ctx, SetupStep::Brand, "", locale.t("setup-brand"), &main).await?;
-    let status = problem.map_or(StatusCode::OK, |problem| problem.code().status());
-    Ok(page.status(status).show(ctx))
+    Ok(page.status_of(problem).show(ctx))
 }
 
 pub(crate) async fn save(admin_ctx: AdminContext, upload: Upload<IMAGE_FILE_BYTES>) -> PageResult {

@@ -1,6 +1,6 @@
 //! The setup step that adds halls: desks and rooms from a count, and a picture of the floor.
 
-use axum::{extract::RawQuery, http::StatusCode};
+use axum::extract::RawQuery;
 use maud::{Markup, html};
 use mesto_api::problem::Problem;
 use mesto_booking::model::branding::image::ImageInfo;
@@ -119,8 +119,7 @@ async fn step_page(
     };
 
     let page = page(admin_ctx, SetupStep::Halls, slug, title, &main).await?;
-    let status = problem.map_or(StatusCode::OK, |problem| problem.code().status());
-    Ok(page.status(status).show(ctx))
+    Ok(page.status_of(problem).show(ctx))
 }
 
 /// The capacity that the form suggests for a room.

@@ -2,7 +2,6 @@
 //!
 //! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
-use axum::http::StatusCode;
 use maud::html;
 use mesto_api::problem::Problem;
 
@@ -67,8 +66,7 @@ async fn step_page(admin_ctx: &AdminContext, sent: Option<(&Form, &Problem)>) ->
     };
 
     let page = page(admin_ctx, SetupStep::Space, "", locale.t("setup-space"), &main).await?;
-    let status = problem.map_or(StatusCode::OK, |problem| problem.code().status());
-    Ok(page.scripts(&["new-space.js"]).status(status).show(ctx))
+    Ok(page.scripts(&["new-space.js"]).status_of(problem).show(ctx))
 }
 
 pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {

@@ -190,11 +190,7 @@ pub(super) async fn render(
         }
     };
 
-    let status = problem.map(|problem| problem.code().status());
-    Ok(page(ctx, Section::Spaces, name, &main)
-        .at_index(found.indexed.index, found.stale)
-        .status(status.unwrap_or_default())
-        .show(ctx))
+    Ok(page(ctx, Section::Spaces, name, &main).as_of(&found).status_of(problem).show(ctx))
 }
 
 fn questions_card(view: &SpaceView<'_>) -> Markup {

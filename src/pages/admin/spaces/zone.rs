@@ -128,11 +128,8 @@ async fn zone_page(
         }
     };
 
-    let status = sent.map(|(_, problem)| problem.code().status());
-    Ok(page(ctx, Section::Spaces, title, &main)
-        .at_index(found.indexed.index, found.stale)
-        .status(status.unwrap_or_default())
-        .show(ctx))
+    let problem = sent.map(|(_, problem)| problem);
+    Ok(page(ctx, Section::Spaces, title, &main).as_of(&found).status_of(problem).show(ctx))
 }
 
 /// Renders the fields of a zone's form.

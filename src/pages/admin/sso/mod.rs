@@ -75,10 +75,10 @@ async fn list_page(admin_ctx: &AdminContext, sent: RefusedForm<'_>) -> PageResul
         }
     };
 
-    let status = sent.map(|(_, problem)| problem.code().status());
+    let problem = sent.map(|(_, problem)| problem);
     Ok(page(ctx, Section::Settings, locale.t("sso"), &main)
-        .at_index(found.indexed.index, found.stale)
-        .status(status.unwrap_or_default())
+        .as_of(&found)
+        .status_of(problem)
         .show(ctx))
 }
 
@@ -154,9 +154,8 @@ async fn provider_page(
     };
 
     let problem = sent.map(|(_, problem)| problem).or(not_deleted);
-    let status = problem.map(|problem| problem.code().status());
     let page = page(ctx, Section::Settings, provider.settings.name.to_string(), &main);
-    Ok(page.at_index(found.indexed.index, found.stale).status(status.unwrap_or_default()).show(ctx))
+    Ok(page.as_of(&found).status_of(problem).show(ctx))
 }
 
 async fn save(

@@ -133,10 +133,7 @@ async fn form_page(
         }
     };
 
-    let status = problem.map(|problem| problem.code().status());
-    let page =
-        page(ctx, Section::Bookings, title, &main).at_index(found.indexed.index, found.stale);
-    Ok(page.status(status.unwrap_or_default()).show(ctx))
+    Ok(page(ctx, Section::Bookings, title, &main).as_of(&found).status_of(problem).show(ctx))
 }
 
 pub(crate) async fn submit(

@@ -194,11 +194,8 @@ async fn extras_page(staff_ctx: &StaffContext, buyer: &NamedBuyer, sent: Sent<'_
         }
     };
 
-    let status = sent.map(|(_, problem)| problem.code().status());
-    Ok(page(ctx, section, locale.t("extras"), &main)
-        .at_index(found.indexed.index, found.stale)
-        .status(status.unwrap_or_default())
-        .show(ctx))
+    let problem = sent.map(|(_, problem)| problem);
+    Ok(page(ctx, section, locale.t("extras"), &main).as_of(&found).status_of(problem).show(ctx))
 }
 
 fn hidden_buyer(ctx: &PageContext, buyer: &NamedBuyer) -> Markup {

@@ -103,9 +103,7 @@ pub(crate) async fn show(
         p { a href={ (PATH) "?month=" (month) } { (locale.t("statement")) } }
     };
 
-    Ok(page(ctx, Section::Statement, people::name(ctx, user), &main)
-        .at_index(found.indexed.index, found.stale)
-        .show(ctx))
+    Ok(page(ctx, Section::Statement, people::name(ctx, user), &main).as_of(&found).show(ctx))
 }
 
 /// Renders the parts of a member's bookings that fall on a date, each with its waiver or a link to

@@ -91,9 +91,7 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
         (payers::card(ctx, statement, &invoices, &filter))
     };
 
-    Ok(page(ctx, Section::Statement, locale.t("statement"), &main)
-        .at_index(found.indexed.index, found.stale)
-        .show(ctx))
+    Ok(page(ctx, Section::Statement, locale.t("statement"), &main).as_of(&found).show(ctx))
 }
 
 fn can_close(ctx: &PageContext, statement: &Statement) -> bool {

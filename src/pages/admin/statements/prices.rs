@@ -92,10 +92,10 @@ async fn prices_page(admin_ctx: &AdminContext, query: &str, sent: Sent<'_>) -> P
         }
     };
 
-    let status = sent.map(|(_, problem)| problem.code().status());
+    let problem = sent.map(|(_, problem)| problem);
     Ok(page(ctx, Section::Prices, locale.t("prices"), &main)
-        .at_index(found.indexed.index, found.stale)
-        .status(status.unwrap_or_default())
+        .as_of(&found)
+        .status_of(problem)
         .show(ctx))
 }
 

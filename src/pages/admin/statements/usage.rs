@@ -139,9 +139,7 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
         p.hint { (locale.t("usage-hint")) }
     };
 
-    Ok(page(ctx, Section::Usage, locale.t("usage"), &main)
-        .at_index(found.indexed.index, found.stale)
-        .show(ctx))
+    Ok(page(ctx, Section::Usage, locale.t("usage"), &main).as_of(&found).show(ctx))
 }
 
 fn row(ctx: &PageContext, member: &MemberUsage) -> Markup {

@@ -103,9 +103,7 @@ async fn visit_page(
         }
     };
 
-    let status = problem.map(|problem| problem.code().status());
-    let page = page(ctx, Section::Bookings, title, &main).at_index(read.indexed.index, read.stale);
-    Ok(page.status(status.unwrap_or_default()).show(ctx))
+    Ok(page(ctx, Section::Bookings, title, &main).as_of(&read).status_of(problem).show(ctx))
 }
 
 /// The fields for the desk, the date and the times. `value` gives a field's value.

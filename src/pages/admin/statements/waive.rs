@@ -138,10 +138,9 @@ async fn confirmation_page(
         }
     };
 
-    let status = problem.map(|problem| problem.code().status());
     let page = page(ctx, Section::Bookings, locale.t("waive-question"), &main)
         .at_index(read.indexed.index, read.stale);
-    Ok(page.status(status.unwrap_or_default()).show(ctx))
+    Ok(page.status_of(problem).show(ctx))
 }
 
 pub(crate) async fn submit(

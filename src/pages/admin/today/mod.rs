@@ -218,11 +218,11 @@ async fn whole_page(
         }
     };
 
-    let status = sent.map(|(_, problem)| problem.code().status());
+    let problem = sent.map(|(_, problem)| problem);
     Ok(page(ctx, Section::Today, title, &main)
         .scripts(&["today.js"])
         .at_index(indexed.index, stale)
-        .status(status.unwrap_or_default())
+        .status_of(problem)
         .show(ctx))
 }
 

@@ -243,8 +243,7 @@ fn form_page(
         }
     };
 
-    let status = problem.map(|problem| problem.code().status()).unwrap_or_default();
-    page(ctx, Section::Today, title, &main).status(status).show(ctx)
+    page(ctx, Section::Today, title, &main).status_of(problem).show(ctx)
 }
 
 /// Any desk of each kind in each hall, and then each room.

@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 use axum::{
     body::Body,
     extract::{Path, RawQuery},
-    http::{Response, StatusCode},
+    http::Response,
 };
 use maud::{Markup, html};
 use mesto_api::bookings::groups::wire::{GroupRequest, SeatRequest};
@@ -307,9 +307,8 @@ fn seats_page(
         }
     };
 
-    let status = problem.map_or(StatusCode::OK, |problem| problem.code().status());
     Page::new(locale.t("together"), NavItem::Find, main)
-        .status(status)
+        .status_of(problem)
         .at_index(when.index, when.stale)
         .show(ctx)
 }

@@ -161,9 +161,9 @@ async fn page(ctx: &PageContext, id: SeriesId, refused: Option<&Refused<'_>>) ->
         }
     };
 
-    let status = refused.map(|refused| refused.problem.code().status()).unwrap_or_default();
-    let page = Page::new(locale.t("series"), NavItem::Bookings, main).status(status);
-    Ok(page.at_index(found.indexed.index, found.stale).show(ctx))
+    let problem = refused.map(|refused| &refused.problem);
+    let page = Page::new(locale.t("series"), NavItem::Bookings, main).status_of(problem);
+    Ok(page.as_of(&found).show(ctx))
 }
 
 /// The sheet that changes all upcoming dates. It begins with a date that is as the series says,

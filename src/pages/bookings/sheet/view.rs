@@ -114,9 +114,8 @@ impl Sheet<'_> {
         let page = page.once(true);
 
         let problem = shown.feedback.problem.as_ref();
-        let status = problem.map(|problem| problem.code().status()).unwrap_or_default();
         let read = &shown.place.read;
-        let mut response = page.status(status).at_index(read.indexed.index, read.stale).show(ctx);
+        let mut response = page.status_of(problem).as_of(read).show(ctx);
         if let Some(seconds) = problem.and_then(Problem::retry_after) {
             response.headers_mut().insert(RETRY_AFTER, seconds.into());
         }

@@ -142,11 +142,7 @@ async fn form_page(
         }
     };
 
-    let status = problem.map(|problem| problem.code().status());
-    Ok(page(ctx, Section::Users, title, &main)
-        .at_index(found.indexed.index, found.stale)
-        .status(status.unwrap_or_default())
-        .show(ctx))
+    Ok(page(ctx, Section::Users, title, &main).as_of(&found).status_of(problem).show(ctx))
 }
 
 pub(crate) async fn submit(
