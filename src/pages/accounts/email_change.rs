@@ -88,7 +88,6 @@ async fn request_change(
         return Err(Failure::field("/email", "own", "this is the account's address"));
     }
 
-    let write = form.write();
-    with_retries(|| ctx.service().request_email_change(caller, &write, &email)).await?;
+    with_retries(|| ctx.service().request_email_change(caller, form.write(), &email)).await?;
     Ok(email)
 }

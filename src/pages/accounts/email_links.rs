@@ -120,10 +120,9 @@ async fn set_password(
         Err(failure) => return finish(Err(failure)),
     };
 
-    let key = form.write().key;
+    let key = form.write().key.as_ref();
     let service = ctx.service();
-    let call =
-        || service.reset_password(&ctx.context, address, key.as_ref(), &token, password.clone());
+    let call = || service.reset_password(&ctx.context, address, key, &token, password.clone());
     let outcome = with_retries(call).await;
 
     if outcome.is_ok()
@@ -132,7 +131,7 @@ async fn set_password(
         && let Some(email) = link.user.email.clone()
     {
         let wanted = SignInRequest { email, password, code: None, label: browser.label() };
-        let call = || service.sign_in(&ctx.context, key.as_ref(), address, wanted.clone());
+        let call = || service.sign_in(&ctx.context, key, address, wanted.clone());
         // If this fails, the password is set all the same, and the page below leads to the sign-in.
         if let Ok(session) = with_retries(call).await {
             welcome::store_choices(ctx, &session.value, form).await;
@@ -144,14 +143,13 @@ async fn set_password(
 }
 
 async fn send_reset_email(ctx: &PageContext, address: IpAddr, form: &Form) -> PageResult {
-    let key = form.write().key;
+    let key = form.write().key.as_ref();
     let typed = form.text("email");
     let body = ForgottenBody { email: typed.clone() };
     let sent = match body.parse() {
         Ok(email) => {
             let service = ctx.service();
-            let call =
-                || service.request_password_reset(&ctx.context, address, key.as_ref(), &email);
+            let call = || service.request_password_reset(&ctx.context, address, key, &email);
             with_retries(call).await
         }
         Err(failure) => Err(failure),
@@ -239,12 +237,11 @@ pub(crate) async fn address(
     form: Form,
 ) -> PageResult {
     let token = form.text("token");
-    let write = form.write();
     let service = ctx.service();
 
     // The requested change is read first, while its token is still valid.
     let change = service.requested_change(&token).await.ok().flatten();
-    let call = || service.verify_email(address, &write, &token);
+    let call = || service.verify_email(address, form.write(), &token);
     let verified = with_retries(call).await;
 
     if verified.is_ok()
@@ -266,9 +263,7 @@ pub(crate) async fn address(
 /// Sends a verification email to the signed-in user.
 pub(crate) async fn ask_for_verification(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
-    let write = form.write();
-    let service = ctx.service();
-    let call = || service.request_email_verification(&caller, &write);
+    let call = || ctx.service().request_email_verification(&caller, form.write());
     let sent = with_retries(call).await;
 
     let form_again = |ctx: &PageContext, problem: &Problem| {

@@ -110,9 +110,7 @@ pub(crate) async fn save(ctx: PageContext, form: Form) -> PageResult {
         reminder_minutes: minutes.transpose()?,
     };
 
-    let write = form.write();
-    let service = ctx.service();
-    let call = || service.set_preferences(&caller, &write, preferences.clone());
+    let call = || ctx.service().set_preferences(&caller, form.write(), preferences.clone());
     match with_retries(call).await {
         Ok(_) => Ok(super::profile::saved(&ctx)),
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),

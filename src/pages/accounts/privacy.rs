@@ -47,8 +47,7 @@ pub(crate) async fn save(ctx: PageContext, form: Form) -> PageResult {
         bookable_by_others: Some(form.optional("bookable_by_others").is_some()),
     };
 
-    let write = form.write();
-    let call = || ctx.service().change_profile(&caller, &write, change.clone(), None);
+    let call = || ctx.service().change_profile(&caller, form.write(), change.clone(), None);
     match with_retries(call).await {
         Ok(_) => Ok(super::profile::saved(&ctx)),
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),

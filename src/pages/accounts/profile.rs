@@ -244,9 +244,7 @@ pub(crate) async fn rename(ctx: PageContext, form: Form) -> PageResult {
         }
     };
 
-    let write = form.write();
-    let service = ctx.service();
-    let call = || service.change_profile(&caller, &write, change.clone(), None);
+    let call = || ctx.service().change_profile(&caller, form.write(), change.clone(), None);
     match with_retries(call).await {
         Ok(_) => Ok(saved(&ctx)),
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
@@ -260,14 +258,14 @@ pub(crate) async fn change_password(ctx: PageContext, form: Form) -> PageResult 
         current_password: form.text("current_password"),
         new_password: form.text("new_password"),
     };
-    let key = form.write().key;
+    let key = form.write().key.as_ref();
     let changed = match change.parse() {
         Ok((current, new)) => {
             let call = || {
                 let current = current.clone();
                 let new = new.clone();
                 let service = ctx.service();
-                service.change_password(&ctx.context, &caller, key.as_ref(), current, new)
+                service.change_password(&ctx.context, &caller, key, current, new)
             };
             with_retries(call).await
         }
@@ -277,7 +275,7 @@ pub(crate) async fn change_password(ctx: PageContext, form: Form) -> PageResult 
     match changed {
         // A user who changes the password may fear that this browser's session was copied.
         Ok(_) => {
-            let cookies = ctx.rotate_session(key.as_ref()).await;
+            let cookies = ctx.rotate_session(key).await;
 
             let notice = Notice::new(ctx.locale.t("profile-password-changed")).named("password");
             let mut response = notice.at(&ctx, "/profile", "");
@@ -304,8 +302,7 @@ pub(crate) async fn change_password(ctx: PageContext, form: Form) -> PageResult 
 /// Opens a calendar feed, and shows its address this once.
 pub(crate) async fn open_calendar(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
-    let write = form.write();
-    let call = || ctx.service().open_feed(&caller, &write);
+    let call = || ctx.service().open_feed(&caller, form.write());
     match with_retries(call).await {
         Ok(indexed) => {
             let path = FeedBody::show(&indexed.value).path;
@@ -320,8 +317,7 @@ pub(crate) async fn open_calendar(ctx: PageContext, form: Form) -> PageResult {
 /// Closes the user's calendar feed.
 pub(crate) async fn close_calendar(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
-    let write = form.write();
-    let call = || ctx.service().close_feed(&caller, &write);
+    let call = || ctx.service().close_feed(&caller, form.write());
     match with_retries(call).await {
         Ok(_) => {
             let notice = Notice::new(ctx.locale.t("profile-calendar-closed")).named("calendar");
@@ -352,8 +348,7 @@ pub(crate) async fn erase(ctx: PageContext, form: Form) -> PageResult {
         return page(&ctx, sent).await;
     }
 
-    let write = form.write();
-    let call = || ctx.service().erase(&caller, &write);
+    let call = || ctx.service().erase(&caller, form.write());
     match with_retries(call).await {
         Ok(_) => {
             Ok(Notice::new(ctx.locale.t("done-erased")).named("erased").after_sign_out(&ctx, "/"))

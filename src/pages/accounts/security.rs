@@ -224,9 +224,7 @@ fn token_item(ctx: &PageContext, token: &ApiToken, zone: &TimeZoneName) -> Marku
 /// Sets a second factor up, and shows its secret.
 pub(crate) async fn set_up(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
-    let write = form.write();
-    let service = ctx.service();
-    let call = || service.set_up_second_factor(&caller, &write);
+    let call = || ctx.service().set_up_second_factor(&caller, form.write());
     match with_retries(call).await {
         Ok(indexed) => {
             let result = FormResult { factor: Some(&indexed.value), ..FormResult::default() };
@@ -239,11 +237,10 @@ pub(crate) async fn set_up(ctx: PageContext, form: Form) -> PageResult {
 /// Turns the second factor on, and shows the recovery codes.
 pub(crate) async fn confirm(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
-    let write = form.write();
     let code = form.text("code");
     let code = code.trim();
     let service = ctx.service();
-    let call = || service.confirm_second_factor(&caller, &write, code);
+    let call = || service.confirm_second_factor(&caller, form.write(), code);
 
     match with_retries(call).await {
         Ok(indexed) => {
@@ -262,9 +259,7 @@ pub(crate) async fn confirm(ctx: PageContext, form: Form) -> PageResult {
 /// Turns the second factor off.
 pub(crate) async fn remove(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
-    let write = form.write();
-    let service = ctx.service();
-    let call = || service.remove_second_factor(&caller, &write);
+    let call = || ctx.service().remove_second_factor(&caller, form.write());
     match with_retries(call).await {
         Ok(_) => Ok(redirect("/profile/security", Vec::new())),
         Err(failure) => factor_failed(&ctx, &form, failure, None).await,
@@ -299,9 +294,7 @@ pub(crate) async fn make_token(ctx: PageContext, form: Form) -> PageResult {
 
     let made = match wanted.parse() {
         Ok(wanted) => {
-            let write = form.write();
-            let service = ctx.service();
-            let call = || service.create_api_token(&caller, &write, wanted.clone());
+            let call = || ctx.service().create_api_token(&caller, form.write(), wanted.clone());
             with_retries(call).await
         }
         Err(failure) => Err(failure),
@@ -335,9 +328,7 @@ pub(crate) async fn revoke_token(
 ) -> PageResult {
     let caller = ctx.member()?.caller;
     let id = id.parse().map_err(|_| Failure::NotFound("token"))?;
-    let write = form.write();
-    let service = ctx.service();
-    let call = || service.delete_api_token(&caller, &write, id);
+    let call = || ctx.service().delete_api_token(&caller, form.write(), id);
     match with_retries(call).await {
         Ok(_) => Ok(redirect("/profile/security", Vec::new())),
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),

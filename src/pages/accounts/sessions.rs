@@ -112,8 +112,7 @@ pub(crate) async fn close(ctx: PageContext, Path(id): Path<String>, form: Form) 
     let caller = ctx.member()?.caller;
     let id = id.parse().map_err(|_| Failure::NotFound("session"))?;
 
-    let write = form.write();
-    match with_retries(|| ctx.service().close_session(&caller, &write, id)).await {
+    match with_retries(|| ctx.service().close_session(&caller, form.write(), id)).await {
         // A session that has ended since the page was shown is what the user asked for.
         Ok(_) | Err(Failure::NotFound(_)) => {
             Ok(Notice::new(ctx.locale.t("session-closed")).at(&ctx, "/profile", "sessions"))
@@ -125,8 +124,7 @@ pub(crate) async fn close(ctx: PageContext, Path(id): Path<String>, form: Form) 
 /// Closes every session of the user's.
 pub(crate) async fn close_all(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
-    let write = form.write();
-    match with_retries(|| ctx.service().sign_out_everywhere(&caller, &write)).await {
+    match with_retries(|| ctx.service().sign_out_everywhere(&caller, form.write())).await {
         Ok(_) => Ok(redirect("/", ctx.sign_out_cookies())),
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
     }

@@ -123,9 +123,8 @@ pub(crate) async fn sign_in(
 
     let opened = match credentials.parse(browser.label()) {
         Ok(wanted) => {
-            let key = form.write().key;
-            let service = ctx.service();
-            let call = || service.sign_in(&ctx.context, key.as_ref(), address, wanted.clone());
+            let key = form.write().key.as_ref();
+            let call = || ctx.service().sign_in(&ctx.context, key, address, wanted.clone());
             with_retries(call).await
         }
         Err(failure) => Err(failure),
@@ -313,9 +312,9 @@ pub(crate) async fn register(
 
     let context: &Context = &ctx.context;
     let wanted = SignInRequest { email, password, code: None, label: browser.label() };
-    let key = form.write().key;
+    let key = form.write().key.as_ref();
     let service = ctx.service();
-    let call = || service.sign_in(context, key.as_ref(), address, wanted.clone());
+    let call = || service.sign_in(context, key, address, wanted.clone());
     let session = with_retries(call).await.map_err(Failure::after)?;
 
     welcome::store_choices(&ctx, &session.value, &form).await;
@@ -361,16 +360,15 @@ async fn create_account(
     let email = account.email.clone();
     let password = account.password.clone();
 
-    let key = form.write().key;
-    let call = || ctx.service().register(&ctx.context, key.as_ref(), address, account.clone());
+    let key = form.write().key.as_ref();
+    let call = || ctx.service().register(&ctx.context, key, address, account.clone());
     Ok((with_retries(call).await?.value.id, email, password))
 }
 
 /// Signs out. The browser forgets the session even if the cluster is unreachable.
 pub(crate) async fn sign_out(ctx: PageContext, form: Form) -> PageResult {
     if let Some(caller) = ctx.caller() {
-        let write = form.write();
-        let call = || ctx.service().sign_out(caller, &write);
+        let call = || ctx.service().sign_out(caller, form.write());
         if let Err(failure) = with_retries(call).await {
             tracing::warn!(?failure, "a session was left open at sign-out");
         }

@@ -186,8 +186,7 @@ async fn block(staff_ctx: &StaffContext, space: &str, form: &Form) -> Result<Out
     };
     let wanted = request.parse()?;
 
-    let write = form.write();
-    with_retries(|| service.create_block(staff, &write, space, wanted.clone())).await?;
+    with_retries(|| service.create_block(staff, form.write(), space, wanted.clone())).await?;
     Ok(Outcome::Blocked(None))
 }
 

@@ -247,8 +247,7 @@ async fn cancel(
         return Err(Failure::field("/sure", "missing_field", "it is needed"));
     }
 
-    let write = form.write();
-    let call = || ctx.service().bulk_cancel(staff, &write, wanted.clone());
+    let call = || ctx.service().bulk_cancel(staff, form.write(), wanted.clone());
     let cancelled = with_retries(call).await?.value;
     let left = preview(staff_ctx, &wanted, true).await.unwrap_or_default();
     Ok((cancelled, left))

@@ -120,8 +120,7 @@ pub(crate) async fn submit(
     let cancelled = async {
         let reason = CancelRequest { reason: form.optional("reason") }.parse()?;
         let version = form.text("version").parse().ok();
-        let write = form.write();
-        let call = || ctx.service().cancel(caller, &write, booking, version, reason.clone());
+        let call = || ctx.service().cancel(caller, form.write(), booking, version, reason.clone());
         with_retries(call).await
     };
 

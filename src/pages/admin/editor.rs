@@ -278,10 +278,8 @@ pub(crate) async fn switch(
     let desk: DeskId = desk.parse().map_err(|_| Failure::NotFound("desk"))?;
     let active = form.text("active") == "yes";
 
-    let write = form.write();
     let to = format!("{}#desks", hall_path(&space, &hall));
-    let service = ctx.service();
-    let call = || service.switch_desk(admin, &write, form.channel(), desk, active);
+    let call = || ctx.service().switch_desk(admin, form.write(), form.channel(), desk, active);
     write_and_redirect(ctx, &form, to, call).await
 }
 

@@ -310,9 +310,7 @@ pub(crate) async fn remove(
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let id: InviteId = invite.parse().map_err(|_| Failure::NotFound("invitation"))?;
 
-    let write = form.write();
-    let service = ctx.service();
-    let call = || service.delete_invite(admin, &write, id);
+    let call = || ctx.service().delete_invite(admin, form.write(), id);
     with_retries(call).await.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
 
     let notice = Notice::new(ctx.locale.t("admin-done-removed")).named("removed");

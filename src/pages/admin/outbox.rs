@@ -178,8 +178,6 @@ pub(crate) async fn decide(
         _ => return Err(Failure::NotFound("page").into()),
     };
 
-    let write = form.write();
-    let service = ctx.service();
-    let call = || service.decide_email(admin, &write, id, retry);
+    let call = || ctx.service().decide_email(admin, form.write(), id, retry);
     write_and_notify(ctx, &form, word, "/admin/letters", call).await
 }

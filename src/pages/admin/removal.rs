@@ -190,8 +190,7 @@ pub(crate) async fn remove(
     let removed = async {
         let target = names.target()?;
         let options = request.parse()?;
-        let write = form.write();
-        with_retries(|| ctx.service().remove(admin, &write, target, &options)).await
+        with_retries(|| ctx.service().remove(admin, form.write(), target, &options)).await
     };
     let failure = match removed.await {
         Ok(removed) => {
@@ -224,8 +223,7 @@ pub(crate) async fn restore(
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let target = names.target()?;
-    let write = form.write();
-    let call = || ctx.service().restore(admin, &write, target);
+    let call = || ctx.service().restore(admin, form.write(), target);
     write_and_notify(ctx, &form, "restored", &names.back(), call).await
 }
 

@@ -93,13 +93,13 @@ pub(super) async fn submit(
 
     let undone = match action {
         StaffAction::Book | StaffAction::Seat => {
-            with_retries(|| service.undo_booking_as_staff(caller, &write, id)).await
+            with_retries(|| service.undo_booking_as_staff(caller, write, id)).await
         }
-        StaffAction::CheckIn => with_retries(|| service.undo_check_in(caller, &write, id)).await,
+        StaffAction::CheckIn => with_retries(|| service.undo_check_in(caller, write, id)).await,
         StaffAction::Cancel => {
             let cancelled = read(|consistency| service.booking(caller, consistency, id)).await?;
             let details = &cancelled.indexed.value.details;
-            with_retries(|| service.restore_booking(caller, &write, form.channel(), details)).await
+            with_retries(|| service.restore_booking(caller, write, form.channel(), details)).await
         }
     };
     let undone = undone.map_err(|failure| PageError::of_form(failure, ctx, &form))?;

@@ -290,9 +290,7 @@ pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
         };
         let wanted = body.parse()?;
 
-        let write = form.write();
-        let service = ctx.service();
-        let call = || service.create_webhook(admin, &write, wanted.clone());
+        let call = || ctx.service().create_webhook(admin, form.write(), wanted.clone());
         with_retries(call).await
     };
 
@@ -547,9 +545,7 @@ async fn apply(
     change: &WebhookChange,
 ) -> Result<(), Failure> {
     let AdminContext { ctx, admin, .. } = admin_ctx;
-    let write = form.write();
-    let service = ctx.service();
-    let call = || service.change_webhook(admin, &write, id, change.clone());
+    let call = || ctx.service().change_webhook(admin, form.write(), id, change.clone());
     with_retries(call).await.map(|_| ())
 }
 
@@ -569,9 +565,7 @@ pub(crate) async fn rotate(
         require_valid(wrong)?;
         let hours = RotateBody { overlap_hours }.parse()?;
 
-        let write = form.write();
-        let service = ctx.service();
-        let call = || service.rotate_webhook_secret(admin, &write, id, hours);
+        let call = || ctx.service().rotate_webhook_secret(admin, form.write(), id, hours);
         with_retries(call).await
     };
 
@@ -598,9 +592,7 @@ pub(crate) async fn replay(
         let from_index = from_index.ok_or_else(missing)?;
         let index = ReplayBody { from_index }.parse()?;
 
-        let write = form.write();
-        let service = ctx.service();
-        let call = || service.replay_webhook(admin, &write, id, index);
+        let call = || ctx.service().replay_webhook(admin, form.write(), id, index);
         with_retries(call).await
     };
 
@@ -628,15 +620,15 @@ pub(crate) async fn decide(
                 expected_version: None,
             };
             let word = if enabled { "on" } else { "off" };
-            let call = || service.change_webhook(admin, &write, id, change.clone());
+            let call = || service.change_webhook(admin, write, id, change.clone());
             write_and_notify(ctx, &form, word, &path(id), call).await
         }
         "ping" => {
-            let call = || service.ping_webhook(admin, &write, id);
+            let call = || service.ping_webhook(admin, write, id);
             write_and_notify(ctx, &form, "pinged", &path(id), call).await
         }
         "remove" => {
-            let call = || service.delete_webhook(admin, &write, id);
+            let call = || service.delete_webhook(admin, write, id);
             write_and_notify(ctx, &form, "removed", HOME, call).await
         }
         _ => Err(Failure::NotFound("page").into()),

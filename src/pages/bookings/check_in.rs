@@ -48,8 +48,7 @@ const OFFERED_MS: u64 = 4 * HOUR_MS;
 pub(crate) async fn to_booking(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let id = booking_id(&id)?;
-    let write = form.write();
-    let call = || ctx.service().check_in(&caller, &write, id);
+    let call = || ctx.service().check_in(&caller, form.write(), id);
     match with_retries(call).await {
         Ok(shown) => Ok(done(&ctx, &shown.value.details.booking, "here", false)),
         Err(failure) => {
@@ -247,9 +246,8 @@ pub(crate) async fn by_code(ctx: PageContext, Path(desk): Path<String>, form: Fo
     };
     let scan = request.parse().map_err(scan_problem)?;
 
-    let write = form.write();
     let service = ctx.service();
-    let call = || service.check_in_at_desk(&caller, &write, form.channel(), desk, &scan);
+    let call = || service.check_in_at_desk(&caller, form.write(), form.channel(), desk, &scan);
     match with_retries(call).await {
         // An attendee has checked in to another user's booking.
         Ok(indexed) if indexed.value.details.booking.user != caller.user => {

@@ -73,7 +73,7 @@ pub(crate) async fn after(
     }
 
     // The form's own key has the refusal as its reply.
-    let write = form.to("/late-check-in").write();
+    let write = form.to("/late-check-in").write().clone();
     let call = || service.check_in_late(caller, &write, form.channel(), id);
     match with_retries(call).await {
         Ok(shown) => Ok(Ok(shown.value)),

@@ -139,8 +139,7 @@ pub(super) async fn cancel(ctx: PageContext, Path(id): Path<String>, form: Form)
     let caller = ctx.member()?.caller;
     let id = booking_id(&id)?;
     let version = form.text("version").parse().ok();
-    let write = form.write();
-    let call = || ctx.service().cancel(&caller, &write, id, version, None);
+    let call = || ctx.service().cancel(&caller, form.write(), id, version, None);
     match with_timed_retries(call).await {
         (Ok(shown), waited) => Ok(done(&ctx, &shown.value.details.booking, "cancelled", waited)),
         (Err(failure), _) => Err(PageError::of_form(failure, &ctx, &form)),
@@ -154,8 +153,7 @@ pub(super) async fn undo(ctx: PageContext, Path(id): Path<String>, form: Form) -
     let details = ctx.service().booking(&caller, Default::default(), id).await?.value.details;
     let booking = &details.booking;
 
-    let write = form.write();
-    let call = || ctx.service().restore_booking(&caller, &write, form.channel(), &details);
+    let call = || ctx.service().restore_booking(&caller, form.write(), form.channel(), &details);
     match with_timed_retries(call).await {
         (Ok(indexed), waited) => Ok(done(&ctx, &indexed.value.details.booking, "back", waited)),
         // An alternative would be booked for the viewer, not for the booking's user or guest.

@@ -204,8 +204,7 @@ pub(crate) async fn end(ctx: PageContext, Path(id): Path<String>, form: Form) ->
 
     let version = form.text("version").parse().ok();
     let at_once = service.is_enabled(gate::ENDS_WITHIN_SLOTS);
-    let write = form.write();
-    let call = || service.end_booking(&caller, &write, id, at_once, version);
+    let call = || service.end_booking(&caller, form.write(), id, at_once, version);
     let failure = match with_timed_retries(call).await {
         (Ok(shown), waited) => {
             let details = &shown.value.details;

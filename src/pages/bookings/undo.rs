@@ -89,9 +89,8 @@ pub(super) fn move_deadline(ctx: &PageContext, booking: &Booking) -> Option<Inst
 pub(crate) async fn move_back(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let id = booking_id(&id)?;
-    let write = form.write();
 
-    let notice = match with_retries(|| ctx.service().undo_move(&caller, &write, id)).await {
+    let notice = match with_retries(|| ctx.service().undo_move(&caller, form.write(), id)).await {
         Ok(_) => Notice::new(ctx.locale.t("undo-move-done")),
         Err(failure @ Failure::Refused(_)) => {
             let why = errors::title(&ctx.locale, &failure.into());
@@ -139,7 +138,7 @@ pub(crate) async fn submit(ctx: PageContext, Path(id): Path<String>, form: Form)
     let id = booking_id(&id)?;
     let write = form.write();
 
-    let notice = match with_retries(|| ctx.service().undo_own_booking(&caller, &write, id)).await {
+    let notice = match with_retries(|| ctx.service().undo_own_booking(&caller, write, id)).await {
         Ok(_) => Notice::new(ctx.locale.t("undone")),
         Err(failure) if failure.refusal() == Some(&Refusal::Forbidden) => {
             Notice::refusal(ctx.locale.t("undo-too-late"))

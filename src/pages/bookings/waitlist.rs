@@ -218,7 +218,7 @@ fn amenity_choice(ctx: &PageContext, day: &Day, kind: DeskKind, ticked: &[String
 /// Joins the list from its own page.
 pub(crate) async fn join(ctx: PageContext, form: Form) -> PageResult {
     ctx.member()?;
-    let failure = match enter(&ctx, &form, &form.write(), NewInfo::default()).await {
+    let failure = match enter(&ctx, &form, form.write(), NewInfo::default()).await {
         Ok(notice) => return Ok(notice.at(&ctx, PATH, "")),
         Err(failure) => failure,
     };
@@ -406,9 +406,7 @@ pub(crate) fn leave_form(ctx: &PageContext, wait: WaitId, label: &str) -> Markup
 pub(crate) async fn leave(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let id = wait_id(&id)?;
-    let write = form.write();
-    let service = ctx.service();
-    let call = || service.leave_waitlist(&caller, &write, id);
+    let call = || ctx.service().leave_waitlist(&caller, form.write(), id);
     match with_retries(call).await {
         Ok(_) => Ok(Notice::new(ctx.locale.t("done-left")).named("left").at(&ctx, PATH, "")),
         Err(failure) if matches!(failure.refusal(), Some(Refusal::NotFound(_))) => {
@@ -422,10 +420,8 @@ pub(crate) async fn leave(ctx: PageContext, Path(id): Path<String>, form: Form) 
 pub(crate) async fn confirm(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let id = wait_id(&id)?;
-    let write = form.write();
 
-    let service = ctx.service();
-    let call = || service.confirm_hold(&caller, &write, id);
+    let call = || ctx.service().confirm_hold(&caller, form.write(), id);
     match with_retries(call).await {
         Ok(indexed) => Ok(super::done(&ctx, &indexed.value.details.booking, "booked", false)),
         Err(failure) if matches!(failure.refusal(), Some(Refusal::NotFound(_))) => {

@@ -189,7 +189,7 @@ fn write_for(form: &Form, part: &str) -> Write {
         alone.remove(name);
     }
     alone.set("part", part);
-    alone.write()
+    alone.write().clone()
 }
 
 impl Outcome {

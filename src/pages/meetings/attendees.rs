@@ -171,10 +171,9 @@ pub(crate) async fn decline(ctx: PageContext, Path(id): Path<String>, form: Form
 async fn respond(ctx: &PageContext, id: &str, form: &Form, response: Response) -> PageResult {
     let caller = ctx.member()?.caller;
     let id = booking_id(id)?;
-    let write = form.write();
 
     let meeting = form.text("series").parse().map_or(Meeting::Booking(id), Meeting::Series);
-    with_retries(|| ctx.service().respond(&caller, &write, meeting, response))
+    with_retries(|| ctx.service().respond(&caller, form.write(), meeting, response))
         .await
         .map_err(|failure| PageError::of_form(failure, ctx, form))?;
 

@@ -241,12 +241,10 @@ fn action_of(form: &Form) -> Option<DisplayAction> {
 }
 
 pub(crate) async fn press(ctx: PageContext, headers: HeaderMap, form: Form) -> PageResult {
-    let write = form.write();
-
     let pressed = async {
         let device = device(&ctx, &headers).await?;
         let action = action_of(&form).ok_or(Failure::NotFound("page"))?;
-        with_retries(|| ctx.service().press(&device, &write, action)).await
+        with_retries(|| ctx.service().press(&device, form.write(), action)).await
     };
 
     match pressed.await {
@@ -286,9 +284,8 @@ pub(crate) async fn pair(
     form: Form,
 ) -> PageResult {
     let code = form.text("code");
-    let write = form.write();
 
-    match with_retries(|| ctx.service().pair(client, &write, &code)).await {
+    match with_retries(|| ctx.service().pair(client, form.write(), &code)).await {
         Ok(token) => Ok(redirect(PATH, vec![ctx.remember(COOKIE, token.reveal())])),
         Err(Failure::Refused(_)) => {
             let failure =

@@ -92,9 +92,8 @@ async fn page(ctx: &PageContext, id: DeskId, address: Option<&str>) -> PageResul
 pub(crate) async fn open(ctx: PageContext, Path(desk): Path<String>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let desk = desk_id(&desk)?;
-    let write = form.write();
 
-    let opened = with_retries(|| ctx.service().open_room_feed(&caller, &write, desk)).await;
+    let opened = with_retries(|| ctx.service().open_room_feed(&caller, form.write(), desk)).await;
     let feed = opened.map_err(|failure| PageError::of_form(failure, &ctx, &form))?.value;
 
     let address = format!("{}{}", ctx.origin(), FeedBody::of_room(desk, &feed).path);
@@ -104,9 +103,8 @@ pub(crate) async fn open(ctx: PageContext, Path(desk): Path<String>, form: Form)
 pub(crate) async fn close(ctx: PageContext, Path(desk): Path<String>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let desk = desk_id(&desk)?;
-    let write = form.write();
 
-    let closed = with_retries(|| ctx.service().close_room_feed(&caller, &write, desk)).await;
+    let closed = with_retries(|| ctx.service().close_room_feed(&caller, form.write(), desk)).await;
     closed.map_err(|failure| PageError::of_form(failure, &ctx, &form))?;
     Ok(Notice::new(ctx.locale.t("room-feed-closed")).at(&ctx, &path(desk), ""))
 }

@@ -179,7 +179,6 @@ fn visitor_row(
 
 pub(crate) async fn create(ctx: PageContext, Path(name): Path<String>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
-    let write = form.write();
     let space = space_of(&ctx, &name).await?;
 
     let expected = async {
@@ -193,7 +192,7 @@ pub(crate) async fn create(ctx: PageContext, Path(name): Path<String>, form: For
                 .filter(|host| !host.is_empty()),
         };
         let wanted = request.parse()?;
-        with_retries(|| ctx.service().expect_visitor(&caller, &write, &name, &wanted)).await
+        with_retries(|| ctx.service().expect_visitor(&caller, form.write(), &name, &wanted)).await
     };
 
     let problem = match expected.await {
@@ -215,9 +214,8 @@ pub(crate) async fn create(ctx: PageContext, Path(name): Path<String>, form: For
 pub(crate) async fn remove(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let id = id.parse().map_err(|_| Failure::NotFound("visitor"))?;
-    let write = form.write();
 
-    let removed = with_retries(|| ctx.service().remove_visitor(&caller, &write, id)).await;
+    let removed = with_retries(|| ctx.service().remove_visitor(&caller, form.write(), id)).await;
     removed.map_err(|failure| PageError::of_form(failure, &ctx, &form))?;
     Ok(Notice::new(ctx.locale.t("visitor-removed")).back(&ctx, "/bookings"))
 }

@@ -169,7 +169,7 @@ async fn change(ctx: &PageContext, desk: &str, form: &Form, action: ReleaseActio
     let changed = async {
         let absence = request.parse()?;
         let write = form.write();
-        with_retries(|| ctx.service().change_release(&caller, &write, desk, action, absence)).await
+        with_retries(|| ctx.service().change_release(&caller, write, desk, action, absence)).await
     };
 
     let Err(failure) = changed.await else {

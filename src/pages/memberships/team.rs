@@ -310,12 +310,11 @@ fn invitation_id(id: &str) -> Result<TeamInvitationId, Failure> {
 
 pub(crate) async fn invite(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
-    let write = form.write();
 
     let invited = async {
         let email: Email = text::parse(&form.text("email"))
             .map_err(|error| Failure::Fields(vec![error.at("/email")]))?;
-        with_retries(|| ctx.service().invite_to_team(&caller, &write, email.clone())).await?;
+        with_retries(|| ctx.service().invite_to_team(&caller, form.write(), email.clone())).await?;
         Ok(ctx.locale.t_with("team-invite-sent", &[("email", email.to_string().into())]))
     };
     finish(&ctx, &form, invited.await).await
@@ -326,7 +325,7 @@ pub(crate) async fn accept(ctx: PageContext, Path(id): Path<String>, form: Form)
     let write = form.write();
     let id = invitation_id(&id)?;
 
-    let accepted = with_retries(|| ctx.service().accept_team_invitation(&caller, &write, id)).await;
+    let accepted = with_retries(|| ctx.service().accept_team_invitation(&caller, write, id)).await;
     let text = accepted.map(|user| {
         ctx.locale.t(if user.value.team().is_some() { "team-joined" } else { "terms-scheduled" })
     });
@@ -342,7 +341,7 @@ pub(crate) async fn delete_invitation(
     let write = form.write();
     let id = invitation_id(&id)?;
 
-    let deleted = with_retries(|| ctx.service().delete_team_invitation(&caller, &write, id)).await;
+    let deleted = with_retries(|| ctx.service().delete_team_invitation(&caller, write, id)).await;
     finish(&ctx, &form, deleted.map(|_| ctx.locale.t("team-invitation-gone"))).await
 }
 
@@ -355,7 +354,7 @@ pub(crate) async fn remove_member(
     let write = form.write();
     let is_postponed = write.terms_start == TermsStart::NextMonth;
 
-    let removed = with_retries(|| ctx.service().remove_from_team(&caller, &write, &user)).await;
+    let removed = with_retries(|| ctx.service().remove_from_team(&caller, write, &user)).await;
     let id = if is_postponed { "terms-scheduled" } else { "team-removed" };
     finish(&ctx, &form, removed.map(|_| ctx.locale.t(id))).await
 }

@@ -9,7 +9,10 @@
 //! A form also names the page that contains it. The response may be shown at the form's target URL,
 //! which need not be a page that the user can return to.
 
-use std::{collections::BTreeMap, sync::Arc};
+use std::{
+    collections::BTreeMap,
+    sync::{Arc, OnceLock},
+};
 
 use axum::extract::{FromRequest, FromRequestParts, Request};
 use bytes::Bytes;
@@ -69,6 +72,8 @@ pub struct Form {
     page: String,
     decimal_mark: char,
     fields: BTreeMap<String, Vec<String>>,
+    /// Derived from the path and the fields on first use. Whatever changes those must clear it.
+    write: OnceLock<Write>,
 }
 
 impl Form {
@@ -93,7 +98,7 @@ impl Form {
     /// The same form, to be sent elsewhere.
     #[must_use]
     pub fn to(&self, path: &str) -> Self {
-        Self { path: path.to_owned(), ..self.clone() }
+        Self { path: path.to_owned(), write: OnceLock::new(), ..self.clone() }
     }
 
     /// The values of a query, for a page that shows a form.
@@ -110,6 +115,7 @@ impl Form {
             page: String::new(),
             decimal_mark: ctx.locale.decimal_mark(),
             fields,
+            write: OnceLock::new(),
         }
     }
 
@@ -119,19 +125,25 @@ impl Form {
     }
 
     pub(crate) fn set(&mut self, name: &str, value: impl Into<String>) {
-        self.fields.insert(name.to_owned(), vec![value.into()]);
+        self.fields_mut().insert(name.to_owned(), vec![value.into()]);
     }
 
     pub(crate) fn set_all(&mut self, name: &str, values: Vec<String>) {
-        self.fields.insert(name.to_owned(), values);
+        self.fields_mut().insert(name.to_owned(), values);
     }
 
     pub(crate) fn add(&mut self, name: &str, value: impl Into<String>) {
-        self.fields.entry(name.to_owned()).or_default().push(value.into());
+        self.fields_mut().entry(name.to_owned()).or_default().push(value.into());
     }
 
     pub(crate) fn remove(&mut self, name: &str) {
-        self.fields.remove(name);
+        self.fields_mut().remove(name);
+    }
+
+    fn fields_mut(&mut self) -> &mut BTreeMap<String, Vec<String>> {
+        // With other values, the form is another request.
+        self.write.take();
+        &mut self.fields
     }
 
     /// Returns the path that the form was posted to.
@@ -190,7 +202,11 @@ impl Form {
 
     /// Returns the idempotency data that makes the write safe to send twice.
     #[must_use]
-    pub fn write(&self) -> Write {
+    pub fn write(&self) -> &Write {
+        self.write.get_or_init(|| self.derive_write())
+    }
+
+    fn derive_write(&self) -> Write {
         // Each name and value is preceded by its length, so that different forms give different
         // texts.
         let mut canonical = String::new();
@@ -298,6 +314,7 @@ impl Form {
             key: key.chars().take(MAX_KEY_BYTES).collect(),
             page,
             fields,
+            write: OnceLock::new(),
         };
 
         if ctx.is_valid_csrf_token(&token) || is_sign_in_retry {
@@ -350,12 +367,13 @@ mod tests {
             page: "/bookings".to_owned(),
             decimal_mark: '.',
             fields,
+            write: OnceLock::new(),
         }
     }
 
     #[test]
     fn idempotency_key_depends_on_the_form_and_its_values() {
-        let key = |form: &Form| form.write().key;
+        let key = |form: &Form| form.write().key.clone();
         let one = form("k", &[("desk", "A"), ("starts_at", "10")]);
         assert_eq!(key(&one), key(&one.clone()));
         assert_ne!(key(&one), key(&form("l", &[("desk", "A"), ("starts_at", "10")])));
@@ -365,6 +383,16 @@ mod tests {
             key(&form("k", &[("a", "1;1:b=1:2")])),
             key(&form("k", &[("a", "1"), ("b", "2")]))
         );
+    }
+
+    #[test]
+    fn a_changed_form_gets_a_new_key() {
+        let mut form = form("k", &[("desk", "A")]);
+        let first = form.write().key.clone();
+        assert_ne!(form.to("/series").write().key, first);
+
+        form.set("desk", "B");
+        assert_ne!(form.write().key, first);
     }
 
     #[test]

@@ -94,11 +94,10 @@ pub(crate) async fn book(ctx: PageContext, Path(space): Path<String>, form: Form
         return Ok(redirect(&url, Vec::new()));
     }
 
-    let write = form.write();
     let wanted = NewBooking { user: None, desk, starts_at: time.from, ends_at: Some(time.to) };
     let answered = NewDetails { answers: form.answers(), ..NewDetails::default() };
     match with_timed_retries(|| {
-        ctx.service().book(&caller, &write, form.channel(), wanted, &answered)
+        ctx.service().book(&caller, form.write(), form.channel(), wanted, &answered)
     })
     .await
     {

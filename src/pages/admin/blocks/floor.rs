@@ -54,6 +54,6 @@ pub(super) async fn close(
     }
 
     let write = form.write();
-    let closed = with_retries(|| ctx.service().bulk_cancel(staff, &write, wanted.clone())).await?;
+    let closed = with_retries(|| ctx.service().bulk_cancel(staff, write, wanted.clone())).await?;
     Ok(Outcome::Blocked(Some(closed.value.cancelled)))
 }

@@ -87,9 +87,9 @@ pub(crate) async fn change(
     let place = (&*space, &*hall);
 
     let changed = if form.optional("remove").is_some() {
-        with_retries(|| service.remove_hall_image(admin, &write, place)).await.map(|_| None)
+        with_retries(|| service.remove_hall_image(admin, write, place)).await.map(|_| None)
     } else if let Some(file) = upload.file("image") {
-        let call = || service.put_hall_image(admin, &write, place, file.bytes.clone());
+        let call = || service.put_hall_image(admin, write, place, file.bytes.clone());
         with_retries(call).await.map(|put| hall_image_url(&put.value.0))
     } else {
         Err(Failure::field("/image", "missing_image", "choose a file"))

@@ -128,8 +128,7 @@ pub(crate) async fn change(
     let changed = async {
         let change = document.parse(form.text("version").parse().ok())?;
         let change = BrandingChange { logo, ..change };
-        let write = form.write();
-        let call = || ctx.service().change_branding(admin, &write, change.clone());
+        let call = || ctx.service().change_branding(admin, form.write(), change.clone());
         with_retries(call).await
     };
 

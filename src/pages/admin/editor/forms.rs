@@ -87,7 +87,7 @@ pub(crate) async fn save_desk(
             let version = form.text("version").parse().ok();
             let at = (space.as_str(), Some(hall.as_str()));
             let call =
-                || service.put_floor(admin, &write, form.channel(), at, draft.clone(), version);
+                || service.put_floor(admin, write, form.channel(), at, draft.clone(), version);
             with_retries(call).await
         }
         Err(failure) => Err(failure),

@@ -79,8 +79,7 @@ pub(crate) async fn save(admin_ctx: AdminContext, form: Form) -> PageResult {
             Problem::new(Code::VersionMismatch, "the settings have changed")
         }
         Ok(changes) => {
-            let write = form.write();
-            let call = || service.change_cluster_config(admin, &write, changes.clone());
+            let call = || service.change_cluster_config(admin, form.write(), changes.clone());
             match with_retries(call).await {
                 Ok(_) => {
                     return Ok(Notice::new(ctx.locale.t("mail-saved"))

@@ -200,7 +200,6 @@ fn card(
 pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let place = form.text("place");
-    let write = form.write();
 
     let mut parts = place.split(' ').map(str::to_owned);
     let kind = parts.next().unwrap_or_default();
@@ -216,7 +215,7 @@ pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
     let created = async {
         let wanted = request.parse()?;
         let (ShownDevice { device, .. }, token) =
-            with_retries(|| ctx.service().create_device(admin, &write, &wanted)).await?.value;
+            with_retries(|| ctx.service().create_device(admin, form.write(), &wanted)).await?.value;
         match device.settings.kind {
             DeviceKind::Display => {
                 pairing_code(&admin_ctx, device.id, &Write::unkeyed(&ctx.context)).await
@@ -275,7 +274,7 @@ pub(crate) async fn pair(
     Path(id): Path<String>,
     form: Form,
 ) -> PageResult {
-    let code = pairing_code(&admin_ctx, device_id(&id)?, &form.write())
+    let code = pairing_code(&admin_ctx, device_id(&id)?, form.write())
         .await
         .map_err(|failure| PageError::of_form(failure, &admin_ctx.ctx, &form))?;
     devices_page(&admin_ctx, Some(code), None).await
@@ -287,14 +286,13 @@ pub(crate) async fn switch_titles(
     form: Form,
 ) -> PageResult {
     let id = device_id(&id)?;
-    let write = form.write();
     let change = DeviceChange {
         shows_titles: Some(form.optional("show_titles").is_some()),
         ..DeviceChange::default()
     };
 
     write_and_redirect(&ctx, &form, PATH.to_owned(), || {
-        ctx.service().change_device(&admin, &write, id, &change)
+        ctx.service().change_device(&admin, form.write(), id, &change)
     })
     .await
 }
@@ -305,9 +303,8 @@ pub(crate) async fn delete(
     form: Form,
 ) -> PageResult {
     let id = device_id(&id)?;
-    let write = form.write();
     write_and_redirect(&ctx, &form, PATH.to_owned(), || {
-        ctx.service().delete_device(&admin, &write, id)
+        ctx.service().delete_device(&admin, form.write(), id)
     })
     .await
 }

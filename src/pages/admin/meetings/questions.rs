@@ -116,7 +116,7 @@ pub(in crate::admin) fn of_form(form: &Form) -> Option<Vec<QuestionBody>> {
         return None;
     }
 
-    let seed = form.write().key?;
+    let seed = form.write().key.as_ref()?;
     let question = |number: usize| {
         let label = form.optional(&name(number, "label"))?;
         let kind = form.text(&name(number, "type"));

@@ -397,7 +397,7 @@ pub(crate) async fn approve(
     let write = form.write();
 
     let approved =
-        with_retries(|| staff_ctx.ctx.service().approve(&staff_ctx.staff, &write, id, version))
+        with_retries(|| staff_ctx.ctx.service().approve(&staff_ctx.staff, write, id, version))
             .await;
     back_to_queue(&staff_ctx, &form, "notice-approved", approved)
 }
@@ -416,7 +416,7 @@ pub(crate) async fn decline(
     };
 
     let declined = with_retries(|| {
-        staff_ctx.ctx.service().decline(&staff_ctx.staff, &write, booking, version, reason.clone())
+        staff_ctx.ctx.service().decline(&staff_ctx.staff, write, booking, version, reason.clone())
     })
     .await;
     back_to_queue(&staff_ctx, &form, "notice-declined", declined)

@@ -281,7 +281,7 @@ async fn set_owner(
     let stored = desks.find(|candidate| candidate.id == desk).ok_or(Failure::NotFound("desk"))?;
 
     let request = &request_of(ctx, form, stored).await?;
-    let write = &form.write();
+    let write = form.write();
     let change = |service: Arc<Service>| async move {
         service.enter_assignment(admin, write, desk, request.clone()).await
     };

@@ -212,7 +212,7 @@ async fn save(
         price_fields::read(admin_ctx, form, allowances::priced(ctx, form, None)).await?;
     let prices = &prices;
     let request = &request_of(&with_codes)?;
-    let write = &form.write();
+    let write = form.write();
     let version = form.text("version").parse().ok();
 
     let change = |service: Arc<Service>| async move {
@@ -284,8 +284,7 @@ pub(crate) async fn delete(
     form: Form,
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
-    let write = form.write();
-    let call = || ctx.service().delete_plan(admin, &write, &plan);
+    let call = || ctx.service().delete_plan(admin, form.write(), &plan);
     let Err(failure) = with_retries(call).await else {
         return Ok(done(ctx, "removed").at(ctx, PATH, ""));
     };

@@ -82,7 +82,7 @@ pub(crate) async fn end(
 ) -> PageResult {
     let admin = &admin_ctx.admin;
     let team = &team;
-    let write = &form.write();
+    let write = form.write();
 
     let ended = async {
         let request = TeamEndRequest {
@@ -114,7 +114,7 @@ pub(crate) async fn withdraw(
 ) -> PageResult {
     let admin = &admin_ctx.admin;
     let team = &team;
-    let write = &form.write();
+    let write = form.write();
 
     let change =
         |service: Arc<Service>| async move { service.withdraw_team_end(admin, write, team).await };

@@ -217,7 +217,7 @@ async fn save(
     let (with_codes, prices) = price_fields::read(admin_ctx, form, priced).await?;
     let prices = &prices;
     let request = &request_of(&with_codes)?;
-    let write = &form.write();
+    let write = form.write();
     let version = form.text("version").parse().ok();
 
     let change = |service: Arc<Service>| async move {
@@ -318,7 +318,7 @@ pub(crate) async fn delete(
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let team = &team;
-    let write = &form.write();
+    let write = form.write();
 
     let change =
         |service: Arc<Service>| async move { service.delete_team(admin, write, team).await };
@@ -360,7 +360,7 @@ async fn add(admin_ctx: &AdminContext, team: &str, form: &Form) -> Result<Respon
         ..MembershipRequest::default()
     };
     let wanted = &UserChange { membership, ..UserChange::default() };
-    let write = &form.write();
+    let write = form.write();
 
     let change = |service: Arc<Service>| async move {
         match service.enter_terms(admin, write, address, wanted.clone()).await {

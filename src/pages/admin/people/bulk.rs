@@ -125,7 +125,7 @@ async fn set_plan(
     let AdminContext { ctx, admin, .. } = admin_ctx;
     let locale = &ctx.locale;
     let wanted = &plan_change(form)?;
-    let write = &form.write();
+    let write = form.write();
     let first_day = first_day(ctx, form, write);
 
     let change = |service: Arc<Service>| async move {
@@ -279,9 +279,8 @@ fn with_refused(ctx: &PageContext, text: String, refused: usize) -> String {
 async fn invite(AdminContext { ctx, admin, .. }: &AdminContext, form: &Form) -> PageResult {
     let selected = ids(form.all("users")).into_iter().take(PAGE);
     let users = Vec::from_iter(selected.filter_map(|id| id.parse().ok()));
-    let write = form.write();
 
-    let invited = with_retries(|| ctx.service().invite_members(admin, &write, &users)).await;
+    let invited = with_retries(|| ctx.service().invite_members(admin, form.write(), &users)).await;
     let report = invited.map_err(|failure| PageError::of_form(failure, ctx, form))?;
     Ok(invitation_notice(ctx, report).back(ctx, PATH))
 }

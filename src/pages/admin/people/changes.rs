@@ -127,8 +127,7 @@ async fn save(admin_ctx: &AdminContext, user: &str, form: &Form) -> Result<Respo
             return suspend_and_end(admin_ctx, form, &old, &change).await;
         }
 
-        let write = form.write();
-        let call = || ctx.service().change_user(admin, &write, user, change.clone());
+        let call = || ctx.service().change_user(admin, form.write(), user, change.clone());
         new = with_retries(call).await?.value;
     }
     Ok(notice(admin_ctx, form, &old, &new).await?.back(ctx, &Tab::Details.path(&new)))
@@ -146,7 +145,7 @@ async fn suspend_and_end(
     let staff = (*admin).into();
     let member = read(|consistency| ctx.service().member_details(&staff, consistency, id)).await?;
 
-    let write = &form.write();
+    let write = form.write();
     let end = MembershipEnd {
         until: member.indexed.value.allowance.today,
         cancel_bookings: form.has("cancel_bookings"),
@@ -232,8 +231,7 @@ pub(crate) async fn erase(
     }
 
     let id = old.id.to_string();
-    let write = form.write();
-    let erased = with_retries(|| ctx.service().erase_user(admin, &write, &id)).await;
+    let erased = with_retries(|| ctx.service().erase_user(admin, form.write(), &id)).await;
     erased.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
 
     let text = ctx.locale.t_with("person-erased", &[("name", name(ctx, &old).into())]);
@@ -249,9 +247,8 @@ pub(crate) async fn remove_factor(
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let found = account(&admin_ctx, &user).await?;
 
-    let write = form.write();
     let removed =
-        with_retries(|| ctx.service().remove_second_factor_of(admin, &write, &user)).await;
+        with_retries(|| ctx.service().remove_second_factor_of(admin, form.write(), &user)).await;
 
     removed.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
 

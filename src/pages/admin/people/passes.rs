@@ -213,9 +213,8 @@ pub(crate) async fn give_pass(
 
     let given = async {
         let wanted = pass_of_form(&form)?.parse()?;
-        let write = form.write();
 
-        with_retries(|| ctx.service().give_pass(staff, &write, &user, &wanted)).await
+        with_retries(|| ctx.service().give_pass(staff, form.write(), &user, &wanted)).await
     };
 
     match given.await {
@@ -255,7 +254,7 @@ pub(crate) async fn remove_pass(
 
     let write = form.write();
     let removed =
-        with_retries(|| ctx.service().remove_pass(staff, &write, &user, pass, form.has("mistake")))
+        with_retries(|| ctx.service().remove_pass(staff, write, &user, pass, form.has("mistake")))
             .await;
     removed.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
 

@@ -251,7 +251,6 @@ pub(in crate::admin) async fn switch_on(
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let id = rooms::room_id(&id)?;
 
-    let write = form.write();
-    let call = || ctx.service().switch_desk(admin, &write, form.channel(), id, true);
+    let call = || ctx.service().switch_desk(admin, form.write(), form.channel(), id, true);
     write_and_notify(ctx, &form, "saved", ctx.back(), call).await
 }

@@ -100,7 +100,7 @@ async fn review_or_save(
     let keeps_code = code.is_none();
     let request = &AssignmentRequest { code, ..AssignmentRequest::default() };
     let prices = &prices;
-    let write = &form.write();
+    let write = form.write();
     let change = |service: Arc<Service>| async move {
         if !keeps_code {
             service.assign_desk(admin, write, id, request).await?;

@@ -276,12 +276,11 @@ pub(in crate::admin) async fn save(
             public_requests: rule(PUBLIC_REQUESTS, inherited.public_requests.is_some()),
         }))?;
 
-        let write = form.write();
         let photo = upload.file("image").map(|file| file.bytes.clone());
         let call = || {
             ctx.service().change_room(
                 admin,
-                &write,
+                form.write(),
                 id,
                 (change.clone(), code.clone()),
                 photo.clone(),

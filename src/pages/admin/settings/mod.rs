@@ -180,7 +180,7 @@ pub(super) async fn save(
     change: &SettingsChange,
 ) -> Result<SettingsSaved, Failure> {
     let AdminContext { ctx, admin, .. } = admin_ctx;
-    let write = &form.write();
+    let write = form.write();
 
     let change = |service: Arc<Service>| async move {
         service.change_settings(admin, write, change.clone()).await

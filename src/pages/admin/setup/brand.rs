@@ -89,8 +89,7 @@ pub(crate) async fn save(admin_ctx: AdminContext, upload: Upload<IMAGE_FILE_BYTE
         };
 
         language::adopt(&admin_ctx).await?;
-        let write = form.write();
-        let call = || ctx.service().change_branding(admin, &write, change.clone());
+        let call = || ctx.service().change_branding(admin, form.write(), change.clone());
         with_retries(call).await
     };
 

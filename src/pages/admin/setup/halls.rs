@@ -395,9 +395,8 @@ pub(crate) async fn save(admin_ctx: AdminContext, upload: Upload<IMAGE_FILE_BYTE
         };
 
         if let Some(file) = upload.file("image") {
-            let write = form.write();
             let place = (space.as_str(), hall.as_str());
-            let call = || service.put_hall_image(admin, &write, place, file.bytes.clone());
+            let call = || service.put_hall_image(admin, form.write(), place, file.bytes.clone());
             let (_, image) = with_retries(call).await?.value;
             let is_new = form.optional("hall").is_none();
             fit_to_picture(&admin_ctx, place, &image, is_new).await?;

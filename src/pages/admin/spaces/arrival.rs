@@ -47,7 +47,7 @@ pub(super) async fn save(admin_ctx: &AdminContext, space: &str, form: &Form) -> 
             return Err(Failure::refused(Refusal::VersionMismatch { current: 0 }, 0));
         }
 
-        with_retries(|| ctx.service().set_arrival_instructions(admin, &write, space, text.clone()))
+        with_retries(|| ctx.service().set_arrival_instructions(admin, write, space, text.clone()))
             .await
     };
     match saved.await {

@@ -83,13 +83,12 @@ async fn save(admin_ctx: &AdminContext, space: &str, form: &Form) -> Result<Save
 
     let AdminContext { ctx, admin, .. } = admin_ctx;
     let revision = form.text("revision").parse().ok();
-    let write = form.write();
 
     // The form is read against the space as it is stored, which supplies what the form lacks.
     let change =
         |stored: SpaceDetails| change_of(&ctx.locale, form, &stored)?.parse()?.apply(stored);
     let call =
-        || ctx.service().change_space(admin, &write, form.channel(), space, revision, change);
+        || ctx.service().change_space(admin, form.write(), form.channel(), space, revision, change);
     let saved = with_retries(call).await?.value;
     Ok(SaveOutcome::Saved(saved.space.details.slug))
 }

@@ -200,7 +200,6 @@ pub(in crate::admin) async fn create(
     };
 
     let plan = document.parse()?;
-    let write = form.write();
-    let call = || service.create_space(admin, &write, plan.clone());
+    let call = || service.create_space(admin, form.write(), plan.clone());
     Ok(with_retries(call).await?.value.space.details.slug)
 }

@@ -393,7 +393,7 @@ pub(crate) async fn save(
         let place = (space.as_str(), Some(hall.as_str()));
         let version = Some(form.text("version").parse().unwrap_or(floor.hall.version));
         let call =
-            || service.put_floor(admin, &write, form.channel(), place, draft.clone(), version);
+            || service.put_floor(admin, write, form.channel(), place, draft.clone(), version);
         with_retries(call).await
     };
 

@@ -164,10 +164,9 @@ async fn save(
     form: &Form,
 ) -> Result<(), Failure> {
     let request = form::parse(form)?;
-    let write = form.write();
     let service = admin_ctx.ctx.service();
     let version = form.text("version").parse().ok();
-    let call = || service.save_provider(&admin_ctx.admin, &write, id, &request, version);
+    let call = || service.save_provider(&admin_ctx.admin, form.write(), id, &request, version);
     with_retries(call).await.map(|_| ())
 }
 
@@ -201,8 +200,8 @@ pub(crate) async fn delete(
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let id = provider_id(&id)?;
-    let write = form.write();
-    let Err(failure) = with_retries(|| ctx.service().delete_provider(admin, &write, id)).await
+    let Err(failure) =
+        with_retries(|| ctx.service().delete_provider(admin, form.write(), id)).await
     else {
         return Ok(done(ctx, "removed").at(ctx, PATH, ""));
     };
@@ -213,8 +212,7 @@ pub(crate) async fn delete(
 
 pub(crate) async fn allow_passwords(admin_ctx: AdminContext, form: Form) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
-    let write = form.write();
     let allowed = form.text("enabled") != "false";
-    let call = || ctx.service().allow_passwords(admin, &write, allowed);
+    let call = || ctx.service().allow_passwords(admin, form.write(), allowed);
     write_and_notify(ctx, &form, "saved", PATH, call).await
 }

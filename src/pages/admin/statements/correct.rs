@@ -186,7 +186,7 @@ async fn correct(staff_ctx: &StaffContext, id: &str, form: &Form) -> Result<Resp
         overrides_rules: form.optional(OVERRIDE_RULES).is_some(),
     };
     let write = form.write();
-    let new = with_retries(|| service.correct_booking(caller, &write, wanted, user)).await?.value;
+    let new = with_retries(|| service.correct_booking(caller, write, wanted, user)).await?.value;
 
     let mut undo_fields = vec![
         ("version", new.details.booking.version.to_string()),

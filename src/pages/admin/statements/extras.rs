@@ -312,12 +312,11 @@ fn extra_in(form: &Form) -> Result<ExtraId, Failure> {
 pub(crate) async fn record(staff_ctx: StaffContext, form: Form) -> PageResult {
     let StaffContext { ctx, staff, .. } = &staff_ctx;
     let buyer = buyer_in(&form)?;
-    let write = form.write();
 
     let recorded = async {
         let request = request_of(&form)?;
         let extra =
-            with_retries(|| ctx.service().record_extra(staff, &write, &request)).await?.value;
+            with_retries(|| ctx.service().record_extra(staff, form.write(), &request)).await?.value;
 
         let quantity = ctx.locale.hundredths(extra.quantity.into());
         let with = [("quantity", quantity.into()), ("name", extra.label().into())];
@@ -332,11 +331,10 @@ pub(crate) async fn end(staff_ctx: StaffContext, form: Form) -> PageResult {
     let StaffContext { ctx, staff, .. } = &staff_ctx;
     let buyer = buyer_in(&form)?;
     let extra = extra_in(&form)?;
-    let write = form.write();
 
     let ended = async {
         let until = SalePatch { until: Some(form.optional("until")) }.parse()?;
-        with_retries(|| ctx.service().end_extra(staff, &write, extra, until)).await?;
+        with_retries(|| ctx.service().end_extra(staff, form.write(), extra, until)).await?;
         Ok(done(ctx, "saved"))
     };
     finish(&staff_ctx, &buyer, &form, ended.await).await
@@ -346,9 +344,8 @@ pub(crate) async fn remove(staff_ctx: StaffContext, form: Form) -> PageResult {
     let StaffContext { ctx, staff, .. } = &staff_ctx;
     let buyer = buyer_in(&form)?;
     let extra = extra_in(&form)?;
-    let write = form.write();
 
-    let removed = with_retries(|| ctx.service().remove_extra(staff, &write, extra)).await;
+    let removed = with_retries(|| ctx.service().remove_extra(staff, form.write(), extra)).await;
     finish(&staff_ctx, &buyer, &form, removed.map(|_| done(ctx, "removed"))).await
 }
 

@@ -183,9 +183,8 @@ pub(crate) async fn close(
     form: Form,
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
-    let write = form.write();
     let month: Month = month.parse().map_err(|_| Failure::NotFound("month"))?;
-    with_retries(|| ctx.service().close_month(admin, &write, month))
+    with_retries(|| ctx.service().close_month(admin, form.write(), month))
         .await
         .map_err(|failure| PageError::of_form(failure, ctx, &form))?;
 
@@ -207,8 +206,7 @@ pub(crate) async fn keep_names(admin_ctx: AdminContext, form: Form) -> PageResul
         ..SettingsChange::default()
     };
 
-    let write = form.write();
-    let call = || ctx.service().change_settings(admin, &write, change.clone());
+    let call = || ctx.service().change_settings(admin, form.write(), change.clone());
     with_retries(call).await.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
     Ok(Notice::new(ctx.locale.t("statement-names-saved")).back(ctx, PATH))
 }

@@ -275,7 +275,7 @@ fn is_of_another_thing(prices: &Prices, request: &PriceRequest) -> bool {
 
 pub(crate) async fn set(admin_ctx: AdminContext, form: Form) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
-    let write = &form.write();
+    let write = form.write();
 
     let saved = async {
         let code = match (form.optional("code"), form.optional("description")) {
@@ -315,7 +315,7 @@ pub(crate) async fn remove(admin_ctx: AdminContext, form: Form) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let named = form.text("code").parse::<Code>().ok().zip(form.text("month").parse().ok());
     let (code, from) = &named.ok_or(Failure::NotFound("price"))?;
-    let write = &form.write();
+    let write = form.write();
 
     let change = |service: Arc<Service>| async move {
         service.remove_price(admin, write, code.clone(), *from).await.map(drop)
@@ -329,7 +329,7 @@ pub(crate) async fn remove(admin_ctx: AdminContext, form: Form) -> PageResult {
 
 pub(crate) async fn change_settings(admin_ctx: AdminContext, form: Form) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
-    let write = &form.write();
+    let write = form.write();
 
     let saved = async {
         let mut wrong = Vec::new();

@@ -222,8 +222,7 @@ async fn book_visit(
         overrides_rules: form.optional(OVERRIDE_RULES).is_some(),
     };
 
-    let write = form.write();
-    let call = || ctx.service().book(caller, &write, form.channel(), wanted, &details);
+    let call = || ctx.service().book(caller, form.write(), form.channel(), wanted, &details);
     let booked = with_retries(call).await?;
 
     let day =

@@ -150,12 +150,11 @@ pub(crate) async fn submit(
 ) -> PageResult {
     let StaffContext { ctx, staff, .. } = &staff_ctx;
     let booking = booking_id(&id)?;
-    let write = form.write();
     let back = form.text("back");
 
     let waived = async {
         let reason = WaiveRequest { reason: form.text("reason") }.parse()?;
-        with_retries(|| ctx.service().waive(staff, &write, booking, reason.clone())).await
+        with_retries(|| ctx.service().waive(staff, form.write(), booking, reason.clone())).await
     };
 
     match waived.await {
@@ -178,8 +177,7 @@ pub(crate) async fn remove(
 ) -> PageResult {
     let StaffContext { ctx, staff, .. } = &staff_ctx;
     let booking = booking_id(&id)?;
-    let write = form.write();
-    let call = || ctx.service().remove_waiver(staff, &write, booking);
+    let call = || ctx.service().remove_waiver(staff, form.write(), booking);
     let removed =
         with_retries(call).await.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
 

@@ -248,7 +248,7 @@ pub(super) async fn record_arrival(
     let id = booking_id(&id)?;
     let write = form.write();
 
-    let arrived = match with_retries(|| ctx.service().record_arrival(caller, &write, id)).await {
+    let arrived = match with_retries(|| ctx.service().record_arrival(caller, write, id)).await {
         Ok(arrived) => arrived.value,
         Err(failure) => match late_check_in::after(ctx, caller, &form, id, failure).await? {
             Ok(arrived) => arrived,

@@ -93,9 +93,8 @@ pub(crate) async fn check_in(
 ) -> PageResult {
     let StaffContext { ctx, caller, .. } = &staff_ctx;
     let id = id.parse().map_err(|_| Failure::NotFound("visitor"))?;
-    let write = form.write();
 
-    let arrived = with_retries(|| ctx.service().check_in_visitor(caller, &write, id)).await;
+    let arrived = with_retries(|| ctx.service().check_in_visitor(caller, form.write(), id)).await;
     back_to_today(
         &staff_ctx,
         &form,
@@ -113,7 +112,7 @@ pub(crate) async fn check_in_attendee(
     let number = number.parse().map_err(|_| Failure::NotFound("attendee"))?;
     let write = form.write();
 
-    let arrived = with_retries(|| ctx.service().check_in_attendee(staff, &write, id, number)).await;
+    let arrived = with_retries(|| ctx.service().check_in_attendee(staff, write, id, number)).await;
     let name = arrived.map(|shown| {
         shown
             .value

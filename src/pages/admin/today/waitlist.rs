@@ -111,7 +111,7 @@ pub(crate) async fn remove(
     let id = id.parse().map_err(|_| Failure::NotFound("waitlist entry"))?;
     let write = form.write();
 
-    let notice = match with_retries(|| ctx.service().leave_waitlist(caller, &write, id)).await {
+    let notice = match with_retries(|| ctx.service().leave_waitlist(caller, write, id)).await {
         Ok(_) => Notice::new(ctx.locale.t("today-wait-removed")),
         Err(failure) if matches!(failure.refusal(), Some(Refusal::NotFound(_))) => {
             Notice::refusal(ctx.locale.t("wait-over"))
@@ -202,7 +202,7 @@ async fn join(staff_ctx: &StaffContext, today: &Today, form: &Form) -> Result<()
     wanted.user = Some(picker::booked_for(ctx, staff, space, "user", &form.text("user")).await?);
 
     let write = form.write();
-    let call = || ctx.service().join_waitlist(caller, &write, form.channel(), Some(space), &wanted);
+    let call = || ctx.service().join_waitlist(caller, write, form.channel(), Some(space), &wanted);
     with_retries(call).await.map(drop)
 }
 

@@ -171,5 +171,5 @@ async fn seat(
         Some(_) => Some(picker::booked_for(ctx, staff, space, "host", &form.text("host")).await?),
         None => ctx.service().no_host(),
     };
-    with_retries(|| ctx.service().book(caller, &write, form.channel(), wanted, &details)).await
+    with_retries(|| ctx.service().book(caller, write, form.channel(), wanted, &details)).await
 }

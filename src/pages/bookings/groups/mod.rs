@@ -355,11 +355,9 @@ pub(crate) async fn create(ctx: PageContext, form: Form) -> PageResult {
         answers: form.answers(),
     };
 
-    let write = form.write();
     let booked = match with_addresses(&ctx, &form).await {
         Ok(wanted) => {
-            let service = ctx.service();
-            let call = || service.book_group(&caller, &write, form.channel(), &wanted);
+            let call = || ctx.service().book_group(&caller, form.write(), form.channel(), &wanted);
             with_retries(call).await
         }
         Err(failure) => Err(failure),

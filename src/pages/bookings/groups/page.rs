@@ -155,9 +155,7 @@ fn seat_row(
 pub(crate) async fn cancel(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let id = group_id(&id)?;
-    let write = form.write();
-    let service = ctx.service();
-    let call = || service.cancel_group(&caller, &write, id);
+    let call = || ctx.service().cancel_group(&caller, form.write(), id);
     match with_retries(call).await {
         Ok(cancelled) => Ok(done(&ctx, cancelled.value, "cancelled")),
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),

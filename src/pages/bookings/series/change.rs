@@ -23,7 +23,10 @@ use crate::{
 /// Changes the upcoming bookings from a date on. Only a field that differs from its
 /// hidden twin changes anything.
 pub(crate) async fn change(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
-    let (caller, id, write) = (ctx.member()?.caller, series_id(&id)?, form.write());
+    let caller = ctx.member()?.caller;
+    let id = series_id(&id)?;
+    let write = form.write();
+
     let is_edited = |name: &str| {
         !form.text(name).trim().lines().eq(form.text(&format!("was_{name}")).trim().lines())
     };
@@ -63,7 +66,7 @@ pub(crate) async fn change(ctx: PageContext, Path(id): Path<String>, form: Form)
             edit.attendees = Some(PeopleList::of_form(&ctx, &form, &former).await?.people()?);
             edit.former_attendees = Some(former);
         }
-        with_retries(|| ctx.service().change_series(&caller, &write, form.channel(), id, &edit))
+        with_retries(|| ctx.service().change_series(&caller, write, form.channel(), id, &edit))
             .await
     };
 

@@ -59,7 +59,7 @@ pub(crate) async fn submit(ctx: PageContext, Path(id): Path<String>, form: Form)
     let handed = async {
         let successor = picker::resolve(&ctx, SUCCESSOR, &form.text(SUCCESSOR)).await?;
         let service = ctx.service();
-        with_retries(|| service.hand_over_series(&caller, &write, form.channel(), id, &successor))
+        with_retries(|| service.hand_over_series(&caller, write, form.channel(), id, &successor))
             .await
     };
     match handed.await {

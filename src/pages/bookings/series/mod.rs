@@ -260,8 +260,7 @@ async fn cancel_dates(
         return Err(Failure::field("/until", "before_start", "it is before `from`"));
     }
 
-    let write = form.write();
-    let call = || ctx.service().cancel_series(caller, &write, id, from, until);
+    let call = || ctx.service().cancel_series(caller, form.write(), id, from, until);
     let series = with_retries(call).await?.value;
     let mut all = series.bookings.iter().map(|shown| &shown.details);
 

@@ -243,10 +243,9 @@ pub(in crate::bookings) fn restore_button(
 pub(crate) async fn restore(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let id = series_id(&id)?;
-    let write = form.write();
     let before = ctx.service().local_series(&caller, id);
 
-    let call = || ctx.service().restore_series(&caller, &write, form.channel(), id, true);
+    let call = || ctx.service().restore_series(&caller, form.write(), form.channel(), id, true);
     let restored: Result<_, Failure> = with_retries(call).await;
     match restored {
         Ok(restored) => {

@@ -118,7 +118,7 @@ impl<'a> Sheet<'a> {
             ctx,
             opened_from,
             space: String::new(),
-            write: form.write(),
+            write: form.write().clone(),
             form,
             old: None,
             series: None,

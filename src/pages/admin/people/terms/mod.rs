@@ -182,7 +182,7 @@ async fn review_or_save(
     let AdminContext { ctx, admin, .. } = admin_ctx;
     let old = read(|consistency| ctx.service().user(admin, consistency, user)).await?.indexed.value;
     let request = &TermsRequest::of(action, form, &old)?;
-    let write = &form.write();
+    let write = form.write();
 
     let change =
         |service: Arc<Service>| async move { request.send(&service, admin, write, user).await };
