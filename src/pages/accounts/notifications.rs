@@ -10,10 +10,8 @@ use mesto_service::Failure;
 use mesto_service::shared::text;
 
 use crate::{
-    PageError, PageResult,
-    shared::{
-        calls::with_retries, context::PageContext, field::Field, form::Form, locale::Language,
-    },
+    PageResult,
+    shared::{context::PageContext, field::Field, form::Form, locale::Language},
 };
 
 /// The form, as a card of the profile.
@@ -111,8 +109,6 @@ pub(crate) async fn save(ctx: PageContext, form: Form) -> PageResult {
     };
 
     let call = || ctx.service().set_preferences(&caller, form.write(), preferences.clone());
-    match with_retries(call).await {
-        Ok(_) => Ok(super::profile::saved(&ctx)),
-        Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
-    }
+    form.submit(&ctx, call).await?;
+    Ok(super::profile::saved(&ctx))
 }

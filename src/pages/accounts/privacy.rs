@@ -7,8 +7,8 @@ use maud::{Markup, html};
 use mesto_booking::model::accounts::account::{ProfileChange, User};
 
 use crate::{
-    PageError, PageResult,
-    shared::{calls::with_retries, context::PageContext, field::Field, form::Form},
+    PageResult,
+    shared::{context::PageContext, field::Field, form::Form},
 };
 
 pub(crate) fn card(ctx: &PageContext, user: &User) -> Markup {
@@ -48,8 +48,6 @@ pub(crate) async fn save(ctx: PageContext, form: Form) -> PageResult {
     };
 
     let call = || ctx.service().change_profile(&caller, form.write(), change.clone(), None);
-    match with_retries(call).await {
-        Ok(_) => Ok(super::profile::saved(&ctx)),
-        Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
-    }
+    form.submit(&ctx, call).await?;
+    Ok(super::profile::saved(&ctx))
 }

@@ -245,10 +245,8 @@ pub(crate) async fn rename(ctx: PageContext, form: Form) -> PageResult {
     };
 
     let call = || ctx.service().change_profile(&caller, form.write(), change.clone(), None);
-    match with_retries(call).await {
-        Ok(_) => Ok(saved(&ctx)),
-        Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
-    }
+    form.submit(&ctx, call).await?;
+    Ok(saved(&ctx))
 }
 
 /// Changes the password.
@@ -302,29 +300,21 @@ pub(crate) async fn change_password(ctx: PageContext, form: Form) -> PageResult 
 /// Opens a calendar feed, and shows its address this once.
 pub(crate) async fn open_calendar(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
-    let call = || ctx.service().open_feed(&caller, form.write());
-    match with_retries(call).await {
-        Ok(indexed) => {
-            let path = FeedBody::show(&indexed.value).path;
-            let address = format!("{}{path}", ctx.origin());
-            let sent = FormResult { calendar: Some(&address), ..FormResult::default() };
-            page(&ctx, sent).await
-        }
-        Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
-    }
+    let indexed = form.submit(&ctx, || ctx.service().open_feed(&caller, form.write())).await?;
+
+    let path = FeedBody::show(&indexed.value).path;
+    let address = format!("{}{path}", ctx.origin());
+    let sent = FormResult { calendar: Some(&address), ..FormResult::default() };
+    page(&ctx, sent).await
 }
 
 /// Closes the user's calendar feed.
 pub(crate) async fn close_calendar(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
-    let call = || ctx.service().close_feed(&caller, form.write());
-    match with_retries(call).await {
-        Ok(_) => {
-            let notice = Notice::new(ctx.locale.t("profile-calendar-closed")).named("calendar");
-            Ok(notice.at(&ctx, "/profile", ""))
-        }
-        Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
-    }
+    form.submit(&ctx, || ctx.service().close_feed(&caller, form.write())).await?;
+
+    let notice = Notice::new(ctx.locale.t("profile-calendar-closed")).named("calendar");
+    Ok(notice.at(&ctx, "/profile", ""))
 }
 
 /// Everything that is stored about the user, as a file.

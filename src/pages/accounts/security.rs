@@ -328,9 +328,6 @@ pub(crate) async fn revoke_token(
 ) -> PageResult {
     let caller = ctx.member()?.caller;
     let id = id.parse().map_err(|_| Failure::NotFound("token"))?;
-    let call = || ctx.service().delete_api_token(&caller, form.write(), id);
-    match with_retries(call).await {
-        Ok(_) => Ok(redirect("/profile/security", Vec::new())),
-        Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
-    }
+    form.submit(&ctx, || ctx.service().delete_api_token(&caller, form.write(), id)).await?;
+    Ok(redirect("/profile/security", Vec::new()))
 }

@@ -124,8 +124,6 @@ pub(crate) async fn close(ctx: PageContext, Path(id): Path<String>, form: Form) 
 /// Closes every session of the user's.
 pub(crate) async fn close_all(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
-    match with_retries(|| ctx.service().sign_out_everywhere(&caller, form.write())).await {
-        Ok(_) => Ok(redirect("/", ctx.sign_out_cookies())),
-        Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
-    }
+    form.submit(&ctx, || ctx.service().sign_out_everywhere(&caller, form.write())).await?;
+    Ok(redirect("/", ctx.sign_out_cookies()))
 }

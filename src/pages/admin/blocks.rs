@@ -24,7 +24,7 @@ pub(super) use self::period::{moment, moment_of, period, period_of};
 use self::{floor::Outcome, form::Input, outage::Outage};
 use super::{
     context::StaffContext,
-    done, form_problem,
+    done,
     layout::{Section, page},
     places::{
         self,
@@ -32,7 +32,7 @@ use super::{
     },
 };
 use crate::{
-    PageError, PageResult,
+    PageResult,
     shared::{
         calls::{read, with_retries},
         context::PageContext,
@@ -148,7 +148,7 @@ pub(crate) async fn create(
             list_page(&staff_ctx, &space, None, Input::InTheWay(&form, &bookings)).await
         }
         Err(failure) => {
-            let problem = form_problem(failure, ctx, &form)?;
+            let problem = form.problem(ctx, failure)?;
             list_page(&staff_ctx, &space, None, Input::Refused(&form, &problem)).await
         }
     }
@@ -202,9 +202,7 @@ pub(crate) async fn remove(
 
     for part in parts.map_err(|_| Failure::NotFound("block"))? {
         let write = form.write().step(part);
-        let removed =
-            with_retries(|| ctx.service().delete_block(staff, &write, &space, part)).await;
-        removed.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
+        form.submit(ctx, || ctx.service().delete_block(staff, &write, &space, part)).await?;
     }
 
     let notice = Notice::new(ctx.locale.t("block-lifted")).named("removed");

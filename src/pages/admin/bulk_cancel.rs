@@ -24,7 +24,6 @@ use super::{
     affected,
     blocks::{moment, moment_of, period, period_of, place},
     context::StaffContext,
-    form_problem,
     layout::{Section, page},
     statements::waive,
 };
@@ -231,7 +230,7 @@ async fn refused_page(
     form: &Form,
     failure: Failure,
 ) -> PageResult {
-    let problem = form_problem(failure, &staff_ctx.ctx, form)?;
+    let problem = form.problem(&staff_ctx.ctx, failure)?;
     bulk_cancel_page(staff_ctx, space, None, FormResult::Refused(form, &problem)).await
 }
 

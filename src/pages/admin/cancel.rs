@@ -11,7 +11,6 @@ use mesto_service::shared::shown_booking::ListedBooking;
 use super::{
     bookings::{occupant_name, who},
     context::StaffContext,
-    form_problem,
     layout::{Section, page},
     statements::extras,
     undo::{self, StaffAction},
@@ -131,7 +130,7 @@ pub(crate) async fn submit(
             Ok(notice.at(ctx, return_page(&back), ""))
         }
         Err(failure) => {
-            let problem = form_problem(failure, ctx, &form)?;
+            let problem = form.problem(ctx, failure)?;
             confirmation_page(&staff_ctx, &id, &back, Some((&form, &problem))).await
         }
     }

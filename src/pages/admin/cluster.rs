@@ -22,8 +22,8 @@ use mesto_service::use_cases::doctor::{Diagnosis, Severity};
 
 use super::{
     context::AdminContext,
+    done,
     layout::{Section, page},
-    write_and_notify,
 };
 use crate::{
     PageResult,
@@ -352,7 +352,8 @@ pub(crate) async fn transfer(
     let control = control(&app)?;
     let to = form.optional("to").and_then(|to| to.parse().ok());
     let call = || async { control.transfer_leader(to).await.map_err(Failure::Control) };
-    write_and_notify(ctx, &form, "handed", "/admin/cluster", call).await
+    form.submit(ctx, call).await?;
+    Ok(done(ctx, "handed").at(ctx, "/admin/cluster", ""))
 }
 
 /// Takes a snapshot on this node.
@@ -363,8 +364,8 @@ pub(crate) async fn snapshot(
 ) -> PageResult {
     let ctx = &admin_ctx.ctx;
     let control = control(&app)?;
-    let call = || async { control.snapshot().await.map_err(Failure::Control) };
-    write_and_notify(ctx, &form, "saved", "/admin/cluster", call).await
+    form.submit(ctx, || async { control.snapshot().await.map_err(Failure::Control) }).await?;
+    Ok(done(ctx, "saved").at(ctx, "/admin/cluster", ""))
 }
 
 #[cfg(test)]

@@ -38,14 +38,13 @@ use super::{
     context::AdminContext,
     done, editor_tools,
     layout::{Section, page},
-    write_and_redirect,
 };
 use crate::{
     PageResult,
     branding::hall_image_url,
     shared::{
         calls::read, context::PageContext, csrf::check_script_request, errors,
-        field_errors::wording, form::Form, links::encoded,
+        field_errors::wording, form::Form, layout::redirect, links::encoded,
     },
     spaces::traits,
 };
@@ -280,7 +279,8 @@ pub(crate) async fn switch(
 
     let to = format!("{}#desks", hall_path(&space, &hall));
     let call = || ctx.service().switch_desk(admin, form.write(), form.channel(), desk, active);
-    write_and_redirect(ctx, &form, to, call).await
+    form.submit(ctx, call).await?;
+    Ok(redirect(&to, Vec::new()))
 }
 
 pub(super) fn hall_path(space: &str, hall: &str) -> String {

@@ -25,22 +25,20 @@ use mesto_service::{Consistency, Failure};
 use self::addresses::Invited;
 use super::{
     context::AdminContext,
-    form_problem,
     inputs::too_many,
     layout::{Section, page},
     people::role,
 };
 use crate::{
-    PageError, PageResult,
+    PageResult,
     shared::{
         alert::alert,
-        calls::{all_spaces, read, with_retries},
+        calls::{all_spaces, read},
         context::PageContext,
         dates,
         field::Field,
         form::Form,
         links,
-        notice::Notice,
     },
 };
 
@@ -289,8 +287,7 @@ fn new_form(
 /// Creates the invitations, and shows their tokens. Refused addresses stay in the form.
 pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
     let Invited { created, left, failure } = addresses::invite(&admin_ctx, &form).await;
-    let problem =
-        failure.map(|failure| form_problem(failure, &admin_ctx.ctx, &form)).transpose()?;
+    let problem = failure.map(|failure| form.problem(&admin_ctx.ctx, failure)).transpose()?;
 
     let mut rest = form.clone();
     if !created.is_empty() {
@@ -310,9 +307,7 @@ pub(crate) async fn remove(
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let id: InviteId = invite.parse().map_err(|_| Failure::NotFound("invitation"))?;
 
-    let call = || ctx.service().delete_invite(admin, form.write(), id);
-    with_retries(call).await.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
+    form.submit(ctx, || ctx.service().delete_invite(admin, form.write(), id)).await?;
 
-    let notice = Notice::new(ctx.locale.t("admin-done-removed")).named("removed");
-    Ok(notice.at(ctx, "/admin/invites", ""))
+    Ok(super::done(ctx, "removed").at(ctx, "/admin/invites", ""))
 }

@@ -46,62 +46,9 @@ mod typed_dates;
 mod undo;
 mod webhooks;
 
-use axum::{body::Body, http::Response, response::IntoResponse};
-use mesto_api::problem::{Code, Problem};
-use mesto_service::Failure;
-
-use crate::{
-    PageError,
-    shared::{
-        calls::with_retries, context::PageContext, form::Form, layout::redirect, notice::Notice,
-    },
-};
-
-/// The problem to show above a form, if its user can fix it. Any other failure becomes an error
-/// page.
-fn form_problem(failure: Failure, ctx: &PageContext, form: &Form) -> Result<Problem, PageError> {
-    if failure.is_question() {
-        return Err(PageError::of_form(failure, ctx, form));
-    }
-
-    let problem = Problem::from(failure.clone());
-    let code = problem.code();
-    let is_fixable = code.status().is_client_error() && code != Code::NotFound && !code.retryable();
-    if is_fixable { Ok(problem) } else { Err(PageError::of_form(failure, ctx, form)) }
-}
-
-/// Runs a button's write, and redirects to `to` on success.
-async fn write_and_redirect<T, F>(
-    ctx: &PageContext,
-    form: &Form,
-    to: String,
-    call: impl Fn() -> F,
-) -> Result<Response<Body>, PageError>
-where
-    F: Future<Output = Result<T, Failure>>,
-{
-    match with_retries(call).await {
-        Ok(_) => Ok(redirect(&to, Vec::new()).into_response()),
-        Err(failure) => Err(PageError::of_form(failure, ctx, form)),
-    }
-}
+use crate::shared::{context::PageContext, notice::Notice};
 
 /// The notice after the action that `word` names, such as `saved`.
 fn done(ctx: &PageContext, word: &str) -> Notice {
     Notice::new(ctx.locale.t(&format!("admin-done-{word}"))).named(word)
-}
-
-/// Runs a button's write, and on success redirects to `page` with the notice of `word`.
-async fn write_and_notify<T, F>(
-    ctx: &PageContext,
-    form: &Form,
-    word: &str,
-    page: &str,
-    call: impl Fn() -> F,
-) -> Result<Response<Body>, PageError>
-where
-    F: Future<Output = Result<T, Failure>>,
-{
-    with_retries(call).await.map_err(|failure| PageError::of_form(failure, ctx, form))?;
-    Ok(done(ctx, word).at(ctx, page, ""))
 }

@@ -16,8 +16,9 @@ use mesto_service::use_cases::mail::{outage_advice, outage_reply_code};
 use super::{
     blocks::moment,
     context::AdminContext,
+    done,
     layout::{Section, page},
-    mail, write_and_notify,
+    mail,
 };
 use crate::{
     PageResult,
@@ -178,6 +179,6 @@ pub(crate) async fn decide(
         _ => return Err(Failure::NotFound("page").into()),
     };
 
-    let call = || ctx.service().decide_email(admin, form.write(), id, retry);
-    write_and_notify(ctx, &form, word, "/admin/letters", call).await
+    form.submit(ctx, || ctx.service().decide_email(admin, form.write(), id, retry)).await?;
+    Ok(done(ctx, word).at(ctx, "/admin/letters", ""))
 }

@@ -19,9 +19,8 @@ use serde::Deserialize;
 use super::{
     bookings::occupant_name,
     context::AdminContext,
-    done, form_problem,
+    done,
     layout::{Section, page},
-    write_and_notify,
 };
 use crate::{
     PageResult,
@@ -211,7 +210,7 @@ pub(crate) async fn remove(
         },
         _ => (Vec::new(), false),
     };
-    let problem = form_problem(failure, ctx, &form)?;
+    let problem = form.problem(ctx, failure)?;
     let sent = RefusedForm { form: &form, problem, bookings, more };
     removal_page(&admin_ctx, &names, Some(sent)).await
 }
@@ -223,8 +222,8 @@ pub(crate) async fn restore(
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let target = names.target()?;
-    let call = || ctx.service().restore(admin, form.write(), target);
-    write_and_notify(ctx, &form, "restored", &names.back(), call).await
+    form.submit(ctx, || ctx.service().restore(admin, form.write(), target)).await?;
+    Ok(done(ctx, "restored").at(ctx, &names.back(), ""))
 }
 
 /// The banner of an archived space or hall, whose page is at `path`.

@@ -28,7 +28,6 @@ use mesto_service::use_cases::spaces::floors::SpaceCounts;
 
 use super::{
     context::AdminContext,
-    form_problem,
     layout::{Section, page},
 };
 use crate::{
@@ -131,7 +130,7 @@ pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
     match new::create(&admin_ctx, &form).await {
         Ok(slug) => Ok(redirect(&format!("/admin/spaces/{slug}/new-hall"), Vec::new())),
         Err(failure) => {
-            let problem = form_problem(failure, &admin_ctx.ctx, &form)?;
+            let problem = form.problem(&admin_ctx.ctx, failure)?;
             list_page(&admin_ctx, None, Some((&form, &problem))).await
         }
     }

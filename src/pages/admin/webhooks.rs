@@ -25,10 +25,9 @@ use mesto_service::use_cases::webhooks::admin::WebhookChange;
 use super::{
     blocks::moment,
     context::AdminContext,
-    done, form_problem,
+    done,
     inputs::{number, require_valid},
     layout::{Section, page},
-    write_and_notify,
 };
 use crate::{
     PageError, PageResult,
@@ -297,7 +296,7 @@ pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
     match made.await {
         Ok(indexed) => page_with_secret(&admin_ctx, &indexed.value).await,
         Err(failure) => {
-            let problem = form_problem(failure, ctx, &form)?;
+            let problem = form.problem(ctx, failure)?;
             list_page(&admin_ctx, FormResult::refused(&form, &problem)).await
         }
     }
@@ -512,7 +511,7 @@ async fn result_page<T>(
     match outcome {
         Ok(_) => Ok(done(&admin_ctx.ctx, word).at(&admin_ctx.ctx, &path(id), "")),
         Err(failure) => {
-            let problem = form_problem(failure, &admin_ctx.ctx, form)?;
+            let problem = form.problem(&admin_ctx.ctx, failure)?;
             webhook_page(admin_ctx, id, FormResult::refused(form, &problem)).await
         }
     }
@@ -620,16 +619,16 @@ pub(crate) async fn decide(
                 expected_version: None,
             };
             let word = if enabled { "on" } else { "off" };
-            let call = || service.change_webhook(admin, write, id, change.clone());
-            write_and_notify(ctx, &form, word, &path(id), call).await
+            form.submit(ctx, || service.change_webhook(admin, write, id, change.clone())).await?;
+            Ok(done(ctx, word).at(ctx, &path(id), ""))
         }
         "ping" => {
-            let call = || service.ping_webhook(admin, write, id);
-            write_and_notify(ctx, &form, "pinged", &path(id), call).await
+            form.submit(ctx, || service.ping_webhook(admin, write, id)).await?;
+            Ok(done(ctx, "pinged").at(ctx, &path(id), ""))
         }
         "remove" => {
-            let call = || service.delete_webhook(admin, write, id);
-            write_and_notify(ctx, &form, "removed", HOME, call).await
+            form.submit(ctx, || service.delete_webhook(admin, write, id)).await?;
+            Ok(done(ctx, "removed").at(ctx, HOME, ""))
         }
         _ => Err(Failure::NotFound("page").into()),
     }

@@ -17,13 +17,8 @@ use mesto_service::use_cases::meetings::attendees::Invitation;
 
 use super::people_list::Chip;
 use crate::{
-    PageError, PageResult,
-    shared::{
-        calls::{read, with_retries},
-        context::PageContext,
-        form::Form,
-        notice::Notice,
-    },
+    PageResult,
+    shared::{calls::read, context::PageContext, form::Form, notice::Notice},
     spaces::booking_id,
 };
 
@@ -173,9 +168,7 @@ async fn respond(ctx: &PageContext, id: &str, form: &Form, response: Response) -
     let id = booking_id(id)?;
 
     let meeting = form.text("series").parse().map_or(Meeting::Booking(id), Meeting::Series);
-    with_retries(|| ctx.service().respond(&caller, form.write(), meeting, response))
-        .await
-        .map_err(|failure| PageError::of_form(failure, ctx, form))?;
+    form.submit(ctx, || ctx.service().respond(&caller, form.write(), meeting, response)).await?;
 
     let text = ctx.locale.t(&format!("invitation-{}", response.name()));
     Ok(Notice::new(text).back(ctx, "/bookings"))

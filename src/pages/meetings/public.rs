@@ -3,7 +3,10 @@
 //!
 //! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
-use axum::extract::{Path, RawQuery};
+use axum::{
+    extract::{Path, RawQuery},
+    response::Response,
+};
 use maud::{Markup, html};
 use mesto_api::{
     extract::ClientAddress,
@@ -29,7 +32,7 @@ use crate::{
     PageError, PageResult,
     shared::{
         alert::alert,
-        calls::{read, with_retries},
+        calls::read,
         context::PageContext,
         date_bar, dates, day_bar, errors,
         field::Field,
@@ -417,24 +420,23 @@ pub(crate) fn status_id(approval: Option<Approval>, status: BookingStatus) -> &'
 
 pub(crate) async fn confirm(ctx: PageContext, form: Form) -> PageResult {
     let token = form.text("token");
-    let confirmed = with_retries(|| ctx.service().confirm_request(&ctx.context, &token)).await;
-    back_to_state(&ctx, &form, confirmed)
+    form.submit(&ctx, || ctx.service().confirm_request(&ctx.context, &token)).await?;
+    Ok(back_to_state(&token))
 }
 
 pub(crate) async fn withdraw(ctx: PageContext, form: Form) -> PageResult {
     let token = form.text("token");
-    let withdrawn = with_retries(|| ctx.service().withdraw_request(&ctx.context, &token)).await;
-    back_to_state(&ctx, &form, withdrawn)
+    form.submit(&ctx, || ctx.service().withdraw_request(&ctx.context, &token)).await?;
+    Ok(back_to_state(&token))
 }
 
 pub(crate) async fn check_in(ctx: PageContext, form: Form) -> PageResult {
     let token = form.text("token");
-    let checked_in = with_retries(|| ctx.service().check_in_request(&ctx.context, &token)).await;
-    back_to_state(&ctx, &form, checked_in)
+    form.submit(&ctx, || ctx.service().check_in_request(&ctx.context, &token)).await?;
+    Ok(back_to_state(&token))
 }
 
-fn back_to_state<T>(ctx: &PageContext, form: &Form, result: Result<T, Failure>) -> PageResult {
-    result.map_err(|failure| PageError::of_form(failure, ctx, form))?;
-    let url = links::with_query("/requests/confirm", [("token", form.text("token"))]);
-    Ok(redirect(&url, Vec::new()))
+fn back_to_state(token: &str) -> Response {
+    let url = links::with_query("/requests/confirm", [("token", token.to_owned())]);
+    redirect(&url, Vec::new())
 }

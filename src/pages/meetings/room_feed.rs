@@ -7,9 +7,9 @@ use mesto_booking::values::{gate, ids::DeskId};
 use mesto_service::Failure;
 
 use crate::{
-    PageError, PageResult,
+    PageResult,
     shared::{
-        calls::{read, with_retries},
+        calls::read,
         context::PageContext,
         field::Field,
         form::Form,
@@ -93,8 +93,8 @@ pub(crate) async fn open(ctx: PageContext, Path(desk): Path<String>, form: Form)
     let caller = ctx.member()?.caller;
     let desk = desk_id(&desk)?;
 
-    let opened = with_retries(|| ctx.service().open_room_feed(&caller, form.write(), desk)).await;
-    let feed = opened.map_err(|failure| PageError::of_form(failure, &ctx, &form))?.value;
+    let call = || ctx.service().open_room_feed(&caller, form.write(), desk);
+    let feed = form.submit(&ctx, call).await?.value;
 
     let address = format!("{}{}", ctx.origin(), FeedBody::of_room(desk, &feed).path);
     page(&ctx, desk, Some(&address)).await
@@ -104,7 +104,6 @@ pub(crate) async fn close(ctx: PageContext, Path(desk): Path<String>, form: Form
     let caller = ctx.member()?.caller;
     let desk = desk_id(&desk)?;
 
-    let closed = with_retries(|| ctx.service().close_room_feed(&caller, form.write(), desk)).await;
-    closed.map_err(|failure| PageError::of_form(failure, &ctx, &form))?;
+    form.submit(&ctx, || ctx.service().close_room_feed(&caller, form.write(), desk)).await?;
     Ok(Notice::new(ctx.locale.t("room-feed-closed")).at(&ctx, &path(desk), ""))
 }

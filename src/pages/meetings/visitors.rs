@@ -215,7 +215,6 @@ pub(crate) async fn remove(ctx: PageContext, Path(id): Path<String>, form: Form)
     let caller = ctx.member()?.caller;
     let id = id.parse().map_err(|_| Failure::NotFound("visitor"))?;
 
-    let removed = with_retries(|| ctx.service().remove_visitor(&caller, form.write(), id)).await;
-    removed.map_err(|failure| PageError::of_form(failure, &ctx, &form))?;
+    form.submit(&ctx, || ctx.service().remove_visitor(&caller, form.write(), id)).await?;
     Ok(Notice::new(ctx.locale.t("visitor-removed")).back(&ctx, "/bookings"))
 }

@@ -30,5 +30,6 @@ pub(crate) mod picker;
 pub(crate) mod preferences;
 pub(crate) mod route_table;
 pub mod session;
+mod submit;
 pub(crate) mod table;
 pub mod upload;

@@ -20,7 +20,6 @@ use crate::{
         context::AdminContext,
         done,
         editor::{hall_path, problem_json},
-        form_problem,
         layout::{Section, page},
     },
     branding::hall_image_url,
@@ -104,7 +103,7 @@ pub(crate) async fn change(
             Ok(done(ctx, "saved").at(ctx, &page, ""))
         }
         Err(failure) => {
-            let problem = form_problem(failure, ctx, form)?;
+            let problem = form.problem(ctx, failure)?;
             image_page(&admin_ctx, place, Some(&problem)).await
         }
     }

@@ -9,7 +9,7 @@ use mesto_service::shared::limits::{IMAGE_FILE_BYTES, MAX_IMAGE_MEGAPIXELS};
 
 use super::{
     context::AdminContext,
-    done, form_problem,
+    done,
     layout::{Section, page},
 };
 use crate::{
@@ -135,7 +135,7 @@ pub(crate) async fn change(
     match changed.await {
         Ok(_) => Ok(done(ctx, "saved").at(ctx, "/admin/branding", "")),
         Err(failure) => {
-            let problem = form_problem(failure, ctx, form)?;
+            let problem = form.problem(ctx, failure)?;
             branding_page(&admin_ctx, Some((form, &problem))).await
         }
     }

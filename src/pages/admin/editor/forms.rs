@@ -27,7 +27,6 @@ use crate::{
         context::AdminContext,
         done,
         editor_tools::{kind_options, slot_options},
-        form_problem,
         inputs::number,
         layout::{Section, page},
         places::{self, place, view::Refused},
@@ -104,7 +103,7 @@ pub(crate) async fn save_desk(
         return Ok(done(ctx, "saved").at(ctx, &next, ""));
     };
 
-    let problem = form_problem(failure, ctx, &form)?;
+    let problem = form.problem(ctx, failure)?;
     if let Some(desk) = old {
         let fold = if form.has("label") { DETAILS } else { POSITION };
         let refused = Refused { fold, form: &form, problem: &problem };

@@ -5,14 +5,13 @@
 use maud::{Markup, html};
 use mesto_service::use_cases::imports::invitations::INVITATION_DAYS;
 
+use crate::PageResult;
 use crate::admin::context::AdminContext;
 use crate::admin::layout::{Section, page};
 use crate::admin::mail;
-use crate::shared::calls::with_retries;
 use crate::shared::context::PageContext;
 use crate::shared::form::Form;
 use crate::shared::notice::Notice;
-use crate::{PageError, PageResult};
 
 const PATH: &str = "/admin/imports/invitations";
 
@@ -49,8 +48,8 @@ pub(crate) async fn show(AdminContext { ctx, admin, .. }: AdminContext) -> PageR
 
 pub(crate) async fn send(AdminContext { ctx, admin, .. }: AdminContext, form: Form) -> PageResult {
     let locale = &ctx.locale;
-    let invited = with_retries(|| ctx.service().invite_all(&admin, &ctx.context, None)).await;
-    let report = invited.map_err(|failure| PageError::of_form(failure, &ctx, &form))?.value;
+    let call = || ctx.service().invite_all(&admin, &ctx.context, None);
+    let report = form.submit(&ctx, call).await?.value;
 
     let mut text = locale.t_with("invited-sent", &[("count", report.sent.into())]);
     if report.still_invited > 0 {

@@ -17,7 +17,6 @@ use mesto_service::{Consistency, Failure, FieldError};
 use self::provider::{MailProvider, overriding_nodes, value};
 use super::{
     context::AdminContext,
-    form_problem,
     layout::{Section, page},
 };
 use crate::{
@@ -87,7 +86,7 @@ pub(crate) async fn save(admin_ctx: AdminContext, form: Form) -> PageResult {
                         .at(ctx, PATH, ""));
                 }
                 Err(Failure::Fields(errors)) => form::problem(errors),
-                Err(failure) => form_problem(failure, ctx, &form)?,
+                Err(failure) => form.problem(ctx, failure)?,
             }
         }
         Err(errors) => form::problem(errors),

@@ -16,10 +16,8 @@ use crate::{
     PageError, PageResult,
     admin::{
         context::AdminContext,
-        form_problem,
         inputs::map_errors,
         layout::{Section, page},
-        write_and_redirect,
     },
     shared::{
         alert::alert,
@@ -27,6 +25,7 @@ use crate::{
         context::PageContext,
         field::Field,
         form::Form,
+        layout::redirect,
     },
 };
 
@@ -228,7 +227,7 @@ pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
         Ok(secret) => devices_page(&admin_ctx, Some(secret), None).await,
         Err(failure) => {
             // Everything but the name comes from the choice of a place.
-            let problem = map_errors(form_problem(failure, ctx, &form)?, |error| {
+            let problem = map_errors(form.problem(ctx, failure)?, |error| {
                 if error.pointer != "/name" {
                     *error = FieldError::new("/place", "not_an_option", "choose a place");
                 }
@@ -291,10 +290,8 @@ pub(crate) async fn switch_titles(
         ..DeviceChange::default()
     };
 
-    write_and_redirect(&ctx, &form, PATH.to_owned(), || {
-        ctx.service().change_device(&admin, form.write(), id, &change)
-    })
-    .await
+    form.submit(&ctx, || ctx.service().change_device(&admin, form.write(), id, &change)).await?;
+    Ok(redirect(PATH, Vec::new()))
 }
 
 pub(crate) async fn delete(
@@ -303,8 +300,6 @@ pub(crate) async fn delete(
     form: Form,
 ) -> PageResult {
     let id = device_id(&id)?;
-    write_and_redirect(&ctx, &form, PATH.to_owned(), || {
-        ctx.service().delete_device(&admin, form.write(), id)
-    })
-    .await
+    form.submit(&ctx, || ctx.service().delete_device(&admin, form.write(), id)).await?;
+    Ok(redirect(PATH, Vec::new()))
 }

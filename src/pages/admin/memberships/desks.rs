@@ -22,7 +22,6 @@ use crate::{
     PageResult,
     admin::{
         context::AdminContext,
-        form_problem,
         layout::{Section, page},
         people,
         places::{
@@ -261,7 +260,7 @@ pub(crate) async fn assign(
     match set_owner(&admin_ctx, &space, desk, &form).await {
         Ok(response) => Ok(response),
         Err(failure) => {
-            let problem = form_problem(failure, ctx, &form)?;
+            let problem = form.problem(ctx, failure)?;
             list_page(&admin_ctx, &space, Some((&form, &problem))).await
         }
     }

@@ -20,7 +20,7 @@ use crate::{
     PageResult,
     admin::{
         context::AdminContext,
-        done, form_problem,
+        done,
         inputs::{number, require_valid},
         layout::{Section, page},
         review::{self, Heading},
@@ -258,7 +258,7 @@ pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
     match save(&admin_ctx, None, &form).await {
         Ok(response) => Ok(response),
         Err(failure) => {
-            let problem = form_problem(failure, &admin_ctx.ctx, &form)?;
+            let problem = form.problem(&admin_ctx.ctx, failure)?;
             plans_page(&admin_ctx, None, Some(Refusal::OfForm(&form, &problem))).await
         }
     }
@@ -272,7 +272,7 @@ pub(crate) async fn change(
     match save(&admin_ctx, Some(&plan), &form).await {
         Ok(response) => Ok(response),
         Err(failure) => {
-            let problem = form_problem(failure, &admin_ctx.ctx, &form)?;
+            let problem = form.problem(&admin_ctx.ctx, failure)?;
             plans_page(&admin_ctx, Some(&plan), Some(Refusal::OfForm(&form, &problem))).await
         }
     }
@@ -288,6 +288,6 @@ pub(crate) async fn delete(
     let Err(failure) = with_retries(call).await else {
         return Ok(done(ctx, "removed").at(ctx, PATH, ""));
     };
-    let problem = form_problem(failure, ctx, &form)?;
+    let problem = form.problem(ctx, failure)?;
     plans_page(&admin_ctx, Some(&plan), Some(Refusal::OfDeletion(&problem))).await
 }

@@ -18,9 +18,9 @@ use super::team_page::{self, MAX_LISTED_MEMBERS, Tab};
 use super::teams::{RefusedForm, path};
 use crate::PageResult;
 use crate::admin::context::AdminContext;
+use crate::admin::done;
 use crate::admin::layout::{Section, page};
 use crate::admin::review::{self, Heading};
-use crate::admin::{done, form_problem};
 use crate::shared::{alert::alert, calls::read, field::Field, form::Form};
 
 pub(crate) async fn ask(admin_ctx: AdminContext, Path(team): Path<String>) -> PageResult {
@@ -101,7 +101,7 @@ pub(crate) async fn end(
     match ended.await {
         Ok(response) => Ok(response),
         Err(failure) => {
-            let problem = form_problem(failure, &admin_ctx.ctx, &form)?;
+            let problem = form.problem(&admin_ctx.ctx, failure)?;
             form_page(&admin_ctx, team, Some((&form, &problem))).await
         }
     }

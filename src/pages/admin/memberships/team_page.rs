@@ -21,7 +21,6 @@ use super::teams::{self, RefusedForm, path};
 use super::{allowances, dates};
 use crate::PageResult;
 use crate::admin::context::AdminContext;
-use crate::admin::form_problem;
 use crate::admin::layout::{Section, page, sub_pages};
 use crate::admin::people::{self, terms::Action};
 use crate::admin::statements::extras;
@@ -66,7 +65,7 @@ pub(super) async fn finish(
     match result {
         Ok(response) => Ok(response),
         Err(failure) => {
-            let problem = form_problem(failure, &admin_ctx.ctx, form)?;
+            let problem = form.problem(&admin_ctx.ctx, failure)?;
             team_page(admin_ctx, team, tab, Some((form, &problem))).await
         }
     }

@@ -31,7 +31,7 @@ use crate::{
     PageResult,
     admin::{
         context::AdminContext,
-        done, form_problem,
+        done,
         inputs::require_valid,
         layout::{Section, page},
         people,
@@ -296,7 +296,7 @@ pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
     match save(&admin_ctx, None, &form).await {
         Ok(response) => Ok(response),
         Err(failure) => {
-            let problem = form_problem(failure, &admin_ctx.ctx, &form)?;
+            let problem = form.problem(&admin_ctx.ctx, failure)?;
             list_page(&admin_ctx, "", Some((&form, &problem))).await
         }
     }

@@ -280,8 +280,8 @@ async fn invite(AdminContext { ctx, admin, .. }: &AdminContext, form: &Form) -> 
     let selected = ids(form.all("users")).into_iter().take(PAGE);
     let users = Vec::from_iter(selected.filter_map(|id| id.parse().ok()));
 
-    let invited = with_retries(|| ctx.service().invite_members(admin, form.write(), &users)).await;
-    let report = invited.map_err(|failure| PageError::of_form(failure, ctx, form))?;
+    let call = || ctx.service().invite_members(admin, form.write(), &users);
+    let report = form.submit(ctx, call).await?;
     Ok(invitation_notice(ctx, report).back(ctx, PATH))
 }
 

@@ -24,10 +24,9 @@ use super::{
     terms::{self, Action},
 };
 use crate::{
-    PageError, PageResult,
+    PageResult,
     admin::{
         context::AdminContext,
-        form_problem,
         layout::{Section, page},
         memberships::dates,
         review::{self, Heading},
@@ -111,7 +110,7 @@ pub(crate) async fn change(
         Err(Failure::Refused(refused)) if refused.refusal == Refusal::EmailTaken => has_account(),
         Err(failure) => failure,
     };
-    let problem = form_problem(failure, &admin_ctx.ctx, &form)?;
+    let problem = form.problem(&admin_ctx.ctx, failure)?;
     member::page_of(&admin_ctx.into(), &user, Tab::Details, Some((&form, &problem))).await
 }
 
@@ -231,8 +230,7 @@ pub(crate) async fn erase(
     }
 
     let id = old.id.to_string();
-    let erased = with_retries(|| ctx.service().erase_user(admin, form.write(), &id)).await;
-    erased.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
+    form.submit(ctx, || ctx.service().erase_user(admin, form.write(), &id)).await?;
 
     let text = ctx.locale.t_with("person-erased", &[("name", name(ctx, &old).into())]);
     Ok(Notice::new(text).at(ctx, PATH, ""))
@@ -247,10 +245,7 @@ pub(crate) async fn remove_factor(
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let found = account(&admin_ctx, &user).await?;
 
-    let removed =
-        with_retries(|| ctx.service().remove_second_factor_of(admin, form.write(), &user)).await;
-
-    removed.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
+    form.submit(ctx, || ctx.service().remove_second_factor_of(admin, form.write(), &user)).await?;
 
     let text = ctx.locale.t_with("person-factor-off", &[("name", name(ctx, &found).into())]);
     Ok(Notice::new(text).back(ctx, &path(&found)))
@@ -268,9 +263,7 @@ pub(crate) async fn show_invitation(
     let locale = &ctx.locale;
 
     let user = account(&admin_ctx, &user).await?;
-    let path = with_retries(|| service.invitation_link(admin, &ctx.context, user.id))
-        .await
-        .map_err(|failure| PageError::of_form(failure, ctx, &form))?;
+    let path = form.submit(ctx, || service.invitation_link(admin, &ctx.context, user.id)).await?;
 
     let title = locale.t("imported-link");
     let link = Field::text("link", user.email.map(String::from).unwrap_or_default())

@@ -24,7 +24,6 @@ use crate::{
     PageError, PageResult,
     admin::{
         context::StaffContext,
-        form_problem,
         inputs::require_valid,
         memberships::{allowances as fields, dates},
     },
@@ -237,7 +236,7 @@ pub(crate) async fn give_pass(
                 .at(ctx, &page, "passes"))
         }
         Err(failure) => {
-            let problem = form_problem(failure, ctx, &form)?;
+            let problem = form.problem(ctx, failure)?;
             page_of(&staff_ctx, &user, Tab::Membership, Some((&form, &problem))).await
         }
     }
@@ -253,10 +252,8 @@ pub(crate) async fn remove_pass(
     let pass = pass.parse().map_err(|_| Failure::NotFound("pass"))?;
 
     let write = form.write();
-    let removed =
-        with_retries(|| ctx.service().remove_pass(staff, write, &user, pass, form.has("mistake")))
-            .await;
-    removed.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
+    let call = || ctx.service().remove_pass(staff, write, &user, pass, form.has("mistake"));
+    form.submit(ctx, call).await?;
 
     let text =
         ctx.locale.t_with("person-pass-removed", &[("name", name(ctx, &member.user).into())]);

@@ -18,11 +18,11 @@ use crate::{
     admin::{
         blocks::{self, outage, outage::Outage},
         context::AdminContext,
+        done,
         layout::{Section, page},
         memberships::desks,
         room_rules, rows,
         spaces::rules,
-        write_and_notify,
     },
     rooms,
     shared::{calls::read, form::Form, layout::icon},
@@ -252,5 +252,6 @@ pub(in crate::admin) async fn switch_on(
     let id = rooms::room_id(&id)?;
 
     let call = || ctx.service().switch_desk(admin, form.write(), form.channel(), id, true);
-    write_and_notify(ctx, &form, "saved", ctx.back(), call).await
+    form.submit(ctx, call).await?;
+    Ok(done(ctx, "saved").at(ctx, ctx.back(), ""))
 }

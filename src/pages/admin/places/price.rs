@@ -17,11 +17,11 @@ use mesto_service::{Consistency, Failure, Service};
 use super::place;
 use super::view::{PlaceView, Refused};
 use crate::admin::context::AdminContext;
+use crate::admin::done;
 use crate::admin::layout::Section;
 use crate::admin::memberships::dates;
 use crate::admin::review::{self, Heading};
 use crate::admin::statements::price_fields::{self, Priced};
-use crate::admin::{done, form_problem};
 use crate::shared::{alert::alert, draft::Draft, form::Form};
 use crate::{PageResult, rooms};
 
@@ -70,7 +70,7 @@ pub(in crate::admin) async fn save(
     match review_or_save(&admin_ctx, &space, id, &form).await {
         Ok(response) => Ok(response),
         Err(failure) => {
-            let problem = form_problem(failure, &admin_ctx.ctx, &form)?;
+            let problem = form.problem(&admin_ctx.ctx, failure)?;
             let refused = Refused { fold: FOLD, form: &form, problem: &problem };
             place::render(&admin_ctx, &space, id, Some(refused)).await
         }

@@ -26,7 +26,6 @@ use crate::{
     admin::{
         branding::image_field,
         context::AdminContext,
-        form_problem,
         inputs::{number, require_valid},
         memberships::dates,
         room_rules,
@@ -292,7 +291,7 @@ pub(in crate::admin) async fn save(
     match saved.await {
         Ok(_) => Ok(Notice::new(ctx.locale.t("done-details")).at(ctx, &super::path(space, id), "")),
         Err(failure) => {
-            let problem = form_problem(failure, ctx, form)?;
+            let problem = form.problem(ctx, failure)?;
             // An earlier release's form has the fields of every fold.
             if !form.has(FOLD) {
                 return Ok(earlier_form::refused(ctx, form, &problem, None));

@@ -16,7 +16,6 @@ use mesto_service::{Consistency, Failure};
 use self::subject::Subject;
 use super::{
     context::AdminContext,
-    form_problem,
     places::{
         self, place,
         view::{PlaceView, Refused},
@@ -116,7 +115,7 @@ pub(super) async fn save(
             Ok(Notice::new(ctx.locale.t(done)).at(ctx, &places::path(&space, id), ""))
         }
         Err(failure) => {
-            let problem = form_problem(failure, ctx, &form)?;
+            let problem = form.problem(ctx, failure)?;
             let refused = Refused { fold: &form.text(SUBJECT), form: &form, problem: &problem };
             place::render(&admin_ctx, &space, id, Some(refused)).await
         }

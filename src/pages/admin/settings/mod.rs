@@ -25,7 +25,7 @@ use mesto_service::{Failure, Service};
 use self::subject::{SettingsView, Subject};
 use super::{
     context::AdminContext,
-    done, form_problem,
+    done,
     inputs::{number, require_valid},
     layout::{Section, page},
     mail,
@@ -161,7 +161,7 @@ pub(crate) async fn change(admin_ctx: AdminContext, form: Form) -> PageResult {
     match response.await {
         Ok(response) => Ok(response),
         Err(failure) => {
-            let problem = form_problem(failure, ctx, &form)?;
+            let problem = form.problem(ctx, failure)?;
             settings_page(&admin_ctx, Some((&form, &problem))).await
         }
     }

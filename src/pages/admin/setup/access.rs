@@ -19,7 +19,6 @@ use crate::{
     PageResult,
     admin::{
         context::AdminContext,
-        form_problem,
         settings::{self, POLICIES, SettingsSaved, default_plans, patch_of},
     },
     shared::{
@@ -130,7 +129,7 @@ pub(crate) async fn save(admin_ctx: AdminContext, form: Form) -> PageResult {
             Ok(redirect(&SetupStep::Access.next_link(&form.text("space")), Vec::new()))
         }
         Err(failure) => {
-            let problem = form_problem(failure, ctx, &form)?;
+            let problem = form.problem(ctx, failure)?;
             step_page(&admin_ctx, &form.text("space"), Some((&form, &problem))).await
         }
     }

@@ -10,7 +10,7 @@ use mesto_service::shared::text;
 use super::{SetupStep, language, page};
 use crate::{
     PageResult,
-    admin::{context::AdminContext, form_problem},
+    admin::context::AdminContext,
     shared::{
         alert::alert,
         calls::{read, with_retries},
@@ -96,7 +96,7 @@ pub(crate) async fn save(admin_ctx: AdminContext, upload: Upload<IMAGE_FILE_BYTE
     match Box::pin(saved).await {
         Ok(_) => Ok(redirect(&SetupStep::Brand.next_link(""), Vec::new())),
         Err(failure) => {
-            let problem = form_problem(failure, ctx, form)?;
+            let problem = form.problem(ctx, failure)?;
             step_page(&admin_ctx, Some((form, &problem))).await
         }
     }

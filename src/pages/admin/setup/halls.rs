@@ -22,7 +22,6 @@ use crate::{
     admin::{
         context::AdminContext,
         editor::forms::draft_of,
-        form_problem,
         imports::ImportTarget,
         inputs::{number, require_valid},
     },
@@ -413,7 +412,7 @@ pub(crate) async fn save(admin_ctx: AdminContext, upload: Upload<IMAGE_FILE_BYTE
             Ok(redirect(&to, Vec::new()))
         }
         Err(failure) => {
-            let problem = form_problem(failure, ctx, form)?;
+            let problem = form.problem(ctx, failure)?;
             step_page(&admin_ctx, &space, None, Some((form, &problem))).await
         }
     }

@@ -8,7 +8,7 @@ use mesto_api::problem::Problem;
 use super::{SetupStep, active_spaces, brand, language, page};
 use crate::{
     PageResult,
-    admin::{context::AdminContext, form_problem, spaces::new},
+    admin::{context::AdminContext, spaces::new},
     shared::{alert::alert, form::Form, layout::redirect},
 };
 
@@ -78,7 +78,7 @@ pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
     match Box::pin(created).await {
         Ok(slug) => Ok(redirect(&SetupStep::Halls.link(slug.as_str()), Vec::new())),
         Err(failure) => {
-            let problem = form_problem(failure, &admin_ctx.ctx, &form)?;
+            let problem = form.problem(&admin_ctx.ctx, failure)?;
             step_page(&admin_ctx, Some((&form, &problem))).await
         }
     }

@@ -9,7 +9,7 @@ use mesto_service::{Consistency, Failure};
 use super::tabs::{self, Returned, SpaceView, Tab};
 use crate::{
     PageResult,
-    admin::{context::AdminContext, done, form_problem},
+    admin::{context::AdminContext, done},
     shared::{calls::with_retries, draft::first, field::Field, form::Form},
 };
 
@@ -53,7 +53,7 @@ pub(super) async fn save(admin_ctx: &AdminContext, space: &str, form: &Form) -> 
     match saved.await {
         Ok(_) => Ok(done(ctx, "saved").at(ctx, &Tab::Details.path(space), "")),
         Err(failure) => {
-            let problem = form_problem(failure, ctx, form)?;
+            let problem = form.problem(ctx, failure)?;
             let returned = Returned { form, problem: Some(&problem), warning: None };
             tabs::render(admin_ctx, space, Tab::Details, Some(returned)).await
         }

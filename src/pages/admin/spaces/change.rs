@@ -16,7 +16,7 @@ use crate::{
     PageResult,
     admin::{
         context::AdminContext,
-        done, form_problem,
+        done,
         inputs::{DAYS, map_errors, number, require_valid},
         meetings::questions,
     },
@@ -58,7 +58,7 @@ pub(in crate::admin) async fn submit(
     };
 
     // A question sends the form again, so it gets the fields as they came.
-    let problem = form_problem(failure, ctx, &sent)?;
+    let problem = sent.problem(ctx, failure)?;
     let problem = map_errors(problem, |error| point_at_field(error, &form));
     if !form.has(PART) {
         return Ok(earlier_form::refused(ctx, &form, &problem, warning));

@@ -25,7 +25,6 @@ use crate::{
         done,
         editor::forms::draft_of,
         editor_tools::slot_options,
-        form_problem,
         inputs::{map_errors, number, require_valid},
         layout::{Section, page},
         meetings::questions,
@@ -408,7 +407,7 @@ pub(crate) async fn save(
             Ok(done(ctx, "saved").at(ctx, page.unwrap_or(form.path()), ""))
         }
         Err(failure) => {
-            let problem = form_problem(failure, ctx, &form)?;
+            let problem = form.problem(ctx, failure)?;
             let problem = map_errors(problem, |error| point_at_field(error, &form));
             zone_page(&admin_ctx, &names, Some((&form, &problem))).await
         }

@@ -14,10 +14,9 @@ use mesto_service::use_cases::accounts::sso::sign_in_path;
 
 use super::{
     context::AdminContext,
-    done, form_problem,
+    done,
     inputs::map_errors,
     layout::{Section, page},
-    write_and_notify,
 };
 use crate::{
     PageResult,
@@ -174,7 +173,7 @@ pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
     let Err(failure) = save(&admin_ctx, None, &form).await else {
         return Ok(done(&admin_ctx.ctx, "saved").at(&admin_ctx.ctx, PATH, ""));
     };
-    let problem = form_problem(failure, &admin_ctx.ctx, &form)?;
+    let problem = form.problem(&admin_ctx.ctx, failure)?;
     let problem = map_errors(problem, |error| form::name_limit(error, &form));
     list_page(&admin_ctx, Some((&form, &problem))).await
 }
@@ -188,7 +187,7 @@ pub(crate) async fn change(
     let Err(failure) = save(&admin_ctx, Some(id), &form).await else {
         return Ok(done(&admin_ctx.ctx, "saved").at(&admin_ctx.ctx, PATH, ""));
     };
-    let problem = form_problem(failure, &admin_ctx.ctx, &form)?;
+    let problem = form.problem(&admin_ctx.ctx, failure)?;
     let problem = map_errors(problem, |error| form::name_limit(error, &form));
     provider_page(&admin_ctx, id, Some((&form, &problem)), None).await
 }
@@ -206,13 +205,13 @@ pub(crate) async fn delete(
         return Ok(done(ctx, "removed").at(ctx, PATH, ""));
     };
 
-    let problem = form_problem(failure, ctx, &form)?;
+    let problem = form.problem(ctx, failure)?;
     provider_page(&admin_ctx, id, None, Some(&problem)).await
 }
 
 pub(crate) async fn allow_passwords(admin_ctx: AdminContext, form: Form) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let allowed = form.text("enabled") != "false";
-    let call = || ctx.service().allow_passwords(admin, form.write(), allowed);
-    write_and_notify(ctx, &form, "saved", PATH, call).await
+    form.submit(ctx, || ctx.service().allow_passwords(admin, form.write(), allowed)).await?;
+    Ok(done(ctx, "saved").at(ctx, PATH, ""))
 }

@@ -15,7 +15,6 @@ use crate::{
     PageResult,
     admin::{
         context::StaffContext,
-        form_problem,
         layout::{Section, page},
         undo,
     },
@@ -144,7 +143,7 @@ pub(crate) async fn submit(
     match correct(&staff_ctx, &id, &form).await {
         Ok(response) => Ok(response),
         Err(failure) => {
-            let problem = form_problem(super::at_field(failure), &staff_ctx.ctx, &form)?;
+            let problem = form.problem(&staff_ctx.ctx, super::at_field(failure))?;
             form_page(&staff_ctx, &id, Some((&form, &problem))).await
         }
     }

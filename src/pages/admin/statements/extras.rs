@@ -22,7 +22,7 @@ use super::price_fields::{self, amount_field};
 use crate::PageResult;
 use crate::admin::{
     context::StaffContext,
-    done, form_problem,
+    done,
     layout::{Section, page, sees_members},
     memberships::dates,
 };
@@ -359,7 +359,7 @@ async fn finish(
     match result {
         Ok(notice) => Ok(notice.at(&staff_ctx.ctx, &path(buyer), "")),
         Err(failure) => {
-            let problem = form_problem(failure, &staff_ctx.ctx, form)?;
+            let problem = form.problem(&staff_ctx.ctx, failure)?;
             extras_page(staff_ctx, buyer, Some((form, &problem))).await
         }
     }

@@ -18,19 +18,14 @@ use super::checks::Checks;
 use super::payers::{self, Filter};
 use super::{PATH, path_of, turnover};
 use crate::{
-    PageError, PageResult,
+    PageResult,
     admin::{
         context::AdminContext,
         imports,
         layout::{Section, page},
     },
     memberships::{lines, month_links, month_name},
-    shared::{
-        calls::{read, with_retries},
-        context::PageContext,
-        form::Form,
-        notice::Notice,
-    },
+    shared::{calls::read, context::PageContext, form::Form, notice::Notice},
 };
 
 pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
@@ -184,9 +179,7 @@ pub(crate) async fn close(
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let month: Month = month.parse().map_err(|_| Failure::NotFound("month"))?;
-    with_retries(|| ctx.service().close_month(admin, form.write(), month))
-        .await
-        .map_err(|failure| PageError::of_form(failure, ctx, &form))?;
+    form.submit(ctx, || ctx.service().close_month(admin, form.write(), month)).await?;
 
     let locale = &ctx.locale;
     let text =
@@ -206,7 +199,6 @@ pub(crate) async fn keep_names(admin_ctx: AdminContext, form: Form) -> PageResul
         ..SettingsChange::default()
     };
 
-    let call = || ctx.service().change_settings(admin, form.write(), change.clone());
-    with_retries(call).await.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
+    form.submit(ctx, || ctx.service().change_settings(admin, form.write(), change.clone())).await?;
     Ok(Notice::new(ctx.locale.t("statement-names-saved")).back(ctx, PATH))
 }

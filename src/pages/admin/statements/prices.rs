@@ -19,7 +19,7 @@ use super::price_fields::{self, amount_field};
 use crate::PageResult;
 use crate::admin::{
     context::AdminContext,
-    done, form_problem,
+    done,
     inputs::{number, require_valid},
     layout::{Section, page},
     review::{self, Heading},
@@ -383,7 +383,7 @@ async fn finish(
     match result {
         Ok(response) => Ok(response),
         Err(failure) => {
-            let problem = form_problem(failure, &admin_ctx.ctx, form)?;
+            let problem = form.problem(&admin_ctx.ctx, failure)?;
             prices_page(admin_ctx, "", Some((form, &problem))).await
         }
     }

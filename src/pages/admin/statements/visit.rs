@@ -22,7 +22,6 @@ use crate::{
     admin::{
         blocks::place,
         context::StaffContext,
-        form_problem,
         layout::{Section, page},
         today,
         undo::{self, StaffAction},
@@ -190,7 +189,7 @@ pub(crate) async fn record(
     match book_visit(&staff_ctx, &space, &form).await {
         Ok(response) => Ok(response),
         Err(failure) => {
-            let problem = form_problem(super::at_field(failure), &staff_ctx.ctx, &form)?;
+            let problem = form.problem(&staff_ctx.ctx, super::at_field(failure))?;
             visit_page(&staff_ctx, &space, &|name| form.text(name), Some(&problem)).await
         }
     }

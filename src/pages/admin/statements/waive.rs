@@ -9,12 +9,11 @@ use mesto_booking::{query::BookingDetails, values::gate};
 use mesto_service::shared::shown_booking::ListedBooking;
 
 use crate::{
-    PageError, PageResult,
+    PageResult,
     admin::{
         bookings::who,
         cancel::return_page,
         context::StaffContext,
-        form_problem,
         layout::{Section, page},
         undo,
     },
@@ -164,7 +163,7 @@ pub(crate) async fn submit(
             Ok(notice.undo(undo_path, []).at(ctx, return_page(&back), ""))
         }
         Err(failure) => {
-            let problem = form_problem(super::at_field(failure), ctx, &form)?;
+            let problem = form.problem(ctx, super::at_field(failure))?;
             confirmation_page(&staff_ctx, &id, &back, Some((&form, &problem))).await
         }
     }
@@ -178,8 +177,7 @@ pub(crate) async fn remove(
     let StaffContext { ctx, staff, .. } = &staff_ctx;
     let booking = booking_id(&id)?;
     let call = || ctx.service().remove_waiver(staff, form.write(), booking);
-    let removed =
-        with_retries(call).await.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
+    let removed = form.submit(ctx, call).await?;
 
     let notice = undo::message(&staff_ctx, "notice-waiver-removed", removed.value)?;
     Ok(notice.back(ctx, &format!("/bookings/{booking}")))

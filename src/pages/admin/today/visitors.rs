@@ -1,6 +1,6 @@
 //! The people of the Today page who have no desk: visitors, and the outsiders who attend a meeting.
 
-use axum::extract::Path;
+use axum::{extract::Path, response::Response};
 use mesto_booking::Instant;
 use mesto_booking::model::accounts::account::User;
 use mesto_service::Failure;
@@ -8,9 +8,9 @@ use mesto_service::use_cases::bookings::today::Arrival;
 
 use super::{Group, PATH, TodayView};
 use crate::{
-    PageError, PageResult,
+    PageResult,
     admin::context::StaffContext,
-    shared::{calls::with_retries, form::Form, notice::Notice},
+    shared::{context::PageContext, form::Form, notice::Notice},
     spaces::booking_id,
 };
 
@@ -94,12 +94,9 @@ pub(crate) async fn check_in(
     let StaffContext { ctx, caller, .. } = &staff_ctx;
     let id = id.parse().map_err(|_| Failure::NotFound("visitor"))?;
 
-    let arrived = with_retries(|| ctx.service().check_in_visitor(caller, form.write(), id)).await;
-    back_to_today(
-        &staff_ctx,
-        &form,
-        arrived.map(|shown| shown.value.visitor.person.name.to_string()),
-    )
+    let call = || ctx.service().check_in_visitor(caller, form.write(), id);
+    let arrived = form.submit(ctx, call).await?.value;
+    Ok(back_to_today(ctx, arrived.visitor.person.name.to_string()))
 }
 
 pub(crate) async fn check_in_attendee(
@@ -110,29 +107,14 @@ pub(crate) async fn check_in_attendee(
     let StaffContext { ctx, staff, .. } = &staff_ctx;
     let id = booking_id(&id)?;
     let number = number.parse().map_err(|_| Failure::NotFound("attendee"))?;
-    let write = form.write();
 
-    let arrived = with_retries(|| ctx.service().check_in_attendee(staff, write, id, number)).await;
-    let name = arrived.map(|shown| {
-        shown
-            .value
-            .details
-            .attendees
-            .iter()
-            .filter(|attendee| attendee.number == number)
-            .map(|attendee| attendee.person.label())
-            .collect()
-    });
-    back_to_today(&staff_ctx, &form, name)
+    let call = || ctx.service().check_in_attendee(staff, form.write(), id, number);
+    let attendees = form.submit(ctx, call).await?.value.details.attendees;
+    let arrived = attendees.iter().filter(|attendee| attendee.number == number);
+    Ok(back_to_today(ctx, arrived.map(|attendee| attendee.person.label()).collect()))
 }
 
-/// Redirects back with a notice that names who was checked in, or fails as the check-in did.
-fn back_to_today(
-    StaffContext { ctx, .. }: &StaffContext,
-    form: &Form,
-    name: Result<String, Failure>,
-) -> PageResult {
-    let name = name.map_err(|failure| PageError::of_form(failure, ctx, form))?;
-    Ok(Notice::new(ctx.locale.t_with("visitor-checked-in", &[("name", name.into())]))
-        .back(ctx, PATH))
+/// Redirects back with a notice that names who was checked in.
+fn back_to_today(ctx: &PageContext, name: String) -> Response {
+    Notice::new(ctx.locale.t_with("visitor-checked-in", &[("name", name.into())])).back(ctx, PATH)
 }

@@ -22,7 +22,6 @@ use crate::{
     PageError, PageResult,
     admin::{
         context::StaffContext,
-        form_problem,
         layout::{Section, page},
         people,
     },
@@ -158,7 +157,7 @@ pub(crate) async fn add(
             Ok(Notice::new(ctx.locale.t("today-wait-added")).at(ctx, &url, "today-waitlist"))
         }
         Err(failure) => {
-            let problem = form_problem(failure, ctx, &form)?;
+            let problem = form.problem(ctx, failure)?;
             Ok(form_page(ctx, &today, &form, Some(&problem)))
         }
     }

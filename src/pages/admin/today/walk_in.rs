@@ -16,7 +16,6 @@ use crate::{
     PageResult,
     admin::{
         context::StaffContext,
-        form_problem,
         undo::{self, StaffAction},
     },
     bookings::sheet::info_of,
@@ -140,7 +139,7 @@ pub(crate) async fn seat_walk_in(staff_ctx: StaffContext, form: Form) -> PageRes
             Ok(notice.back(ctx, &params.url()))
         }
         Err(failure) => {
-            let problem = form_problem(failure, ctx, &form)?;
+            let problem = form.problem(ctx, failure)?;
             whole_page(&staff_ctx, params, Some((&form, &problem))).await
         }
     }

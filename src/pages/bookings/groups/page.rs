@@ -14,12 +14,12 @@ use mesto_service::{Caller, Failure};
 
 use crate::bookings::messages::done_to_several;
 use crate::bookings::{status_label, terms};
-use crate::shared::calls::{read, with_retries};
+use crate::shared::calls::read;
 use crate::shared::context::PageContext;
 use crate::shared::form::Form;
 use crate::shared::layout::{NavItem, Page};
 use crate::shared::notice::Notice;
-use crate::{PageError, PageResult, bookings};
+use crate::{PageResult, bookings};
 
 /// The upcoming groups in which their organiser has no seat, and which are therefore not among
 /// their bookings.
@@ -156,10 +156,8 @@ pub(crate) async fn cancel(ctx: PageContext, Path(id): Path<String>, form: Form)
     let caller = ctx.member()?.caller;
     let id = group_id(&id)?;
     let call = || ctx.service().cancel_group(&caller, form.write(), id);
-    match with_retries(call).await {
-        Ok(cancelled) => Ok(done(&ctx, cancelled.value, "cancelled")),
-        Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
-    }
+    let cancelled = form.submit(&ctx, call).await?;
+    Ok(done(&ctx, cancelled.value, "cancelled"))
 }
 
 /// Redirects to a group's page, which says what has been done.

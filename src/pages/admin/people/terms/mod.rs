@@ -19,7 +19,6 @@ pub(super) use self::request::withdrawal_fields;
 use super::{member, membership, name, path};
 use crate::PageResult;
 use crate::admin::context::AdminContext;
-use crate::admin::form_problem;
 use crate::admin::layout::{Section, page};
 use crate::admin::review::{self, Heading};
 use crate::shared::alert::alert;
@@ -164,7 +163,7 @@ pub(super) async fn submit_action(
         Err(failure) => failure,
     };
 
-    let problem = form_problem(failure, &admin_ctx.ctx, form)?;
+    let problem = form.problem(&admin_ctx.ctx, failure)?;
     if action.has_page() {
         form_page(&admin_ctx, user, action, form, Some(&problem)).await
     } else {
