@@ -1,14 +1,13 @@
 //! A room's page: its photo, description and calendar.
 
 use axum::{
-    extract::{Path, RawQuery},
+    extract::RawQuery,
     http::{HeaderMap, HeaderValue, header},
 };
 use maud::{Markup, html};
 use mesto_api::branding::wire::{ImageVersion, image_response};
 use mesto_booking::model::spaces::layout::Desk;
 use mesto_booking::values::ids::DeskId;
-use mesto_service::Failure;
 
 use crate::{
     PageResult,
@@ -18,16 +17,13 @@ use crate::{
         calls::read,
         context::PageContext,
         layout::{NavItem, Page},
+        path::PathId,
     },
     spaces::traits,
 };
 
 pub(crate) fn path(room: DeskId) -> String {
     format!("/desks/{room}")
-}
-
-pub(crate) fn room_id(text: &str) -> Result<DeskId, Failure> {
-    text.parse().map_err(|_| Failure::NotFound("desk"))
 }
 
 /// The photo and the description, as far as the room has them.
@@ -54,11 +50,11 @@ pub(crate) fn about(ctx: &PageContext, room: &Desk) -> Markup {
 
 pub(crate) async fn show(
     ctx: PageContext,
-    Path(id): Path<String>,
+    id: PathId<DeskId>,
     RawQuery(query): RawQuery,
 ) -> PageResult {
     let ctx = &ctx;
-    let id = room_id(&id)?;
+    let id = id.parse()?;
     let query = &query.unwrap_or_default();
     let found = read(|consistency| ctx.service().room(ctx.viewer(), consistency, id)).await;
     let room = found.map_err(|failure| ctx.unless_unknown(failure))?.indexed.value;
@@ -112,11 +108,11 @@ pub(crate) async fn show(
 
 pub(crate) async fn photo(
     ctx: PageContext,
-    Path(id): Path<String>,
+    id: PathId<DeskId>,
     RawQuery(query): RawQuery,
     headers: HeaderMap,
 ) -> PageResult {
-    let id = room_id(&id)?;
+    let id = id.parse()?;
     let image = read(|consistency| ctx.service().room_photo(ctx.viewer(), consistency, id)).await?;
     let mut response = image_response(
         image.indexed,

@@ -4,7 +4,6 @@
 //! form that created them. No URL or other page ever contains one. Only the key is shown again,
 //! after a confirmation with a wrong code.
 
-use axum::extract::Path;
 use maud::{Markup, PreEscaped, html};
 use mesto_api::{
     accounts::wire::credentials::{NewTokenBody, ScopeBody, TotpBody},
@@ -12,6 +11,7 @@ use mesto_api::{
     problem::{Code, Problem},
 };
 use mesto_booking::model::accounts::token::ApiToken;
+use mesto_booking::values::ids::ApiTokenId;
 use mesto_booking::values::text::TimeZoneName;
 use mesto_service::Failure;
 use mesto_service::use_cases::accounts::second_factor::NewFactor;
@@ -27,6 +27,7 @@ use crate::{
         field::Field,
         form::Form,
         layout::{NavItem, Page, redirect},
+        path::PathId,
     },
 };
 
@@ -323,11 +324,11 @@ pub(crate) async fn make_token(ctx: PageContext, form: Form) -> PageResult {
 /// Revokes an API token.
 pub(crate) async fn revoke_token(
     ctx: PageContext,
-    Path(id): Path<String>,
+    id: PathId<ApiTokenId>,
     form: Form,
 ) -> PageResult {
     let caller = ctx.member()?.caller;
-    let id = id.parse().map_err(|_| Failure::NotFound("token"))?;
+    let id = id.parse()?;
     form.submit(&ctx, || ctx.service().delete_api_token(&caller, form.write(), id)).await?;
     Ok(redirect("/profile/security", Vec::new()))
 }

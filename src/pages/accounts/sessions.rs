@@ -4,10 +4,10 @@
 
 use std::cmp::Reverse;
 
-use axum::extract::Path;
 use maud::{Markup, html};
 use mesto_booking::Instant;
 use mesto_booking::model::accounts::account::Session;
+use mesto_booking::values::ids::SessionId;
 use mesto_booking::values::text::TimeZoneName;
 use mesto_service::Failure;
 use mesto_service::use_cases::accounts::sessions::Sessions;
@@ -17,7 +17,7 @@ use crate::{
     PageError, PageResult,
     shared::{
         calls::with_retries, context::PageContext, dates, form::Form, layout::redirect,
-        locale::Locale, notice::Notice,
+        locale::Locale, notice::Notice, path::PathId,
     },
 };
 
@@ -108,9 +108,9 @@ fn time(locale: &Locale, at: Instant) -> String {
 }
 
 /// Closes one session of the user's.
-pub(crate) async fn close(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
+pub(crate) async fn close(ctx: PageContext, id: PathId<SessionId>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
-    let id = id.parse().map_err(|_| Failure::NotFound("session"))?;
+    let id = id.parse()?;
 
     match with_retries(|| ctx.service().close_session(&caller, form.write(), id)).await {
         // A session that has ended since the page was shown is what the user asked for.

@@ -2,10 +2,11 @@
 //!
 //! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
-use axum::extract::{Path, RawQuery};
+use axum::extract::RawQuery;
 use maud::{Markup, html};
 use mesto_api::{bookings::wire::info::CancelRequest, problem::Problem};
 use mesto_booking::model::bookings::booking::BookingStatus;
+use mesto_booking::values::ids::BookingId;
 use mesto_service::shared::shown_booking::ListedBooking;
 
 use super::{
@@ -24,8 +25,8 @@ use crate::{
         field::Field,
         form::Form,
         links,
+        path::PathId,
     },
-    spaces::booking_id,
 };
 
 /// The link to the page, which leads `back` afterwards.
@@ -43,22 +44,21 @@ pub(super) fn link(ctx: &PageContext, listed: &ListedBooking, back: &str) -> Mar
 
 pub(crate) async fn ask(
     staff_ctx: StaffContext,
-    Path(id): Path<String>,
+    id: PathId<BookingId>,
     RawQuery(query): RawQuery,
 ) -> PageResult {
     let back = links::parameter(&query.unwrap_or_default(), "back");
-    confirmation_page(&staff_ctx, &id, &back.unwrap_or_default(), None).await
+    confirmation_page(&staff_ctx, id.parse()?, &back.unwrap_or_default(), None).await
 }
 
 async fn confirmation_page(
     staff_ctx: &StaffContext,
-    id: &str,
+    id: BookingId,
     back: &str,
     sent: Option<(&Form, &Problem)>,
 ) -> PageResult {
     let StaffContext { ctx, caller, staff, .. } = staff_ctx;
     let service = ctx.service();
-    let id = booking_id(id)?;
     let read = read(|consistency| service.booking(caller, consistency, id)).await?;
     let shown = read.indexed.value;
     let user = service.whose(caller, &shown.details.booking)?;
@@ -110,11 +110,11 @@ async fn confirmation_page(
 
 pub(crate) async fn submit(
     staff_ctx: StaffContext,
-    Path(id): Path<String>,
+    id: PathId<BookingId>,
     form: Form,
 ) -> PageResult {
     let StaffContext { ctx, caller, .. } = &staff_ctx;
-    let booking = booking_id(&id)?;
+    let booking = id.parse()?;
 
     let cancelled = async {
         let reason = CancelRequest { reason: form.optional("reason") }.parse()?;
@@ -131,7 +131,7 @@ pub(crate) async fn submit(
         }
         Err(failure) => {
             let problem = form.problem(ctx, failure)?;
-            confirmation_page(&staff_ctx, &id, &back, Some((&form, &problem))).await
+            confirmation_page(&staff_ctx, booking, &back, Some((&form, &problem))).await
         }
     }
 }

@@ -44,7 +44,7 @@ use crate::{
     branding::hall_image_url,
     shared::{
         calls::read, context::PageContext, csrf::check_script_request, errors,
-        field_errors::wording, form::Form, layout::redirect, links::encoded,
+        field_errors::wording, form::Form, layout::redirect, links::encoded, path::parse_id,
     },
     spaces::traits,
 };
@@ -274,7 +274,7 @@ pub(crate) async fn switch(
     form: Form,
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
-    let desk: DeskId = desk.parse().map_err(|_| Failure::NotFound("desk"))?;
+    let desk: DeskId = parse_id(&desk)?;
     let active = form.text("active") == "yes";
 
     let to = format!("{}#desks", hall_path(&space, &hall));

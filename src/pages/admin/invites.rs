@@ -7,7 +7,7 @@
 
 mod addresses;
 
-use axum::extract::{Path, RawQuery};
+use axum::extract::RawQuery;
 use maud::{Markup, html};
 use mesto_api::problem::{Code, Problem};
 use mesto_booking::Instant;
@@ -17,10 +17,10 @@ use mesto_booking::model::spaces::layout::Space;
 use mesto_booking::values::gate;
 use mesto_booking::values::ids::InviteId;
 use mesto_booking::values::text::TimeZoneName;
+use mesto_service::Consistency;
 use mesto_service::shared::collation::sort_by_name;
 use mesto_service::shared::limits::INVITE_DAYS_DEFAULT;
 use mesto_service::use_cases::accounts::sessions::Secret;
-use mesto_service::{Consistency, Failure};
 
 use self::addresses::Invited;
 use super::{
@@ -39,6 +39,7 @@ use crate::{
         field::Field,
         form::Form,
         links,
+        path::PathId,
     },
 };
 
@@ -301,11 +302,11 @@ pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
 /// Revokes an invitation.
 pub(crate) async fn remove(
     admin_ctx: AdminContext,
-    Path(invite): Path<String>,
+    invite: PathId<InviteId>,
     form: Form,
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
-    let id: InviteId = invite.parse().map_err(|_| Failure::NotFound("invitation"))?;
+    let id = invite.parse()?;
 
     form.submit(ctx, || ctx.service().delete_invite(admin, form.write(), id)).await?;
 

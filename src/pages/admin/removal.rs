@@ -31,6 +31,7 @@ use crate::{
         field::Field,
         form::Form,
         links::encoded,
+        path::parse_id,
     },
 };
 
@@ -45,9 +46,7 @@ pub(crate) struct PathParams {
 impl PathParams {
     fn target(&self) -> Result<TargetName<'_>, Failure> {
         Ok(match (&self.hall, &self.desk) {
-            (_, Some(desk)) => {
-                TargetName::Desk(desk.parse().map_err(|_| Failure::NotFound("desk"))?)
-            }
+            (_, Some(desk)) => TargetName::Desk(parse_id(desk)?),
             (Some(hall), None) => TargetName::Hall(&self.space, hall),
             (None, None) => TargetName::Space(&self.space),
         })

@@ -1,6 +1,6 @@
 //! The messages after staff have acted on a booking, and the Undo that they offer.
 
-use axum::extract::Path;
+use mesto_booking::values::ids::BookingId;
 use mesto_service::Failure;
 use mesto_service::shared::shown_booking::{ListedBooking, ShownBooking};
 
@@ -11,8 +11,8 @@ use crate::{
         calls::{read, with_retries},
         form::Form,
         notice::Notice,
+        path::PathId,
     },
-    spaces::booking_id,
 };
 
 /// An action on a booking.
@@ -79,12 +79,12 @@ pub(super) fn summary(
 /// Reverses the action that the form names.
 pub(super) async fn submit(
     staff_ctx: StaffContext,
-    Path(id): Path<String>,
+    id: PathId<BookingId>,
     form: Form,
 ) -> PageResult {
     let StaffContext { ctx, caller, .. } = &staff_ctx;
     let service = ctx.service();
-    let id = booking_id(&id)?;
+    let id = id.parse()?;
     let write = form.write();
     let action = StaffAction::ALL
         .into_iter()

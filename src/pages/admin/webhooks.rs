@@ -39,6 +39,7 @@ use crate::{
         field::Field,
         form::Form,
         layout::icon,
+        path::{PathId, parse_id},
     },
 };
 
@@ -308,13 +309,9 @@ async fn page_with_secret(admin_ctx: &AdminContext, made: &(Webhook, SigningSecr
     webhook_page(admin_ctx, hook.id, FormResult::secret(&secret)).await
 }
 
-fn id_of(text: &str) -> Result<WebhookId, Failure> {
-    text.parse().map_err(|_| Failure::NotFound("webhook"))
-}
-
 /// A webhook's page: its health, its settings and its actions.
-pub(crate) async fn show(admin_ctx: AdminContext, Path(hook): Path<String>) -> PageResult {
-    webhook_page(&admin_ctx, id_of(&hook)?, FormResult::default()).await
+pub(crate) async fn show(admin_ctx: AdminContext, hook: PathId<WebhookId>) -> PageResult {
+    webhook_page(&admin_ctx, hook.parse()?, FormResult::default()).await
 }
 
 async fn webhook_page(
@@ -520,10 +517,10 @@ async fn result_page<T>(
 /// Changes a webhook, if it still has the version that the form showed.
 pub(crate) async fn change(
     admin_ctx: AdminContext,
-    Path(hook): Path<String>,
+    hook: PathId<WebhookId>,
     form: Form,
 ) -> PageResult {
-    let id = id_of(&hook)?;
+    let id = hook.parse()?;
     let patch = WebhookPatch {
         url: Some(form.text("url").trim().to_owned()),
         events: Some(events_of(&form)),
@@ -551,11 +548,11 @@ async fn apply(
 /// Gives a webhook a new secret, and shows it.
 pub(crate) async fn rotate(
     admin_ctx: AdminContext,
-    Path(hook): Path<String>,
+    hook: PathId<WebhookId>,
     form: Form,
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
-    let id = id_of(&hook)?;
+    let id = hook.parse()?;
 
     let rotated = async {
         let mut wrong = Vec::new();
@@ -577,11 +574,11 @@ pub(crate) async fn rotate(
 /// Replays a webhook from a log index.
 pub(crate) async fn replay(
     admin_ctx: AdminContext,
-    Path(hook): Path<String>,
+    hook: PathId<WebhookId>,
     form: Form,
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
-    let id = id_of(&hook)?;
+    let id = hook.parse()?;
 
     let replayed = async {
         let mut wrong = Vec::new();
@@ -605,7 +602,7 @@ pub(crate) async fn decide(
     form: Form,
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
-    let id = id_of(&hook)?;
+    let id = parse_id(&hook)?;
     let service = ctx.service();
     let write = form.write();
 

@@ -1,9 +1,9 @@
 //! The page of one booking.
 
-use axum::extract::Path;
 use maud::{Markup, html};
 use mesto_booking::model::accounts::account::User;
 use mesto_booking::model::bookings::booking::{Booking, BookingStatus};
+use mesto_booking::values::ids::BookingId;
 use mesto_service::use_cases::bookings::my_bookings::BookingWithPlace;
 use mesto_service::use_cases::spaces::day::{Day, WhichDay};
 use mesto_service::{Caller, Consistency, Failure};
@@ -23,13 +23,14 @@ use crate::{
         context::PageContext,
         dates,
         layout::{NavItem, Page, icon},
+        path::PathId,
     },
-    spaces::{DayParams, TimeRange, booking_id, traits},
+    spaces::{DayParams, TimeRange, traits},
 };
 
-pub(crate) async fn show(ctx: PageContext, Path(id): Path<String>) -> PageResult {
+pub(crate) async fn show(ctx: PageContext, id: PathId<BookingId>) -> PageResult {
     let caller = ctx.member()?.caller;
-    let id = booking_id(&id)?;
+    let id = id.parse()?;
     let read = match read(|consistency| ctx.service().booking_with_place(&caller, consistency, id))
         .await
     {

@@ -2,10 +2,7 @@
 //!
 //! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
-use axum::{
-    extract::{Path, RawQuery},
-    response::Response,
-};
+use axum::{extract::RawQuery, response::Response};
 use maud::{Markup, html};
 use mesto_api::{
     bookings::wire::check_in::DeskCheckInRequest,
@@ -13,7 +10,7 @@ use mesto_api::{
 };
 use mesto_booking::model::bookings::booking::Booking;
 use mesto_booking::model::spaces::layout::{Desk, Space};
-use mesto_booking::values::ids::DeskId;
+use mesto_booking::values::ids::{BookingId, DeskId};
 use mesto_booking::values::instant::HOUR_MS;
 use mesto_booking::values::text::TimeZoneName;
 use mesto_booking::{Instant, Interval};
@@ -37,17 +34,17 @@ use crate::{
         layout::{NavItem, Page, icon},
         links,
         notice::Notice,
+        path::PathId,
     },
-    spaces::booking_id,
 };
 
 /// For how long a free desk is offered at first.
 const OFFERED_MS: u64 = 4 * HOUR_MS;
 
 /// Checks in to a booking. One that has been released gets its desk back, if that is still free.
-pub(crate) async fn to_booking(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
+pub(crate) async fn to_booking(ctx: PageContext, id: PathId<BookingId>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
-    let id = booking_id(&id)?;
+    let id = id.parse()?;
     let call = || ctx.service().check_in(&caller, form.write(), id);
     match with_retries(call).await {
         Ok(shown) => Ok(done(&ctx, &shown.value.details.booking, "here", false)),
@@ -77,12 +74,12 @@ enum ScanOffer<'a> {
 /// and books the desk if it is free.
 pub(crate) async fn at_desk(
     ctx: PageContext,
-    Path(desk): Path<String>,
+    desk: PathId<DeskId>,
     RawQuery(query): RawQuery,
 ) -> PageResult {
     ctx.member()?;
     let code = links::parameter(&query.unwrap_or_default(), "code").unwrap_or_default();
-    desk_page(&ctx, desk_id(&desk)?, &code, None).await
+    desk_page(&ctx, desk.parse()?, &code, None).await
 }
 
 async fn desk_page(
@@ -236,9 +233,9 @@ fn until(
 }
 
 /// Checks in by the code of a desk.
-pub(crate) async fn by_code(ctx: PageContext, Path(desk): Path<String>, form: Form) -> PageResult {
+pub(crate) async fn by_code(ctx: PageContext, desk: PathId<DeskId>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
-    let desk = desk_id(&desk)?;
+    let desk = desk.parse()?;
     let request = DeskCheckInRequest {
         code: form.text("code"),
         ends_at: form.optional("ends_at"),
@@ -285,8 +282,4 @@ fn scan_problem(failure: Failure) -> Problem {
 fn walked_in(ctx: &PageContext, booking: &Booking) -> Response {
     let notice = Notice::new(ctx.locale.t("done-walked-in")).named("here");
     undo::offer(ctx, notice, booking).at(ctx, &format!("/bookings/{}", booking.id), "")
-}
-
-fn desk_id(text: &str) -> Result<DeskId, Failure> {
-    text.parse().map_err(|_| Failure::NotFound("desk"))
 }

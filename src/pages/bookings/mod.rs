@@ -20,7 +20,6 @@ pub(crate) mod title;
 pub(crate) mod undo;
 pub(crate) mod waitlist;
 
-use axum::extract::Path;
 use maud::{Markup, html};
 use mesto_booking::Instant;
 use mesto_booking::model::accounts::account::User;
@@ -47,8 +46,9 @@ use crate::{
         form::Form,
         layout::{icon, redirect},
         links,
+        path::PathId,
     },
-    spaces::{TimeRange, another_desk, booking_id},
+    spaces::{TimeRange, another_desk},
 };
 
 /// Whether a booking belongs to another user whose bookings the viewer manages.
@@ -135,9 +135,9 @@ pub(super) fn status_label(ctx: &PageContext, placed: &BookingWithPlace, now: In
     })
 }
 
-pub(super) async fn cancel(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
+pub(super) async fn cancel(ctx: PageContext, id: PathId<BookingId>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
-    let id = booking_id(&id)?;
+    let id = id.parse()?;
     let version = form.text("version").parse().ok();
     let call = || ctx.service().cancel(&caller, form.write(), id, version, None);
     match with_timed_retries(call).await {
@@ -147,9 +147,9 @@ pub(super) async fn cancel(ctx: PageContext, Path(id): Path<String>, form: Form)
 }
 
 /// Restores a cancelled booking, if its desk is still available.
-pub(super) async fn undo(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
+pub(super) async fn undo(ctx: PageContext, id: PathId<BookingId>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
-    let id = booking_id(&id)?;
+    let id = id.parse()?;
     let details = ctx.service().booking(&caller, Default::default(), id).await?.value.details;
     let booking = &details.booking;
 
@@ -175,9 +175,9 @@ pub(super) async fn undo(ctx: PageContext, Path(id): Path<String>, form: Form) -
 
 /// Redirects to the plan of a booking's day and time, to choose where to move it. A room is chosen
 /// on the sheet.
-pub(super) async fn find_new_place(ctx: PageContext, Path(id): Path<String>) -> PageResult {
+pub(super) async fn find_new_place(ctx: PageContext, id: PathId<BookingId>) -> PageResult {
     let caller = ctx.member()?.caller;
-    let id = booking_id(&id)?;
+    let id = id.parse()?;
     let read =
         read(|consistency| ctx.service().booking_with_place(&caller, consistency, id)).await?;
     let placed = &read.indexed.value;

@@ -2,12 +2,11 @@
 //!
 //! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
-use axum::extract::Path;
 use maud::{Markup, html};
 use mesto_booking::model::bookings::booking::Booking;
 use mesto_booking::query::BookingDetails;
 use mesto_booking::values::gate;
-use mesto_booking::values::ids::DeskId;
+use mesto_booking::values::ids::{BookingId, DeskId};
 use mesto_booking::{Instant, Refusal};
 use mesto_service::use_cases::bookings::my_bookings::BookingWithPlace;
 use mesto_service::use_cases::bookings::running::EarlyEnd;
@@ -17,9 +16,8 @@ use crate::{
     PageError, PageResult,
     shared::{
         calls::with_timed_retries, context::PageContext, dates, form::Form, layout::icon, links,
-        notice::Notice,
+        notice::Notice, path::PathId,
     },
-    spaces::booking_id,
 };
 
 fn awaits_check_in(booking: &Booking) -> bool {
@@ -193,9 +191,9 @@ pub(super) fn kept_start(placed: &BookingWithPlace, desk: DeskId, picked: Instan
 }
 
 /// Ends a running booking at once.
-pub(crate) async fn end(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
+pub(crate) async fn end(ctx: PageContext, id: PathId<BookingId>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
-    let id = booking_id(&id)?;
+    let id = id.parse()?;
     let service = ctx.service();
 
     // Staff go back to their list, and everybody else to the booking.

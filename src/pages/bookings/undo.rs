@@ -2,17 +2,17 @@
 //!
 //! The `data-*` attributes are for the scripts in `assets/`, such as `app.js` and `send.js`.
 
-use axum::extract::Path;
 use maud::{Markup, html};
 use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::values::ids::index_of;
+use mesto_booking::values::ids::{BookingId, index_of};
 use mesto_booking::{Instant, Refusal};
 use mesto_service::Failure;
 
 use crate::{
     PageError, PageResult,
-    shared::{calls::with_retries, context::PageContext, errors, form::Form, notice::Notice},
-    spaces::booking_id,
+    shared::{
+        calls::with_retries, context::PageContext, errors, form::Form, notice::Notice, path::PathId,
+    },
 };
 
 fn path(booking: &Booking) -> String {
@@ -86,9 +86,9 @@ pub(super) fn move_deadline(ctx: &PageContext, booking: &Booking) -> Option<Inst
     ctx.service().move_undo_deadline(ctx.caller()?, booking)
 }
 
-pub(crate) async fn move_back(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
+pub(crate) async fn move_back(ctx: PageContext, id: PathId<BookingId>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
-    let id = booking_id(&id)?;
+    let id = id.parse()?;
 
     let notice = match with_retries(|| ctx.service().undo_move(&caller, form.write(), id)).await {
         Ok(_) => Notice::new(ctx.locale.t("undo-move-done")),
@@ -133,9 +133,9 @@ pub(super) fn offer_restoring(ctx: &PageContext, notice: Notice, booking: &Booki
     }
 }
 
-pub(crate) async fn submit(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
+pub(crate) async fn submit(ctx: PageContext, id: PathId<BookingId>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
-    let id = booking_id(&id)?;
+    let id = id.parse()?;
     let write = form.write();
 
     let notice = match with_retries(|| ctx.service().undo_own_booking(&caller, write, id)).await {

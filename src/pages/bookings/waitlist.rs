@@ -35,6 +35,7 @@ use crate::{
         layout::{NavItem, Page, icon},
         links,
         notice::Notice,
+        path::PathId,
     },
     spaces::{SelectedTime, another_desk, feature_name, features, when},
 };
@@ -403,9 +404,9 @@ pub(crate) fn leave_form(ctx: &PageContext, wait: WaitId, label: &str) -> Markup
 }
 
 /// Leaves the waitlist.
-pub(crate) async fn leave(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
+pub(crate) async fn leave(ctx: PageContext, id: PathId<WaitId>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
-    let id = wait_id(&id)?;
+    let id = id.parse()?;
     let call = || ctx.service().leave_waitlist(&caller, form.write(), id);
     match with_retries(call).await {
         Ok(_) => Ok(Notice::new(ctx.locale.t("done-left")).named("left").at(&ctx, PATH, "")),
@@ -417,9 +418,9 @@ pub(crate) async fn leave(ctx: PageContext, Path(id): Path<String>, form: Form) 
 }
 
 /// Confirms a hold.
-pub(crate) async fn confirm(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
+pub(crate) async fn confirm(ctx: PageContext, id: PathId<WaitId>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
-    let id = wait_id(&id)?;
+    let id = id.parse()?;
 
     let call = || ctx.service().confirm_hold(&caller, form.write(), id);
     match with_retries(call).await {
@@ -429,8 +430,4 @@ pub(crate) async fn confirm(ctx: PageContext, Path(id): Path<String>, form: Form
         }
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
     }
-}
-
-fn wait_id(text: &str) -> Result<WaitId, Failure> {
-    text.parse().map_err(|_| Failure::NotFound("waitlist entry"))
 }

@@ -33,8 +33,8 @@ use crate::{
         layout::redirect,
         locale::Locale,
         notice::Notice,
+        path::parse_id,
     },
-    spaces::booking_id,
 };
 
 pub(crate) const UNDO_PATH: &str = "/undo-days";
@@ -253,7 +253,7 @@ pub(crate) async fn undo(ctx: PageContext, form: Form) -> PageResult {
 
     let mut kept = Vec::new();
     for text in form.all(BOOKING).iter().take(MAX_DAYS) {
-        let id = booking_id(text)?;
+        let id = parse_id(text)?;
         let write = write_for(&form, text);
         match with_retries(|| service.undo_own_booking(&caller, &write, id)).await {
             Ok(_) => {}

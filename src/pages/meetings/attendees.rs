@@ -2,7 +2,6 @@
 //!
 //! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
-use axum::extract::Path;
 use maud::{Markup, html};
 use mesto_booking::Instant;
 use mesto_booking::model::bookings::booking::{Booking, BookingStatus};
@@ -10,7 +9,7 @@ use mesto_booking::model::meetings::attendee::{Attendee, Response};
 use mesto_booking::model::meetings::invitation::Meeting;
 use mesto_booking::query::{BookingDetails, MAX_ATTENDED};
 use mesto_booking::values::gate;
-use mesto_booking::values::ids::{DeskId, SeriesId};
+use mesto_booking::values::ids::{BookingId, DeskId, SeriesId};
 use mesto_service::Failure;
 use mesto_service::use_cases::bookings::history::Listing;
 use mesto_service::use_cases::meetings::attendees::Invitation;
@@ -18,8 +17,7 @@ use mesto_service::use_cases::meetings::attendees::Invitation;
 use super::people_list::Chip;
 use crate::{
     PageResult,
-    shared::{calls::read, context::PageContext, form::Form, notice::Notice},
-    spaces::booking_id,
+    shared::{calls::read, context::PageContext, form::Form, notice::Notice, path::PathId},
 };
 
 /// The attendees of a booking, for its organiser and staff.
@@ -154,18 +152,23 @@ pub(super) fn reply_button(
     }
 }
 
-pub(crate) async fn accept(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
+pub(crate) async fn accept(ctx: PageContext, id: PathId<BookingId>, form: Form) -> PageResult {
     respond(&ctx, &id, &form, Response::Accepted).await
 }
 
-pub(crate) async fn decline(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
+pub(crate) async fn decline(ctx: PageContext, id: PathId<BookingId>, form: Form) -> PageResult {
     respond(&ctx, &id, &form, Response::Declined).await
 }
 
 /// Replies for one booking, or for the series that the form names.
-async fn respond(ctx: &PageContext, id: &str, form: &Form, response: Response) -> PageResult {
+async fn respond(
+    ctx: &PageContext,
+    id: &PathId<BookingId>,
+    form: &Form,
+    response: Response,
+) -> PageResult {
     let caller = ctx.member()?.caller;
-    let id = booking_id(id)?;
+    let id = id.parse()?;
 
     let meeting = form.text("series").parse().map_or(Meeting::Booking(id), Meeting::Series);
     form.submit(ctx, || ctx.service().respond(&caller, form.write(), meeting, response)).await?;

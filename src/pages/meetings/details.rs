@@ -3,20 +3,19 @@
 //!
 //! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
-use axum::{extract::Path, http::header, response::IntoResponse};
+use axum::{http::header, response::IntoResponse};
 use maud::{Markup, html};
 use mesto_booking::model::bookings::booking::Booking;
 use mesto_booking::model::meetings::question::{Answer, Question};
 use mesto_booking::model::spaces::layout::DeskKind;
 use mesto_booking::query::BookingDetails;
-use mesto_booking::values::ids::DeskId;
+use mesto_booking::values::ids::{BookingId, DeskId};
 use mesto_service::shared::confirmation::GivenAnswers;
 
 use super::{attendees, linked_text, questions};
 use crate::{
     PageResult,
-    shared::{calls::read, context::PageContext, form::Form, links},
-    spaces::booking_id,
+    shared::{calls::read, context::PageContext, form::Form, links, path::PathId},
 };
 
 /// The questions and the approval that a desk requires of the visitor.
@@ -139,9 +138,9 @@ pub(crate) fn facts(ctx: &PageContext, details: &BookingDetails) -> Markup {
 }
 
 /// Serves a booking as an iCalendar file, for the link "Add to calendar".
-pub(crate) async fn calendar_file(ctx: PageContext, Path(id): Path<String>) -> PageResult {
+pub(crate) async fn calendar_file(ctx: PageContext, id: PathId<BookingId>) -> PageResult {
     let caller = ctx.member()?.caller;
-    let id = booking_id(&id)?;
+    let id = id.parse()?;
 
     let calendar = read(|consistency| ctx.service().calendar_of_booking(&caller, consistency, id))
         .await?

@@ -1,6 +1,5 @@
 //! Subscribing to a room's busy times from a calendar app.
 
-use axum::extract::Path;
 use maud::{Markup, html};
 use mesto_api::bookings::wire::feeds::FeedBody;
 use mesto_booking::values::{gate, ids::DeskId};
@@ -15,15 +14,12 @@ use crate::{
         form::Form,
         layout::{NavItem, Page},
         notice::Notice,
+        path::PathId,
     },
 };
 
 fn path(desk: DeskId) -> String {
     format!("/desks/{desk}/calendar")
-}
-
-fn desk_id(text: &str) -> Result<DeskId, Failure> {
-    text.parse().map_err(|_| Failure::NotFound("desk"))
 }
 
 pub(crate) fn link(ctx: &PageContext, desk: DeskId) -> Markup {
@@ -45,8 +41,8 @@ pub(crate) async fn list(ctx: &PageContext) -> Result<Markup, Failure> {
     } } })
 }
 
-pub(crate) async fn show(ctx: PageContext, Path(desk): Path<String>) -> PageResult {
-    page(&ctx, desk_id(&desk)?, None).await
+pub(crate) async fn show(ctx: PageContext, desk: PathId<DeskId>) -> PageResult {
+    page(&ctx, desk.parse()?, None).await
 }
 
 /// Renders the page. `address` is that of a new link, which is shown once.
@@ -89,9 +85,9 @@ async fn page(ctx: &PageContext, id: DeskId, address: Option<&str>) -> PageResul
     Ok(Page::new(locale.t("calendar"), NavItem::Bookings, main).once(address.is_some()).show(ctx))
 }
 
-pub(crate) async fn open(ctx: PageContext, Path(desk): Path<String>, form: Form) -> PageResult {
+pub(crate) async fn open(ctx: PageContext, desk: PathId<DeskId>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
-    let desk = desk_id(&desk)?;
+    let desk = desk.parse()?;
 
     let call = || ctx.service().open_room_feed(&caller, form.write(), desk);
     let feed = form.submit(&ctx, call).await?.value;
@@ -100,9 +96,9 @@ pub(crate) async fn open(ctx: PageContext, Path(desk): Path<String>, form: Form)
     page(&ctx, desk, Some(&address)).await
 }
 
-pub(crate) async fn close(ctx: PageContext, Path(desk): Path<String>, form: Form) -> PageResult {
+pub(crate) async fn close(ctx: PageContext, desk: PathId<DeskId>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
-    let desk = desk_id(&desk)?;
+    let desk = desk.parse()?;
 
     form.submit(&ctx, || ctx.service().close_room_feed(&caller, form.write(), desk)).await?;
     Ok(Notice::new(ctx.locale.t("room-feed-closed")).at(&ctx, &path(desk), ""))

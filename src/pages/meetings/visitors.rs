@@ -12,6 +12,7 @@ use mesto_booking::model::meetings::visitor::Visitor;
 use mesto_booking::model::spaces::layout::Space;
 use mesto_booking::model::spaces::rules::MAX_DAYS_AHEAD;
 use mesto_booking::values::calendar::LocalDate;
+use mesto_booking::values::ids::VisitorId;
 use mesto_booking::values::text::TimeZoneName;
 use mesto_service::Failure;
 use mesto_service::shared::schedule::at_clock;
@@ -28,6 +29,7 @@ use crate::{
         layout::{NavItem, Page},
         links,
         notice::Notice,
+        path::PathId,
         picker::{self, Picker},
     },
 };
@@ -211,9 +213,9 @@ pub(crate) async fn create(ctx: PageContext, Path(name): Path<String>, form: For
     page(&ctx, &space, Some((&form, &problem))).await
 }
 
-pub(crate) async fn remove(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
+pub(crate) async fn remove(ctx: PageContext, id: PathId<VisitorId>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
-    let id = id.parse().map_err(|_| Failure::NotFound("visitor"))?;
+    let id = id.parse()?;
 
     form.submit(&ctx, || ctx.service().remove_visitor(&caller, form.write(), id)).await?;
     Ok(Notice::new(ctx.locale.t("visitor-removed")).back(&ctx, "/bookings"))

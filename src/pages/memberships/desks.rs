@@ -2,7 +2,6 @@
 //!
 //! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
-use axum::extract::Path;
 use maud::{Markup, html};
 use mesto_api::{
     memberships::wire::assignment::ReleaseRequest,
@@ -18,7 +17,7 @@ use crate::{
     PageError, PageResult,
     shared::{
         alert::alert, calls::with_retries, context::PageContext, dates, field::Field, form::Form,
-        locale::Locale, notice::Notice,
+        locale::Locale, notice::Notice, path::PathId,
     },
 };
 
@@ -144,7 +143,7 @@ fn release_row(ctx: &PageContext, own: &AssignedDesk, release: Interval) -> Mark
     }
 }
 
-pub(crate) async fn release(ctx: PageContext, Path(desk): Path<String>, form: Form) -> PageResult {
+pub(crate) async fn release(ctx: PageContext, desk: PathId<DeskId>, form: Form) -> PageResult {
     // The form's second button takes the same days back.
     let action = match form.optional("take_back") {
         Some(_) => ReleaseAction::TakeBack,
@@ -153,17 +152,18 @@ pub(crate) async fn release(ctx: PageContext, Path(desk): Path<String>, form: Fo
     change(&ctx, &desk, &form, action).await
 }
 
-pub(crate) async fn take_back(
-    ctx: PageContext,
-    Path(desk): Path<String>,
-    form: Form,
-) -> PageResult {
+pub(crate) async fn take_back(ctx: PageContext, desk: PathId<DeskId>, form: Form) -> PageResult {
     change(&ctx, &desk, &form, ReleaseAction::TakeBack).await
 }
 
-async fn change(ctx: &PageContext, desk: &str, form: &Form, action: ReleaseAction) -> PageResult {
+async fn change(
+    ctx: &PageContext,
+    desk: &PathId<DeskId>,
+    form: &Form,
+    action: ReleaseAction,
+) -> PageResult {
     let caller = ctx.member()?.caller;
-    let desk: DeskId = desk.parse().map_err(|_| Failure::NotFound("desk"))?;
+    let desk = desk.parse()?;
     let request = ReleaseRequest { from: form.text("from"), until: form.text("until") };
 
     let changed = async {

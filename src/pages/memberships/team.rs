@@ -31,6 +31,7 @@ use crate::{
         layout::{NavItem, Page},
         links,
         notice::Notice,
+        path::PathId,
         table::pager,
     },
 };
@@ -304,10 +305,6 @@ async fn finish(ctx: &PageContext, form: &Form, result: Result<String, Failure>)
     }
 }
 
-fn invitation_id(id: &str) -> Result<TeamInvitationId, Failure> {
-    id.parse().map_err(|_| Failure::NotFound("invitation"))
-}
-
 pub(crate) async fn invite(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
 
@@ -320,10 +317,14 @@ pub(crate) async fn invite(ctx: PageContext, form: Form) -> PageResult {
     finish(&ctx, &form, invited.await).await
 }
 
-pub(crate) async fn accept(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
+pub(crate) async fn accept(
+    ctx: PageContext,
+    id: PathId<TeamInvitationId>,
+    form: Form,
+) -> PageResult {
     let caller = ctx.member()?.caller;
     let write = form.write();
-    let id = invitation_id(&id)?;
+    let id = id.parse()?;
 
     let accepted = with_retries(|| ctx.service().accept_team_invitation(&caller, write, id)).await;
     let text = accepted.map(|user| {
@@ -334,12 +335,12 @@ pub(crate) async fn accept(ctx: PageContext, Path(id): Path<String>, form: Form)
 
 pub(crate) async fn delete_invitation(
     ctx: PageContext,
-    Path(id): Path<String>,
+    id: PathId<TeamInvitationId>,
     form: Form,
 ) -> PageResult {
     let caller = ctx.member()?.caller;
     let write = form.write();
-    let id = invitation_id(&id)?;
+    let id = id.parse()?;
 
     let deleted = with_retries(|| ctx.service().delete_team_invitation(&caller, write, id)).await;
     finish(&ctx, &form, deleted.map(|_| ctx.locale.t("team-invitation-gone"))).await

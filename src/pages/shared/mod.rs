@@ -26,6 +26,7 @@ pub mod locale;
 mod money;
 pub(crate) mod notice;
 pub(crate) mod offline;
+pub(crate) mod path;
 pub(crate) mod picker;
 pub(crate) mod preferences;
 pub(crate) mod route_table;

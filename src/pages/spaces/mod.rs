@@ -46,12 +46,11 @@ pub(super) use self::view::DayView;
 pub(super) use self::when::{SelectedTime, another_desk, when};
 use mesto_booking::model::spaces::layout::Hall;
 use mesto_booking::query::MAX_PAGE_ITEMS;
-use mesto_booking::values::ids::BookingId;
 use mesto_booking::values::text::Amenity;
+use mesto_service::Consistency;
 use mesto_service::shared::collation::sorted_by_name;
 use mesto_service::use_cases::bookings::my_bookings::BookingWithPlace;
 use mesto_service::use_cases::spaces::day::Day;
-use mesto_service::{Consistency, Failure};
 
 use crate::{
     PageResult,
@@ -213,9 +212,4 @@ pub(super) fn features(ctx: &PageContext, features: &[Amenity]) -> Vec<String> {
     let name = |feature: &Amenity| feature_name(ctx, feature);
     let sorted = sorted_by_name(features, |feature| feature.as_str());
     sorted.into_iter().map(name).collect()
-}
-
-/// Parses a booking's id from a path. Anything else is not found.
-pub(super) fn booking_id(text: &str) -> Result<BookingId, Failure> {
-    text.parse().map_err(|_| Failure::NotFound("booking"))
 }

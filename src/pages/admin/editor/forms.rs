@@ -39,6 +39,7 @@ use crate::{
         field::Field,
         form::Form,
         links::parameter,
+        path::parse_id,
     },
 };
 
@@ -59,7 +60,7 @@ pub(crate) async fn show_desk(
     RawQuery(query): RawQuery,
 ) -> PageResult {
     if desk != NEW {
-        let id = desk.parse().map_err(|_| Failure::NotFound("desk"))?;
+        let id = parse_id(&desk)?;
         return Err(PageError::Redirect(places::path(&space, id)));
     }
 

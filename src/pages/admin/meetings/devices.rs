@@ -2,7 +2,6 @@
 //!
 //! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
-use axum::extract::Path;
 use maud::{Markup, html};
 use mesto_api::{meetings::wire::device::DeviceRequest, problem::Problem};
 use mesto_booking::model::meetings::device::{Device, DeviceKind};
@@ -26,6 +25,7 @@ use crate::{
         field::Field,
         form::Form,
         layout::redirect,
+        path::PathId,
     },
 };
 
@@ -264,16 +264,8 @@ async fn pairing_code(
     })
 }
 
-fn device_id(text: &str) -> Result<DeviceId, Failure> {
-    text.parse().map_err(|_| Failure::NotFound("device"))
-}
-
-pub(crate) async fn pair(
-    admin_ctx: AdminContext,
-    Path(id): Path<String>,
-    form: Form,
-) -> PageResult {
-    let code = pairing_code(&admin_ctx, device_id(&id)?, form.write())
+pub(crate) async fn pair(admin_ctx: AdminContext, id: PathId<DeviceId>, form: Form) -> PageResult {
+    let code = pairing_code(&admin_ctx, id.parse()?, form.write())
         .await
         .map_err(|failure| PageError::of_form(failure, &admin_ctx.ctx, &form))?;
     devices_page(&admin_ctx, Some(code), None).await
@@ -281,10 +273,10 @@ pub(crate) async fn pair(
 
 pub(crate) async fn switch_titles(
     AdminContext { ctx, admin, .. }: AdminContext,
-    Path(id): Path<String>,
+    id: PathId<DeviceId>,
     form: Form,
 ) -> PageResult {
-    let id = device_id(&id)?;
+    let id = id.parse()?;
     let change = DeviceChange {
         shows_titles: Some(form.optional("show_titles").is_some()),
         ..DeviceChange::default()
@@ -296,10 +288,10 @@ pub(crate) async fn switch_titles(
 
 pub(crate) async fn delete(
     AdminContext { ctx, admin, .. }: AdminContext,
-    Path(id): Path<String>,
+    id: PathId<DeviceId>,
     form: Form,
 ) -> PageResult {
-    let id = device_id(&id)?;
+    let id = id.parse()?;
     form.submit(&ctx, || ctx.service().delete_device(&admin, form.write(), id)).await?;
     Ok(redirect(PATH, Vec::new()))
 }

@@ -4,7 +4,6 @@
 
 use std::collections::BTreeMap;
 
-use axum::extract::Path;
 use maud::{Markup, html};
 use mesto_api::{bookings::wire::info::CancelRequest, problem::Problem};
 use mesto_booking::model::accounts::account::Role;
@@ -14,6 +13,7 @@ use mesto_booking::model::meetings::approval::Approval;
 use mesto_booking::model::spaces::layout::Space;
 use mesto_booking::query::MAX_PAGE_ITEMS;
 use mesto_booking::values::gate;
+use mesto_booking::values::ids::BookingId;
 use mesto_service::shared::shown_booking::{ListedBooking, ShownBooking};
 use mesto_service::use_cases::bookings::booking_list::{BookingList, ListOrder, Next};
 use mesto_service::{Consistency, Failure, Indexed, Staff, Write};
@@ -31,7 +31,7 @@ use crate::shared::errors;
 use crate::shared::field::Field;
 use crate::shared::form::Form;
 use crate::shared::notice::Notice;
-use crate::spaces::booking_id;
+use crate::shared::path::{PathId, parse_id};
 use crate::{PageError, PageResult};
 
 pub(in crate::admin) const PATH: &str = "/admin/requests";
@@ -224,7 +224,7 @@ pub(crate) async fn approve_several(staff_ctx: StaffContext, form: Form) -> Page
     let mut seen = Vec::new();
     for item in form.text("bookings").split(' ').take(MAX_SERIES_BOOKINGS) {
         let (id, version) = item.split_once(':').unwrap_or_default();
-        seen.push((booking_id(id)?, version.parse().unwrap_or_default()));
+        seen.push((parse_id(id)?, version.parse().unwrap_or_default()));
     }
 
     let reason = match (CancelRequest { reason: form.optional("reason") }).parse() {
@@ -389,10 +389,10 @@ fn booking_forms(ctx: &PageContext, listed: &ListedBooking, sent: RefusedForm<'_
 
 pub(crate) async fn approve(
     staff_ctx: StaffContext,
-    Path(id): Path<String>,
+    id: PathId<BookingId>,
     form: Form,
 ) -> PageResult {
-    let id = booking_id(&id)?;
+    let id = id.parse()?;
     let version = form.text("version").parse().ok();
     let write = form.write();
 
@@ -404,10 +404,10 @@ pub(crate) async fn approve(
 
 pub(crate) async fn decline(
     staff_ctx: StaffContext,
-    Path(id): Path<String>,
+    id: PathId<BookingId>,
     form: Form,
 ) -> PageResult {
-    let booking = booking_id(&id)?;
+    let booking = id.parse()?;
     let version = form.text("version").parse().ok();
     let write = form.write();
     let reason = match (CancelRequest { reason: form.optional("reason") }).parse() {

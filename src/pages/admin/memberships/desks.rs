@@ -38,6 +38,7 @@ use crate::{
         form::Form,
         layout::icon,
         notice::Notice,
+        path::parse_id,
         picker::{self, Picker},
     },
 };
@@ -255,7 +256,7 @@ pub(crate) async fn assign(
     form: Form,
 ) -> PageResult {
     let ctx = &admin_ctx.ctx;
-    let desk = form.text("desk").parse().map_err(|_| Failure::NotFound("desk"))?;
+    let desk = parse_id(&form.text("desk"))?;
 
     match set_owner(&admin_ctx, &space, desk, &form).await {
         Ok(response) => Ok(response),

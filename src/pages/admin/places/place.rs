@@ -25,14 +25,19 @@ use crate::{
         spaces::rules,
     },
     rooms,
-    shared::{calls::read, form::Form, layout::icon},
+    shared::{
+        calls::read,
+        form::Form,
+        layout::icon,
+        path::{PathId, parse_id},
+    },
 };
 
 pub(in crate::admin) async fn show(
     admin_ctx: AdminContext,
     Path((space, id)): Path<(String, String)>,
 ) -> PageResult {
-    render(&admin_ctx, &space, rooms::room_id(&id)?, None).await
+    render(&admin_ctx, &space, parse_id(&id)?, None).await
 }
 
 pub(in crate::admin) async fn render(
@@ -245,11 +250,11 @@ fn check_in_code(view: &PlaceView<'_>) -> Markup {
 /// Returns a place to service that was switched off on the floor plan.
 pub(in crate::admin) async fn switch_on(
     admin_ctx: AdminContext,
-    Path(id): Path<String>,
+    id: PathId<DeskId>,
     form: Form,
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
-    let id = rooms::room_id(&id)?;
+    let id = id.parse()?;
 
     let call = || ctx.service().switch_desk(admin, form.write(), form.channel(), id, true);
     form.submit(ctx, call).await?;

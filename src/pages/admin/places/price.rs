@@ -16,14 +16,14 @@ use mesto_service::{Consistency, Failure, Service};
 
 use super::place;
 use super::view::{PlaceView, Refused};
+use crate::PageResult;
 use crate::admin::context::AdminContext;
 use crate::admin::done;
 use crate::admin::layout::Section;
 use crate::admin::memberships::dates;
 use crate::admin::review::{self, Heading};
 use crate::admin::statements::price_fields::{self, Priced};
-use crate::shared::{alert::alert, draft::Draft, form::Form};
-use crate::{PageResult, rooms};
+use crate::shared::{alert::alert, draft::Draft, form::Form, path::parse_id};
 
 const FOLD: &str = "price";
 
@@ -66,7 +66,7 @@ pub(in crate::admin) async fn save(
     Path((space, id)): Path<(String, String)>,
     form: Form,
 ) -> PageResult {
-    let id = rooms::room_id(&id)?;
+    let id = parse_id(&id)?;
     match review_or_save(&admin_ctx, &space, id, &form).await {
         Ok(response) => Ok(response),
         Err(failure) => {

@@ -5,13 +5,13 @@
 //!
 //! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
-use axum::extract::Path;
 use maud::{Markup, html};
 use mesto_api::wire::Fields;
 use mesto_booking::model::spaces::layout::Desk;
 use mesto_booking::model::spaces::room::{MAX_CHARGE_PERCENT, RoomChange};
 use mesto_booking::values::format::Added;
 use mesto_booking::values::gate;
+use mesto_booking::values::ids::DeskId;
 use mesto_service::Consistency;
 use mesto_service::shared::limits::IMAGE_FILE_BYTES;
 use mesto_service::use_cases::meetings::devices::ShownDevice;
@@ -32,10 +32,9 @@ use crate::{
         spaces::earlier_form,
     },
     meetings::public,
-    rooms,
     shared::{
         alert::alert, calls::with_retries, field::Field, form::Form, locale::Locale,
-        notice::Notice, upload::Upload,
+        notice::Notice, path::PathId, upload::Upload,
     },
 };
 
@@ -233,12 +232,12 @@ pub(super) fn display(view: &PlaceView<'_>, devices: &[ShownDevice]) -> Markup {
 
 pub(in crate::admin) async fn save(
     admin_ctx: AdminContext,
-    Path(id): Path<String>,
+    id: PathId<DeskId>,
     upload: Upload<IMAGE_FILE_BYTES>,
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let form = &upload.form;
-    let id = rooms::room_id(&id)?;
+    let id = id.parse()?;
     let room = ctx.service().room(ctx.viewer(), Consistency::Linearizable, id).await;
     let room = room.map_err(|failure| PageError::of_form(failure, ctx, form))?.value;
     let space = room.space.details.slug.as_str();

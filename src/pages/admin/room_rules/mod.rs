@@ -5,11 +5,11 @@
 pub(super) mod shared;
 mod subject;
 
-use axum::extract::Path;
 use maud::{Markup, html};
 use mesto_booking::model::spaces::room::RoomChange;
 use mesto_booking::values::format::Added;
 use mesto_booking::values::gate;
+use mesto_booking::values::ids::DeskId;
 use mesto_service::use_cases::spaces::rooms::ShownRoom;
 use mesto_service::{Consistency, Failure};
 
@@ -22,8 +22,10 @@ use super::{
     },
 };
 use crate::{
-    PageResult, rooms,
-    shared::{alert::alert, calls::with_retries, form::Form, locale::Locale, notice::Notice},
+    PageResult,
+    shared::{
+        alert::alert, calls::with_retries, form::Form, locale::Locale, notice::Notice, path::PathId,
+    },
 };
 
 /// The field that names the rule which a form saves.
@@ -99,13 +101,9 @@ pub(super) fn differences(locale: &Locale, room: &ShownRoom) -> Vec<String> {
     first.into_iter().chain(others).collect()
 }
 
-pub(super) async fn save(
-    admin_ctx: AdminContext,
-    Path(id): Path<String>,
-    form: Form,
-) -> PageResult {
+pub(super) async fn save(admin_ctx: AdminContext, id: PathId<DeskId>, form: Form) -> PageResult {
     let AdminContext { ctx, .. } = &admin_ctx;
-    let id = rooms::room_id(&id)?;
+    let id = id.parse()?;
     let room = ctx.service().room(ctx.viewer(), Consistency::Linearizable, id).await?.value;
     let space = room.space.details.slug.to_string();
 

@@ -4,7 +4,6 @@
 
 mod form;
 
-use axum::extract::Path;
 use maud::{Markup, html};
 use mesto_api::problem::Problem;
 use mesto_booking::model::accounts::sso::{Provider, free_number};
@@ -26,6 +25,7 @@ use crate::{
         context::PageContext,
         form::Form,
         links,
+        path::PathId,
     },
 };
 
@@ -116,12 +116,8 @@ fn passwords_form(ctx: &PageContext, is_on: bool) -> Markup {
     }
 }
 
-fn provider_id(text: &str) -> Result<ProviderId, Failure> {
-    text.parse().map_err(|_| Failure::NotFound("identity provider"))
-}
-
-pub(crate) async fn show(admin_ctx: AdminContext, Path(id): Path<String>) -> PageResult {
-    provider_page(&admin_ctx, provider_id(&id)?, None, None).await
+pub(crate) async fn show(admin_ctx: AdminContext, id: PathId<ProviderId>) -> PageResult {
+    provider_page(&admin_ctx, id.parse()?, None, None).await
 }
 
 async fn provider_page(
@@ -180,10 +176,10 @@ pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
 
 pub(crate) async fn change(
     admin_ctx: AdminContext,
-    Path(id): Path<String>,
+    id: PathId<ProviderId>,
     form: Form,
 ) -> PageResult {
-    let id = provider_id(&id)?;
+    let id = id.parse()?;
     let Err(failure) = save(&admin_ctx, Some(id), &form).await else {
         return Ok(done(&admin_ctx.ctx, "saved").at(&admin_ctx.ctx, PATH, ""));
     };
@@ -194,11 +190,11 @@ pub(crate) async fn change(
 
 pub(crate) async fn delete(
     admin_ctx: AdminContext,
-    Path(id): Path<String>,
+    id: PathId<ProviderId>,
     form: Form,
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
-    let id = provider_id(&id)?;
+    let id = id.parse()?;
     let Err(failure) =
         with_retries(|| ctx.service().delete_provider(admin, form.write(), id)).await
     else {

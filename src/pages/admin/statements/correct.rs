@@ -2,9 +2,10 @@
 //!
 //! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
-use axum::{extract::Path, response::Response};
+use axum::response::Response;
 use maud::{Markup, html};
 use mesto_api::problem::Problem;
+use mesto_booking::values::ids::BookingId;
 use mesto_booking::{Instant, query::BookingDetails, values::gate};
 use mesto_service::shared::local_time::LocalTime;
 use mesto_service::use_cases::bookings::booking::Move;
@@ -25,9 +26,9 @@ use crate::{
         context::PageContext,
         form::Form,
         links,
+        path::{PathId, parse_id},
         picker::{self, Picker},
     },
-    spaces::booking_id,
 };
 
 fn path(details: &BookingDetails) -> String {
@@ -72,19 +73,18 @@ fn fields_of(details: &BookingDetails) -> [(&'static str, String); 5] {
     ]
 }
 
-pub(crate) async fn form(staff_ctx: StaffContext, Path(id): Path<String>) -> PageResult {
-    form_page(&staff_ctx, &id, None).await
+pub(crate) async fn form(staff_ctx: StaffContext, id: PathId<BookingId>) -> PageResult {
+    form_page(&staff_ctx, id.parse()?, None).await
 }
 
 async fn form_page(
     staff_ctx: &StaffContext,
-    id: &str,
+    id: BookingId,
     sent: Option<(&Form, &Problem)>,
 ) -> PageResult {
     let StaffContext { ctx, caller, .. } = staff_ctx;
     let service = ctx.service();
     let locale = &ctx.locale;
-    let id = booking_id(id)?;
     let found = read(|consistency| service.booking(caller, consistency, id)).await?;
     let details = &found.indexed.value.details;
     let booking = &details.booking;
@@ -137,23 +137,27 @@ async fn form_page(
 
 pub(crate) async fn submit(
     staff_ctx: StaffContext,
-    Path(id): Path<String>,
+    id: PathId<BookingId>,
     form: Form,
 ) -> PageResult {
-    match correct(&staff_ctx, &id, &form).await {
+    let id = id.parse()?;
+    match correct(&staff_ctx, id, &form).await {
         Ok(response) => Ok(response),
         Err(failure) => {
             let problem = form.problem(&staff_ctx.ctx, super::at_field(failure))?;
-            form_page(&staff_ctx, &id, Some((&form, &problem))).await
+            form_page(&staff_ctx, id, Some((&form, &problem))).await
         }
     }
 }
 
 /// Corrects the booking, and redirects to it with a notice that offers Undo.
-async fn correct(staff_ctx: &StaffContext, id: &str, form: &Form) -> Result<Response, Failure> {
+async fn correct(
+    staff_ctx: &StaffContext,
+    id: BookingId,
+    form: &Form,
+) -> Result<Response, Failure> {
     let StaffContext { ctx, caller, staff } = staff_ctx;
     let service = ctx.service();
-    let id = id.parse().map_err(|_| Failure::NotFound("booking"))?;
     let old = read(|consistency| service.booking(caller, consistency, id)).await?;
     let old = old.indexed.value.details;
 
@@ -178,7 +182,7 @@ async fn correct(staff_ctx: &StaffContext, id: &str, form: &Form) -> Result<Resp
     };
     let wanted = Move {
         booking: id,
-        desk: Some(form.text("desk").parse().map_err(|_| Failure::NotFound("desk"))?),
+        desk: Some(parse_id(&form.text("desk"))?),
         starts_at: Some(starts_at),
         ends_at: Some(ends_at),
         expected_version: form.text("version").parse().ok(),

@@ -37,6 +37,7 @@ use crate::{
         field::Field,
         form::Form,
         links,
+        path::parse_id,
         picker::{self, Picker},
     },
 };
@@ -212,7 +213,7 @@ async fn book_visit(
         None if has_guest => ctx.service().no_host(),
         _ => Some(picker::booked_for(ctx, staff, space, "user", &form.text("user")).await?),
     };
-    let desk = form.text("desk").parse().map_err(|_| Failure::NotFound("desk"))?;
+    let desk = parse_id(&form.text("desk"))?;
     let wanted = NewBooking { user, desk, starts_at, ends_at: Some(ends_at) };
     let details = NewDetails {
         info: has_guest.then(|| info_of(form)).transpose()?.unwrap_or_default(),

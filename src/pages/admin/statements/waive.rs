@@ -2,9 +2,10 @@
 //!
 //! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
-use axum::extract::{Path, RawQuery};
+use axum::extract::RawQuery;
 use maud::{Markup, html};
 use mesto_api::{problem::Problem, statements::wire::statement::WaiveRequest};
+use mesto_booking::values::ids::BookingId;
 use mesto_booking::{query::BookingDetails, values::gate};
 use mesto_service::shared::shown_booking::ListedBooking;
 
@@ -24,8 +25,8 @@ use crate::{
         field::Field,
         form::Form,
         links,
+        path::PathId,
     },
-    spaces::booking_id,
 };
 
 /// For staff: the link to the page, which leads `back` afterwards. Empty for a booking that cannot
@@ -85,23 +86,22 @@ pub(crate) fn on_booking_page(ctx: &PageContext, details: &BookingDetails) -> Ma
 
 pub(crate) async fn ask(
     staff_ctx: StaffContext,
-    Path(id): Path<String>,
+    id: PathId<BookingId>,
     RawQuery(query): RawQuery,
 ) -> PageResult {
     let back = links::parameter(&query.unwrap_or_default(), "back");
-    confirmation_page(&staff_ctx, &id, &back.unwrap_or_default(), None).await
+    confirmation_page(&staff_ctx, id.parse()?, &back.unwrap_or_default(), None).await
 }
 
 async fn confirmation_page(
     staff_ctx: &StaffContext,
-    id: &str,
+    id: BookingId,
     back: &str,
     sent: Option<(&Form, &Problem)>,
 ) -> PageResult {
     let StaffContext { ctx, caller, .. } = staff_ctx;
     let service = ctx.service();
     let locale = &ctx.locale;
-    let id = booking_id(id)?;
     let read = read(|consistency| service.booking(caller, consistency, id)).await?;
     let user = service.whose(caller, &read.indexed.value.details.booking)?;
     let listed = ListedBooking { shown: read.indexed.value, user };
@@ -144,11 +144,11 @@ async fn confirmation_page(
 
 pub(crate) async fn submit(
     staff_ctx: StaffContext,
-    Path(id): Path<String>,
+    id: PathId<BookingId>,
     form: Form,
 ) -> PageResult {
     let StaffContext { ctx, staff, .. } = &staff_ctx;
-    let booking = booking_id(&id)?;
+    let booking = id.parse()?;
     let back = form.text("back");
 
     let waived = async {
@@ -164,18 +164,18 @@ pub(crate) async fn submit(
         }
         Err(failure) => {
             let problem = form.problem(ctx, super::at_field(failure))?;
-            confirmation_page(&staff_ctx, &id, &back, Some((&form, &problem))).await
+            confirmation_page(&staff_ctx, booking, &back, Some((&form, &problem))).await
         }
     }
 }
 
 pub(crate) async fn remove(
     staff_ctx: StaffContext,
-    Path(id): Path<String>,
+    id: PathId<BookingId>,
     form: Form,
 ) -> PageResult {
     let StaffContext { ctx, staff, .. } = &staff_ctx;
-    let booking = booking_id(&id)?;
+    let booking = id.parse()?;
     let call = || ctx.service().remove_waiver(staff, form.write(), booking);
     let removed = form.submit(ctx, call).await?;
 

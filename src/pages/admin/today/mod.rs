@@ -17,16 +17,12 @@ pub(super) mod visitors;
 pub(super) mod waitlist;
 mod walk_in;
 
-use axum::{
-    Json,
-    extract::{Path, RawQuery},
-    http::header,
-    response::IntoResponse,
-};
+use axum::{Json, extract::RawQuery, http::header, response::IntoResponse};
 use maud::{Markup, html};
 use mesto_api::problem::Problem;
 use mesto_booking::model::spaces::layout::Space;
 use mesto_booking::values::calendar::LocalDate;
+use mesto_booking::values::ids::BookingId;
 use mesto_service::Failure;
 use mesto_service::shared::shown_booking::ListedBooking;
 use mesto_service::shared::text::{PersonSearch, Search};
@@ -51,8 +47,8 @@ use crate::{
         form::Form,
         ignored_parameters::IgnoredParams,
         links,
+        path::PathId,
     },
-    spaces::booking_id,
 };
 
 pub(super) const PATH: &str = "/admin/today";
@@ -241,11 +237,11 @@ pub(super) async fn live(staff_ctx: StaffContext, RawQuery(query): RawQuery) -> 
 /// Checks a user in.
 pub(super) async fn record_arrival(
     staff_ctx: StaffContext,
-    Path(id): Path<String>,
+    id: PathId<BookingId>,
     form: Form,
 ) -> PageResult {
     let StaffContext { ctx, caller, .. } = &staff_ctx;
-    let id = booking_id(&id)?;
+    let id = id.parse()?;
     let write = form.write();
 
     let arrived = match with_retries(|| ctx.service().record_arrival(caller, write, id)).await {

@@ -3,6 +3,7 @@
 use axum::{extract::Path, response::Response};
 use mesto_booking::Instant;
 use mesto_booking::model::accounts::account::User;
+use mesto_booking::values::ids::VisitorId;
 use mesto_service::Failure;
 use mesto_service::use_cases::bookings::today::Arrival;
 
@@ -10,8 +11,12 @@ use super::{Group, PATH, TodayView};
 use crate::{
     PageResult,
     admin::context::StaffContext,
-    shared::{context::PageContext, form::Form, notice::Notice},
-    spaces::booking_id,
+    shared::{
+        context::PageContext,
+        form::Form,
+        notice::Notice,
+        path::{PathId, parse_id},
+    },
 };
 
 pub(super) struct Visit<'a> {
@@ -88,11 +93,11 @@ pub(super) fn found<'a>(screen: &'a TodayView<'_>) -> Vec<Visit<'a>> {
 
 pub(crate) async fn check_in(
     staff_ctx: StaffContext,
-    Path(id): Path<String>,
+    id: PathId<VisitorId>,
     form: Form,
 ) -> PageResult {
     let StaffContext { ctx, caller, .. } = &staff_ctx;
-    let id = id.parse().map_err(|_| Failure::NotFound("visitor"))?;
+    let id = id.parse()?;
 
     let call = || ctx.service().check_in_visitor(caller, form.write(), id);
     let arrived = form.submit(ctx, call).await?.value;
@@ -105,7 +110,7 @@ pub(crate) async fn check_in_attendee(
     form: Form,
 ) -> PageResult {
     let StaffContext { ctx, staff, .. } = &staff_ctx;
-    let id = booking_id(&id)?;
+    let id = parse_id(&id)?;
     let number = number.parse().map_err(|_| Failure::NotFound("attendee"))?;
 
     let call = || ctx.service().check_in_attendee(staff, form.write(), id, number);

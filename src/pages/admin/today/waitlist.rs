@@ -11,6 +11,7 @@ use mesto_booking::Refusal;
 use mesto_booking::model::bookings::waitlist::WantedDesks;
 use mesto_booking::model::spaces::layout::DeskKind;
 use mesto_booking::values::calendar::DAY_MINUTES;
+use mesto_booking::values::ids::WaitId;
 use mesto_service::shared::local_time::LocalTime;
 use mesto_service::shared::schedule::at_clock;
 use mesto_service::use_cases::bookings::staff_waitlist::ListedWait;
@@ -33,6 +34,7 @@ use crate::{
         form::Form,
         links,
         notice::Notice,
+        path::PathId,
         picker::{self, Picker},
     },
 };
@@ -101,13 +103,9 @@ pub(super) fn link(screen: &TodayView<'_>) -> Markup {
     html! { a href=(url) { (screen.ctx.locale.t("today-wait-add")) } }
 }
 
-pub(crate) async fn remove(
-    staff_ctx: StaffContext,
-    Path(id): Path<String>,
-    form: Form,
-) -> PageResult {
+pub(crate) async fn remove(staff_ctx: StaffContext, id: PathId<WaitId>, form: Form) -> PageResult {
     let StaffContext { ctx, caller, .. } = &staff_ctx;
-    let id = id.parse().map_err(|_| Failure::NotFound("waitlist entry"))?;
+    let id = id.parse()?;
     let write = form.write();
 
     let notice = match with_retries(|| ctx.service().leave_waitlist(caller, write, id)).await {

@@ -3,7 +3,7 @@
 //!
 //! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
-use axum::{extract::Path, response::Response};
+use axum::response::Response;
 use maud::{Markup, html};
 use mesto_booking::model::bookings::booking::BookingStatus;
 use mesto_booking::values::ids::GroupId;
@@ -19,6 +19,7 @@ use crate::shared::context::PageContext;
 use crate::shared::form::Form;
 use crate::shared::layout::{NavItem, Page};
 use crate::shared::notice::Notice;
+use crate::shared::path::PathId;
 use crate::{PageResult, bookings};
 
 /// The upcoming groups in which their organiser has no seat, and which are therefore not among
@@ -47,9 +48,9 @@ pub(crate) async fn for_others(ctx: &PageContext, caller: &Caller) -> Result<Mar
 }
 
 /// A group that the visitor made.
-pub(crate) async fn group(ctx: PageContext, Path(id): Path<String>) -> PageResult {
+pub(crate) async fn group(ctx: PageContext, id: PathId<GroupId>) -> PageResult {
     let caller = ctx.member()?.caller;
-    let id = group_id(&id)?;
+    let id = id.parse()?;
     let service = ctx.service();
     let read = read(|consistency| service.group(&caller, consistency, id)).await?;
     let ShownGroup { group, bookings, .. } = read.indexed.value;
@@ -152,9 +153,9 @@ fn seat_row(
 }
 
 /// Cancels the group's bookings that can still be cancelled.
-pub(crate) async fn cancel(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
+pub(crate) async fn cancel(ctx: PageContext, id: PathId<GroupId>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
-    let id = group_id(&id)?;
+    let id = id.parse()?;
     let call = || ctx.service().cancel_group(&caller, form.write(), id);
     let cancelled = form.submit(&ctx, call).await?;
     Ok(done(&ctx, cancelled.value, "cancelled"))
@@ -166,8 +167,4 @@ pub(in crate::bookings) fn done(ctx: &PageContext, shown: ShownGroup, what: &str
     let bookings = Vec::from_iter(shown.bookings.into_iter().map(|seat| seat.details.booking));
     let notice = Notice::new(ctx.locale.t(&format!("done-group-{what}")));
     done_to_several(ctx, &page, &bookings, what, notice)
-}
-
-fn group_id(text: &str) -> Result<GroupId, Failure> {
-    text.parse().map_err(|_| Failure::NotFound("group"))
 }

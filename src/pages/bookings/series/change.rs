@@ -1,15 +1,15 @@
 //! `POST /series/{id}/change`: the form and the buttons of a series' page.
 
-use axum::extract::Path;
 use mesto_api::bookings::series::wire::SeriesChangeRequest;
 use mesto_api::meetings::wire::attendee::parse_attendees;
 use mesto_booking::model::bookings::series::recurrence::{Frequency, MonthDay};
 use mesto_booking::values::format::Since;
+use mesto_booking::values::ids::SeriesId;
 use mesto_service::Failure;
 use mesto_service::use_cases::bookings::series::change::Rhythm;
 use mesto_service::use_cases::bookings::series::recurrence::AS_FIRST_DATE;
 
-use super::{done, refusal_page, series_id};
+use super::{done, refusal_page};
 use crate::{
     PageResult,
     bookings::sheet::{
@@ -17,14 +17,14 @@ use crate::{
         repeat::{ALLOW_OVERAGE, FREQUENCIES},
     },
     meetings::{pasted_people, people_list::PeopleList},
-    shared::{calls::with_retries, context::PageContext, form::Form},
+    shared::{calls::with_retries, context::PageContext, form::Form, path::PathId},
 };
 
 /// Changes the upcoming bookings from a date on. Only a field that differs from its
 /// hidden twin changes anything.
-pub(crate) async fn change(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
+pub(crate) async fn change(ctx: PageContext, id: PathId<SeriesId>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
-    let id = series_id(&id)?;
+    let id = id.parse()?;
     let write = form.write();
 
     let is_edited = |name: &str| {

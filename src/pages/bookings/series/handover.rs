@@ -2,12 +2,11 @@
 //!
 //! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
-use axum::extract::Path;
 use maud::{Markup, html};
 use mesto_api::problem::Problem;
 use mesto_booking::values::ids::SeriesId;
 
-use super::{refusal_page, series_id};
+use super::refusal_page;
 use crate::{
     PageResult,
     shared::{
@@ -16,6 +15,7 @@ use crate::{
         field::Field,
         form::Form,
         notice::Notice,
+        path::PathId,
         picker::{self, Picker},
     },
 };
@@ -51,9 +51,9 @@ pub(super) fn form(ctx: &PageContext, id: SeriesId, sent: Option<(&Form, &Proble
     }
 }
 
-pub(crate) async fn submit(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
+pub(crate) async fn submit(ctx: PageContext, id: PathId<SeriesId>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
-    let id = series_id(&id)?;
+    let id = id.parse()?;
     let write = form.write();
 
     let handed = async {

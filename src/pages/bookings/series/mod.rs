@@ -5,7 +5,7 @@ mod edit;
 pub(crate) mod handover;
 pub(crate) mod rolling;
 
-use axum::{extract::Path, response::Response};
+use axum::response::Response;
 use maud::{Markup, html};
 use mesto_api::bookings::series::wire::SeriesCancelRequest;
 use mesto_api::problem::{Code, Problem};
@@ -42,6 +42,7 @@ use crate::{
         links,
         locale::Locale,
         notice::Notice,
+        path::PathId,
     },
 };
 
@@ -55,8 +56,8 @@ struct Refused<'a> {
     parts: Vec<RefusedPart>,
 }
 
-pub(crate) async fn show(ctx: PageContext, Path(id): Path<String>) -> PageResult {
-    page(&ctx, series_id(&id)?, None).await
+pub(crate) async fn show(ctx: PageContext, id: PathId<SeriesId>) -> PageResult {
+    page(&ctx, id.parse()?, None).await
 }
 
 /// Redirects to the page of a series, which says what has been done. With `is_pending`, its dates
@@ -234,9 +235,9 @@ fn holiday_form(ctx: &PageContext, id: SeriesId, refused: Option<&Refused<'_>>) 
 }
 
 /// Cancels the series' bookings that can still be cancelled, either all or those within a range.
-pub(crate) async fn cancel(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
+pub(crate) async fn cancel(ctx: PageContext, id: PathId<SeriesId>, form: Form) -> PageResult {
     ctx.member()?;
-    let id = series_id(&id)?;
+    let id = id.parse()?;
     match cancel_dates(&ctx, id, &form).await {
         Ok(what) => Ok(done(&ctx, id, what, false)),
         Err(failure) => refusal_page(&ctx, id, &form, failure).await,
@@ -346,8 +347,4 @@ pub(crate) fn cancel_form(
             button.quiet { (word) }
         }
     }
-}
-
-pub(super) fn series_id(text: &str) -> Result<SeriesId, Failure> {
-    text.parse().map_err(|_| Failure::NotFound("series"))
 }

@@ -3,7 +3,6 @@
 //!
 //! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
-use axum::extract::Path;
 use maud::{Markup, html};
 use mesto_api::problem::{Code, Problem};
 use mesto_booking::model::bookings::booking::Booking;
@@ -15,11 +14,13 @@ use mesto_booking::values::gate;
 use mesto_booking::values::ids::SeriesId;
 use mesto_service::Failure;
 
-use super::{describe_rule, done, refusal_page, series_id};
+use super::{describe_rule, done, refusal_page};
 use crate::{
     PageResult,
     bookings::sheet::repeat::ALLOW_OVERAGE,
-    shared::{calls::with_retries, context::PageContext, errors, form::Form, locale::Locale},
+    shared::{
+        calls::with_retries, context::PageContext, errors, form::Form, locale::Locale, path::PathId,
+    },
 };
 
 pub(in crate::bookings) fn restore_path(series: SeriesId) -> String {
@@ -240,9 +241,9 @@ pub(in crate::bookings) fn restore_button(
 }
 
 /// Undoes the last cancellation. A date that is taken by now stays cancelled, and is listed.
-pub(crate) async fn restore(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
+pub(crate) async fn restore(ctx: PageContext, id: PathId<SeriesId>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
-    let id = series_id(&id)?;
+    let id = id.parse()?;
     let before = ctx.service().local_series(&caller, id);
 
     let call = || ctx.service().restore_series(&caller, form.write(), form.channel(), id, true);

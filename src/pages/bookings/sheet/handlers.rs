@@ -1,12 +1,12 @@
 //! The addresses that show the sheet, and those that it is sent to.
 
 use axum::extract::{Path, RawQuery};
+use mesto_booking::values::ids::BookingId;
 
 use super::{Feedback, OpenedFrom, Sheet, form_of_link, open, send};
 use crate::{
     PageResult,
-    shared::{context::PageContext, form::Form},
-    spaces::booking_id,
+    shared::{context::PageContext, form::Form, path::PathId},
 };
 
 pub(crate) async fn book(
@@ -43,10 +43,10 @@ pub(crate) async fn for_team(
 
 pub(crate) async fn edit(
     ctx: PageContext,
-    Path(id): Path<String>,
+    id: PathId<BookingId>,
     RawQuery(query): RawQuery,
 ) -> PageResult {
-    let opened_from = OpenedFrom::Change(booking_id(&id)?);
+    let opened_from = OpenedFrom::Change(id.parse()?);
     let form = form_of_link(&ctx, query);
     Sheet::new(&ctx, opened_from, None, form).await?.show(Feedback::default()).await
 }
@@ -76,6 +76,6 @@ pub(crate) async fn create_for_team(
 }
 
 /// Changes what the form has fields for.
-pub(crate) async fn change(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
-    send(&ctx, OpenedFrom::Change(booking_id(&id)?), None, form).await
+pub(crate) async fn change(ctx: PageContext, id: PathId<BookingId>, form: Form) -> PageResult {
+    send(&ctx, OpenedFrom::Change(id.parse()?), None, form).await
 }
