@@ -10,21 +10,16 @@ use mesto_booking::values::ids::BookingId;
 use mesto_service::shared::shown_booking::ListedBooking;
 
 use super::{
-    bookings::{occupant_name, who},
+    bookings::occupant_name,
+    confirmation::{Confirmation, return_page},
     context::StaffContext,
-    layout::{Section, page},
     statements::extras,
     undo::{self, StaffAction},
 };
 use crate::{
     PageResult,
     shared::{
-        alert::alert,
-        calls::{read, with_retries},
-        context::PageContext,
-        field::Field,
-        form::Form,
-        links,
+        alert::alert, calls::with_retries, context::PageContext, field::Field, form::Form, links,
         path::PathId,
     },
 };
@@ -57,55 +52,30 @@ async fn confirmation_page(
     back: &str,
     sent: Option<(&Form, &Problem)>,
 ) -> PageResult {
-    let StaffContext { ctx, caller, staff, .. } = staff_ctx;
-    let service = ctx.service();
-    let read = read(|consistency| service.booking(caller, consistency, id)).await?;
-    let shown = read.indexed.value;
-    let user = service.whose(caller, &shown.details.booking)?;
-    let listed = ListedBooking { shown, user };
-
+    let StaffContext { ctx, staff, .. } = staff_ctx;
+    let locale = &ctx.locale;
+    let confirmation = Confirmation::read(staff_ctx, id, back, sent).await?;
+    let shown = &confirmation.listed.shown;
     let extras = extras::on_date_of(ctx, staff, id).await;
 
-    let details = &listed.shown.details;
-    let locale = &ctx.locale;
-    let problem = sent.map(|(_, problem)| problem);
-    let reason = Field::text("reason", locale.t("cancel-reason"))
-        .value(sent.map(|(form, _)| form.text("reason")).unwrap_or_default())
-        .hint(locale.t("cancel-reason-hint"));
-
-    let main = html! {
-        section.narrow {
-            h1 { (locale.t("cancel-question")) }
-            dl.facts {
-                dt { (locale.t("today-who")) }
-                dd { (who(ctx, &listed)) }
-                dt { (locale.t("desk")) }
-                dd { (details.desk_label) }
-                dt { (locale.t("when")) }
-                dd { (ctx.interval(details.booking.interval, &details.time_zone)) }
+    let reason =
+        Field::text("reason", locale.t("cancel-reason")).hint(locale.t("cancel-reason-hint"));
+    let form = html! {
+        (extras)
+        (alert(ctx, confirmation.problem()))
+        @if shown.status == BookingStatus::Cancelled {
+            p.lead { (locale.t("admin-done-cancelled")) }
+        } @else {
+            form.stack method="post" action={ "/admin/bookings/" (id) "/cancel" } data-send {
+                (ctx.hidden_fields())
+                input type="hidden" name="version" value=(shown.details.booking.version);
+                input type="hidden" name="back" value=(confirmation.back);
+                (confirmation.reason(reason))
+                button.danger { (locale.t("cancel-confirm")) }
             }
-
-            (extras)
-            (alert(ctx, problem))
-            @if listed.shown.status == BookingStatus::Cancelled {
-                p.lead { (locale.t("admin-done-cancelled")) }
-            } @else {
-                form.stack method="post" action={ "/admin/bookings/" (id) "/cancel" } data-send {
-                    (ctx.hidden_fields())
-                    input type="hidden" name="version" value=(details.booking.version);
-                    input type="hidden" name="back" value=(return_page(back));
-                    (reason.show(ctx, problem))
-                    button.danger { (locale.t("cancel-confirm")) }
-                }
-            }
-            p { a href=(return_page(back)) { (locale.t("back")) } }
         }
     };
-
-    Ok(page(ctx, Section::Bookings, locale.t("cancel-question"), &main)
-        .at_index(read.indexed.index, read.stale)
-        .status_of(problem)
-        .show(ctx))
+    Ok(confirmation.show(&locale.t("cancel-question"), None, &form))
 }
 
 pub(crate) async fn submit(
@@ -134,14 +104,4 @@ pub(crate) async fn submit(
             confirmation_page(&staff_ctx, booking, &back, Some((&form, &problem))).await
         }
     }
-}
-
-/// Returns `back` if it is a page that shows bookings, and otherwise the booking list.
-pub(super) fn return_page(back: &str) -> &str {
-    let shows_bookings = |path: &&str| {
-        ["/admin/bookings", "/admin/today", "/admin/users/", "/admin/statement", "/bookings/"]
-            .iter()
-            .any(|prefix| path.starts_with(prefix))
-    };
-    links::own(back).filter(shows_bookings).unwrap_or("/admin/bookings")
 }

@@ -15,6 +15,7 @@ mod branding;
 mod bulk_cancel;
 mod cancel;
 mod cluster;
+mod confirmation;
 pub(crate) mod context;
 mod desk_codes;
 mod editor;

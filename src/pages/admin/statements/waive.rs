@@ -7,24 +7,16 @@ use maud::{Markup, html};
 use mesto_api::{problem::Problem, statements::wire::statement::WaiveRequest};
 use mesto_booking::values::ids::BookingId;
 use mesto_booking::{query::BookingDetails, values::gate};
-use mesto_service::shared::shown_booking::ListedBooking;
 
 use crate::{
     PageResult,
     admin::{
-        bookings::who,
-        cancel::return_page,
+        confirmation::{Confirmation, return_page},
         context::StaffContext,
-        layout::{Section, page},
         undo,
     },
     shared::{
-        alert::alert,
-        calls::{read, with_retries},
-        context::PageContext,
-        field::Field,
-        form::Form,
-        links,
+        alert::alert, calls::with_retries, context::PageContext, field::Field, form::Form, links,
         path::PathId,
     },
 };
@@ -99,47 +91,21 @@ async fn confirmation_page(
     back: &str,
     sent: Option<(&Form, &Problem)>,
 ) -> PageResult {
-    let StaffContext { ctx, caller, .. } = staff_ctx;
-    let service = ctx.service();
+    let ctx = &staff_ctx.ctx;
     let locale = &ctx.locale;
-    let read = read(|consistency| service.booking(caller, consistency, id)).await?;
-    let user = service.whose(caller, &read.indexed.value.details.booking)?;
-    let listed = ListedBooking { shown: read.indexed.value, user };
-    let details = &listed.shown.details;
+    let confirmation = Confirmation::read(staff_ctx, id, back, sent).await?;
 
-    let problem = sent.map(|(_, problem)| problem);
-    let reason = Field::text("reason", locale.t("reason"))
-        .value(sent.map(|(form, _)| form.text("reason")).unwrap_or_default())
-        .hint(locale.t("waive-reason-hint"))
-        .required(true);
-
-    let main = html! {
-        section.narrow {
-            h1 { (locale.t("waive-question")) }
-            p { (locale.t("waive-why")) }
-            dl.facts {
-                dt { (locale.t("today-who")) }
-                dd { (who(ctx, &listed)) }
-                dt { (locale.t("desk")) }
-                dd { (details.desk_label) }
-                dt { (locale.t("when")) }
-                dd { (ctx.interval(details.booking.interval, &details.time_zone)) }
-            }
-
-            (alert(ctx, problem))
-            form.stack method="post" action={ "/admin/bookings/" (id) "/waive" } data-send {
-                (ctx.hidden_fields())
-                input type="hidden" name="back" value=(return_page(back));
-                (reason.show(ctx, problem))
-                button.main { (locale.t("waive")) }
-            }
-            p { a href=(return_page(back)) { (locale.t("back")) } }
+    let reason = Field::text("reason", locale.t("reason")).hint(locale.t("waive-reason-hint"));
+    let form = html! {
+        (alert(ctx, confirmation.problem()))
+        form.stack method="post" action={ "/admin/bookings/" (id) "/waive" } data-send {
+            (ctx.hidden_fields())
+            input type="hidden" name="back" value=(confirmation.back);
+            (confirmation.reason(reason.required(true)))
+            button.main { (locale.t("waive")) }
         }
     };
-
-    let page = page(ctx, Section::Bookings, locale.t("waive-question"), &main)
-        .at_index(read.indexed.index, read.stale);
-    Ok(page.status_of(problem).show(ctx))
+    Ok(confirmation.show(&locale.t("waive-question"), Some(&locale.t("waive-why")), &form))
 }
 
 pub(crate) async fn submit(
