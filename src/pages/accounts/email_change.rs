@@ -14,9 +14,9 @@ use crate::{
         calls::with_retries,
         context::PageContext,
         field::Field,
+        flash::Flash,
         form::Form,
         layout::{NavItem, Page},
-        notice::Notice,
     },
 };
 
@@ -51,7 +51,7 @@ pub(crate) async fn request(ctx: PageContext, form: Form) -> PageResult {
                 "email-not-sent"
             };
             let text = locale.t_with(id, &[("email", email.to_string().into())]);
-            return Ok(Notice::new(text).at(&ctx, "/profile", ""));
+            return Ok(Flash::new(text).at(&ctx, "/profile", ""));
         }
         Err(failure) => failure,
     };

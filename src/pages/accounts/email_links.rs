@@ -29,10 +29,10 @@ use crate::{
         calls::{read, with_retries},
         context::PageContext,
         field::Field,
+        flash::Flash,
         form::Form,
         layout::{NavItem, Page},
         legal_links,
-        notice::Notice,
     },
 };
 
@@ -249,7 +249,7 @@ pub(crate) async fn address(
         && ctx.caller().is_some_and(|caller| caller.user == user.id)
     {
         let text = ctx.locale.t_with("email-change-done", &[("email", email.to_string().into())]);
-        return Ok(Notice::new(text).at(&ctx, "/profile", ""));
+        return Ok(Flash::new(text).at(&ctx, "/profile", ""));
     }
 
     let is_verified = verified.is_err() && is_verified(&ctx).await;

@@ -28,9 +28,9 @@ use crate::{
         calls::{read, with_retries},
         context::PageContext,
         field::Field,
+        flash::Flash,
         form::Form,
         layout::{NavItem, Page},
-        notice::Notice,
     },
 };
 
@@ -51,7 +51,7 @@ pub(crate) async fn show(ctx: PageContext) -> PageResult {
 
 /// Returns to the profile after one of its forms was saved.
 pub(super) fn saved(ctx: &PageContext) -> Response<Body> {
-    Notice::new(ctx.locale.t("profile-saved")).named("name").at(ctx, "/profile", "")
+    Flash::new(ctx.locale.t("profile-saved")).named("name").at(ctx, "/profile", "")
 }
 
 async fn page(ctx: &PageContext, sent: FormResult<'_>) -> PageResult {
@@ -275,8 +275,8 @@ pub(crate) async fn change_password(ctx: PageContext, form: Form) -> PageResult 
         Ok(_) => {
             let cookies = ctx.rotate_session(key).await;
 
-            let notice = Notice::new(ctx.locale.t("profile-password-changed")).named("password");
-            let mut response = notice.at(&ctx, "/profile", "");
+            let flash = Flash::new(ctx.locale.t("profile-password-changed")).named("password");
+            let mut response = flash.at(&ctx, "/profile", "");
             for cookie in cookies {
                 response.headers_mut().append(header::SET_COOKIE, cookie);
             }
@@ -313,8 +313,8 @@ pub(crate) async fn close_calendar(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     form.submit(&ctx, || ctx.service().close_feed(&caller, form.write())).await?;
 
-    let notice = Notice::new(ctx.locale.t("profile-calendar-closed")).named("calendar");
-    Ok(notice.at(&ctx, "/profile", ""))
+    let flash = Flash::new(ctx.locale.t("profile-calendar-closed")).named("calendar");
+    Ok(flash.at(&ctx, "/profile", ""))
 }
 
 /// Everything that is stored about the user, as a file.
@@ -341,7 +341,7 @@ pub(crate) async fn erase(ctx: PageContext, form: Form) -> PageResult {
     let call = || ctx.service().erase(&caller, form.write());
     match with_retries(call).await {
         Ok(_) => {
-            Ok(Notice::new(ctx.locale.t("done-erased")).named("erased").after_sign_out(&ctx, "/"))
+            Ok(Flash::new(ctx.locale.t("done-erased")).named("erased").after_sign_out(&ctx, "/"))
         }
         Err(Failure::Refused(refused)) if refused.refusal == Refusal::SignInTooOld => {
             let problem = Problem::from(Failure::Refused(refused));

@@ -16,8 +16,8 @@ use super::browser::Browser;
 use crate::{
     PageError, PageResult,
     shared::{
-        calls::with_retries, context::PageContext, dates, form::Form, layout::redirect,
-        locale::Locale, notice::Notice, path::PathId,
+        calls::with_retries, context::PageContext, dates, flash::Flash, form::Form,
+        layout::redirect, locale::Locale, path::PathId,
     },
 };
 
@@ -115,7 +115,7 @@ pub(crate) async fn close(ctx: PageContext, id: PathId<SessionId>, form: Form) -
     match with_retries(|| ctx.service().close_session(&caller, form.write(), id)).await {
         // A session that has ended since the page was shown is what the user asked for.
         Ok(_) | Err(Failure::NotFound(_)) => {
-            Ok(Notice::new(ctx.locale.t("session-closed")).at(&ctx, "/profile", "sessions"))
+            Ok(Flash::new(ctx.locale.t("session-closed")).at(&ctx, "/profile", "sessions"))
         }
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
     }

@@ -36,10 +36,10 @@ use crate::{
     shared::{
         calls::{read, with_retries},
         context::PageContext,
+        flash::Flash,
         form::Form,
         layout::icon,
         links::{encoded, with_query},
-        notice::Notice,
     },
 };
 
@@ -142,7 +142,7 @@ pub(crate) async fn create(
     let ctx = &staff_ctx.ctx;
     match block(&staff_ctx, &space, &form).await {
         Ok(Outcome::Blocked(cancelled)) => {
-            Ok(blocked_notice(ctx, cancelled).at(ctx, &list_path(&space), ""))
+            Ok(blocked_flash(ctx, cancelled).at(ctx, &list_path(&space), ""))
         }
         Ok(Outcome::InTheWay(bookings)) => {
             list_page(&staff_ctx, &space, None, Input::InTheWay(&form, &bookings)).await
@@ -155,14 +155,14 @@ pub(crate) async fn create(
 }
 
 /// It counts the cancelled bookings, since one may have been made after they were listed.
-fn blocked_notice(ctx: &PageContext, cancelled: Option<u32>) -> Notice {
+fn blocked_flash(ctx: &PageContext, cancelled: Option<u32>) -> Flash {
     let Some(count) = cancelled.filter(|count| *count > 0) else {
         return done(ctx, "blocked");
     };
 
     let locale = &ctx.locale;
     let cancelled = locale.t_with("cleared", &[("count", count.into())]);
-    Notice::new(format!("{} {cancelled}", locale.t("admin-done-blocked"))).named("blocked")
+    Flash::new(format!("{} {cancelled}", locale.t("admin-done-blocked"))).named("blocked")
 }
 
 async fn block(staff_ctx: &StaffContext, space: &str, form: &Form) -> Result<Outcome, Failure> {
@@ -205,8 +205,8 @@ pub(crate) async fn remove(
         form.submit(ctx, || ctx.service().delete_block(staff, &write, &space, part)).await?;
     }
 
-    let notice = Notice::new(ctx.locale.t("block-lifted")).named("removed");
-    Ok(notice.back(ctx, &list_path(&space)))
+    let flash = Flash::new(ctx.locale.t("block-lifted")).named("removed");
+    Ok(flash.back(ctx, &list_path(&space)))
 }
 
 fn list_path(space: &str) -> String {

@@ -41,8 +41,8 @@ pub(crate) fn page(ctx: &PageContext, title: String, main: &Markup) -> Page {
     layout::page(ctx, Section::Bookings, title, main)
 }
 
-/// Redirects to `back`, or else to Today, with a notice that names the person booked for and offers
-/// the staff's Undo.
+/// Redirects to `back`, or else to Today, with a message that names the person booked for and
+/// offers the staff's Undo.
 pub(crate) fn booked(
     ctx: &PageContext,
     caller: Caller,
@@ -57,5 +57,5 @@ pub(crate) fn booked(
         [("space", details.booking.space.to_string()), ("date", date.to_string())],
     );
 
-    Ok(undo::notice(&staff_ctx, StaffAction::Book, booked)?.at(ctx, back.unwrap_or(&today), ""))
+    Ok(undo::flash(&staff_ctx, StaffAction::Book, booked)?.at(ctx, back.unwrap_or(&today), ""))
 }

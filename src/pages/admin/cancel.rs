@@ -96,8 +96,8 @@ pub(crate) async fn submit(
     let back = form.text("back");
     match cancelled.await {
         Ok(cancelled) => {
-            let notice = undo::notice(&staff_ctx, StaffAction::Cancel, cancelled.value)?;
-            Ok(notice.at(ctx, return_page(&back), ""))
+            let flash = undo::flash(&staff_ctx, StaffAction::Cancel, cancelled.value)?;
+            Ok(flash.at(ctx, return_page(&back), ""))
         }
         Err(failure) => {
             let problem = form.problem(ctx, failure)?;

@@ -47,9 +47,9 @@ mod typed_dates;
 mod undo;
 mod webhooks;
 
-use crate::shared::{context::PageContext, notice::Notice};
+use crate::shared::{context::PageContext, flash::Flash};
 
-/// The notice after the action that `word` names, such as `saved`.
-fn done(ctx: &PageContext, word: &str) -> Notice {
-    Notice::new(ctx.locale.t(&format!("admin-done-{word}"))).named(word)
+/// The message after the action that `word` names, such as `saved`.
+fn done(ctx: &PageContext, word: &str) -> Flash {
+    Flash::new(ctx.locale.t(&format!("admin-done-{word}"))).named(word)
 }

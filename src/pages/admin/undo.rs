@@ -9,8 +9,8 @@ use crate::{
     PageError, PageResult,
     shared::{
         calls::{read, with_retries},
+        flash::Flash,
         form::Form,
-        notice::Notice,
         path::PathId,
     },
 };
@@ -39,23 +39,23 @@ impl StaffAction {
 }
 
 /// Says what happened to whom at which desk, and offers to undo it.
-pub(super) fn notice(
+pub(super) fn flash(
     staff_ctx: &StaffContext,
     action: StaffAction,
     shown: ShownBooking,
-) -> Result<Notice, Failure> {
+) -> Result<Flash, Failure> {
     let id = action.messages().0;
     let path = format!("/admin/bookings/{}/undo", shown.details.booking.id);
     Ok(message(staff_ctx, id, shown)?.undo(path, [("undo", id.to_owned())]))
 }
 
-/// A notice with the message `id` about a booking, without Undo.
+/// A flash with the message `id` about a booking, without Undo.
 pub(super) fn message(
     staff_ctx: &StaffContext,
     id: &str,
     shown: ShownBooking,
-) -> Result<Notice, Failure> {
-    summary(staff_ctx, id, shown).map(Notice::new)
+) -> Result<Flash, Failure> {
+    summary(staff_ctx, id, shown).map(Flash::new)
 }
 
 /// A message with a booking's person, desk and time.
@@ -105,6 +105,6 @@ pub(super) async fn submit(
     let undone = undone.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
 
     let (_, reversal) = action.messages();
-    let notice = message(&staff_ctx, reversal, undone.value)?;
-    Ok(notice.back_at(ctx, "/admin/today", &id.to_string()))
+    let flash = message(&staff_ctx, reversal, undone.value)?;
+    Ok(flash.back_at(ctx, "/admin/today", &id.to_string()))
 }

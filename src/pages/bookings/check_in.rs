@@ -30,10 +30,10 @@ use crate::{
         context::PageContext,
         errors,
         field::Field,
+        flash::Flash,
         form::Form,
         layout::{NavItem, Page, icon},
         links,
-        notice::Notice,
         path::PathId,
     },
 };
@@ -52,7 +52,7 @@ pub(crate) async fn to_booking(ctx: PageContext, id: PathId<BookingId>, form: Fo
             let booking = late_check_in::after(&ctx, &caller, &form, id, failure).await;
             match booking? {
                 Ok(shown) => Ok(done(&ctx, &shown.details.booking, "here", false)),
-                Err(notice) => Ok(notice.at(&ctx, &format!("/bookings/{id}"), "")),
+                Err(flash) => Ok(flash.at(&ctx, &format!("/bookings/{id}"), "")),
             }
         }
     }
@@ -248,7 +248,7 @@ pub(crate) async fn by_code(ctx: PageContext, desk: PathId<DeskId>, form: Form) 
     match with_retries(call).await {
         // An attendee has checked in to another user's booking.
         Ok(indexed) if indexed.value.details.booking.user != caller.user => {
-            Ok(Notice::new(ctx.locale.t("attendance-arrived")).at(&ctx, "/bookings", ""))
+            Ok(Flash::new(ctx.locale.t("attendance-arrived")).at(&ctx, "/bookings", ""))
         }
         Ok(indexed) if scan.ends_at.is_some() => {
             Ok(walked_in(&ctx, &indexed.value.details.booking))
@@ -280,6 +280,6 @@ fn scan_problem(failure: Failure) -> Problem {
 /// The message after one press has booked a desk and checked in. It names both, since its Undo
 /// reverts both.
 fn walked_in(ctx: &PageContext, booking: &Booking) -> Response {
-    let notice = Notice::new(ctx.locale.t("done-walked-in")).named("here");
-    undo::offer(ctx, notice, booking).at(ctx, &format!("/bookings/{}", booking.id), "")
+    let flash = Flash::new(ctx.locale.t("done-walked-in")).named("here");
+    undo::offer(ctx, flash, booking).at(ctx, &format!("/bookings/{}", booking.id), "")
 }

@@ -16,7 +16,7 @@ use mesto_service::{Caller, Consistency, Failure};
 use crate::{
     PageError,
     shared::{
-        calls::with_retries, context::PageContext, errors, form::Form, layout::icon, notice::Notice,
+        calls::with_retries, context::PageContext, errors, flash::Flash, form::Form, layout::icon,
     },
 };
 
@@ -65,7 +65,7 @@ pub(crate) async fn after(
     form: &Form,
     id: BookingId,
     failure: Failure,
-) -> Result<Result<ShownBooking, Notice>, PageError> {
+) -> Result<Result<ShownBooking, Flash>, PageError> {
     let service = ctx.service();
     let is_late = matches!(failure.refusal(), Some(Refusal::CheckInTooLate { .. }));
     if !is_late || !service.is_enabled(gate::CHECKS_IN_LATE) {
@@ -90,7 +90,7 @@ pub(crate) async fn after(
                     locale.t_with("late-refused", &[("why", why.into())])
                 }
             };
-            Ok(Err(Notice::refusal(text).link(locale.t("nav-find"), "/find".to_owned())))
+            Ok(Err(Flash::refusal(text).link(locale.t("nav-find"), "/find".to_owned())))
         }
         Err(other) => Err(PageError::of_form(other, ctx, form)),
     }

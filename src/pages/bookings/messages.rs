@@ -5,7 +5,7 @@ use mesto_booking::Instant;
 use mesto_booking::model::bookings::booking::Booking;
 
 use super::undo;
-use crate::shared::{context::PageContext, layout::redirect, links, notice::Notice};
+use crate::shared::{context::PageContext, flash::Flash, layout::redirect, links};
 
 /// Redirects to a booking's page, which says what has been done. `booking` is as the action left
 /// it.
@@ -24,23 +24,23 @@ pub(crate) fn done(ctx: &PageContext, booking: &Booking, what: &str, waited: boo
         ctx.locale.t_for(&format!("done-{what}"), is_anothers)
     };
 
-    let notice = Notice::new(text).named(what).about(booking).waited(waited);
-    let notice = match what {
-        "booked" if undo::is_single(booking) => undo::offer(ctx, notice, booking),
-        "moved" => undo::offer_moving_back(ctx, notice, booking),
-        "cancelled" => undo::offer_restoring(ctx, notice, booking),
-        _ => notice,
+    let flash = Flash::new(text).named(what).about(booking).waited(waited);
+    let flash = match what {
+        "booked" if undo::is_single(booking) => undo::offer(ctx, flash, booking),
+        "moved" => undo::offer_moving_back(ctx, flash, booking),
+        "cancelled" => undo::offer_restoring(ctx, flash, booking),
+        _ => flash,
     };
-    with_promotions(ctx, notice, booking).at(ctx, &page, "")
+    with_promotions(ctx, flash, booking).at(ctx, &page, "")
 }
 
-/// Redirects to the page of a series or a group with these bookings. `notice` words `what`.
+/// Redirects to the page of a series or a group with these bookings. `flash` words `what`.
 pub(super) fn done_to_several(
     ctx: &PageContext,
     page: &str,
     bookings: &[Booking],
     what: &str,
-    notice: Notice,
+    flash: Flash,
 ) -> Response {
     let now = Instant::from_ms(ctx.service().now_ms());
     let is_cancellation = matches!(what, "cancelled" | "partly");
@@ -53,18 +53,18 @@ pub(super) fn done_to_several(
         bookings.iter().find(|booking| booking.is_active() && booking.interval.ends() > now)
     };
 
-    let notice = notice.named(what);
-    let notice = match subject {
-        Some(booking) if is_cancellation => with_promotions(ctx, notice.about(booking), booking),
+    let flash = flash.named(what);
+    let flash = match subject {
+        Some(booking) if is_cancellation => with_promotions(ctx, flash.about(booking), booking),
         Some(_) if what == "booked" => {
             let upcoming = bookings.iter().filter(|booking| booking.interval.ends() > now);
-            undo::offer_for_new(ctx, notice, upcoming)
+            undo::offer_for_new(ctx, flash, upcoming)
         }
-        Some(booking) => notice.about(booking),
-        None if is_cancellation => notice,
+        Some(booking) => flash.about(booking),
+        None if is_cancellation => flash,
         None => return without_message(page, what),
     };
-    notice.at(ctx, page, "")
+    flash.at(ctx, page, "")
 }
 
 fn without_message(page: &str, what: &str) -> Response {
@@ -72,7 +72,7 @@ fn without_message(page: &str, what: &str) -> Response {
 }
 
 /// Links to the desks that the waitlist gave the visitor because this booking of theirs changed.
-pub(super) fn with_promotions(ctx: &PageContext, mut notice: Notice, changed: &Booking) -> Notice {
+pub(super) fn with_promotions(ctx: &PageContext, mut flash: Flash, changed: &Booking) -> Flash {
     let given = ctx.caller().and_then(|caller| ctx.service().promoted_with(caller, changed).ok());
 
     for placed in given.unwrap_or_default() {
@@ -83,7 +83,7 @@ pub(super) fn with_promotions(ctx: &PageContext, mut notice: Notice, changed: &B
             ("desk", details.desk_label.to_string().into()),
             ("when", ctx.interval(booking.interval, &details.time_zone).into()),
         ];
-        notice = notice.link(ctx.locale.t_with(id, &with), format!("/bookings/{}", booking.id));
+        flash = flash.link(ctx.locale.t_with(id, &with), format!("/bookings/{}", booking.id));
     }
-    notice
+    flash
 }

@@ -15,8 +15,8 @@ use super::{is_anothers, messages::with_promotions};
 use crate::{
     PageError, PageResult,
     shared::{
-        calls::with_timed_retries, context::PageContext, dates, form::Form, layout::icon, links,
-        notice::Notice, path::PathId,
+        calls::with_timed_retries, context::PageContext, dates, flash::Flash, form::Form,
+        layout::icon, links, path::PathId,
     },
 };
 
@@ -208,8 +208,8 @@ pub(crate) async fn end(ctx: PageContext, id: PathId<BookingId>, form: Form) -> 
             let details = &shown.value.details;
             let booking = &details.booking;
             let text = with_charge(&ctx, "done-ended", details, booking.paid_for().ends());
-            let notice = Notice::new(text).named("ended").about(booking).waited(waited);
-            return Ok(with_promotions(&ctx, notice, booking).at(&ctx, &page, ""));
+            let flash = Flash::new(text).named("ended").about(booking).waited(waited);
+            return Ok(with_promotions(&ctx, flash, booking).at(&ctx, &page, ""));
         }
         (Err(failure), _) => failure,
     };
@@ -218,7 +218,7 @@ pub(crate) async fn end(ctx: PageContext, id: PathId<BookingId>, form: Form) -> 
     if matches!(failure.refusal(), Some(Refusal::NotRunning | Refusal::VersionMismatch { .. })) {
         let details = service.booking(&caller, Default::default(), id).await?.value.details;
         if details.booking.interval.ends().as_ms() <= service.now_ms() {
-            return Ok(Notice::refusal(ctx.locale.t("end-over")).at(&ctx, &page, ""));
+            return Ok(Flash::refusal(ctx.locale.t("end-over")).at(&ctx, &page, ""));
         }
     }
     Err(PageError::of_form(failure, &ctx, &form))

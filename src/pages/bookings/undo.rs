@@ -11,7 +11,7 @@ use mesto_service::Failure;
 use crate::{
     PageError, PageResult,
     shared::{
-        calls::with_retries, context::PageContext, errors, form::Form, notice::Notice, path::PathId,
+        calls::with_retries, context::PageContext, errors, flash::Flash, form::Form, path::PathId,
     },
 };
 
@@ -46,11 +46,11 @@ pub(crate) fn button(ctx: &PageContext, booking: &Booking) -> Markup {
 }
 
 /// Adds Undo to the message which says that this booking was made.
-pub(super) fn offer(ctx: &PageContext, notice: Notice, booking: &Booking) -> Notice {
-    let notice = notice.about(booking);
+pub(super) fn offer(ctx: &PageContext, flash: Flash, booking: &Booking) -> Flash {
+    let flash = flash.about(booking);
     match deadline(ctx, booking) {
-        Some(deadline) => notice.undo_until(path(booking), deadline),
-        None => notice,
+        Some(deadline) => flash.undo_until(path(booking), deadline),
+        None => flash,
     }
 }
 
@@ -58,27 +58,25 @@ pub(super) fn offer(ctx: &PageContext, notice: Notice, booking: &Booking) -> Not
 /// date is older than the others, and stays.
 pub(super) fn offer_for_new<'a>(
     ctx: &PageContext,
-    notice: Notice,
+    flash: Flash,
     bookings: impl Iterator<Item = &'a Booking>,
-) -> Notice {
+) -> Flash {
     let is_new = |booking: &&Booking| {
         booking
             .series
             .is_none_or(|series| index_of(series.number()) <= index_of(booking.id.number()))
     };
     match bookings.filter(|booking| booking.is_active()).find(is_new) {
-        Some(new) => offer(ctx, notice, new),
-        None => notice,
+        Some(new) => offer(ctx, flash, new),
+        None => flash,
     }
 }
 
 /// Adds Undo to the message which says that this booking was moved, if the visitor can undo that.
-pub(super) fn offer_moving_back(ctx: &PageContext, notice: Notice, booking: &Booking) -> Notice {
+pub(super) fn offer_moving_back(ctx: &PageContext, flash: Flash, booking: &Booking) -> Flash {
     match move_deadline(ctx, booking) {
-        Some(deadline) => {
-            notice.undo_until(format!("/bookings/{}/undo-move", booking.id), deadline)
-        }
-        None => notice,
+        Some(deadline) => flash.undo_until(format!("/bookings/{}/undo-move", booking.id), deadline),
+        None => flash,
     }
 }
 
@@ -90,15 +88,15 @@ pub(crate) async fn move_back(ctx: PageContext, id: PathId<BookingId>, form: For
     let caller = ctx.member()?.caller;
     let id = id.parse()?;
 
-    let notice = match with_retries(|| ctx.service().undo_move(&caller, form.write(), id)).await {
-        Ok(_) => Notice::new(ctx.locale.t("undo-move-done")),
+    let flash = match with_retries(|| ctx.service().undo_move(&caller, form.write(), id)).await {
+        Ok(_) => Flash::new(ctx.locale.t("undo-move-done")),
         Err(failure @ Failure::Refused(_)) => {
             let why = errors::title(&ctx.locale, &failure.into());
-            Notice::refusal(ctx.locale.t_with("undo-move-refused", &[("why", why.into())]))
+            Flash::refusal(ctx.locale.t_with("undo-move-refused", &[("why", why.into())]))
         }
         Err(failure) => return Err(PageError::of_form(failure, &ctx, &form)),
     };
-    Ok(notice.back(&ctx, &format!("/bookings/{id}")))
+    Ok(flash.back(&ctx, &format!("/bookings/{id}")))
 }
 
 fn restore_path(booking: &Booking) -> String {
@@ -125,11 +123,11 @@ pub(super) fn restore_button(ctx: &PageContext, booking: &Booking) -> Markup {
 }
 
 /// Adds Undo to the message which says that this booking was cancelled.
-pub(super) fn offer_restoring(ctx: &PageContext, notice: Notice, booking: &Booking) -> Notice {
+pub(super) fn offer_restoring(ctx: &PageContext, flash: Flash, booking: &Booking) -> Flash {
     if can_restore(ctx, booking) {
-        notice.undo_until(restore_path(booking), booking.interval.starts())
+        flash.undo_until(restore_path(booking), booking.interval.starts())
     } else {
-        notice
+        flash
     }
 }
 
@@ -138,12 +136,12 @@ pub(crate) async fn submit(ctx: PageContext, id: PathId<BookingId>, form: Form) 
     let id = id.parse()?;
     let write = form.write();
 
-    let notice = match with_retries(|| ctx.service().undo_own_booking(&caller, write, id)).await {
-        Ok(_) => Notice::new(ctx.locale.t("undone")),
+    let flash = match with_retries(|| ctx.service().undo_own_booking(&caller, write, id)).await {
+        Ok(_) => Flash::new(ctx.locale.t("undone")),
         Err(failure) if failure.refusal() == Some(&Refusal::Forbidden) => {
-            Notice::refusal(ctx.locale.t("undo-too-late"))
+            Flash::refusal(ctx.locale.t("undo-too-late"))
         }
         Err(failure) => return Err(PageError::of_form(failure, &ctx, &form)),
     };
-    Ok(notice.back(&ctx, "/"))
+    Ok(flash.back(&ctx, "/"))
 }

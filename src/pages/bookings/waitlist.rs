@@ -31,10 +31,10 @@ use crate::{
         context::PageContext,
         dates, errors,
         field::Field,
+        flash::Flash,
         form::Form,
         layout::{NavItem, Page, icon},
         links,
-        notice::Notice,
         path::PathId,
     },
     spaces::{SelectedTime, another_desk, feature_name, features, when},
@@ -220,7 +220,7 @@ fn amenity_choice(ctx: &PageContext, day: &Day, kind: DeskKind, ticked: &[String
 pub(crate) async fn join(ctx: PageContext, form: Form) -> PageResult {
     ctx.member()?;
     let failure = match enter(&ctx, &form, form.write(), NewInfo::default()).await {
-        Ok(notice) => return Ok(notice.at(&ctx, PATH, "")),
+        Ok(flash) => return Ok(flash.at(&ctx, PATH, "")),
         Err(failure) => failure,
     };
 
@@ -229,7 +229,7 @@ pub(crate) async fn join(ctx: PageContext, form: Form) -> PageResult {
     let free = problem.member("desk").and_then(serde_json::Value::as_str).map(str::to_owned);
     match free.or_else(|| place_id(&form, "desk")) {
         _ if problem.code() == Code::AlreadyWaiting => {
-            Ok(Notice::refusal(errors::title(&ctx.locale, &problem)).at(&ctx, PATH, ""))
+            Ok(Flash::refusal(errors::title(&ctx.locale, &problem)).at(&ctx, PATH, ""))
         }
         Some(desk) if matches!(failure, Failure::Refused(_)) => {
             let place = (desk, form.text("starts_at"), form.text("ends_at"));
@@ -252,7 +252,7 @@ pub(super) async fn enter(
     form: &Form,
     write: &Write,
     info: NewInfo,
-) -> Result<Notice, Failure> {
+) -> Result<Flash, Failure> {
     let caller = ctx.caller().ok_or(Failure::Unauthenticated)?;
     let request = WaitRequest {
         space: form.optional("space"),
@@ -274,7 +274,7 @@ pub(super) async fn enter(
     let service = ctx.service();
     let space = request.space.as_deref();
     with_retries(|| service.join_waitlist(caller, write, form.channel(), space, &wanted)).await?;
-    Ok(Notice::new(ctx.locale.t("done-joined")).named("joined"))
+    Ok(Flash::new(ctx.locale.t("done-joined")).named("joined"))
 }
 
 /// Shows the member's waitlist entries.
@@ -409,9 +409,9 @@ pub(crate) async fn leave(ctx: PageContext, id: PathId<WaitId>, form: Form) -> P
     let id = id.parse()?;
     let call = || ctx.service().leave_waitlist(&caller, form.write(), id);
     match with_retries(call).await {
-        Ok(_) => Ok(Notice::new(ctx.locale.t("done-left")).named("left").at(&ctx, PATH, "")),
+        Ok(_) => Ok(Flash::new(ctx.locale.t("done-left")).named("left").at(&ctx, PATH, "")),
         Err(failure) if matches!(failure.refusal(), Some(Refusal::NotFound(_))) => {
-            Ok(Notice::refusal(ctx.locale.t("wait-over")).at(&ctx, PATH, ""))
+            Ok(Flash::refusal(ctx.locale.t("wait-over")).at(&ctx, PATH, ""))
         }
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
     }
@@ -426,7 +426,7 @@ pub(crate) async fn confirm(ctx: PageContext, id: PathId<WaitId>, form: Form) ->
     match with_retries(call).await {
         Ok(indexed) => Ok(super::done(&ctx, &indexed.value.details.booking, "booked", false)),
         Err(failure) if matches!(failure.refusal(), Some(Refusal::NotFound(_))) => {
-            Ok(Notice::refusal(ctx.locale.t("hold-over")).at(&ctx, PATH, ""))
+            Ok(Flash::refusal(ctx.locale.t("hold-over")).at(&ctx, PATH, ""))
         }
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
     }

@@ -29,10 +29,10 @@ use crate::{
     shared::{
         calls::with_retries,
         context::PageContext,
+        flash::Flash,
         form::{Form, OVERAGE_ACCEPTED},
         layout::redirect,
         locale::Locale,
-        notice::Notice,
         path::parse_id,
     },
 };
@@ -81,7 +81,7 @@ pub(crate) async fn submit(ctx: PageContext, mut form: Form) -> PageResult {
 
     // Refused days stay ticked, so that the planner offers what is left on them.
     let days = outcome.refused.values().flatten().copied().collect();
-    Ok(outcome.notice(&ctx, &member.caller).at(&ctx, &Choice { days, ..choice }.link(), ""))
+    Ok(outcome.flash(&ctx, &member.caller).at(&ctx, &Choice { days, ..choice }.link(), ""))
 }
 
 /// The seats that the page has named, unless they would be more overage than it has shown.
@@ -194,7 +194,7 @@ fn write_for(form: &Form, part: &str) -> Write {
 
 impl Outcome {
     /// Says which days were booked at which desk, and why the others were not.
-    fn notice(&self, ctx: &PageContext, caller: &Caller) -> Notice {
+    fn flash(&self, ctx: &PageContext, caller: &Caller) -> Flash {
         let locale = &ctx.locale;
         let bookings = Vec::from_iter(self.booked.iter().map(|shown| &shown.details.booking));
 
@@ -210,14 +210,13 @@ impl Outcome {
         }
 
         let text = sentences.join(" ");
-        let notice =
-            if self.refused.is_empty() { Notice::new(text) } else { Notice::refusal(text) };
+        let flash = if self.refused.is_empty() { Flash::new(text) } else { Flash::refusal(text) };
         let can_undo = |booking: &&Booking| ctx.service().undo_deadline(caller, booking).is_some();
         if bookings.iter().any(can_undo) {
             let fields = bookings.iter().map(|booking| (BOOKING, booking.id.to_string()));
-            notice.named("booked").undo(UNDO_PATH.to_owned(), fields)
+            flash.named("booked").undo(UNDO_PATH.to_owned(), fields)
         } else {
-            notice
+            flash
         }
     }
 
@@ -267,11 +266,11 @@ pub(crate) async fn undo(ctx: PageContext, form: Form) -> PageResult {
         }
     }
 
-    let notice = if kept.is_empty() {
-        Notice::new(locale.t("undone"))
+    let flash = if kept.is_empty() {
+        Flash::new(locale.t("undone"))
     } else {
         let dates = date_list::show(locale, &kept);
-        Notice::refusal(locale.t_with("planner-undo-too-late", &[("dates", dates.into())]))
+        Flash::refusal(locale.t_with("planner-undo-too-late", &[("dates", dates.into())]))
     };
-    Ok(notice.back(&ctx, "/"))
+    Ok(flash.back(&ctx, "/"))
 }

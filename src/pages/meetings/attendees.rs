@@ -17,7 +17,7 @@ use mesto_service::use_cases::meetings::attendees::Invitation;
 use super::people_list::Chip;
 use crate::{
     PageResult,
-    shared::{calls::read, context::PageContext, form::Form, notice::Notice, path::PathId},
+    shared::{calls::read, context::PageContext, flash::Flash, form::Form, path::PathId},
 };
 
 /// The attendees of a booking, for its organiser and staff.
@@ -174,7 +174,7 @@ async fn respond(
     form.submit(ctx, || ctx.service().respond(&caller, form.write(), meeting, response)).await?;
 
     let text = ctx.locale.t(&format!("invitation-{}", response.name()));
-    Ok(Notice::new(text).back(ctx, "/bookings"))
+    Ok(Flash::new(text).back(ctx, "/bookings"))
 }
 
 /// Whether the visitor is invited to a meeting in this room that runs, or is open for check-in.

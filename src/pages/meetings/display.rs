@@ -25,10 +25,10 @@ use crate::{
         context::PageContext,
         day_bar, errors,
         field::Field,
+        flash::Flash,
         form::Form,
         layout::{NavItem, Page, redirect},
         links,
-        notice::Notice,
     },
 };
 
@@ -250,7 +250,7 @@ pub(crate) async fn press(ctx: PageContext, headers: HeaderMap, form: Form) -> P
     match pressed.await {
         Ok(_) | Err(Failure::Unauthenticated) => Ok(redirect(PATH, Vec::new())),
         Err(failure @ (Failure::Refused(_) | Failure::NotFound(_) | Failure::Fields(_))) => {
-            Ok(Notice::refusal(errors::title(&ctx.locale, &failure.into())).at(&ctx, PATH, ""))
+            Ok(Flash::refusal(errors::title(&ctx.locale, &failure.into())).at(&ctx, PATH, ""))
         }
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
     }

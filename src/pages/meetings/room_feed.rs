@@ -11,9 +11,9 @@ use crate::{
         calls::read,
         context::PageContext,
         field::Field,
+        flash::Flash,
         form::Form,
         layout::{NavItem, Page},
-        notice::Notice,
         path::PathId,
     },
 };
@@ -101,5 +101,5 @@ pub(crate) async fn close(ctx: PageContext, desk: PathId<DeskId>, form: Form) ->
     let desk = desk.parse()?;
 
     form.submit(&ctx, || ctx.service().close_room_feed(&caller, form.write(), desk)).await?;
-    Ok(Notice::new(ctx.locale.t("room-feed-closed")).at(&ctx, &path(desk), ""))
+    Ok(Flash::new(ctx.locale.t("room-feed-closed")).at(&ctx, &path(desk), ""))
 }

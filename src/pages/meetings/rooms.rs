@@ -17,9 +17,9 @@ use crate::{
         context::PageContext,
         date_bar,
         field::Field,
+        flash::Flash,
         layout::{icon, redirect},
         links,
-        notice::Notice,
     },
 };
 
@@ -217,7 +217,7 @@ pub(crate) async fn find(
         )
     });
     let Some((room, time)) = best else {
-        return Ok(Notice::refusal(ctx.locale.t("room-none")).at(&ctx, &calendar_link(&day), ""));
+        return Ok(Flash::refusal(ctx.locale.t("room-none")).at(&ctx, &calendar_link(&day), ""));
     };
     Ok(redirect(&sheet_link(&day, room, time), Vec::new()))
 }

@@ -25,10 +25,10 @@ use crate::{
         context::PageContext,
         dates,
         field::Field,
+        flash::Flash,
         form::Form,
         layout::{NavItem, Page},
         links,
-        notice::Notice,
         path::PathId,
         picker::{self, Picker},
     },
@@ -200,8 +200,8 @@ pub(crate) async fn create(ctx: PageContext, Path(name): Path<String>, form: For
     let problem = match expected.await {
         Ok(shown) => {
             let with = [("name", shown.value.visitor.person.name.to_string().into())];
-            let notice = Notice::new(ctx.locale.t_with("visitor-added", &with));
-            return Ok(notice.at(&ctx, &path(&space), ""));
+            let flash = Flash::new(ctx.locale.t_with("visitor-added", &with));
+            return Ok(flash.at(&ctx, &path(&space), ""));
         }
         Err(Failure::NotFound("user")) => {
             Problem::from(Failure::field("/host", "unknown_person", "nobody has this address"))
@@ -218,5 +218,5 @@ pub(crate) async fn remove(ctx: PageContext, id: PathId<VisitorId>, form: Form) 
     let id = id.parse()?;
 
     form.submit(&ctx, || ctx.service().remove_visitor(&caller, form.write(), id)).await?;
-    Ok(Notice::new(ctx.locale.t("visitor-removed")).back(&ctx, "/bookings"))
+    Ok(Flash::new(ctx.locale.t("visitor-removed")).back(&ctx, "/bookings"))
 }

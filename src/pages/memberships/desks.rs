@@ -16,8 +16,8 @@ use mesto_service::use_cases::memberships::assignments::{AssignedDesk, ReleaseAc
 use crate::{
     PageError, PageResult,
     shared::{
-        alert::alert, calls::with_retries, context::PageContext, dates, field::Field, form::Form,
-        locale::Locale, notice::Notice, path::PathId,
+        alert::alert, calls::with_retries, context::PageContext, dates, field::Field, flash::Flash,
+        form::Form, locale::Locale, path::PathId,
     },
 };
 
@@ -173,13 +173,13 @@ async fn change(
     };
 
     let Err(failure) = changed.await else {
-        let notice = match action {
-            ReleaseAction::Release => Notice::new(ctx.locale.t("release-done")).named("released"),
+        let flash = match action {
+            ReleaseAction::Release => Flash::new(ctx.locale.t("release-done")).named("released"),
             ReleaseAction::TakeBack => {
-                Notice::new(ctx.locale.t("take-back-done")).named("taken-back")
+                Flash::new(ctx.locale.t("take-back-done")).named("taken-back")
             }
         };
-        return Ok(notice.at(ctx, "/membership", ""));
+        return Ok(flash.at(ctx, "/membership", ""));
     };
 
     // These problems are shown on the desk's card. Any other gets an error page.

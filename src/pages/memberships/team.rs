@@ -27,10 +27,10 @@ use crate::{
         context::PageContext,
         errors,
         field::Field,
+        flash::Flash,
         form::Form,
         layout::{NavItem, Page},
         links,
-        notice::Notice,
         path::PathId,
         table::pager,
     },
@@ -297,7 +297,7 @@ fn booking_row(ctx: &PageContext, user: &User, shown: &ShownBooking) -> Markup {
 /// Goes back to the page with a message, or shows a refusal on it.
 async fn finish(ctx: &PageContext, form: &Form, result: Result<String, Failure>) -> PageResult {
     match result {
-        Ok(text) => Ok(Notice::new(text).at(ctx, PATH, "")),
+        Ok(text) => Ok(Flash::new(text).at(ctx, PATH, "")),
         Err(failure @ (Failure::Refused(_) | Failure::Fields(_))) => {
             page(ctx, "", Some((form, &failure.into()))).await
         }

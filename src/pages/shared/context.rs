@@ -38,7 +38,7 @@ pub struct PageContext {
     /// The page of the submitted form. Shared with the error page, which knows nothing of forms.
     pub(super) form_page: Arc<OnceLock<String>>,
     /// The message about the action that led here.
-    pub(super) notice: Option<super::notice::Notice>,
+    pub(super) flash: Option<super::flash::Flash>,
     /// The errors of a refused form, as far as they have been rendered.
     pub(super) field_errors: Arc<super::field_errors::FieldErrors>,
 }

@@ -228,7 +228,7 @@ pub(crate) fn document(
                             @if let Some(name) = &branding.name { span.user-text { (name) } }
                         }
                     }
-                    @if let Some(ctx) = ctx && let Some(notice) = &ctx.notice { (notice.show(ctx)) }
+                    @if let Some(ctx) = ctx && let Some(flash) = &ctx.flash { (flash.show(ctx)) }
                     @match ctx {
                         Some(ctx) => (ctx.field_errors.complete(locale, &page.main.0)),
                         None => (page.main),

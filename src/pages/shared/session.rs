@@ -108,10 +108,10 @@ pub(crate) async fn middleware(
         secure,
         is_read: is_read(&parts.method),
         form_page: Arc::default(),
-        notice: None,
+        flash: None,
         field_errors: Arc::default(),
     };
-    ctx.notice = super::notice::Notice::of_request(&ctx, &parts.headers, &parts.uri);
+    ctx.flash = super::flash::Flash::of_request(&ctx, &parts.headers, &parts.uri);
     parts.extensions.insert(ctx.clone());
 
     let mut response = next.run(Request::from_parts(parts, body)).await;

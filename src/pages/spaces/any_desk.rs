@@ -15,8 +15,8 @@ use crate::{
     bookings::{conflict_page, done},
     meetings::details::Asked,
     shared::{
-        calls::with_timed_retries, context::PageContext, form::Form, layout::redirect, links,
-        notice::Notice,
+        calls::with_timed_retries, context::PageContext, flash::Flash, form::Form,
+        layout::redirect, links,
     },
 };
 
@@ -48,8 +48,8 @@ pub(crate) async fn book(ctx: PageContext, Path(space): Path<String>, form: Form
     if asked.date.is_some_and(|date| Some(date) != shown.date)
         || asked.from.is_some_and(|from| Some(from) != shown.from)
     {
-        let notice = Notice::refusal(ctx.locale.t("any-desk-late"));
-        return Ok(notice.at(&ctx, &shown.link(&view.path()), ""));
+        let flash = Flash::refusal(ctx.locale.t("any-desk-late"));
+        return Ok(flash.at(&ctx, &shown.link(&view.path()), ""));
     }
 
     let desks = view.day.desks.iter().map(|(desk, cells)| (desk, cells.as_slice()));
@@ -76,7 +76,7 @@ pub(crate) async fn book(ctx: PageContext, Path(space): Path<String>, form: Form
 
     let Some((desk, time)) = best.and_then(|(desk, _)| Some((desk.id, view.chosen_for(desk)?)))
     else {
-        return Ok(Notice::refusal(ctx.locale.t("any-desk-none")).back(&ctx, &view.path()));
+        return Ok(Flash::refusal(ctx.locale.t("any-desk-none")).back(&ctx, &view.path()));
     };
 
     // Questions, a request and a booking that cannot be cancelled need the confirmation page.

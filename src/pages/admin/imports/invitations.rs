@@ -10,8 +10,8 @@ use crate::admin::context::AdminContext;
 use crate::admin::layout::{Section, page};
 use crate::admin::mail;
 use crate::shared::context::PageContext;
+use crate::shared::flash::Flash;
 use crate::shared::form::Form;
-use crate::shared::notice::Notice;
 
 const PATH: &str = "/admin/imports/invitations";
 
@@ -56,5 +56,5 @@ pub(crate) async fn send(AdminContext { ctx, admin, .. }: AdminContext, form: Fo
         let with = [("count", report.still_invited.into()), ("days", INVITATION_DAYS.into())];
         text = format!("{text} {}", locale.t_with("invited-already", &with));
     }
-    Ok(Notice::new(text).back(&ctx, PATH))
+    Ok(Flash::new(text).back(&ctx, PATH))
 }

@@ -26,9 +26,9 @@ use crate::{
         calls::{read, with_retries},
         context::PageContext,
         field::Field,
+        flash::Flash,
         form::Form,
         links,
-        notice::Notice,
     },
 };
 
@@ -81,7 +81,7 @@ pub(crate) async fn save(admin_ctx: AdminContext, form: Form) -> PageResult {
             let call = || service.change_cluster_config(admin, form.write(), changes.clone());
             match with_retries(call).await {
                 Ok(_) => {
-                    return Ok(Notice::new(ctx.locale.t("mail-saved"))
+                    return Ok(Flash::new(ctx.locale.t("mail-saved"))
                         .named("saved")
                         .at(ctx, PATH, ""));
                 }

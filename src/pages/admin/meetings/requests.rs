@@ -29,8 +29,8 @@ use crate::shared::calls::{read, with_retries};
 use crate::shared::context::PageContext;
 use crate::shared::errors;
 use crate::shared::field::Field;
+use crate::shared::flash::Flash;
 use crate::shared::form::Form;
-use crate::shared::notice::Notice;
 use crate::shared::path::{PathId, parse_id};
 use crate::{PageError, PageResult};
 
@@ -266,7 +266,7 @@ pub(crate) async fn approve_several(staff_ctx: StaffContext, form: Form) -> Page
         .map_err(|failure| PageError::of_form(failure, ctx, &form))?;
 
     let id = if is_decline { "notice-declined-several" } else { "notice-approved-several" };
-    Ok(Notice::new(ctx.locale.t_with(id, &[("count", count.into())])).at(ctx, PATH, ""))
+    Ok(Flash::new(ctx.locale.t_with(id, &[("count", count.into())])).at(ctx, PATH, ""))
 }
 
 /// One request: a booking, or all pending dates of a series.
@@ -422,7 +422,7 @@ pub(crate) async fn decline(
     back_to_queue(&staff_ctx, &form, "notice-declined", declined)
 }
 
-/// Redirects to the queue with a notice, even if the request was withdrawn, changed or decided
+/// Redirects to the queue with a message, even if the request was withdrawn, changed or decided
 /// meanwhile.
 fn back_to_queue(
     staff_ctx: &StaffContext,
@@ -431,12 +431,12 @@ fn back_to_queue(
     result: Result<Indexed<ShownBooking>, Failure>,
 ) -> PageResult {
     let ctx = &staff_ctx.ctx;
-    let notice = match result {
+    let flash = match result {
         Ok(decided) => undo::message(staff_ctx, message_id, decided.value)?,
         Err(failure @ Failure::Refused(_)) => {
-            Notice::new(errors::title(&ctx.locale, &failure.into()))
+            Flash::new(errors::title(&ctx.locale, &failure.into()))
         }
         Err(failure) => return Err(PageError::of_form(failure, ctx, form)),
     };
-    Ok(notice.at(ctx, PATH, ""))
+    Ok(flash.at(ctx, PATH, ""))
 }

@@ -35,9 +35,9 @@ use crate::{
         calls::read,
         context::PageContext,
         field::Field,
+        flash::Flash,
         form::Form,
         layout::icon,
-        notice::Notice,
         path::parse_id,
         picker::{self, Picker},
     },
@@ -293,8 +293,8 @@ async fn set_owner(
             review::page(admin_ctx, form, heading, &review).await
         }
         Reviewed::Saved { undo, .. } => {
-            let notice = Notice::new(with_label("terms-assignment-saved"));
-            Ok(review::with_undo(notice, undo).back(ctx, form.path()))
+            let flash = Flash::new(with_label("terms-assignment-saved"));
+            Ok(review::with_undo(flash, undo).back(ctx, form.path()))
         }
     }
 }

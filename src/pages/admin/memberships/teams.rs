@@ -46,10 +46,9 @@ use crate::{
         context::PageContext,
         draft::{Draft, first},
         field::Field,
+        flash::Flash,
         form::Form,
-        links,
-        notice::Notice,
-        picker,
+        links, picker,
         table::pager,
     },
 };
@@ -232,13 +231,13 @@ async fn save(
             review::page(admin_ctx, form, Heading::new(Section::Teams, title), &review).await
         }
         Reviewed::Saved { value, undo } => {
-            let notice = done(ctx, "saved");
-            let notice = match team {
-                Some(_) => review::with_undo(notice, undo),
+            let flash = done(ctx, "saved");
+            let flash = match team {
+                Some(_) => review::with_undo(flash, undo),
                 // The page of a new team is gone after its Undo.
-                None => review::with_undo_to(notice, undo, PATH),
+                None => review::with_undo_to(flash, undo, PATH),
             };
-            Ok(notice.at(ctx, &path(&value.value), ""))
+            Ok(flash.at(ctx, &path(&value.value), ""))
         }
     }
 }
@@ -378,8 +377,8 @@ async fn add(admin_ctx: &AdminContext, team: &str, form: &Form) -> Result<Respon
             review::page(admin_ctx, form, heading, review).await
         }
         Reviewed::Saved { value, undo } => {
-            let notice = Notice::new(with_name("terms-saved", &value.value));
-            Ok(review::with_undo(notice, undo.clone()).at(ctx, &path(&team), "members"))
+            let flash = Flash::new(with_name("terms-saved", &value.value));
+            Ok(review::with_undo(flash, undo.clone()).at(ctx, &path(&team), "members"))
         }
     }
 }

@@ -36,8 +36,8 @@ use crate::{
         context::PageContext,
         errors,
         field::Field,
+        flash::Flash,
         form::Form,
-        notice::Notice,
     },
 };
 
@@ -165,11 +165,11 @@ async fn set_plan(
             let with = [("count", changed.into()), ("plan", plan.into())];
             let text = with_refused(ctx, locale.t_with("people-plan-set", &with), refused.len());
 
-            let notice = match refused.first() {
-                Some((_, reason)) if changed == 0 => Notice::refusal(reason.clone()),
-                _ => Notice::new(text),
+            let flash = match refused.first() {
+                Some((_, reason)) if changed == 0 => Flash::refusal(reason.clone()),
+                _ => Flash::new(text),
             };
-            Ok(review::with_undo(notice, undo).back(ctx, PATH))
+            Ok(review::with_undo(flash, undo).back(ctx, PATH))
         }
     }
 }
@@ -259,13 +259,13 @@ async fn set_status(
         text = format!("{text} {}", ctx.locale.t("people-bookings-cancelled"));
     }
 
-    let mut notice = Notice::new(with_refused(ctx, text, refused));
+    let mut flash = Flash::new(with_refused(ctx, text, refused));
     if !changed.is_empty() {
         let former = if suspends { "active" } else { "disabled" };
         let fields = [("status", former.to_owned()), ("users", changed.join(" "))];
-        notice = notice.undo(PATH.to_owned(), fields);
+        flash = flash.undo(PATH.to_owned(), fields);
     }
-    Ok(notice.back(ctx, PATH))
+    Ok(flash.back(ctx, PATH))
 }
 
 /// Adds how many accounts could not be changed, if any.
@@ -282,14 +282,14 @@ async fn invite(AdminContext { ctx, admin, .. }: &AdminContext, form: &Form) -> 
 
     let call = || ctx.service().invite_members(admin, form.write(), &users);
     let report = form.submit(ctx, call).await?;
-    Ok(invitation_notice(ctx, report).back(ctx, PATH))
+    Ok(invitation_flash(ctx, report).back(ctx, PATH))
 }
 
 /// Says how many invitations were sent, and why any selected member got none.
-fn invitation_notice(ctx: &PageContext, report: InvitationReport) -> Notice {
+fn invitation_flash(ctx: &PageContext, report: InvitationReport) -> Flash {
     let locale = &ctx.locale;
     if report == InvitationReport::default() {
-        return Notice::refusal(locale.t("invited-nobody-selected"));
+        return Flash::refusal(locale.t("invited-nobody-selected"));
     }
 
     let counts = [
@@ -308,8 +308,8 @@ fn invitation_notice(ctx: &PageContext, report: InvitationReport) -> Notice {
 
     let text = sentences.join(" ");
     if report.sent == 0 {
-        Notice::refusal(format!("{} {text}", locale.t("invited-none")))
+        Flash::refusal(format!("{} {text}", locale.t("invited-none")))
     } else {
-        Notice::new(text)
+        Flash::new(text)
     }
 }

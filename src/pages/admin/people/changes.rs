@@ -34,8 +34,8 @@ use crate::{
     shared::{
         calls::{all_spaces, read, with_retries},
         field::Field,
+        flash::Flash,
         form::Form,
-        notice::Notice,
     },
 };
 
@@ -129,7 +129,7 @@ async fn save(admin_ctx: &AdminContext, user: &str, form: &Form) -> Result<Respo
         let call = || ctx.service().change_user(admin, form.write(), user, change.clone());
         new = with_retries(call).await?.value;
     }
-    Ok(notice(admin_ctx, form, &old, &new).await?.back(ctx, &Tab::Details.path(&new)))
+    Ok(flash(admin_ctx, form, &old, &new).await?.back(ctx, &Tab::Details.path(&new)))
 }
 
 /// Suspends a member and makes today their last day, once that has been reviewed.
@@ -163,18 +163,18 @@ async fn suspend_and_end(
         }
         // An Undo would bring the fees back, but not the access.
         Reviewed::Saved { .. } => {
-            Ok(Notice::new(with_name("person-suspended-and-ended")).back(ctx, &path(user)))
+            Ok(Flash::new(with_name("person-suspended-and-ended")).back(ctx, &path(user)))
         }
     }
 }
 
 /// The message after a change, with an Undo if the form changed the role or the status.
-async fn notice(
+async fn flash(
     admin_ctx: &AdminContext,
     form: &Form,
     old: &User,
     new: &User,
-) -> Result<Notice, Failure> {
+) -> Result<Flash, Failure> {
     let ctx = &admin_ctx.ctx;
     let has = |field| !form.all(field).is_empty();
 
@@ -205,14 +205,14 @@ async fn notice(
         ("person-saved", String::new(), None)
     };
 
-    let notice = Notice::new(
+    let flash = Flash::new(
         ctx.locale.t_with(id, &[("name", name(ctx, new).into()), ("value", value.into())]),
     );
     Ok(match undo {
         Some(field) if new.version != old.version => {
-            notice.undo(path(new), [field, ("version", new.version.to_string())])
+            flash.undo(path(new), [field, ("version", new.version.to_string())])
         }
-        _ => notice,
+        _ => flash,
     })
 }
 
@@ -233,7 +233,7 @@ pub(crate) async fn erase(
     form.submit(ctx, || ctx.service().erase_user(admin, form.write(), &id)).await?;
 
     let text = ctx.locale.t_with("person-erased", &[("name", name(ctx, &old).into())]);
-    Ok(Notice::new(text).at(ctx, PATH, ""))
+    Ok(Flash::new(text).at(ctx, PATH, ""))
 }
 
 /// Turns a user's second factor off.
@@ -248,7 +248,7 @@ pub(crate) async fn remove_factor(
     form.submit(ctx, || ctx.service().remove_second_factor_of(admin, form.write(), &user)).await?;
 
     let text = ctx.locale.t_with("person-factor-off", &[("name", name(ctx, &found).into())]);
-    Ok(Notice::new(text).back(ctx, &path(&found)))
+    Ok(Flash::new(text).back(ctx, &path(&found)))
 }
 
 /// Shows the link with which an imported member sets their password, for an administrator to pass

@@ -32,8 +32,8 @@ use crate::{
         calls::{read, with_retries},
         context::PageContext,
         field::Field,
+        flash::Flash,
         form::Form,
-        notice::Notice,
     },
 };
 
@@ -231,7 +231,7 @@ pub(crate) async fn give_pass(
 
             // A pass with a first day may have been spent at once.
             let undo_fields = pass.covers_from.map(|_| ("mistake", "yes".to_owned()));
-            Ok(Notice::new(text)
+            Ok(Flash::new(text)
                 .undo(format!("{page}/passes/{}/delete", pass.id), undo_fields)
                 .at(ctx, &page, "passes"))
         }
@@ -257,5 +257,5 @@ pub(crate) async fn remove_pass(
 
     let text =
         ctx.locale.t_with("person-pass-removed", &[("name", name(ctx, &member.user).into())]);
-    Ok(Notice::new(text).at(ctx, &path(&member.user), "passes"))
+    Ok(Flash::new(text).at(ctx, &path(&member.user), "passes"))
 }

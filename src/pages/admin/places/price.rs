@@ -116,8 +116,8 @@ async fn review_or_save(
         Reviewed::Saved { undo, .. } => {
             // An Undo would restore the price, but not the code.
             let undo = if keeps_code { undo } else { None };
-            let notice = review::with_undo(done(ctx, "saved"), undo);
-            Ok(notice.at(ctx, &super::path(space, id), ""))
+            let flash = review::with_undo(done(ctx, "saved"), undo);
+            Ok(flash.at(ctx, &super::path(space, id), ""))
         }
     }
 }

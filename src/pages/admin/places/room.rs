@@ -33,8 +33,8 @@ use crate::{
     },
     meetings::public,
     shared::{
-        alert::alert, calls::with_retries, field::Field, form::Form, locale::Locale,
-        notice::Notice, path::PathId, upload::Upload,
+        alert::alert, calls::with_retries, field::Field, flash::Flash, form::Form, locale::Locale,
+        path::PathId, upload::Upload,
     },
 };
 
@@ -288,7 +288,7 @@ pub(in crate::admin) async fn save(
     };
 
     match saved.await {
-        Ok(_) => Ok(Notice::new(ctx.locale.t("done-details")).at(ctx, &super::path(space, id), "")),
+        Ok(_) => Ok(Flash::new(ctx.locale.t("done-details")).at(ctx, &super::path(space, id), "")),
         Err(failure) => {
             let problem = form.problem(ctx, failure)?;
             // An earlier release's form has the fields of every fold.

@@ -10,10 +10,10 @@ use mesto_service::use_cases::review::UndoToken;
 use crate::admin::context::AdminContext;
 use crate::shared::calls::with_retries;
 use crate::shared::context::PageContext;
+use crate::shared::flash::Flash;
 use crate::shared::form::Form;
 use crate::shared::links;
 use crate::shared::locale::Locale;
-use crate::shared::notice::Notice;
 use crate::{PageError, PageResult};
 
 const PATH: &str = "/admin/undo";
@@ -21,24 +21,20 @@ const TOKEN: &str = "change";
 const NEXT_PAGE: &str = "next";
 
 /// Adds the Undo button, if the change can be undone.
-pub(in crate::admin) fn with_undo(notice: Notice, token: Option<UndoToken>) -> Notice {
+pub(in crate::admin) fn with_undo(flash: Flash, token: Option<UndoToken>) -> Flash {
     match token {
-        Some(token) => notice.undo(PATH.to_owned(), [(TOKEN, token.to_string())]),
-        None => notice,
+        Some(token) => flash.undo(PATH.to_owned(), [(TOKEN, token.to_string())]),
+        None => flash,
     }
 }
 
 /// As [`with_undo`], but the Undo leads to `page` and not back.
-pub(in crate::admin) fn with_undo_to(
-    notice: Notice,
-    token: Option<UndoToken>,
-    page: &str,
-) -> Notice {
+pub(in crate::admin) fn with_undo_to(flash: Flash, token: Option<UndoToken>, page: &str) -> Flash {
     match token {
         Some(token) => {
-            notice.undo(PATH.to_owned(), [(TOKEN, token.to_string()), (NEXT_PAGE, page.to_owned())])
+            flash.undo(PATH.to_owned(), [(TOKEN, token.to_string()), (NEXT_PAGE, page.to_owned())])
         }
-        None => notice,
+        None => flash,
     }
 }
 
@@ -58,15 +54,15 @@ pub(crate) async fn submit(admin_ctx: AdminContext, form: Form) -> PageResult {
     let token: UndoToken = form.text(TOKEN).parse()?;
 
     let undone = with_retries(|| ctx.service().undo_terms(admin, &ctx.context, &token)).await;
-    let notice = match undone {
-        Ok(undone) => Notice::new(summary(&ctx.locale, undone.value)),
-        Err(Failure::Refused(_)) => Notice::refusal(ctx.locale.t("review-undo-refused")),
+    let flash = match undone {
+        Ok(undone) => Flash::new(summary(&ctx.locale, undone.value)),
+        Err(Failure::Refused(_)) => Flash::refusal(ctx.locale.t("review-undo-refused")),
         Err(failure) => return Err(PageError::of_form(failure, ctx, &form)),
     };
 
     Ok(match links::own(&form.text(NEXT_PAGE)) {
-        Some(page) => notice.at(ctx, page, ""),
-        None => notice.back(ctx, "/admin/users"),
+        Some(page) => flash.at(ctx, page, ""),
+        None => flash.back(ctx, "/admin/users"),
     })
 }
 

@@ -24,7 +24,7 @@ use super::{
 use crate::{
     PageResult,
     shared::{
-        alert::alert, calls::with_retries, form::Form, locale::Locale, notice::Notice, path::PathId,
+        alert::alert, calls::with_retries, flash::Flash, form::Form, locale::Locale, path::PathId,
     },
 };
 
@@ -110,7 +110,7 @@ pub(super) async fn save(admin_ctx: AdminContext, id: PathId<DeskId>, form: Form
     match save_rule(&admin_ctx, room, &form).await {
         Ok(()) => {
             let done = if form.has(ALL_ROOMS) { "room-rule-all-done" } else { "done-details" };
-            Ok(Notice::new(ctx.locale.t(done)).at(ctx, &places::path(&space, id), ""))
+            Ok(Flash::new(ctx.locale.t(done)).at(ctx, &places::path(&space, id), ""))
         }
         Err(failure) => {
             let problem = form.problem(ctx, failure)?;

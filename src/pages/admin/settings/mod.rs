@@ -39,9 +39,9 @@ use crate::{
         calls::read,
         context::PageContext,
         draft::{Draft, first},
+        flash::Flash,
         form::Form,
         locale::Language,
-        notice::Notice,
     },
 };
 
@@ -149,11 +149,11 @@ pub(crate) async fn change(admin_ctx: AdminContext, form: Form) -> PageResult {
         match save(&admin_ctx, &form, &change).await? {
             SettingsSaved::NotYet(review) => Ok(review),
             SettingsSaved::Yes(undo) => {
-                let notice = match undo {
-                    Some(_) => Notice::new(ctx.locale.t("default-plan-saved")).named("saved"),
+                let flash = match undo {
+                    Some(_) => Flash::new(ctx.locale.t("default-plan-saved")).named("saved"),
                     None => done(ctx, "saved"),
                 };
-                Ok(review::with_undo(notice, undo).at(ctx, PATH, ""))
+                Ok(review::with_undo(flash, undo).at(ctx, PATH, ""))
             }
         }
     };

@@ -45,10 +45,10 @@ pub(in crate::admin) async fn submit(
 
     let (failure, warning) = match save(&admin_ctx, &space, &form).await {
         Ok(SaveOutcome::Saved(slug)) => {
-            let notice = holidays::removal_notice(ctx, &form).unwrap_or_else(|| done(ctx, "saved"));
+            let flash = holidays::removal_flash(ctx, &form).unwrap_or_else(|| done(ctx, "saved"));
             let next =
                 holidays::cancel_url(&form, &slug).unwrap_or_else(|| tab.path(slug.as_str()));
-            return Ok(notice.at(ctx, &next, ""));
+            return Ok(flash.at(ctx, &next, ""));
         }
         Ok(SaveOutcome::Unconfirmed(warning)) => {
             let why = "confirm the new time zone";

@@ -17,8 +17,8 @@ use super::hours;
 use super::tabs::{self, SpaceView, Tab};
 use crate::admin::bulk_cancel;
 use crate::shared::{
-    alert::alert, context::PageContext, dates::local_date, field::Field, form::Form, layout::icon,
-    notice::Notice,
+    alert::alert, context::PageContext, dates::local_date, field::Field, flash::Flash, form::Form,
+    layout::icon,
 };
 
 pub(super) const PART: &str = "holiday";
@@ -261,7 +261,7 @@ pub(super) fn point_at_field(error: &mut FieldError, form: &Form) {
 }
 
 /// The message after the form has removed a holiday, whose Undo adds it again.
-pub(super) fn removal_notice(ctx: &PageContext, form: &Form) -> Option<Notice> {
+pub(super) fn removal_flash(ctx: &PageContext, form: &Form) -> Option<Flash> {
     let again = [
         (tabs::PART, PART.to_owned()),
         (FIRST_DAY, form.text(OLD_FIRST_DAY)),
@@ -269,7 +269,7 @@ pub(super) fn removal_notice(ctx: &PageContext, form: &Form) -> Option<Notice> {
         (REASON, form.text(OLD_REASON)),
     ];
     form.has(REMOVE)
-        .then(|| Notice::new(ctx.locale.t("holiday-removed")).undo(form.path().to_owned(), again))
+        .then(|| Flash::new(ctx.locale.t("holiday-removed")).undo(form.path().to_owned(), again))
 }
 
 /// The button that offers to cancel the bookings in a holiday, if this form saves one.

@@ -150,7 +150,7 @@ pub(crate) async fn submit(
     }
 }
 
-/// Corrects the booking, and redirects to it with a notice that offers Undo.
+/// Corrects the booking, and redirects to it with a message that offers Undo.
 async fn correct(
     staff_ctx: &StaffContext,
     id: BookingId,
@@ -203,6 +203,6 @@ async fn correct(
     }
     let undo_path = path(&new.details);
     let page = format!("/bookings/{}", new.details.booking.id);
-    let notice = undo::message(staff_ctx, "notice-corrected", new)?;
-    Ok(notice.undo(undo_path, undo_fields).at(ctx, &page, ""))
+    let flash = undo::message(staff_ctx, "notice-corrected", new)?;
+    Ok(flash.undo(undo_path, undo_fields).at(ctx, &page, ""))
 }

@@ -32,11 +32,11 @@ use crate::shared::{
     context::PageContext,
     draft::Draft,
     field::Field,
+    flash::Flash,
     form::Form,
     layout::icon,
     links,
     locale::Locale,
-    notice::Notice,
 };
 
 const PATH: &str = "/admin/extras";
@@ -321,7 +321,7 @@ pub(crate) async fn record(staff_ctx: StaffContext, form: Form) -> PageResult {
         let quantity = ctx.locale.hundredths(extra.quantity.into());
         let with = [("quantity", quantity.into()), ("name", extra.label().into())];
         let undo_fields = [parameter(&buyer), ("extra", extra.id.to_string())];
-        Ok(Notice::new(ctx.locale.t_with("extra-recorded", &with))
+        Ok(Flash::new(ctx.locale.t_with("extra-recorded", &with))
             .undo(format!("{PATH}/delete"), undo_fields))
     };
     finish(&staff_ctx, &buyer, &form, recorded.await).await
@@ -354,10 +354,10 @@ async fn finish(
     staff_ctx: &StaffContext,
     buyer: &NamedBuyer,
     form: &Form,
-    result: Result<Notice, Failure>,
+    result: Result<Flash, Failure>,
 ) -> PageResult {
     match result {
-        Ok(notice) => Ok(notice.at(&staff_ctx.ctx, &path(buyer), "")),
+        Ok(flash) => Ok(flash.at(&staff_ctx.ctx, &path(buyer), "")),
         Err(failure) => {
             let problem = form.problem(&staff_ctx.ctx, failure)?;
             extras_page(staff_ctx, buyer, Some((form, &problem))).await

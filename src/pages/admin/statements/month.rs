@@ -25,7 +25,7 @@ use crate::{
         layout::{Section, page},
     },
     memberships::{lines, month_links, month_name},
-    shared::{calls::read, context::PageContext, form::Form, notice::Notice},
+    shared::{calls::read, context::PageContext, flash::Flash, form::Form},
 };
 
 pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
@@ -184,7 +184,7 @@ pub(crate) async fn close(
     let locale = &ctx.locale;
     let text =
         locale.t_with("statement-was-closed", &[("month", month_name(locale, month).into())]);
-    Ok(Notice::new(text).at(ctx, &path_of(month), ""))
+    Ok(Flash::new(text).at(ctx, &path_of(month), ""))
 }
 
 /// Takes the answer to [`names_offer`].
@@ -200,5 +200,5 @@ pub(crate) async fn keep_names(admin_ctx: AdminContext, form: Form) -> PageResul
     };
 
     form.submit(ctx, || ctx.service().change_settings(admin, form.write(), change.clone())).await?;
-    Ok(Notice::new(ctx.locale.t("statement-names-saved")).back(ctx, PATH))
+    Ok(Flash::new(ctx.locale.t("statement-names-saved")).back(ctx, PATH))
 }

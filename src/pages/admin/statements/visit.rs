@@ -196,7 +196,7 @@ pub(crate) async fn record(
     }
 }
 
-/// Books the visit of a form, and redirects to its day with a notice that offers Undo.
+/// Books the visit of a form, and redirects to its day with a message that offers Undo.
 async fn book_visit(
     staff_ctx: &StaffContext,
     space: &str,
@@ -227,5 +227,5 @@ async fn book_visit(
 
     let day =
         links::with_query(today::PATH, [("space", space.to_owned()), ("date", form.text("date"))]);
-    Ok(undo::notice(staff_ctx, StaffAction::Book, booked.value)?.at(ctx, &day, ""))
+    Ok(undo::flash(staff_ctx, StaffAction::Book, booked.value)?.at(ctx, &day, ""))
 }

@@ -124,9 +124,9 @@ pub(crate) async fn submit(
 
     match waived.await {
         Ok(waived) => {
-            let notice = undo::message(&staff_ctx, "notice-waived", waived.value)?;
+            let flash = undo::message(&staff_ctx, "notice-waived", waived.value)?;
             let undo_path = format!("/admin/bookings/{booking}/waive/delete");
-            Ok(notice.undo(undo_path, []).at(ctx, return_page(&back), ""))
+            Ok(flash.undo(undo_path, []).at(ctx, return_page(&back), ""))
         }
         Err(failure) => {
             let problem = form.problem(ctx, super::at_field(failure))?;
@@ -145,6 +145,6 @@ pub(crate) async fn remove(
     let call = || ctx.service().remove_waiver(staff, form.write(), booking);
     let removed = form.submit(ctx, call).await?;
 
-    let notice = undo::message(&staff_ctx, "notice-waiver-removed", removed.value)?;
-    Ok(notice.back(ctx, &format!("/bookings/{booking}")))
+    let flash = undo::message(&staff_ctx, "notice-waiver-removed", removed.value)?;
+    Ok(flash.back(ctx, &format!("/bookings/{booking}")))
 }

@@ -248,10 +248,10 @@ pub(super) async fn record_arrival(
         Ok(arrived) => arrived.value,
         Err(failure) => match late_check_in::after(ctx, caller, &form, id, failure).await? {
             Ok(arrived) => arrived,
-            Err(notice) => return Ok(notice.back(ctx, PATH)),
+            Err(flash) => return Ok(flash.back(ctx, PATH)),
         },
     };
-    Ok(undo::notice(&staff_ctx, StaffAction::CheckIn, arrived)?.back(ctx, PATH))
+    Ok(undo::flash(&staff_ctx, StaffAction::CheckIn, arrived)?.back(ctx, PATH))
 }
 
 impl TodayView<'_> {

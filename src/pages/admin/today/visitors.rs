@@ -13,8 +13,8 @@ use crate::{
     admin::context::StaffContext,
     shared::{
         context::PageContext,
+        flash::Flash,
         form::Form,
-        notice::Notice,
         path::{PathId, parse_id},
     },
 };
@@ -119,7 +119,7 @@ pub(crate) async fn check_in_attendee(
     Ok(back_to_today(ctx, arrived.map(|attendee| attendee.person.label()).collect()))
 }
 
-/// Redirects back with a notice that names who was checked in.
+/// Redirects back with a message that names who was checked in.
 fn back_to_today(ctx: &PageContext, name: String) -> Response {
-    Notice::new(ctx.locale.t_with("visitor-checked-in", &[("name", name.into())])).back(ctx, PATH)
+    Flash::new(ctx.locale.t_with("visitor-checked-in", &[("name", name.into())])).back(ctx, PATH)
 }

@@ -31,9 +31,9 @@ use crate::{
         calls::with_retries,
         context::PageContext,
         field::Field,
+        flash::Flash,
         form::Form,
         links,
-        notice::Notice,
         path::PathId,
         picker::{self, Picker},
     },
@@ -108,14 +108,14 @@ pub(crate) async fn remove(staff_ctx: StaffContext, id: PathId<WaitId>, form: Fo
     let id = id.parse()?;
     let write = form.write();
 
-    let notice = match with_retries(|| ctx.service().leave_waitlist(caller, write, id)).await {
-        Ok(_) => Notice::new(ctx.locale.t("today-wait-removed")),
+    let flash = match with_retries(|| ctx.service().leave_waitlist(caller, write, id)).await {
+        Ok(_) => Flash::new(ctx.locale.t("today-wait-removed")),
         Err(failure) if matches!(failure.refusal(), Some(Refusal::NotFound(_))) => {
-            Notice::refusal(ctx.locale.t("wait-over"))
+            Flash::refusal(ctx.locale.t("wait-over"))
         }
         Err(failure) => return Err(PageError::of_form(failure, ctx, &form)),
     };
-    Ok(notice.back(ctx, PATH))
+    Ok(flash.back(ctx, PATH))
 }
 
 pub(crate) async fn form(
@@ -152,7 +152,7 @@ pub(crate) async fn add(
     match join(&staff_ctx, &today, &form).await {
         Ok(()) => {
             let url = links::with_query(PATH, [("space", space), ("date", today.date.to_string())]);
-            Ok(Notice::new(ctx.locale.t("today-wait-added")).at(ctx, &url, "today-waitlist"))
+            Ok(Flash::new(ctx.locale.t("today-wait-added")).at(ctx, &url, "today-waitlist"))
         }
         Err(failure) => {
             let problem = form.problem(ctx, failure)?;

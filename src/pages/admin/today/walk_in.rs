@@ -135,8 +135,8 @@ pub(crate) async fn seat_walk_in(staff_ctx: StaffContext, form: Form) -> PageRes
     let params = Params { space, date: None, ..Params::parse(query).unwrap_or_default() };
     match seated {
         Ok(seated) => {
-            let notice = undo::notice(&staff_ctx, StaffAction::Seat, seated.value)?;
-            Ok(notice.back(ctx, &params.url()))
+            let flash = undo::flash(&staff_ctx, StaffAction::Seat, seated.value)?;
+            Ok(flash.back(ctx, &params.url()))
         }
         Err(failure) => {
             let problem = form.problem(ctx, failure)?;

@@ -16,9 +16,9 @@ use crate::bookings::messages::done_to_several;
 use crate::bookings::{status_label, terms};
 use crate::shared::calls::read;
 use crate::shared::context::PageContext;
+use crate::shared::flash::Flash;
 use crate::shared::form::Form;
 use crate::shared::layout::{NavItem, Page};
-use crate::shared::notice::Notice;
 use crate::shared::path::PathId;
 use crate::{PageResult, bookings};
 
@@ -165,6 +165,6 @@ pub(crate) async fn cancel(ctx: PageContext, id: PathId<GroupId>, form: Form) ->
 pub(in crate::bookings) fn done(ctx: &PageContext, shown: ShownGroup, what: &str) -> Response {
     let page = format!("/groups/{}", shown.group.id);
     let bookings = Vec::from_iter(shown.bookings.into_iter().map(|seat| seat.details.booking));
-    let notice = Notice::new(ctx.locale.t(&format!("done-group-{what}")));
-    done_to_several(ctx, &page, &bookings, what, notice)
+    let flash = Flash::new(ctx.locale.t(&format!("done-group-{what}")));
+    done_to_several(ctx, &page, &bookings, what, flash)
 }

@@ -13,8 +13,8 @@ use crate::{
         calls::with_retries,
         context::PageContext,
         field::Field,
+        flash::Flash,
         form::Form,
-        notice::Notice,
         path::PathId,
         picker::{self, Picker},
     },
@@ -67,7 +67,7 @@ pub(crate) async fn submit(ctx: PageContext, id: PathId<SeriesId>, form: Form) -
             let series = handed.value.series;
             let may_see = series.user == caller.user || caller.manages(series.space);
             let page = if may_see { format!("/series/{id}") } else { "/bookings".to_owned() };
-            Ok(Notice::new(ctx.locale.t("done-series-handed-over")).at(&ctx, &page, ""))
+            Ok(Flash::new(ctx.locale.t("done-series-handed-over")).at(&ctx, &page, ""))
         }
         Err(failure) => refusal_page(&ctx, id, &form, failure).await,
     }

@@ -37,11 +37,11 @@ use crate::{
         context::PageContext,
         dates,
         field::Field,
+        flash::Flash,
         form::Form,
         layout::{NavItem, Page},
         links,
         locale::Locale,
-        notice::Notice,
         path::PathId,
     },
 };
@@ -71,24 +71,24 @@ pub(crate) fn done(ctx: &PageContext, series: SeriesId, what: &str, is_pending: 
 
     let bookings = ctx.caller().map(|caller| ctx.service().local_series_bookings(caller, series));
     let bookings = bookings.unwrap_or_default();
-    let mut notice = Notice::new(ctx.locale.t(&message_id));
+    let mut flash = Flash::new(ctx.locale.t(&message_id));
 
     let stored = ctx.caller().and_then(|caller| ctx.service().local_series(caller, series));
     let can_restore =
         |stored: Series| rolling::can_restore(ctx, &stored, &Vec::from_iter(&bookings));
     if matches!(what, "cancelled" | "partly") && stored.is_some_and(can_restore) {
-        notice = notice.undo(rolling::restore_path(series), []);
+        flash = flash.undo(rolling::restore_path(series), []);
     } else if what == "changed" {
-        notice = offer_moving_back(ctx, notice, &bookings);
+        flash = offer_moving_back(ctx, flash, &bookings);
     }
-    done_to_several(ctx, &format!("/series/{series}"), &bookings, what, notice)
+    done_to_several(ctx, &format!("/series/{series}"), &bookings, what, flash)
 }
 
 /// Adds Undo to the message about a change of a series, if that has only moved some of these dates.
-pub(super) fn offer_moving_back(ctx: &PageContext, notice: Notice, bookings: &[Booking]) -> Notice {
+pub(super) fn offer_moving_back(ctx: &PageContext, flash: Flash, bookings: &[Booking]) -> Flash {
     match bookings.iter().max_by_key(|booking| booking.index) {
-        Some(changed) => super::undo::offer_moving_back(ctx, notice, changed),
-        None => notice,
+        Some(changed) => super::undo::offer_moving_back(ctx, flash, changed),
+        None => flash,
     }
 }
 

@@ -24,9 +24,9 @@ use crate::{
     shared::{
         calls::{with_retries, with_timed_retries},
         field::Field,
+        flash::Flash,
         layout::redirect,
         links,
-        notice::Notice,
     },
 };
 
@@ -139,18 +139,18 @@ impl Sheet<'_> {
         }
 
         Ok(match self.back() {
-            Some(back) => self.change_notice(old, &changed, &back).at(ctx, &back, ""),
+            Some(back) => self.change_flash(old, &changed, &back).at(ctx, &back, ""),
             None => done(ctx, &changed.details.booking, what, waited),
         })
     }
 
     /// The message on the page `back`. After a move it has an Undo, and after a drag of one date of a
     /// series also the links that take the others along.
-    fn change_notice(&self, old: &BookingWithPlace, changed: &ShownBooking, back: &str) -> Notice {
+    fn change_flash(&self, old: &BookingWithPlace, changed: &ShownBooking, back: &str) -> Flash {
         let before = &old.shown.details.booking;
         let after = &changed.details.booking;
         let id = if after.is_pending() { "notice-requested" } else { "notice-moved" };
-        let mut notice = self.notice(id, "", changed);
+        let mut flash = self.flash(id, "", changed);
 
         let has_moved = after.desk != before.desk || after.interval != before.interval;
         let is_drag = has_moved && self.form.has(DRAGGED);
@@ -158,14 +158,14 @@ impl Sheet<'_> {
             for scope in [Scope::Later, Scope::All] {
                 let words = self.ctx.locale.t(&format!("series-move-{}", scope.name()));
                 let sheet = format!("{}&{FOLLOW}=yes", later_dates::link(after.id, scope));
-                notice = notice.link(words, links::replacing(&sheet, BACK, Some(back)));
+                flash = flash.link(words, links::replacing(&sheet, BACK, Some(back)));
             }
         }
         if has_moved && undo::move_deadline(self.ctx, after).is_some() {
-            return undo::offer_moving_back(self.ctx, notice, after);
+            return undo::offer_moving_back(self.ctx, flash, after);
         }
         if !is_drag {
-            return notice;
+            return flash;
         }
 
         // A booking that has begun is changed back by another move.
@@ -176,7 +176,7 @@ impl Sheet<'_> {
             ("version", after.version.to_string()),
             (BACK, back.to_owned()),
         ];
-        notice.undo(self.opened_from.action(&old.space), fields)
+        flash.undo(self.opened_from.action(&old.space), fields)
     }
 
     /// A member who moves by a desk's code is there. If this fails, the booking's page offers

@@ -24,8 +24,8 @@ use crate::bookings::{done, series, undo, waitlist};
 use crate::meetings::details::Asked;
 use crate::memberships::team;
 use crate::shared::calls::{with_retries, with_timed_retries};
+use crate::shared::flash::Flash;
 use crate::shared::links;
-use crate::shared::notice::Notice;
 
 impl Sheet<'_> {
     pub(super) async fn create(&self, order: &Order<'_>) -> Result<Response<Body>, Failure> {
@@ -112,8 +112,8 @@ impl Sheet<'_> {
             form.set("kind", desk.kind().name());
         }
 
-        let notice = waitlist::enter(self.ctx, &form, &self.write, info).await?;
-        Ok(notice.at(self.ctx, self.back().as_deref().unwrap_or(waitlist::PATH), ""))
+        let flash = waitlist::enter(self.ctx, &form, &self.write, info).await?;
+        Ok(flash.at(self.ctx, self.back().as_deref().unwrap_or(waitlist::PATH), ""))
     }
 
     async fn book_once(
@@ -141,8 +141,8 @@ impl Sheet<'_> {
         };
 
         let id = if booking.is_pending() { "notice-requested" } else { "notice-made" };
-        let notice = self.notice(id, "", &booked).waited(waited);
-        Ok(undo::offer(ctx, notice, booking).at(ctx, &back, ""))
+        let flash = self.flash(id, "", &booked).waited(waited);
+        Ok(undo::offer(ctx, flash, booking).at(ctx, &back, ""))
     }
 
     async fn book_series(
@@ -177,9 +177,9 @@ impl Sheet<'_> {
             ],
         );
         let page = format!("/series/{}", booked.series.id);
-        let notice = Notice::new(text).link(ctx.locale.t("series"), page);
+        let flash = Flash::new(text).link(ctx.locale.t("series"), page);
         let dates = booked.bookings.iter().map(|shown| &shown.details.booking);
-        Ok(undo::offer_for_new(ctx, notice, dates).at(ctx, &back, ""))
+        Ok(undo::offer_for_new(ctx, flash, dates).at(ctx, &back, ""))
     }
 
     /// A manager cannot open a member's booking, so the message is on the team's page.
@@ -188,12 +188,12 @@ impl Sheet<'_> {
         let month = Month::of(booking.local.date).to_string();
         let page = self.back().unwrap_or_else(|| links::with_query(team::PATH, [("month", month)]));
 
-        let notice = self.notice("notice-booked", name, booked);
-        undo::offer(self.ctx, notice, booking).at(self.ctx, &page, "")
+        let flash = self.flash("notice-booked", name, booked);
+        undo::offer(self.ctx, flash, booking).at(self.ctx, &page, "")
     }
 
     /// The message `id` about a booking. `name` is the member whom it is for.
-    pub(super) fn notice(&self, id: &str, name: &str, shown: &ShownBooking) -> Notice {
+    pub(super) fn flash(&self, id: &str, name: &str, shown: &ShownBooking) -> Flash {
         let details = &shown.details;
         let when = self.ctx.interval(details.booking.interval, &details.time_zone);
         let with = [
@@ -201,7 +201,7 @@ impl Sheet<'_> {
             ("desk", details.desk_label.to_string().into()),
             ("when", when.into()),
         ];
-        Notice::new(self.ctx.locale.t_with(id, &with))
+        Flash::new(self.ctx.locale.t_with(id, &with))
     }
 }
 

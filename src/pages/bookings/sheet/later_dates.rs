@@ -36,8 +36,8 @@ use crate::meetings::questions;
 use crate::shared::calls::with_retries;
 use crate::shared::draft::first;
 use crate::shared::field::Field;
+use crate::shared::flash::Flash;
 use crate::shared::form::ANSWER_PREFIX;
-use crate::shared::notice::Notice;
 use crate::spaces::TimeRange;
 
 const SCOPE: &str = "scope";
@@ -390,11 +390,11 @@ impl Sheet<'_> {
             return series::done(ctx, id, what, dates.iter().any(Booking::is_pending));
         };
 
-        let notice = Notice::new(ctx.locale.t(&format!("done-series-{what}")));
-        let notice = match what {
-            "changed" => series::offer_moving_back(ctx, notice, &dates),
-            _ => notice.link(ctx.locale.t("series"), format!("/series/{id}")),
+        let flash = Flash::new(ctx.locale.t(&format!("done-series-{what}")));
+        let flash = match what {
+            "changed" => series::offer_moving_back(ctx, flash, &dates),
+            _ => flash.link(ctx.locale.t("series"), format!("/series/{id}")),
         };
-        notice.at(ctx, &back, "")
+        flash.at(ctx, &back, "")
     }
 }

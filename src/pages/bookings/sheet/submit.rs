@@ -20,7 +20,7 @@ use crate::{
     PageError, PageResult,
     meetings::people_list::PERSON,
     memberships::overage,
-    shared::{date_bar, errors, form::OVERAGE_ACCEPTED, notice::Notice},
+    shared::{date_bar, errors, flash::Flash, form::OVERAGE_ACCEPTED},
     spaces::{TimeRange, refusal_title},
 };
 
@@ -193,7 +193,7 @@ impl Sheet<'_> {
             if is_fixable {
                 let title = refusal_title(&ctx.locale, &problem, old.desk.kind());
                 let why = format!("{title}. {}", errors::explanation(&ctx.locale, &problem));
-                return Ok(Notice::refusal(why).back(ctx, "/calendar"));
+                return Ok(Flash::refusal(why).back(ctx, "/calendar"));
             }
         }
 

@@ -23,8 +23,8 @@ use crate::admin::layout::{Section, page};
 use crate::admin::review::{self, Heading};
 use crate::shared::alert::alert;
 use crate::shared::calls::read;
+use crate::shared::flash::Flash;
 use crate::shared::form::Form;
-use crate::shared::notice::Notice;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(in crate::admin) enum Action {
@@ -192,7 +192,7 @@ async fn review_or_save(
         }
         Reviewed::Saved { undo, .. } => {
             let text = ctx.locale.t_with("terms-saved", &[("name", name(ctx, &old).into())]);
-            Ok(review::with_undo(Notice::new(text), undo).at(ctx, &path(&old), ""))
+            Ok(review::with_undo(Flash::new(text), undo).at(ctx, &path(&old), ""))
         }
     }
 }

@@ -1,4 +1,4 @@
-//! The message after an action, with its links and its Undo button.
+//! The flash message after an action, with its links and its Undo button.
 //!
 //! A handler redirects to the page that held the form. The message travels in a short-lived cookie,
 //! and the URL only says which message is meant. So no name is in a URL, and no link from elsewhere
@@ -32,7 +32,7 @@ const MAX_COOKIE_BYTES: usize = 3_800;
 const WAITED: &str = "waited";
 
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
-pub(crate) struct Notice {
+pub(crate) struct Flash {
     text: String,
     links: Vec<Link>,
     undo: Option<Undo>,
@@ -73,10 +73,12 @@ struct Stored {
     id: String,
     path: String,
     reader: String,
-    notice: Notice,
+    /// Another node may run another release, so the name in the cookie must not change.
+    #[serde(rename = "notice")]
+    flash: Flash,
 }
 
-impl Notice {
+impl Flash {
     pub(crate) fn new(text: String) -> Self {
         Self { text, ..Self::default() }
     }
@@ -170,7 +172,7 @@ impl Notice {
         }
 
         let path = page.split_once('?').map_or(page, |(path, _)| path).to_owned();
-        let stored = Stored { id, path, reader, notice: self };
+        let stored = Stored { id, path, reader, flash: self };
         redirect(&to, vec![ctx.cookie(COOKIE, &stored.encode(), LIFETIME_S)])
     }
 
@@ -184,11 +186,11 @@ impl Notice {
             return None;
         }
 
-        let mut notice = stored.notice;
-        notice.has_waited = links::parameter(query, WAITED).is_some();
-        notice.links.retain(|link| links::own(&link.path).is_some());
-        notice.undo.take_if(|undo| links::own(&undo.path).is_none() || undo.is_over(ctx));
-        Some(notice)
+        let mut flash = stored.flash;
+        flash.has_waited = links::parameter(query, WAITED).is_some();
+        flash.links.retain(|link| links::own(&link.path).is_some());
+        flash.undo.take_if(|undo| links::own(&undo.path).is_none() || undo.is_over(ctx));
+        Some(flash)
     }
 
     /// Whether the message's booking has changed since. Ask after the page's own read, which brings
@@ -235,8 +237,8 @@ impl Notice {
 impl PageContext {
     /// Whether the page's message has an Undo button that posts to `path`.
     pub(crate) fn has_undo_in_message(&self, path: &str) -> bool {
-        self.notice.as_ref().is_some_and(|notice| {
-            notice.undo.as_ref().is_some_and(|undo| undo.path == path) && !notice.is_outdated(self)
+        self.flash.as_ref().is_some_and(|flash| {
+            flash.undo.as_ref().is_some_and(|undo| undo.path == path) && !flash.is_outdated(self)
         })
     }
 }
@@ -271,7 +273,7 @@ impl Stored {
                 return value;
             }
 
-            let is_shorter = self.notice.links.pop().is_some() || self.notice.undo.take().is_some();
+            let is_shorter = self.flash.links.pop().is_some() || self.flash.undo.take().is_some();
             if !is_shorter {
                 return value;
             }
