@@ -26,35 +26,45 @@ struct EditForm<'a> {
     sent: Option<(&'a Form, &'a Problem)>,
 }
 
-/// `sent` is a form of the page that was refused.
+/// Renders the form in a fold, which is open if the form was refused. `sent` is whichever of the
+/// page's forms was refused.
 pub(super) async fn form(
     ctx: &PageContext,
     shown: &ShownSeries,
     has_booked_date: bool,
     sent: Option<(&Form, &Problem)>,
 ) -> Markup {
+    // The fields start from the stored template, so a series without one has no form.
     let Some(intent) = shown.series.intent.as_deref() else {
         return html! {};
     };
+    // Each change from a date on begins a new part, so the last one has the present values.
     let template = &intent.last_part().template;
-    let form = EditForm { ctx, sent: sent.filter(|(form, _)| form.has(RHYTHM)) };
 
-    let others = if has_booked_date {
+    // The refusal of another form on the page must not fill or open this one.
+    let sent = sent.filter(|(form, _)| form.has(RHYTHM));
+    let is_refused = sent.is_some();
+    let edit = EditForm { ctx, sent };
+
+    // A booked date's sheet changes everything but the rhythm. Without one, this form must.
+    let summary = if has_booked_date { "series-change-rhythm" } else { "series-change" };
+    let other_fields = if has_booked_date {
         first_date(ctx, shown)
     } else {
-        form.sheet_fields(shown, template).await
+        edit.sheet_fields(shown, template).await
     };
-    let summary = if has_booked_date { "series-change-rhythm" } else { "series-change" };
+
+    // Conflicts are known only after a refusal, so only then can they be skipped.
     let skip = Field::checkbox(SKIP_CONFLICTS, ctx.locale.t("series-skip-conflicts"), false);
 
     html! {
-        details.card #series-form open[form.sent.is_some()] {
+        details.card #series-form open[is_refused] {
             summary { (ctx.locale.t(summary)) }
             form.stack method="post" action={ "/series/" (shown.series.id) "/change" } data-send {
                 (ctx.hidden_fields())
-                (form.rhythm(&template.rule))
-                (others)
-                @if form.sent.is_some() { (skip.show(ctx, None)) }
+                (edit.rhythm(&template.rule))
+                (other_fields)
+                @if is_refused { (skip.show(ctx, None)) }
                 button.main { (ctx.locale.t("save")) }
             }
         }
