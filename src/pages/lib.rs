@@ -4,7 +4,7 @@
 //! data and values are always escaped. The pages decide nothing: they parse a form with the API's
 //! request types, call the service layer and show the result. Reading, booking and cancelling work
 //! without scripts. Small scripts of our own keep the plan live and resend a form when its response
-//! is lost.
+//! is lost. The `data-*` attributes in the templates are for those scripts, which are in `assets/`.
 //!
 //! A request passes the API's middleware and then [`shared::session`], which gives its handler a
 //! [`PageContext`](shared::context::PageContext). The handler calls the service and returns a

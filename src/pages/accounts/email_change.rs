@@ -1,6 +1,4 @@
 //! The form with which a member asks for a new address.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use maud::{Markup, html};
 use mesto_api::{accounts::wire::account::NewEmail, problem::Problem};

@@ -1,6 +1,4 @@
 //! Notification preferences: which emails a user wants, and in which language.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use std::collections::BTreeSet;
 

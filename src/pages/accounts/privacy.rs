@@ -1,7 +1,5 @@
 //! The privacy card of the profile: whether other members see the user on the plan, and may book
 //! for the user.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use maud::{Markup, html};
 use mesto_booking::model::accounts::account::{ProfileChange, User};

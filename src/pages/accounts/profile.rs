@@ -1,6 +1,4 @@
 //! The profile page: name, password, sessions, calendar feed, data export and erasure.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::{
     body::Body,

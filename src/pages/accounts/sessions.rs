@@ -1,6 +1,4 @@
 //! The profile's card of open sessions, and the forms that close one of them or all.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use std::cmp::Reverse;
 

@@ -1,6 +1,4 @@
 //! The pages for registration, sign-in and sign-out.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use std::net::IpAddr;
 

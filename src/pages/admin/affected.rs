@@ -1,6 +1,4 @@
 //! Shows staff whose bookings an edit affects, before it is saved.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::{body::Body, http::Response};
 use maud::{Markup, html};

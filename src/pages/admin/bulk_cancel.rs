@@ -1,6 +1,4 @@
 //! The bulk cancel form: cancels all bookings of a period, with a notice to their users.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use std::ops::RangeInclusive;
 

@@ -1,6 +1,4 @@
 //! The confirmation page on which staff cancel another user's booking and give a reason.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::extract::RawQuery;
 use maud::{Markup, html};

@@ -3,8 +3,6 @@
 //! The page is complete without scripts. A script refetches it every few seconds, replaces the
 //! changed part, and draws this node's rates and latencies from its metrics. About the other nodes,
 //! this node knows only what they report to each other: whether they are up, and their progress.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `cluster.js`.
 
 mod findings;
 

@@ -7,8 +7,6 @@
 //!
 //! Without scripts the desks are listed in a table, where each can be taken out of service and
 //! back, or changed in a form (`editor/forms.rs`).
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `editor.js` and `send.js`.
 
 pub(super) mod forms;
 

@@ -2,8 +2,6 @@
 //!
 //! All words are here, so that the scripts find their elements by id and put only numbers and names
 //! into them.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `editor.js`.
 
 use std::{collections::BTreeSet, ops::RangeInclusive};
 

@@ -2,8 +2,6 @@
 //!
 //! A new invitation's token is shown once, in the response to the form that created it. No URL ever
 //! contains it.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 mod addresses;
 

@@ -1,6 +1,4 @@
 //! The layout of the admin pages: the menu, the tabs of its entries, and the search for members.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `picker.js`.
 
 use maud::{Markup, html};
 use mesto_booking::model::accounts::account::Role;

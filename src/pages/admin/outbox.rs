@@ -1,6 +1,4 @@
 //! The outbox page: how far email delivery has come in the ledger, and the failed emails.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};

@@ -1,7 +1,5 @@
 //! The pages that remove and restore a space, a hall or a desk. A removal asks first, and again if
 //! bookings are ahead.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::extract::Path;
 use maud::{Markup, html};

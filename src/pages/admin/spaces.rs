@@ -1,6 +1,4 @@
 //! The list of spaces, with the form that creates one. The pages of one space are its modules.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 mod arrival;
 pub(super) mod change;

@@ -1,8 +1,6 @@
 //! The webhook pages: the list, delivery health, and every action that the API has.
 //!
 //! A secret is shown once, in the response to the form that created it. No URL ever contains it.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::extract::Path;
 use maud::{Markup, html};

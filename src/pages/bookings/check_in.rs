@@ -1,6 +1,4 @@
 //! Check-in: from the page of a booking, or by the code on the desk.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::{extract::RawQuery, response::Response};
 use maud::{Markup, html};

@@ -1,6 +1,4 @@
 //! Checking in after the deadline: one press gives a latecomer their booking back.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use maud::{Markup, html};
 use mesto_booking::model::bookings::booking::BookingStatus;

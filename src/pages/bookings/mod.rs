@@ -1,7 +1,5 @@
 //! The booking pages: the parts that they share, and the handlers that cancel, restore and move a
 //! booking.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 pub(crate) mod arrival;
 mod booking_page;

@@ -1,6 +1,4 @@
 //! Actions on a running booking: check in, extend it, leave early or change desks.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use maud::{Markup, html};
 use mesto_booking::model::bookings::booking::Booking;

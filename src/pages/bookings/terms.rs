@@ -1,6 +1,4 @@
 //! The terms of a booking: shown before the button that books, and on its own page afterwards.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `plan.js`.
 
 use std::collections::BTreeMap;
 

@@ -1,6 +1,4 @@
 //! The Undo of a booking that the visitor has just made, moved or cancelled.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `app.js` and `send.js`.
 
 use maud::{Markup, html};
 use mesto_booking::model::bookings::booking::Booking;

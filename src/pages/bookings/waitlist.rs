@@ -1,6 +1,4 @@
 //! Waitlist pages: joining, the position in the list, confirming a hold, and leaving.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use std::collections::BTreeSet;
 

@@ -1,6 +1,4 @@
 //! The calendar as tables: desks by days, and a month.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `today.js`.
 
 use maud::{Markup, html};
 use mesto_booking::Interval;

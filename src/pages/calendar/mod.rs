@@ -3,8 +3,6 @@
 //! The node writes every view as a table, which is all that a browser without scripts needs. With
 //! scripts, a library draws the day and the week as a grid to drag on, from the data of `grid.rs`.
 //! All times are the space's, as text, so the browser's time zone plays no part.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `calendar.js` and `live.js`.
 
 mod agenda;
 mod days;

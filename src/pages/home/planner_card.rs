@@ -1,7 +1,6 @@
 //! The card "Plan your week".
 //!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `home.js`. Each day is a part
-//! of its own, so that a refresh leaves alone the day that is being tapped.
+//! Each day is a part of its own, so that a refresh leaves alone the day that is being tapped.
 
 use std::collections::BTreeMap;
 

@@ -1,7 +1,5 @@
 //! The page that an invitation's link opens. It needs no account, and only its forms change
 //! anything.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::{extract::RawQuery, http::StatusCode};
 use maud::{Markup, html};

@@ -1,6 +1,4 @@
 //! Attendees on the pages: those of a booking, and the meetings that a member is invited to.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use maud::{Markup, html};
 use mesto_booking::Instant;

@@ -1,7 +1,5 @@
 //! The details that a desk asks for, in the forms that book it and on a booking's page; and a
 //! booking as a calendar file.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::{http::header, response::IntoResponse};
 use maud::{Markup, html};

@@ -1,6 +1,4 @@
 //! The page of a tablet at a room or in the lobby. Its cookie holds the device's token.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::{
     Json,

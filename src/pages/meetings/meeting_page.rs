@@ -1,6 +1,4 @@
 //! The page of a meeting, for a member who is invited to it.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use maud::{Markup, html};
 use mesto_booking::model::bookings::booking::{Booking, BookingStatus};

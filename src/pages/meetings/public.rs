@@ -1,7 +1,5 @@
 //! The pages on which people without an account ask for a room, confirm their request, and manage
 //! it.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::{
     extract::{Path, RawQuery},

@@ -1,6 +1,4 @@
 //! A desk's questions in a form, and a booking's answers on a page.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::{body::Body, http::Response};
 use maud::{Markup, html};

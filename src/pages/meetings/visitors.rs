@@ -1,6 +1,4 @@
 //! The page on which members and staff announce a visitor who needs no desk.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::extract::Path;
 use maud::{Markup, html};

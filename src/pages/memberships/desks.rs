@@ -1,6 +1,4 @@
 //! Assigned desks on the membership page: releasing one for days of absence, and taking it back.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use maud::{Markup, html};
 use mesto_api::{

@@ -1,6 +1,4 @@
 //! The warning before overage.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::{body::Body, http::Response};
 use maud::{Markup, html};

@@ -1,7 +1,5 @@
 //! The team page: invitations to the visitor, the team's allowances, and for a manager its members
 //! and bookings.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};

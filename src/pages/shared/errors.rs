@@ -4,8 +4,6 @@
 //! render it for a browser. The problem's code selects the message in the reader's language, and
 //! its outcome says whether anything was changed. If a retry may help, the page retries by itself:
 //! it reloads, or resends the form under the same key.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::{
     body::Body,

@@ -3,8 +3,6 @@
 //! A handler redirects to the page that held the form. The message travels in a short-lived cookie,
 //! and the URL only says which message is meant. So no name is in a URL, and no link from elsewhere
 //! can put an Undo button on a page.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `app.js` and `send.js`.
 
 use axum::{
     body::Body,

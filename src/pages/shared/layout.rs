@@ -1,6 +1,4 @@
 //! The page layout (head, navigation and footer) and security headers (CSP).
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::{
     body::Body,

@@ -1,6 +1,4 @@
 //! The offline page, which the service worker stores and shows when there is no network.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `app.js`.
 
 use maud::html;
 

@@ -1,6 +1,4 @@
 //! "Any free desk": one tap books a desk for the time and the filters that the page shows.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::extract::Path;
 use maud::{Markup, html};

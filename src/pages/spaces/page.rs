@@ -1,6 +1,4 @@
 //! The frame of the desk search: its head line, the desks, and the links to other ways of booking.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `live.js` and `plan.js`.
 
 use maud::{Markup, html};
 use mesto_booking::model::spaces::layout::{DeskKind, Hall, Space};

@@ -7,9 +7,6 @@
 //!
 //! Coordinates are the plan's own. The plan is drawn large enough to read, and scrolls; without
 //! "Zoom in" it is fitted to the screen.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `plan.js`, `send.js`,
-//! `today.js` and `zoom.js`.
 
 use maud::{Markup, html};
 use mesto_booking::model::spaces::layout::{Desk, DeskKind, Hall, Wall};

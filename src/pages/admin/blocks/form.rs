@@ -1,6 +1,4 @@
 //! The form that takes places, or a whole floor, out of service.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use std::collections::BTreeSet;
 

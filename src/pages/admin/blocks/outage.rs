@@ -1,6 +1,4 @@
 //! An outage is what staff see as one: a block, or all the blocks that close one area.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use std::collections::BTreeSet;
 

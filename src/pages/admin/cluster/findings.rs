@@ -1,7 +1,5 @@
 //! The doctor's part of the cluster page: the fault tolerance, the backup's age, and the findings
 //! with their remedies.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `plan.js`.
 
 use maud::{Markup, html};
 use mesto_booking::{Instant, values::text::TimeZoneName};

@@ -1,6 +1,4 @@
 //! The forms that add or change one desk without the drawing, and set the slot length of a zone.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,6 +1,4 @@
 //! The page that invites all members who cannot sign in yet.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use maud::{Markup, html};
 use mesto_service::use_cases::imports::invitations::INVITATION_DAYS;

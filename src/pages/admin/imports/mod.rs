@@ -1,7 +1,5 @@
 //! The import pages: choosing a file, its preview with a dry run, and the result. The setup guide
 //! shows them as its steps.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 mod carried;
 pub(crate) mod exports;

@@ -1,6 +1,4 @@
 //! The page of displays and doors: adding, pairing and revoking them.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use maud::{Markup, html};
 use mesto_api::{meetings::wire::device::DeviceRequest, problem::Problem};

@@ -1,6 +1,4 @@
 //! The queue of bookings that await approval.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use std::collections::BTreeMap;
 

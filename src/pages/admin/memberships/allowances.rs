@@ -1,6 +1,4 @@
 //! The fields in which staff enter allowances: three rows for a plan or a team, and one for a pass.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `staff.js`.
 
 use maud::{Markup, html};
 use mesto_api::{

@@ -1,6 +1,4 @@
 //! Assigned desks: their list, and the forms that assign a desk and end an assignment.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use std::sync::Arc;
 

@@ -1,6 +1,4 @@
 //! The page of the membership plans: their list, and the editor of one.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use std::sync::Arc;
 

@@ -1,6 +1,4 @@
 //! The page on which a company leaves, and the form that takes that back.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use std::sync::Arc;
 

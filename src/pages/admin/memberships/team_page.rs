@@ -1,6 +1,4 @@
 //! A team's page: its people on a timeline, and a tab with the form that changes it.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use std::collections::BTreeSet;
 

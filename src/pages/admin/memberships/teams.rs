@@ -1,6 +1,4 @@
 //! The list of teams, and the forms that create, change and delete one, or add a member.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use std::sync::Arc;
 

@@ -1,8 +1,6 @@
 //! Changes to the members that are selected in the directory.
 //!
 //! Each account is changed by a write of its own. A new plan passes through the review.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `staff.js`.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;

@@ -1,6 +1,4 @@
 //! The tab of a member's page with their details, their role and their access.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use maud::{Markup, html};
 use mesto_booking::model::accounts::account::{Role, User};

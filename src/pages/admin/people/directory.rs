@@ -1,6 +1,4 @@
 //! The directory of members: search, filters, sorting and totals.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js` and `staff.js`.
 
 use axum::extract::RawQuery;
 use maud::{Markup, html};

@@ -1,6 +1,4 @@
 //! The card of a member's passes, and the forms that give and remove one.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::extract::Path;
 use maud::{Markup, html};

@@ -1,6 +1,4 @@
 //! The list of a member's planned changes, each with the button that withdraws it.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use maud::{Markup, html};
 use mesto_booking::model::memberships::timeline::Period;

@@ -1,6 +1,4 @@
 //! The folds that every place has: what it is, and where it stands on the floor plan.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use maud::{Markup, html};
 

@@ -1,6 +1,4 @@
 //! The list of a space's rooms, desks or parking spaces. A row says only how its place differs.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `staff.js`.
 
 use maud::{Markup, html};
 use mesto_booking::model::spaces::layout::{Desk, DeskKind, Hall};

@@ -1,6 +1,4 @@
 //! The page of one room, desk or parking space.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::extract::Path;
 use maud::{Markup, html};

@@ -1,6 +1,4 @@
 //! The fold of a place's price and code.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use std::sync::Arc;
 

@@ -2,8 +2,6 @@
 //!
 //! Each field has a hidden copy of its saved value, named `was_…`. Only a field that differs from
 //! its copy is saved, so a form leaves alone what it lacks.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use maud::{Markup, html};
 use mesto_api::wire::Fields;

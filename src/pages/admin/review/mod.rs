@@ -3,8 +3,6 @@
 //! A form is sent twice. The first time, its handler shows what the change would do, with the
 //! form's fields hidden in the page. The second time they come with the review's digest, and are
 //! saved if the review is still the same.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 mod bookings;
 mod payers;

@@ -1,6 +1,4 @@
 //! The one Undo of a change of terms: its button, and its handler.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use maud::{Markup, html};
 use mesto_service::Failure;

@@ -1,6 +1,4 @@
 //! A room's own rules on its page. Each reads as a sentence, and unfolds into a form of its own.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 pub(super) mod shared;
 mod subject;

@@ -1,6 +1,4 @@
 //! The settings page: a row for each subject, which says what is saved.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 mod other_pages;
 mod subject;

@@ -1,7 +1,5 @@
 //! The step of the setup guide that asks who may join, what those without a plan may book, and what
 //! the front desk may see.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::extract::RawQuery;
 use maud::html;

@@ -1,6 +1,4 @@
 //! The setup step that creates a space.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use maud::html;
 use mesto_api::problem::Problem;

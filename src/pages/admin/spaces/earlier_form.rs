@@ -2,8 +2,6 @@
 //!
 //! No page shows that form, but one that was opened before an upgrade, or a script, may send it. No
 //! tab could hold its input, so it comes back whole, with only its wrong fields in sight.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::{body::Body, http::Response};
 use maud::{Markup, html};

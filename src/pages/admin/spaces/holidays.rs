@@ -2,8 +2,6 @@
 //!
 //! A space stores single closed dates. Those that follow each other with one reason are one holiday.
 //! A form changes only the dates that it names, so it needs no revision and undoes nobody's edit.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use maud::{Markup, html};
 use mesto_api::{problem::Problem, spaces::wire::ClosureBody};

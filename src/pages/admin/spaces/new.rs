@@ -1,6 +1,4 @@
 //! The form that creates a space, on the list of spaces and in the setup guide.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `new-space.js`.
 
 use std::sync::LazyLock;
 

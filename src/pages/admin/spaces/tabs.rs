@@ -1,6 +1,4 @@
 //! The page of a space: its tabs, and the frame of the forms in them.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};

@@ -1,6 +1,4 @@
 //! A zone's own booking rules. Each is that of the space until it is set here.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::extract::Path;
 use maud::{Markup, html};

@@ -1,6 +1,4 @@
 //! The pages that list, add, change and delete identity providers, and turn passwords off.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 mod form;
 

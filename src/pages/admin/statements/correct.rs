@@ -1,6 +1,4 @@
 //! The form with which staff correct the person, the desk or the time of a booking that is over.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::response::Response;
 use maud::{Markup, html};

@@ -1,6 +1,4 @@
 //! A payer's extras: their card on the page of a member or a team, and the page that records them.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use std::cmp::Reverse;
 

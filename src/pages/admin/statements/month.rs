@@ -1,6 +1,4 @@
 //! Month's end: what to check, who is invoiced for what, and closing the month.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js` and `staff.js`.
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};

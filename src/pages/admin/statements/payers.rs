@@ -1,6 +1,4 @@
 //! The list of payers at month's end: one row for each invoice, which opens to its lines.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `staff.js`.
 
 use maud::{Markup, html};
 use mesto_booking::model::statements::line::{Item, Line, Overage, Payer};

@@ -1,6 +1,4 @@
 //! The page of the price list, and of the settings of invoices.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use std::sync::Arc;
 

@@ -1,6 +1,4 @@
 //! The form with which staff record a visit that was not booked.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::{
     extract::{Path, RawQuery},

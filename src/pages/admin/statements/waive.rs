@@ -1,6 +1,4 @@
 //! The page on which staff waive a booking or a no-show, and the button that takes that back.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::extract::RawQuery;
 use maud::{Markup, html};

@@ -1,6 +1,4 @@
 //! The top of the Today page: the day and the space, Add, the search, and the waiting requests.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `staff.js`.
 
 use maud::{Markup, html};
 use mesto_api::problem::Problem;

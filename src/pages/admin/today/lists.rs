@@ -1,7 +1,5 @@
 //! The tabs and lists of the Today page: who is late, due, here and gone, and the members whom a
 //! search finds besides.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `staff.js`.
 
 use std::cmp::Reverse;
 

@@ -3,8 +3,6 @@
 //!
 //! The page shows one hall and the start of each list of one tab, so that its size does not grow
 //! with the space.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `live.js`.
 
 mod attention;
 mod groups;

@@ -1,6 +1,4 @@
 //! The floor plan on the Today page, with the names of the people at the desks.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `zoom.js`.
 
 use std::collections::BTreeMap;
 

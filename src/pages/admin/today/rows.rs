@@ -1,7 +1,5 @@
 //! The rows of the Today page. Each has initials, a name, a line with the place and the time, and
 //! at most one button. What is needed less often is folded behind the name.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use maud::{Markup, html};
 use mesto_booking::Instant;

@@ -1,6 +1,4 @@
 //! The waitlist on the Today page: who waits, removing an entry, and the form that adds a member.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};

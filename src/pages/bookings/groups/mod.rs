@@ -1,6 +1,4 @@
 //! Group booking pages: choosing desks near each other, then who sits where.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 pub(crate) mod page;
 

@@ -1,7 +1,5 @@
 //! The page of a group for its organiser, and the list of the groups that they have booked for
 //! others.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use axum::response::Response;
 use maud::{Markup, html};

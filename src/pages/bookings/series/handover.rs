@@ -1,6 +1,4 @@
 //! Handing a series to a colleague, on its page.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use maud::{Markup, html};
 use mesto_api::problem::Problem;

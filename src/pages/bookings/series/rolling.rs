@@ -1,7 +1,5 @@
 //! The parts of a series' page that are about its future: how far it is booked, why it has stopped,
 //! and the dates that do not take place. Also the forms that put those back.
-//!
-//! The `data-*` attributes are for the scripts in `assets/`, such as `send.js`.
 
 use maud::{Markup, html};
 use mesto_api::problem::{Code, Problem};
