@@ -1,5 +1,6 @@
-//! The privacy card of the profile: whether other members see the user on the plan, and may book
-//! for the user.
+//! The privacy card of the profile.
+//!
+//! It sets whether other members see the user on the plan, and may book for the user.
 
 use maud::{Markup, html};
 use mesto_booking::model::accounts::account::{ProfileChange, User};

@@ -1,5 +1,7 @@
-//! Single sign-on pages: the providers' buttons, the redirect to a provider, its callback, and the
-//! second factor after it.
+//! The pages of single sign-on.
+//!
+//! They are the providers' buttons, the redirect to a provider, its callback, and the second factor
+//! after it.
 //!
 //! A button is a link, because the CSP lets no form lead to another host. The callback is a
 //! top-level `GET`, which carries `SameSite=Lax` cookies.

@@ -1,5 +1,6 @@
-//! The first visit of a new member: the greeting, the question about their name, and the choices
-//! that are stored at sign-in.
+//! The first visit of a new member.
+//!
+//! It has the greeting, the question about their name, and the choices that are stored at sign-in.
 
 use maud::Markup;
 use mesto_booking::model::accounts::account::ProfileChange;

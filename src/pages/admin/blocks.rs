@@ -1,5 +1,6 @@
-//! The page of what is out of service for a time. It lists the blocks that have not ended; the API
-//! lists the others too.
+//! The page of what is out of service for a time.
+//!
+//! It lists the blocks that have not ended; the API lists the others too.
 
 mod conflicts;
 pub(super) mod floor;

@@ -1,5 +1,6 @@
-//! The pages that remove and restore a space, a hall or a desk. A removal asks first, and again if
-//! bookings are ahead.
+//! The pages that remove and restore a space, a hall or a desk.
+//!
+//! A removal asks first, and again if bookings are ahead.
 
 use axum::extract::Path;
 use maud::{Markup, html};

@@ -1,4 +1,6 @@
-//! The booking pages: the parts that they share, and the handlers that cancel, restore and move a
+//! The booking pages.
+//!
+//! This file has the parts that they share, and the handlers that cancel, restore and move a
 //! booking.
 
 pub(crate) mod arrival;

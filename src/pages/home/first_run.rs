@@ -1,5 +1,6 @@
-//! The first page of a cluster without an administrator. It only explains: an invitation from the
-//! operator makes the first one.
+//! The first page of a cluster without an administrator.
+//!
+//! It only explains: an invitation from the operator makes the first one.
 
 use axum::{body::Body, http::Response};
 use maud::html;

@@ -1,5 +1,6 @@
-//! The page that an invitation's link opens. It needs no account, and only its forms change
-//! anything.
+//! The page that an invitation's link opens.
+//!
+//! It needs no account, and only its forms change anything.
 
 use axum::{extract::RawQuery, http::StatusCode};
 use maud::{Markup, html};

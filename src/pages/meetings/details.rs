@@ -1,5 +1,6 @@
-//! The details that a desk asks for, in the forms that book it and on a booking's page; and a
-//! booking as a calendar file.
+//! The details that a desk asks for, and a booking as a calendar file.
+//!
+//! The details appear in the forms that book the desk, and on a booking's page.
 
 use axum::{http::header, response::IntoResponse};
 use maud::{Markup, html};

@@ -1,5 +1,7 @@
-//! Pages about meetings: questions, attendees, visitors, finding a room, requests from the public,
-//! and displays.
+//! The pages about meetings.
+//!
+//! They cover questions, attendees, visitors, finding a room, requests from the public, and
+//! displays.
 
 pub(crate) mod attendance;
 pub(crate) mod attendees;

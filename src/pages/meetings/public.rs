@@ -1,5 +1,4 @@
-//! The pages on which people without an account ask for a room, confirm their request, and manage
-//! it.
+//! The pages on which people without an account request a room, and confirm and manage the request.
 
 use axum::{
     extract::{Path, RawQuery},

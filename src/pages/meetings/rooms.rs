@@ -1,5 +1,6 @@
-//! Rooms on the home page: those that are free soonest, and the search for "a room for 4, tomorrow
-//! at 15:00".
+//! Rooms on the home page.
+//!
+//! It lists those that are free soonest, and has the search for "a room for 4, tomorrow at 15:00".
 
 use std::{cmp::Reverse, collections::BTreeSet};
 

@@ -1,5 +1,7 @@
-//! The team page: invitations to the visitor, the team's allowances, and for a manager its members
-//! and bookings.
+//! The team page.
+//!
+//! It shows invitations to the visitor, the team's allowances, and for a manager its members and
+//! bookings.
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};

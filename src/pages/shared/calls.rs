@@ -1,5 +1,6 @@
-//! Calls to the service that survive a lost leader: reads fall back to local state, and writes are
-//! retried.
+//! Calls to the service that survive a lost leader.
+//!
+//! Reads fall back to local state, and writes are retried.
 
 use mesto_booking::model::accounts::account::Role;
 use mesto_booking::model::spaces::layout::Space;

@@ -1,5 +1,6 @@
-//! Empty states: what a page without spaces, desks or bookings says, and where it sends an
-//! administrator.
+//! Empty states: what a page without spaces, desks or bookings says.
+//!
+//! It also tells an administrator where to go.
 
 use maud::{Markup, html};
 

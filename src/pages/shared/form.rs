@@ -1,5 +1,6 @@
-//! Form parsing, and the idempotency key that makes each submission count once. `csrf.rs` checks
-//! the form's origin.
+//! Form parsing, and the idempotency key that makes each submission count once.
+//!
+//! `csrf.rs` checks the form's origin.
 //!
 //! Each form carries a random key from when it was rendered. A proposal is deduplicated by that key
 //! and the values together, so the same form sent twice, or again after a failure, is one request,

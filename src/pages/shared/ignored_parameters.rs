@@ -1,6 +1,7 @@
-//! Query parameters that a page does not understand, and the banner that lists them. An old or
-//! typed link may name a zone that is gone or an impossible date, and its reader must not mistake
-//! the unfiltered result for the one they asked for.
+//! Query parameters that a page does not understand, and the banner that lists them.
+//!
+//! An old or typed link may name a zone that is gone or an impossible date, and its reader must not
+//! mistake the unfiltered result for the one they asked for.
 
 use maud::{Markup, html};
 

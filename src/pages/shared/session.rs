@@ -1,5 +1,4 @@
-//! Browser sessions: the two token cookies, and the middleware that authenticates each page
-//! request.
+//! Browser sessions: the two token cookies, and the middleware that authenticates page requests.
 //!
 //! The access and refresh tokens are in cookies that scripts cannot read. When the access token has
 //! expired, the node exchanges the refresh token itself, and the response carries the new pair. A

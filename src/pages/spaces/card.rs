@@ -1,5 +1,7 @@
-//! The card of the chosen desk, with the button that books it. `assets/desk-card.js` fills it.
-//! Without scripts it stays hidden, and each desk is a link to the booking sheet.
+//! The card of the chosen desk, with the button that books it.
+//!
+//! `assets/desk-card.js` fills it. Without scripts it stays hidden, and each desk is a link to the
+//! booking sheet.
 
 use maud::{Markup, html};
 use mesto_booking::model::spaces::layout::DeskKind;

@@ -1,5 +1,4 @@
-//! Desks, rooms and parking spaces as they are drawn on the floor plan: their sizes, shapes and
-//! labels.
+//! The sizes, shapes and labels of desks, rooms and parking spaces on the floor plan.
 //!
 //! A desk with a size of its own is drawn in that size. The others have the usual size of their
 //! kind, and shrink together until no two of them touch. The editor's `assets/floor.js` and

@@ -1,5 +1,6 @@
-//! The space that Desks and Calendar lead to: the one that was looked at last, or else the member's
-//! usual one.
+//! The space that Desks and Calendar lead to.
+//!
+//! It is the one that was looked at last, or else the member's usual one.
 
 use axum::{
     http::{HeaderMap, header},

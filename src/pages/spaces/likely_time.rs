@@ -1,5 +1,7 @@
-//! The time that the desk search shows: the one in the URL as far as it is still ahead, or else the
-//! member's usual one, or else the next one at which the visitor has no desk yet.
+//! The time that the desk search shows.
+//!
+//! It is the one in the URL as far as it is still ahead, or else the member's usual one, or else
+//! the next one at which the visitor has no desk yet.
 
 use mesto_booking::Interval;
 use mesto_booking::model::spaces::layout::{Desk, DeskKind};

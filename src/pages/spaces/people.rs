@@ -1,5 +1,6 @@
-//! The page that finds colleagues: who is in a space on a day, and the free desk nearest to one of
-//! them.
+//! The page that finds colleagues.
+//!
+//! It shows who is in a space on a day, and the free desk nearest to one of them.
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};

@@ -1,5 +1,7 @@
-//! Reads everything that the desk search shows: the day, the time, the visitor's own bookings, and
-//! what each desk offers. The page, its live updates and "any free desk" all start here.
+//! Reads everything that the desk search shows.
+//!
+//! That is the day, the time, the visitor's own bookings, and what each desk offers. The page, its
+//! live updates and "any free desk" all start here.
 
 use std::collections::BTreeSet;
 

@@ -1,5 +1,6 @@
-//! A day of a space as one reader sees it: each desk's state, its description and the link that
-//! books it.
+//! A day of a space as one reader sees it.
+//!
+//! Each desk has a state, a description and the link that books it.
 
 use mesto_booking::Interval;
 use mesto_booking::model::spaces::layout::{Desk, Hall};

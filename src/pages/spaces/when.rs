@@ -1,5 +1,6 @@
-//! Parses the time that a URL names: a date with local times, as the plan gives it, or two
-//! instants.
+//! Parses the time that a URL names.
+//!
+//! It is a date with local times, as the plan gives it, or two instants.
 
 use mesto_booking::Instant;
 use mesto_booking::model::spaces::layout::Space;

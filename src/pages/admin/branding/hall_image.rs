@@ -1,5 +1,6 @@
-//! The page that uploads or removes the picture of a hall. The editor's script sends the same form,
-//! and asks for JSON.
+//! The page that uploads or removes the picture of a hall.
+//!
+//! The editor's script sends the same form, and asks for JSON.
 
 use axum::{
     Json,

@@ -1,5 +1,6 @@
-//! The doctor's part of the cluster page: the fault tolerance, the backup's age, and the findings
-//! with their remedies.
+//! The doctor's part of the cluster page.
+//!
+//! It shows the fault tolerance, the backup's age, and the findings with their remedies.
 
 use maud::{Markup, html};
 use mesto_booking::{Instant, values::text::TimeZoneName};

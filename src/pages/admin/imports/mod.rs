@@ -1,5 +1,6 @@
-//! The import pages: choosing a file, its preview with a dry run, and the result. The setup guide
-//! shows them as its steps.
+//! The import pages: choosing a file, its preview with a dry run, and the result.
+//!
+//! The setup guide shows them as its steps.
 
 mod carried;
 pub(crate) mod exports;

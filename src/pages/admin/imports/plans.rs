@@ -1,5 +1,6 @@
-//! The membership plans that a file of members names and the cluster lacks, and creating them from
-//! the preview.
+//! The membership plans that a file of members names and the cluster lacks.
+//!
+//! They can be created from the preview.
 
 use std::sync::Arc;
 

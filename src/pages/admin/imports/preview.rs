@@ -1,5 +1,6 @@
-//! The preview of an import: the dry run's numbers and review, the assignment of columns, and the
-//! order of dates.
+//! The preview of an import.
+//!
+//! It shows the dry run's numbers and review, the assignment of columns, and the order of dates.
 
 use maud::{Markup, html};
 use mesto_service::use_cases::imports::file::{

@@ -1,5 +1,4 @@
-//! The form of the mail server: its fields, and the changes of the cluster's settings that they
-//! make.
+//! The form of the mail server, and the changes that its fields make to the cluster's settings.
 
 use maud::{Markup, html};
 use mesto_api::problem::Problem;

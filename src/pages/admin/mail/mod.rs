@@ -1,5 +1,6 @@
-//! The page on which an owner connects a mail server and sends a test email, and the notice that
-//! leads there.
+//! The page on which an owner connects a mail server and sends a test email.
+//!
+//! The notice that leads to the page is here too.
 
 mod form;
 mod provider;

@@ -1,5 +1,6 @@
-//! The presets of the mail page, and the mail settings as its fields show them. A field has its
-//! key's name without `mail.`.
+//! The presets of the mail page, and the mail settings as its fields show them.
+//!
+//! A field has its key's name without `mail.`.
 
 use mesto_service::use_cases::cluster_config::{ConfigView, Setting, SettingSource};
 use serde_json::Value;

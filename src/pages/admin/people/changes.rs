@@ -1,5 +1,6 @@
-//! The forms of a member's details and access: role, suspension, the second factor, the invitation
-//! link and erasure.
+//! The forms of a member's details and access.
+//!
+//! They cover the role, suspension, the second factor, the invitation link and erasure.
 
 use std::sync::Arc;
 

@@ -1,5 +1,6 @@
-//! A member's page: its head, and its tabs. The first tab has no open field, so that what it shows
-//! is what is saved.
+//! A member's page: its head, and its tabs.
+//!
+//! The first tab has no open field, so that what it shows is what is saved.
 //!
 //! The front desk sees it without statements and history, with no form except the one for passes,
 //! and with only the bookings and desks of its own space.

@@ -1,5 +1,6 @@
-//! The first tab of a member's page: their terms on a timeline, with the actions that change them,
-//! and what is left of this month's allowances.
+//! The first tab of a member's page, with their terms on a timeline.
+//!
+//! It also has the actions that change the terms, and what is left of this month's allowances.
 
 use maud::{Markup, html};
 use mesto_booking::model::memberships::charges::AllowanceSource;

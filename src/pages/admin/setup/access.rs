@@ -1,5 +1,6 @@
-//! The step of the setup guide that asks who may join, what those without a plan may book, and what
-//! the front desk may see.
+//! The step of the setup guide that is about access.
+//!
+//! It asks who may join, what those without a plan may book, and what the front desk may see.
 
 use axum::extract::RawQuery;
 use maud::html;

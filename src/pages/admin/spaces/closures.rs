@@ -1,5 +1,6 @@
-//! Reads the field `closures` of the [earlier form](super::earlier_form) of a space: one on each
-//! line, as a date or a range of dates, and then a reason.
+//! Reads the field `closures` of the [earlier form](super::earlier_form) of a space.
+//!
+//! Each line is one closure: a date or a range of dates, and then a reason.
 
 use mesto_api::spaces::wire::ClosureBody;
 use mesto_booking::values::calendar::LocalDate;

@@ -1,5 +1,6 @@
-//! The booking rules as people say them: choices in hours and minutes, and sentences that say what
-//! the stored rules mean.
+//! The booking rules as people say them.
+//!
+//! The choices are in hours and minutes, and sentences say what the stored rules mean.
 //!
 //! A field sends the number that the rule stores, such as a count of slots; only its words are in
 //! hours.

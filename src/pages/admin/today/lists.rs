@@ -1,5 +1,6 @@
-//! The tabs and lists of the Today page: who is late, due, here and gone, and the members whom a
-//! search finds besides.
+//! The tabs and lists of the Today page.
+//!
+//! They show who is late, due, here and gone, and the members whom a search finds besides.
 
 use std::cmp::Reverse;
 

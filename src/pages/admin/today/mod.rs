@@ -1,5 +1,6 @@
-//! Today, the front desk's live screen: who is late and who is due, the plan with names, the rooms
-//! and the walk-in form.
+//! Today, the front desk's live screen.
+//!
+//! It shows who is late and who is due, the plan with names, the rooms and the walk-in form.
 //!
 //! The page shows one hall and the start of each list of one tab, so that its size does not grow
 //! with the space.

@@ -1,5 +1,7 @@
-//! The rows of the Today page. Each has initials, a name, a line with the place and the time, and
-//! at most one button. What is needed less often is folded behind the name.
+//! The rows of the Today page.
+//!
+//! Each has initials, a name, a line with the place and the time, and at most one button. What is
+//! needed less often is folded behind the name.
 
 use maud::{Markup, html};
 use mesto_booking::Instant;

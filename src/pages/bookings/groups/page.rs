@@ -1,5 +1,4 @@
-//! The page of a group for its organiser, and the list of the groups that they have booked for
-//! others.
+//! The page of a group for its organiser, and the list of the groups that they booked for others.
 
 use axum::response::Response;
 use maud::{Markup, html};

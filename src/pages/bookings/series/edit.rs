@@ -1,5 +1,7 @@
-//! The form on a series' page that changes its rhythm. While no date is booked, there is no booking
-//! sheet to open, so it also has the place, the times, the texts and the people.
+//! The form on a series' page that changes its rhythm.
+//!
+//! While no date is booked, there is no booking sheet to open, so it also has the place, the times,
+//! the texts and the people.
 //!
 //! Each field has a hidden twin with its first value, so that only what was edited is changed.
 

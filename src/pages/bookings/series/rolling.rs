@@ -1,5 +1,7 @@
-//! The parts of a series' page that are about its future: how far it is booked, why it has stopped,
-//! and the dates that do not take place. Also the forms that put those back.
+//! The parts of a series' page that are about its future.
+//!
+//! They say how far it is booked, why it has stopped, and which dates do not take place. The forms
+//! that put those dates back are here too.
 
 use maud::{Markup, html};
 use mesto_api::problem::{Code, Problem};

@@ -1,5 +1,7 @@
-//! "Book anyway" on the sheet: the box for staff, the times that it adds to the lists, and the way
-//! to record a time that has passed.
+//! "Book anyway" on the sheet.
+//!
+//! It is the box for staff, the times that it adds to the lists, and the way to record a time that
+//! has passed.
 
 use std::collections::BTreeSet;
 

@@ -1,5 +1,6 @@
-//! The sheet's change of one booking, and the shorter forms that move one: a drag on the calendar,
-//! the buttons of a running booking, and a desk's code.
+//! The sheet's change of one booking, and the shorter forms that move one.
+//!
+//! Those are a drag on the calendar, the buttons of a running booking, and a desk's code.
 
 use axum::{body::Body, http::Response};
 use maud::{Markup, html};

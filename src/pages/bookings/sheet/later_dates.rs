@@ -1,5 +1,6 @@
-//! The sheet's choice between one date of a series, the dates from it on, and all; and the change of
-//! several.
+//! The sheet's change of several dates of a series.
+//!
+//! The user chooses between one date, the dates from it on, and all.
 //!
 //! Those dates get only what was edited, since each may have a place and an agenda of its own. A
 //! sheet that is saved untouched, or was opened from a drag, gives them this date's place.

@@ -1,5 +1,7 @@
-//! The booking sheet: the one form that makes or changes a booking. It asks for whom, when, where,
-//! how often and with whom, as far as each applies, and its button names the result.
+//! The booking sheet: the one form that makes or changes a booking.
+//!
+//! It asks for whom, when, where, how often and with whom, as far as each applies, and its button
+//! names the result.
 //!
 //! Several addresses lead to it, and differ only in what it starts with. Every field is in one
 //! form, and every refusal shows that form again, so nothing typed is lost on the way. With scripts,

@@ -1,4 +1,6 @@
-//! The sheet's people: a chip for each, which says whether they get an invitation and what it lacks.
+//! The sheet's people.
+//!
+//! Each has a chip, which says whether they get an invitation and what it lacks.
 //!
 //! The `data-*` attributes are for `assets/chips.js`.
 

@@ -1,5 +1,6 @@
-//! Where and when the sheet books: the desk and the time that were named, and the usual choice for
-//! what was not.
+//! Where and when the sheet books.
+//!
+//! It takes the desk and the time that were named, and the usual choice for what was not.
 //!
 //! A desk or a time that was named stays chosen, even if it is not free. So the sheet never books
 //! something else in its place.

@@ -1,5 +1,7 @@
-//! Refusals on the sheet. Each stands beside its cause, with the ways out of it: another desk, the
-//! waitlist, or a shorter time. These are buttons of the sheet's own form, so its input stays.
+//! Refusals on the sheet.
+//!
+//! Each stands beside its cause, with the ways out of it: another desk, the waitlist, or a shorter
+//! time. These are buttons of the sheet's own form, so its input stays.
 
 use maud::{Markup, html};
 use mesto_api::problem::{Code, Problem};

@@ -1,5 +1,6 @@
-//! The sheet of a booking that is changed: its stored values as fields, and their merge with a
-//! form that somebody else's change has made stale.
+//! The stored values of a booking, as the fields of the sheet that changes it.
+//!
+//! They are merged with a form that somebody else's change has made stale.
 
 use maud::{Markup, html};
 use mesto_api::problem::Problem;

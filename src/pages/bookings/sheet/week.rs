@@ -1,5 +1,4 @@
-//! A working week at one desk: the days, the hours and the desk that the booking sheet offers for
-//! it.
+//! The days, the hours and the desk that the booking sheet offers for a working week at one desk.
 
 use std::cmp::Reverse;
 

@@ -1,5 +1,6 @@
-//! Compares a translation with English, for the tests: messages, variables, syntax and plural
-//! forms.
+//! Compares a translation with English, for the tests.
+//!
+//! It checks messages, variables, syntax and plural forms.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,5 +1,6 @@
-//! The changes of one member's terms. Each has a page that asks for its dates, and then leads to
-//! the [review](crate::admin::review).
+//! The changes of one member's terms.
+//!
+//! Each has a page that asks for its dates, and then leads to the [review](crate::admin::review).
 
 mod forms;
 mod request;
