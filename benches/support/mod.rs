@@ -11,6 +11,7 @@ use mesto_booking::model::spaces::layout::{
     DeskDraft, FloorPlan, HallDraft, Point, Rules, SpaceDetails,
 };
 use mesto_booking::values::calendar::{LocalDate, LocalStart, Opening, OpeningHours};
+use mesto_booking::values::change::{AddedChange, Change};
 use mesto_booking::values::format::{Added, NEWEST, Since};
 use mesto_booking::values::ids::{DeskId, SpaceId, UserId};
 use mesto_booking::values::instant::{DAY_MS, HOUR_MS};
@@ -140,11 +141,11 @@ impl Space {
             allowances: Some(vec![allowance]),
             zones: None,
             codes: Added(None),
-            customer_ref: Added(None),
+            customer_ref: AddedChange(Change::Keep),
             pays_for_members: Added(None),
-            billing_email: Added(None),
-            from: Added(None),
-            until: Added(None),
+            billing_email: AddedChange(Change::Keep),
+            from: AddedChange(Change::Keep),
+            until: AddedChange(Change::Keep),
         };
         let command = MembershipCommand::SaveTeam {
             since: Since,
@@ -159,14 +160,14 @@ impl Space {
         let users = self.users[..members].to_vec();
         for user in users {
             let membership =
-                MembershipChange { team: Some(Some(team.id)), ..MembershipChange::default() };
+                MembershipChange { team: Change::Set(team.id), ..MembershipChange::default() };
             let details =
                 Added(Some(AccountDetailsChange { membership, ..AccountDetailsChange::default() }));
             self.must(Command::ChangeUser {
                 user,
                 role: None,
                 disabled: None,
-                plan: Added(None),
+                plan: AddedChange(Change::Keep),
                 details,
                 expected_version: None,
             });

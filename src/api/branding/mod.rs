@@ -11,6 +11,7 @@ use axum::{
     http::{HeaderMap, Response},
 };
 use mesto_booking::model::branding::BrandingChange;
+use mesto_booking::values::change::Change;
 
 use self::wire::{BrandingBody, BrandingDocument, ImageFile, ImageVersion, image_response};
 use crate::{
@@ -79,7 +80,7 @@ pub(crate) async fn put_logo(
     Administrator(admin): Administrator,
     ImageUpload { file, write }: ImageUpload,
 ) -> Result<JsonResponse<BrandingBody>, Problem> {
-    let change = BrandingChange { logo: Some(Some(file)), ..BrandingChange::default() };
+    let change = BrandingChange { logo: Change::Set(file), ..BrandingChange::default() };
     let result = app.service.change_branding(&admin, &write, change).await?;
     Ok(JsonResponse::ok(result, BrandingBody::show).version(|body| body.version))
 }
@@ -96,7 +97,7 @@ pub(crate) async fn remove_logo(
     Administrator(admin): Administrator,
     NoBody { write }: NoBody,
 ) -> Result<NoContent, Problem> {
-    let change = BrandingChange { logo: Some(None), ..BrandingChange::default() };
+    let change = BrandingChange { logo: Change::Clear, ..BrandingChange::default() };
     let result = app.service.change_branding(&admin, &write, change).await?;
     Ok(NoContent { index: result.index })
 }

@@ -9,6 +9,7 @@ use bytes::Bytes;
 use mesto_booking::model::branding::image::{ImageId, ImageInfo, ImageOwner};
 use mesto_booking::model::branding::{Branding, BrandingChange};
 use mesto_booking::model::spaces::layout::Hall;
+use mesto_booking::values::change::Change;
 use mesto_service::shared::text;
 use mesto_service::use_cases::branding::images::Image;
 use mesto_service::{Failure, Indexed};
@@ -19,7 +20,6 @@ use crate::{
     extract::{Parameters, RawQuery},
     middleware::{ResponseIndex, etag},
     problem::Problem,
-    spaces::wire::given,
     wire::Fields,
 };
 
@@ -36,9 +36,9 @@ pub struct BrandingDocument {
     #[schema(example = "#b4367a")]
     pub accent_color: Option<String>,
     /// A PNG, JPEG or WebP file in Base64 or as a `data:` URL. If left out, the logo stays; `null` removes it.
-    #[serde(default, deserialize_with = "given")]
+    #[serde(default)]
     #[schema(value_type = Option<String>)]
-    pub logo: Option<Option<String>>,
+    pub logo: Change<String>,
 }
 
 impl BrandingDocument {
@@ -58,12 +58,11 @@ impl BrandingDocument {
             .filter(|accent| !accent.is_empty())
             .and_then(|accent| fields.parse("/accent_color", &accent));
 
-        // A logo that is left out stays (`None`), and `null` removes it (`Some(None)`).
-        let logo = self.logo.as_ref().map(|logo| decode_logo(&mut fields, logo.as_deref()?));
+        let logo = self.logo.as_ref().and_then(|logo| decode_logo(&mut fields, logo));
 
         fields.finish(Some(BrandingChange {
-            name: Some(name),
-            accent: Some(accent),
+            name: Change::to(name),
+            accent: Change::to(accent),
             logo,
             expected_version,
         }))

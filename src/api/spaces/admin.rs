@@ -5,9 +5,9 @@ use std::sync::Arc;
 use axum::extract::State;
 use axum::response::Response;
 use mesto_booking::model::spaces::room::RoomChange;
+use mesto_booking::values::change::Change;
 use mesto_booking::values::ids::SpaceId;
 use mesto_service::use_cases::bookings::channel::Channel;
-use mesto_service::use_cases::memberships::assignments::NewOwner;
 
 use super::wire::{
     AdminSpaceBody, DeskBody, DeskSwitch, FloorDocument, HallBody, SpaceBody, SpaceChange,
@@ -304,7 +304,7 @@ pub(crate) async fn switch_desk(
     let write = &request.write;
 
     let wanted = request.value.of_desk()?;
-    let assigns = wanted.owner != NewOwner::Keep || !wanted.dates.is_empty();
+    let assigns = wanted.owner != Change::Keep || !wanted.dates.is_empty();
 
     let result = match wanted.active {
         None if changes_room && !assigns => {
@@ -314,7 +314,7 @@ pub(crate) async fn switch_desk(
             let why = "send the fields of a room without active and assigned_to";
             return Err(Problem::field("", "conflicting", why));
         }
-        _ if assigns || wanted.code.is_some() => {
+        _ if assigns || !wanted.code.is_keep() => {
             service.assign_desk(&admin, write, desk, &wanted).await?
         }
         Some(active) => service.switch_desk(&admin, write, Channel::Api, desk, active).await?,

@@ -3,13 +3,13 @@
 use std::sync::Arc;
 
 use axum::extract::State;
+use mesto_booking::values::change::Change;
 use mesto_booking::values::text::Description;
 use mesto_service::shared::text;
 use mesto_service::{Consistency, Failure};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::wire::given;
 use crate::{
     App,
     extract::{Administrator, Json, NoParameters, PathText, Query},
@@ -23,9 +23,9 @@ use crate::{
 #[serde(deny_unknown_fields)]
 pub struct SpaceMessagesChange {
     /// How to get in; it may have several lines. `null` or a blank text removes it.
-    #[serde(default, deserialize_with = "given")]
+    #[serde(default)]
     #[schema(value_type = Option<String>, max_length = 1500)]
-    pub arrival_instructions: Option<Option<String>>,
+    pub arrival_instructions: Change<String>,
 }
 
 /// A space's messages to those who have booked.
@@ -93,9 +93,9 @@ pub(crate) async fn change(
     request: Json<SpaceMessagesChange>,
 ) -> Result<JsonResponse<SpaceMessagesBody>, Problem> {
     let service = &app.service;
-    let result = match &request.value.arrival_instructions {
+    let result = match request.value.arrival_instructions.as_deref().new_value() {
         Some(typed) => {
-            let text = parse_instructions(typed.as_deref())?;
+            let text = parse_instructions(typed)?;
             service.set_arrival_instructions(&admin, &request.write, &space, text).await?
         }
         None => service.arrival_instructions(&admin, Consistency::Linearizable, &space).await?,

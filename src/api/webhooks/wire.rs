@@ -4,6 +4,7 @@ use mesto_booking::model::webhooks::{
     DeliveryFailure, EventKinds, Failing, MAX_OVERLAP_MS, SigningSecret, Webhook, WebhookState,
     WebhookUrl,
 };
+use mesto_booking::values::change::Change;
 use mesto_booking::values::ids::MessageId;
 use mesto_booking::values::instant::HOUR_MS;
 use mesto_service::Failure;
@@ -11,7 +12,7 @@ use mesto_service::shared::limits::WEBHOOK_OVERLAP_HOURS_DEFAULT;
 use mesto_service::shared::text;
 use mesto_service::use_cases::webhooks::admin::{NewWebhook, WebhookChange};
 use mesto_service::use_cases::webhooks::secret_text;
-use serde::{Deserialize, Deserializer, Serialize};
+use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::{
@@ -47,14 +48,14 @@ pub struct WebhookPatch {
     #[schema(example = "https://example.com/mesto", min_length = 1, max_length = 512)]
     pub url: Option<String>,
     /// The event kinds; `null` for the events of spaces.
-    #[serde(default, deserialize_with = "given")]
+    #[serde(default)]
     #[schema(
         value_type = Option<Vec<String>>,
         min_items = 1,
         max_items = 64,
         example = json!(["booked", "moved", "cancelled"]),
     )]
-    pub events: Option<Option<Vec<String>>>,
+    pub events: Change<Vec<String>>,
     /// Whether it delivers.
     #[serde(default)]
     pub enabled: Option<bool>,
@@ -174,9 +175,9 @@ impl WebhookPatch {
             None => Some(None),
             Some(url) => parse_url(&mut fields, url).map(Some),
         };
-        let kinds = match &self.events {
-            None => Some(None),
-            Some(names) => parse_kinds(&mut fields, names.as_deref()).map(Some),
+        let kinds = match self.events.as_deref().new_value() {
+            None => Some(Change::Keep),
+            Some(names) => parse_kinds(&mut fields, names).map(Change::to),
         };
 
         fields.finish(url.zip(kinds).map(|(url, kinds)| WebhookChange {
@@ -294,11 +295,4 @@ fn parse_kinds(fields: &mut Fields, names: Option<&[String]>) -> Option<Option<E
             None
         }
     }
-}
-
-/// Deserializes a field that is present as `Some`, even if it is `null`.
-fn given<'de, D: Deserializer<'de>>(
-    deserializer: D,
-) -> Result<Option<Option<Vec<String>>>, D::Error> {
-    Option::deserialize(deserializer).map(Some)
 }

@@ -14,6 +14,7 @@ use crate::model::command::Command;
 use crate::model::refusal::{RecordKind, Refusal};
 use crate::model::reply::Outcome;
 use crate::store::keys;
+use crate::values::change::Change;
 
 impl Applier<'_> {
     /// Decides a command: checks it, and makes its changes. Each handler checks the caller's
@@ -119,11 +120,11 @@ impl Applier<'_> {
             }
             Command::ChangeUser { user, role, disabled, mut plan, details, expected_version } => {
                 let mut details = details.into_inner().unwrap_or_default();
-                self.postpone_if_asked(user, &mut plan, &mut details.membership);
+                self.postpone_if_asked(user, &mut plan.0, &mut details.membership);
 
                 // The details are checked first and written last, since `change_user` does both.
                 self.check_details(user, role, &details, expected_version)?;
-                self.change_user(user, role, disabled, plan.get(), expected_version)?;
+                self.change_user(user, role, disabled, plan.0, expected_version)?;
                 Ok(Outcome::User(self.change_details(user, details)))
             }
             Command::DeleteUser { user } => self.delete_user(user),
@@ -171,7 +172,7 @@ impl Applier<'_> {
                 self.set_arrival_instructions(space, text)
             }
             Command::ChangeRoom { desk, change, code, .. } => {
-                self.change_room(desk, change, code.into_inner())
+                self.change_room(desk, change, code.0)
             }
             Command::Remove { removal, .. } => self.remove(&removal),
             Command::Restore { target, .. } => self.restore(target),
@@ -245,14 +246,16 @@ impl Applier<'_> {
             }
             Command::SetTitle { booking, title, expected_version, to, .. } => {
                 let to = to.map(Destination::from);
-                let patch = Patch { expected_version, to, title: Some(title), details: None };
+                let patch = Patch { expected_version, to, title: Change::to(title), details: None };
                 self.change_booking(booking, patch)
             }
 
             // Superseded by `ChangeProfile`: it becomes a change of the name alone.
             Command::UpdateUser { user, display_name, expected_version } => {
-                let change =
-                    ProfileChange { display_name: Some(display_name), ..ProfileChange::default() };
+                let change = ProfileChange {
+                    display_name: Change::to(display_name),
+                    ..ProfileChange::default()
+                };
                 self.change_profile(user, change, expected_version)
             }
 
@@ -263,13 +266,13 @@ impl Applier<'_> {
                 let user = keys::USER_BY_EMAIL
                     .get(self.store, &email)
                     .ok_or(Refusal::NotFound(RecordKind::User))?;
-                self.change_user(user, Some(role), None, None, None)
+                self.change_user(user, Some(role), None, Change::Keep, None)
             }
             Command::SetRoleOf { user, role } => {
-                self.change_user(user, Some(role), None, None, None)
+                self.change_user(user, Some(role), None, Change::Keep, None)
             }
             Command::SetUserDisabled { user, disabled } => {
-                self.change_user(user, None, Some(disabled), None, None)
+                self.change_user(user, None, Some(disabled), Change::Keep, None)
             }
 
             // Superseded by `Import`. Its outcome differs, so it alone keeps a handler of its own.

@@ -10,6 +10,7 @@ use crate::model::reply::Outcome;
 use crate::model::settings::{Language, Registration, RetentionChange, Settings};
 use crate::query;
 use crate::store::keys;
+use crate::values::change::Change;
 use crate::values::codec::{self, MAX_VALUE_BYTES};
 use crate::values::format::Added;
 use crate::values::gate;
@@ -23,8 +24,7 @@ pub(super) struct SettingsChange {
     pub(super) refuse_common_passwords: Option<bool>,
     pub(super) front_desk_sees_members: Option<bool>,
     pub(super) retention: RetentionChange,
-    /// `Some(None)` removes the default plan.
-    pub(super) default_plan: Option<Option<MembershipPlanId>>,
+    pub(super) default_plan: Change<MembershipPlanId>,
     pub(super) legal_links: LegalLinksChange,
 }
 
@@ -52,13 +52,13 @@ impl SettingsChange {
                 Some(days) if days != old.guest_retention_days() => Added(Some(days)),
                 _ => old.guest_retention_days,
             },
-            anonymize_after_days: retention
-                .anonymize_after_days
-                .map_or(old.anonymize_after_days, Added),
+            anonymize_after_days: Added(
+                retention.anonymize_after_days.applied_to(old.anonymize_after_days.get()),
+            ),
             front_desk_sees_members: self
                 .front_desk_sees_members
                 .map_or(old.front_desk_sees_members, |on| Added(on.then_some(()))),
-            default_plan: self.default_plan.map_or(old.default_plan, Added),
+            default_plan: Added(self.default_plan.applied_to(old.default_plan.get())),
             former_default_plan: old.former_default_plan,
             invoice_names_days: Added(
                 retention.invoice_names_days.or(old.invoice_names_days.get()),
@@ -78,7 +78,7 @@ impl Applier<'_> {
         let old = query::settings_in_force(self.store, self.stamp.format);
         check_version(expected_version, old.version)?;
         change.retention.validate().map_err(Refusal::Invalid)?;
-        if let Some(Some(plan)) = change.default_plan {
+        if let Change::Set(plan) = change.default_plan {
             self.membership_plan(plan)?;
         }
         let mut new = change.applied_to(&old)?;

@@ -12,6 +12,7 @@ use crate::model::webhooks::{
     WebhookUrl, key_from,
 };
 use crate::store::keys;
+use crate::values::change::Change;
 use crate::values::format::Added;
 use crate::values::gate;
 use crate::values::ids::{MessageId, SpaceId, UserId, WebhookId};
@@ -87,7 +88,7 @@ impl Applier<'_> {
         &mut self,
         id: WebhookId,
         url: Option<WebhookUrl>,
-        kinds: Option<Option<EventKinds>>,
+        kinds: Change<EventKinds>,
         enabled: Option<bool>,
         expected_version: Option<u32>,
     ) -> Result<Outcome, Refusal> {
@@ -109,12 +110,12 @@ impl Applier<'_> {
         hook.url = url.unwrap_or(hook.url);
 
         // The cursor moves on under the old filter, before that is replaced.
-        if kinds.is_some_and(|kinds| kinds != hook.kinds)
+        if kinds.alters(hook.kinds.as_ref())
             && self.is_enabled(gate::WEBHOOK_FILTERS_SKIP_OLD_EVENTS)
         {
             self.skip_unwanted(&mut hook);
         }
-        hook.kinds = kinds.unwrap_or(hook.kinds);
+        hook.kinds = kinds.applied_to(hook.kinds);
 
         if let Some(enabled) = enabled {
             switch(&mut hook, enabled);

@@ -4,6 +4,7 @@
 
 use crate::model::legal_links::LegalLinks;
 use crate::model::refusal::Invalid;
+use crate::values::change::Change;
 use crate::values::format::{Added, AddedFlag};
 use crate::values::ids::MembershipPlanId;
 pub use crate::values::language::Language;
@@ -60,8 +61,8 @@ pub struct Settings {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RetentionChange {
     pub guest_retention_days: Option<u16>,
-    /// `Some(None)` turns it off.
-    pub anonymize_after_days: Option<Option<u16>>,
+    /// `Clear` turns it off.
+    pub anonymize_after_days: Change<u16>,
     pub invoice_names_days: Added<9, u16>,
 }
 
@@ -106,7 +107,7 @@ impl RetentionChange {
         if is_outside(self.guest_retention_days, GUEST_RETENTION_DAYS) {
             return Err(Invalid::GuestRetention);
         }
-        if is_outside(self.anonymize_after_days.flatten(), ANONYMIZE_AFTER_DAYS) {
+        if is_outside(self.anonymize_after_days.value(), ANONYMIZE_AFTER_DAYS) {
             return Err(Invalid::AnonymizeAfter);
         }
         if is_outside(self.invoice_names_days.get(), INVOICE_NAMES_DAYS) {

@@ -15,6 +15,7 @@
 
 use crate::model::actor::Actor;
 use crate::model::ledger::{Event, EventKind};
+use crate::values::change::Change;
 use crate::values::format::{self, Added};
 use crate::values::ids::{MessageId, SpaceId, UserId, WebhookId};
 use crate::values::instant::{DAY_MS, HOUR_MS, Instant};
@@ -414,7 +415,7 @@ pub enum WebhookCommand {
     Change {
         webhook: WebhookId,
         url: Option<WebhookUrl>,
-        kinds: Option<Option<EventKinds>>,
+        kinds: Change<EventKinds>,
         /// Whether the webhook delivers. When enabled again, it resumes immediately where it
         /// stopped.
         enabled: Option<bool>,

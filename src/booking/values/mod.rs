@@ -3,6 +3,7 @@
 //! This is the lowest layer. It knows no record.
 
 pub mod calendar;
+pub mod change;
 pub mod codec;
 pub mod format;
 pub mod gate;

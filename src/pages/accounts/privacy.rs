@@ -4,6 +4,7 @@
 
 use maud::{Markup, html};
 use mesto_booking::model::accounts::account::{ProfileChange, User};
+use mesto_booking::values::change::Change;
 
 use crate::{
     PageResult,
@@ -41,7 +42,7 @@ pub(crate) fn card(ctx: &PageContext, user: &User) -> Markup {
 pub(crate) async fn save(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let change = ProfileChange {
-        display_name: None,
+        display_name: Change::Keep,
         show_on_plan: Some(form.optional("show_on_plan").is_some()),
         bookable_by_others: Some(form.optional("bookable_by_others").is_some()),
     };

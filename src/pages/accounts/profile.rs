@@ -13,6 +13,7 @@ use mesto_api::{
 };
 use mesto_booking::Refusal;
 use mesto_booking::model::accounts::account::User;
+use mesto_booking::values::change::Change;
 use mesto_service::Failure;
 use mesto_service::shared::limits::MIN_PASSWORD_CHARS;
 use mesto_service::use_cases::accounts::sso::sign_in::SignInMethods;
@@ -228,7 +229,7 @@ fn data_card(ctx: &PageContext, problem: Option<&Problem>, is_only_admin: bool) 
 pub(crate) async fn rename(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let profile = Profile {
-        display_name: Some(form.optional("display_name")),
+        display_name: Change::to(form.optional("display_name")),
         show_on_plan: None,
         bookable_by_others: None,
     };

@@ -13,6 +13,7 @@ use mesto_booking::model::webhooks::{
     DeliveryFailure, EventKinds, MAX_OVERLAP_MS, MAX_URL_BYTES, SigningSecret, Webhook,
     WebhookState,
 };
+use mesto_booking::values::change::Change;
 use mesto_booking::values::ids::{MessageId, SpaceId, WebhookId};
 use mesto_booking::values::instant::HOUR_MS;
 use mesto_booking::values::text::TimeZoneName;
@@ -521,7 +522,7 @@ pub(crate) async fn change(
     let id = hook.parse()?;
     let patch = WebhookPatch {
         url: Some(form.text("url").trim().to_owned()),
-        events: Some(events_of(&form)),
+        events: Change::to(events_of(&form)),
         enabled: None,
     };
 
@@ -609,7 +610,7 @@ pub(crate) async fn decide(
             let enabled = action == "on";
             let change = WebhookChange {
                 url: None,
-                kinds: None,
+                kinds: Change::Keep,
                 enabled: Some(enabled),
                 expected_version: None,
             };

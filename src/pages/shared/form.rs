@@ -23,6 +23,7 @@ use mesto_api::{
     problem::{Code, Problem},
 };
 use mesto_booking::Fingerprint;
+use mesto_booking::values::change::Change;
 use mesto_service::shared::confirmation::GivenAnswers;
 use mesto_service::shared::text;
 use mesto_service::shared::write::TermsStart;
@@ -88,6 +89,11 @@ impl Form {
     #[must_use]
     pub fn optional(&self, name: &str) -> Option<String> {
         self.first(name).filter(|text| !text::clean(text).is_empty()).map(str::to_owned)
+    }
+
+    /// The change that a field asks for. An empty field clears the value, and an absent one keeps it.
+    pub(crate) fn change(&self, name: &str) -> Change<String> {
+        if self.all(name).is_empty() { Change::Keep } else { Change::to(self.optional(name)) }
     }
 
     /// All values of a field that may be sent several times.

@@ -9,6 +9,7 @@ use mesto_booking::model::settings::{
     DEFAULT_GUEST_RETENTION_DAYS, Language, Registration, RetentionChange, Settings,
 };
 use mesto_booking::query;
+use mesto_booking::values::change::{AddedChange, Change};
 use mesto_booking::values::format::Added;
 use mesto_booking::values::gate::{self, Gate};
 
@@ -31,7 +32,7 @@ pub struct SettingsChange {
     /// Whether the front desk may search all members.
     pub front_desk_sees_members: Option<bool>,
     /// The plan of every user who has none, by id or name; or no such plan.
-    pub default_plan: Option<Option<String>>,
+    pub default_plan: Change<String>,
     /// How long personal data is kept.
     pub retention: RetentionChange,
     /// The links to the owner's privacy notice, imprint and house rules.
@@ -111,18 +112,21 @@ impl Service {
         let legal_links = self.legal_links_to_send(change.legal_links).await?;
 
         let default_plan = match &change.default_plan {
-            Some(Some(name)) => Some(Some(self.plan_for_user(admin, "/default_plan", name).await?)),
-            // Removing the default plan is like switching a setting off.
-            Some(None) => {
-                self.switch_to_send(gate::HAS_ALLOWANCES, Some(false)).await?.map(|_| None)
+            Change::Set(name) => {
+                Change::Set(self.plan_for_user(admin, "/default_plan", name).await?)
             }
-            None => None,
+            // Removing the default plan is like switching a setting off.
+            Change::Clear => {
+                let switch = self.switch_to_send(gate::HAS_ALLOWANCES, Some(false)).await?;
+                if switch.is_some() { Change::Clear } else { Change::Keep }
+            }
+            Change::Keep => Change::Keep,
         };
 
         let command = AccessCommand::ChangeSettings {
             refuse_common_passwords: Added(refuse_common_passwords),
             retention: Added(retention),
-            default_plan: Added(default_plan),
+            default_plan: AddedChange(default_plan),
             front_desk_sees_members: Added(front_desk_sees_members),
             legal_links: Added(legal_links),
             registration: change.registration,
@@ -179,7 +183,7 @@ impl Service {
         }
 
         let is_default = wanted.invoice_names_days.is_none()
-            && wanted.anonymize_after_days.flatten().is_none()
+            && !wanted.anonymize_after_days.is_set()
             && wanted.guest_retention_days.is_none_or(|days| days == DEFAULT_GUEST_RETENTION_DAYS);
         match self.require_format(gate::HAS_RETENTION.format()).await {
             Err(Failure::UpgradePending(_)) if is_default => Ok(None),

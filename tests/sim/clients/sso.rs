@@ -4,6 +4,7 @@ use std::sync::Arc;
 use std::sync::atomic::Ordering;
 
 use mesto_booking::model::accounts::sso::{Assertion, ProviderSettings, SsoCommand};
+use mesto_booking::values::change::Change;
 use mesto_booking::values::format::Added;
 use mesto_booking::values::ids::ProviderId;
 use serde_json::{Value, json};
@@ -65,7 +66,7 @@ impl Client {
         let save = SsoCommand::SaveProvider {
             provider: None,
             settings: Box::new(settings),
-            client_secret: None,
+            client_secret: Change::Keep,
         };
         self.propose(save.into()).await?;
         let all = self.order(Request::new("GET", PROVIDERS)).await?.body;
@@ -87,7 +88,7 @@ impl Client {
             email: email.parse().ok(),
             name: None,
             role: None,
-            plan: None,
+            plan: Change::Keep,
             signed_in_as: None,
             team: Default::default(),
             invite: Default::default(),

@@ -1,6 +1,7 @@
 //! Request and response bodies of accounts and sign-in.
 
 use mesto_booking::model::accounts::account::{ProfileChange, Role, User, UserStatus};
+use mesto_booking::values::change::Change;
 use mesto_booking::values::text::{ClientLabel, Email};
 use mesto_service::Failure;
 use mesto_service::use_cases::accounts::account::{AccountExport, NewAccount};
@@ -8,7 +9,7 @@ use mesto_service::use_cases::accounts::invites::RequestedRole;
 use mesto_service::use_cases::accounts::passwords::{Password, PasswordShape};
 use mesto_service::use_cases::accounts::sessions::SignedIn;
 use mesto_service::use_cases::accounts::sign_in::SignInRequest;
-use serde::{Deserialize, Deserializer, Serialize};
+use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::{
@@ -85,9 +86,9 @@ pub struct Refresh {
 #[serde(deny_unknown_fields)]
 pub struct Profile {
     /// The user's display name; `null` for nothing.
-    #[serde(default, deserialize_with = "given")]
+    #[serde(default)]
     #[schema(value_type = Option<String>, min_length = 1, max_length = 100)]
-    pub display_name: Option<Option<String>>,
+    pub display_name: Change<String>,
     /// Whether other members see the user's name at the desks that the user books. It takes a display name.
     #[serde(default)]
     pub show_on_plan: Option<bool>,
@@ -320,9 +321,7 @@ impl Profile {
     pub fn parse(self) -> Result<ProfileChange, Failure> {
         let mut fields = Fields::new();
 
-        // `None` keeps the name and `Some(None)` removes it. An invalid name makes `finish` fail.
-        let display_name =
-            self.display_name.map(|name| name.and_then(|text| fields.text("/display_name", &text)));
+        let display_name = fields.text_change("/display_name", self.display_name.as_ref());
 
         fields.finish(Some(ProfileChange {
             display_name,
@@ -529,9 +528,4 @@ fn refuse(fields: &mut Fields, pointer: &str, shape: PasswordShape) {
         PasswordShape::TooLong => "too_long",
     };
     fields.refuse(pointer, code, shape);
-}
-
-/// Tells a member that is `null` from one that is not there.
-fn given<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Option<String>>, D::Error> {
-    Option::deserialize(deserializer).map(Some)
 }

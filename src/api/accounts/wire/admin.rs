@@ -1,17 +1,16 @@
 //! Request bodies and filters of the administrators' user list.
 
 use mesto_booking::model::accounts::account::{AccountDetailsChange, RoleKind, UserStatus};
-use mesto_booking::values::format::Added;
+use mesto_booking::values::change::{AddedChange, Change};
 use mesto_booking::values::month::Month;
 use mesto_service::Failure;
-use mesto_service::shared::text::Typed;
 use mesto_service::use_cases::accounts::user_list::UserChange;
 use mesto_service::use_cases::memberships::teams::MembershipRequest;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::account::RoleBody;
-use crate::{spaces::wire::given, wire::Fields};
+use crate::wire::Fields;
 
 /// Changes to an account.
 #[derive(Debug, Default, Deserialize, ToSchema)]
@@ -29,37 +28,37 @@ pub struct UserChangeRequest {
     #[schema(pattern = "^(active|disabled)$")]
     pub status: Option<String>,
     /// The membership plan from now on, by id or name; `null` for none.
-    #[serde(default, deserialize_with = "given")]
+    #[serde(default)]
     #[schema(value_type = Option<String>, example = "Flex 40")]
-    pub plan: Option<Option<String>>,
+    pub plan: Change<String>,
     /// The first local day of `plan`, or without `plan` of the user's present or next one. It may be past, in a month that is not closed.
     #[serde(default)]
     #[schema(format = Date)]
     pub plan_from: Option<String>,
     /// Its last day; `null` removes the end.
-    #[serde(default, deserialize_with = "given")]
+    #[serde(default)]
     #[schema(value_type = Option<String>, format = Date)]
-    pub plan_until: Option<Option<String>>,
+    pub plan_until: Change<String>,
     /// A change of plan on the first of a later month; `null` withdraws it.
-    #[serde(default, deserialize_with = "given")]
+    #[serde(default)]
     #[schema(value_type = Option<NextPlanBody>)]
-    pub next_plan: Option<Option<NextPlanBody>>,
+    pub next_plan: Change<NextPlanBody>,
     /// The team from now on, by id or name; `null` for none.
-    #[serde(default, deserialize_with = "given")]
+    #[serde(default)]
     #[schema(value_type = Option<String>, example = "Acme")]
-    pub team: Option<Option<String>>,
+    pub team: Change<String>,
     /// As `plan_from`, for the team. The team pays for no earlier day.
     #[serde(default)]
     #[schema(format = Date)]
     pub team_from: Option<String>,
     /// The last day in the team; `null` removes the end.
-    #[serde(default, deserialize_with = "given")]
+    #[serde(default)]
     #[schema(value_type = Option<String>, format = Date)]
-    pub team_until: Option<Option<String>>,
+    pub team_until: Change<String>,
     /// A change of team on the first of a later month; `null` withdraws it.
-    #[serde(default, deserialize_with = "given")]
+    #[serde(default)]
     #[schema(value_type = Option<NextTeamBody>)]
-    pub next_team: Option<Option<NextTeamBody>>,
+    pub next_team: Change<NextTeamBody>,
     /// Whether the user manages their team. A change of team ends that, unless this says otherwise.
     #[serde(default)]
     pub manages_team: Option<bool>,
@@ -67,9 +66,9 @@ pub struct UserChangeRequest {
     #[serde(default)]
     pub cancel_bookings: Option<bool>,
     /// The display name; `null` for none.
-    #[serde(default, deserialize_with = "given")]
+    #[serde(default)]
     #[schema(value_type = Option<String>, min_length = 1, max_length = 100)]
-    pub display_name: Option<Option<String>>,
+    pub display_name: Change<String>,
     /// A new address, which is not verified.
     #[serde(default)]
     #[schema(max_length = 254)]
@@ -79,17 +78,17 @@ pub struct UserChangeRequest {
     #[serde(default)]
     pub revoke_access: Option<bool>,
     /// The phone number; `null` for none.
-    #[serde(default, deserialize_with = "given")]
+    #[serde(default)]
     #[schema(value_type = Option<String>, min_length = 1, max_length = 60)]
-    pub phone: Option<Option<String>>,
+    pub phone: Change<String>,
     /// A note that only staff see; `null` for none. Line breaks become spaces.
-    #[serde(default, deserialize_with = "given")]
+    #[serde(default)]
     #[schema(value_type = Option<String>, min_length = 1, max_length = 500)]
-    pub note: Option<Option<String>>,
+    pub note: Change<String>,
     /// The member's number in your accounting program; `null` for none.
-    #[serde(default, deserialize_with = "given")]
+    #[serde(default)]
     #[schema(value_type = Option<String>, max_length = 40)]
-    pub customer_ref: Option<Option<String>>,
+    pub customer_ref: Change<String>,
 }
 
 /// A change of plan that is entered ahead.
@@ -163,12 +162,12 @@ impl UserChangeRequest {
             && self.status.is_none()
             && self.plan_from.is_none()
             && self.team_from.is_none()
-            && self.next_plan.is_none()
-            && self.next_team.is_none()
+            && self.next_plan.is_keep()
+            && self.next_team.is_keep()
             && self.manages_team.is_none()
             && self.email.is_none()
             && self.revoke_access != Some(true)
-            && texts.iter().all(|text| text.is_none())
+            && texts.iter().all(|text| text.is_keep())
     }
 
     pub fn parse(&self, expected_version: Option<u32>) -> Result<UserChange, Failure> {
@@ -178,11 +177,13 @@ impl UserChangeRequest {
         }
 
         let details = AccountDetailsChange {
-            display_name: nullable(&mut fields, "/display_name", &self.display_name),
+            display_name: fields.text_change("/display_name", self.display_name.as_ref()),
             email: self.email.as_ref().and_then(|text| fields.text("/email", text)),
-            phone: nullable(&mut fields, "/phone", &self.phone),
-            note: nullable(&mut fields, "/note", &self.note),
-            customer_ref: Added(fields.code("/customer_ref", self.customer_ref.as_ref())),
+            phone: fields.text_change("/phone", self.phone.as_ref()),
+            note: fields.text_change("/note", self.note.as_ref()),
+            customer_ref: AddedChange(
+                fields.optional_text_change("/customer_ref", self.customer_ref.as_ref()),
+            ),
             cancel_bookings: self.cancel_bookings == Some(true),
             revoke_access: self.revoke_access == Some(true),
             ..AccountDetailsChange::default()
@@ -193,8 +194,8 @@ impl UserChangeRequest {
             manages_team: self.manages_team,
             plan_dates: fields.dates("plan_", self.plan_from.as_ref(), self.plan_until.as_ref()),
             team_dates: fields.dates("team_", self.team_from.as_ref(), self.team_until.as_ref()),
-            next_team: self.next_team.as_ref().map(|next| next.as_ref()?.parse(&mut fields)),
-            next_plan: self.next_plan.as_ref().map(|next| next.as_ref()?.parse(&mut fields)),
+            next_team: self.next_team.as_ref().and_then(|next| next.parse(&mut fields)),
+            next_plan: self.next_plan.as_ref().and_then(|next| next.parse(&mut fields)),
         };
 
         // Two options are valid only together with another field.
@@ -228,17 +229,6 @@ impl UserChangeRequest {
             })
         })
     }
-}
-
-/// Parses a text that may be left out (`None`) or `null` (`Some(None)`). An error is noted in
-/// `fields`.
-fn nullable<T: Typed>(
-    fields: &mut Fields,
-    pointer: &str,
-    given: &Option<Option<String>>,
-) -> Option<Option<T>> {
-    let typed = given.as_ref()?;
-    Some(typed.as_ref().and_then(|text| fields.text(pointer, text)))
 }
 
 #[must_use]

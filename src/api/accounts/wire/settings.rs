@@ -3,6 +3,7 @@
 use mesto_booking::model::accounts::invite::{Invite, MAX_INVITE_TTL_MS};
 use mesto_booking::model::legal_links::{LegalLinksChange, LegalPage};
 use mesto_booking::model::settings::{Registration, RetentionChange, Settings};
+use mesto_booking::values::change::Change;
 use mesto_booking::values::format::Added;
 use mesto_booking::values::instant::DAY_MS;
 use mesto_booking::values::text::MailDomain;
@@ -19,7 +20,6 @@ use super::account::{RoleBody, show_role};
 pub use super::language::LanguageBody;
 use crate::{
     bookings::wire::booking::optional,
-    spaces::wire::given,
     wire::{Fields, show_utc},
 };
 
@@ -74,33 +74,33 @@ pub struct SettingsPatch {
     #[serde(default)]
     pub front_desk_sees_members: Option<bool>,
     /// The membership plan of every user who has none, by id or name; `null` for no such plan.
-    #[serde(default, deserialize_with = "given")]
+    #[serde(default)]
     #[schema(value_type = Option<String>)]
-    pub default_plan: Option<Option<String>>,
+    pub default_plan: Change<String>,
     /// How many days after a booking the name and address of its guest are erased.
     #[serde(default)]
     #[schema(minimum = 1, maximum = 365)]
     pub guest_retention_days: Option<u16>,
     /// How many days after its end a booking is separated from its user, which cannot be undone. `null` turns it off.
-    #[serde(default, deserialize_with = "given")]
+    #[serde(default)]
     #[schema(value_type = Option<u16>, minimum = 32, maximum = 3650)]
-    pub anonymize_after_days: Option<Option<u16>>,
+    pub anonymize_after_days: Change<u16>,
     /// For how many days after a month's end a line to invoice keeps the name and address of an erased payer; 0 erases them at once.
     #[serde(default)]
     #[schema(minimum = 0, maximum = 3650)]
     pub invoice_names_days: Option<u16>,
     /// The `http` or `https` URL of the owner's privacy notice, which every page and email links to. `null` or an empty text removes it.
-    #[serde(default, deserialize_with = "given")]
+    #[serde(default)]
     #[schema(value_type = Option<String>, max_length = 500)]
-    pub privacy_url: Option<Option<String>>,
+    pub privacy_url: Change<String>,
     /// The `http` or `https` URL of the owner's imprint, which every page and email links to. `null` or an empty text removes it.
-    #[serde(default, deserialize_with = "given")]
+    #[serde(default)]
     #[schema(value_type = Option<String>, max_length = 500)]
-    pub imprint_url: Option<Option<String>>,
+    pub imprint_url: Change<String>,
     /// The `http` or `https` URL of the owner's house rules, which every page and email links to. `null` or an empty text removes it.
-    #[serde(default, deserialize_with = "given")]
+    #[serde(default)]
     #[schema(value_type = Option<String>, max_length = 500)]
-    pub house_rules_url: Option<Option<String>>,
+    pub house_rules_url: Change<String>,
 }
 
 /// The policy for self-registration. An invitation admits its holder under every policy.
@@ -266,8 +266,8 @@ impl SettingsPatch {
 
         let mut change = LegalLinksChange::new();
         for (page, value) in given {
-            let Some(typed) = value else { continue };
-            let link = parse_link(typed.as_deref().unwrap_or_default());
+            let Some(typed) = value.as_deref().new_value() else { continue };
+            let link = parse_link(typed.unwrap_or_default());
             if let Some(link) = fields.checked(&format!("/{}", page.setting()), link) {
                 change.insert(page, link);
             }
@@ -319,7 +319,7 @@ impl NewInviteBody {
             fields.refuse("/email", "missing_field", "name the address that gets the email");
         }
 
-        let first_day = fields.dates("plan_", self.plan_from.as_ref(), None).from;
+        let first_day = fields.dates("plan_", self.plan_from.as_ref(), Change::Keep).from;
         if self.plan_from.is_some() && self.plan.is_none() {
             fields.refuse("/plan", "missing_field", "name the plan that begins on that day");
         }

@@ -4,6 +4,7 @@
 use mesto_booking::model::accounts::sso::{
     LinkedIdentity, MAX_CLIENT_SECRET_BYTES, Provider, SESSION_HOURS,
 };
+use mesto_booking::values::change::Change;
 use mesto_service::Failure;
 use mesto_service::use_cases::accounts::invites::RequestedRole;
 use mesto_service::use_cases::accounts::sessions::Secret;
@@ -13,10 +14,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::account::{RoleBody, show_role};
-use crate::{
-    spaces::wire::given,
-    wire::{Fields, show_utc},
-};
+use crate::wire::{Fields, show_utc};
 
 /// The most scopes, domains or mappings in one list.
 pub const MAX_ITEMS: usize = 50;
@@ -103,9 +101,9 @@ pub struct IdentityProviderChange {
     #[schema(min_length = 1, max_length = 255)]
     pub client_id: Option<String>,
     /// The client secret; `null` removes it.
-    #[serde(default, deserialize_with = "given")]
+    #[serde(default)]
     #[schema(value_type = Option<String>, min_length = 1, max_length = 1024)]
-    pub client_secret: Option<Option<String>>,
+    pub client_secret: Change<String>,
     /// The scopes to ask for beside `openid`.
     #[serde(default)]
     #[schema(max_items = 50)]
@@ -122,21 +120,21 @@ pub struct IdentityProviderChange {
     #[serde(default)]
     pub trust_unverified_emails: Option<bool>,
     /// The claim that sets the role; `null` for none.
-    #[serde(default, deserialize_with = "given")]
+    #[serde(default)]
     #[schema(value_type = Option<String>, min_length = 1, max_length = 255)]
-    pub role_claim: Option<Option<String>>,
+    pub role_claim: Change<String>,
     /// Replaces the mappings to roles.
     #[serde(default)]
     #[schema(max_items = 50)]
     pub roles: Option<Vec<RoleMappingBody>>,
     /// The claim that sets the membership plan; `null` for none.
-    #[serde(default, deserialize_with = "given")]
+    #[serde(default)]
     #[schema(value_type = Option<String>, min_length = 1, max_length = 255)]
-    pub plan_claim: Option<Option<String>>,
+    pub plan_claim: Change<String>,
     /// The claim whose values name teams; `null` for none.
-    #[serde(default, deserialize_with = "given")]
+    #[serde(default)]
     #[schema(value_type = Option<String>, min_length = 1, max_length = 255)]
-    pub team_claim: Option<Option<String>>,
+    pub team_claim: Change<String>,
     /// Replaces the mappings to plans.
     #[serde(default)]
     #[schema(max_items = 50)]
@@ -250,15 +248,15 @@ impl From<NewIdentityProvider> for IdentityProviderChange {
             name: Some(new.name),
             issuer: Some(new.issuer),
             client_id: Some(new.client_id),
-            client_secret: Some(new.client_secret),
+            client_secret: Change::to(new.client_secret),
             scopes: new.scopes,
             create_accounts: new.create_accounts,
             domains: new.domains,
             trust_unverified_emails: new.trust_unverified_emails,
-            role_claim: Some(new.role_claim),
+            role_claim: Change::to(new.role_claim),
             roles: new.roles,
-            plan_claim: Some(new.plan_claim),
-            team_claim: Some(new.team_claim),
+            plan_claim: Change::to(new.plan_claim),
+            team_claim: Change::to(new.team_claim),
             plans: new.plans,
             session_hours: new.session_hours,
             tokens_lapse: new.tokens_lapse,
@@ -284,9 +282,7 @@ impl IdentityProviderChange {
         let client_id =
             self.client_id.map(|id| line(&mut fields, "/client_id", &id, MAX_TEXT_BYTES));
         let client_secret = self.client_secret.map(|secret| {
-            secret.map(|text| {
-                Secret::new(line(&mut fields, "/client_secret", &text, MAX_CLIENT_SECRET_BYTES))
-            })
+            Secret::new(line(&mut fields, "/client_secret", &secret, MAX_CLIENT_SECRET_BYTES))
         });
 
         let request = ProviderRequest {
@@ -327,13 +323,9 @@ fn line(fields: &mut Fields, pointer: &str, text: &str, max_bytes: usize) -> Str
     text.to_owned()
 }
 
-/// Checks the name of a claim, which may be left out (`None`) or `null` (`Some(None)`).
-fn claim(
-    fields: &mut Fields,
-    pointer: &str,
-    given: Option<Option<String>>,
-) -> Option<Option<String>> {
-    given.map(|name| name.map(|text| line(fields, pointer, &text, MAX_TEXT_BYTES)))
+/// Checks the name of a claim.
+fn claim(fields: &mut Fields, pointer: &str, given: Change<String>) -> Change<String> {
+    given.map(|text| line(fields, pointer, &text, MAX_TEXT_BYTES))
 }
 
 /// Parses a list that may be left out. Items for which `parse` returns `None` are dropped.

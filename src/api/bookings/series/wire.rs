@@ -16,6 +16,7 @@ use mesto_booking::model::bookings::series::{Gap, Intent};
 use mesto_booking::model::meetings::Decision;
 use mesto_booking::query::BookingDetails;
 use mesto_booking::values::calendar::LocalDate;
+use mesto_booking::values::change::Change;
 use mesto_booking::values::format::{Added, Since};
 use mesto_booking::values::ids::BookingId;
 use serde::{Deserialize, Serialize};
@@ -24,7 +25,7 @@ use utoipa::ToSchema;
 use crate::bookings::wire::booking::{BookingBody, optional};
 use crate::bookings::wire::info::CancelRequest;
 use crate::meetings::wire::attendee::{AttendeeBody, AttendeeRequest, parse_attendees};
-use crate::spaces::wire::{given, parse_minute};
+use crate::spaces::wire::parse_minute;
 use crate::wire::{Fields, show_instant};
 
 const WEEKDAYS: [&str; 7] = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];
@@ -167,17 +168,17 @@ pub struct SeriesChangeRequest {
     #[schema(example = "11:30", pattern = "^[0-2][0-9]:[0-5][0-9]$")]
     pub end_time: Option<String>,
     /// The new title; `null` removes it.
-    #[serde(default, deserialize_with = "given")]
+    #[serde(default)]
     #[schema(value_type = Option<String>, min_length = 1, max_length = 100)]
-    pub title: Option<Option<String>>,
+    pub title: Change<String>,
     /// All answers from now on.
     #[serde(default)]
     #[schema(value_type = Option<Object>)]
     pub answers: Option<GivenAnswers>,
     /// The new description; `null` removes it.
-    #[serde(default, deserialize_with = "given")]
+    #[serde(default)]
     #[schema(value_type = Option<String>, min_length = 1, max_length = 1500)]
-    pub description: Option<Option<String>>,
+    pub description: Change<String>,
     /// All attendees from now on. Those who are added or removed are told.
     #[serde(default)]
     #[schema(max_items = 50)]
@@ -187,9 +188,9 @@ pub struct SeriesChangeRequest {
     #[schema(min_items = 1, max_items = 7)]
     pub weekdays: Option<Vec<String>>,
     /// The last local date. Later bookings are cancelled, and those after the former end are added. With `null`, it rolls on without an end.
-    #[serde(default, deserialize_with = "given")]
+    #[serde(default)]
     #[schema(value_type = Option<String>, example = "2026-06-30", format = Date)]
-    pub until: Option<Option<String>>,
+    pub until: Change<String>,
     /// `true` continues it, or makes it roll on: until `until`, or without an end if it did not roll before. `false` ends it with its booked dates, or books all until `until`.
     #[serde(default)]
     pub rolling: Option<bool>,
@@ -479,17 +480,17 @@ impl SeriesChangeRequest {
     pub fn parse(&self) -> Result<SeriesEdit, Failure> {
         let mut fields = Fields::new();
         if [&self.desk, &self.start_time, &self.end_time] == [&None; 3]
-            && self.until.is_none()
+            && self.until.is_keep()
             && self.rolling.is_none()
             && self.allow_overage.is_none()
             && self.every.is_none()
             && self.interval.is_none()
             && self.except.is_empty()
             && self.include.is_empty()
-            && self.description.is_none()
+            && self.description.is_keep()
             && self.attendees.is_none()
             && self.weekdays.is_none()
-            && self.title.is_none()
+            && self.title.is_keep()
             && self.answers.is_none()
         {
             fields.refuse(
@@ -511,10 +512,11 @@ impl SeriesChangeRequest {
             start_minute: minute("/start_time", self.start_time.as_deref(), 24 * 60 - 1),
             end_minute: minute("/end_time", self.end_time.as_deref(), 24 * 60),
             from: bound(&mut fields, "/from", self.from.as_deref()),
-            until: self.until.as_ref().and_then(|until| match until {
-                Some(text) => fields.parse("/until", text),
-                None => Some(LocalDate::LAST),
-            }),
+            until: match &self.until {
+                Change::Keep => None,
+                Change::Clear => Some(LocalDate::LAST),
+                Change::Set(text) => fields.parse("/until", text),
+            },
             rolling: self.rolling,
             accepts_costs: self.allow_overage,
             rhythm: self.rhythm(&mut fields),
@@ -526,12 +528,9 @@ impl SeriesChangeRequest {
             weekdays: self.weekdays.as_ref().and_then(|it| weekdays(&mut fields, it)),
             attendees: self.attendees.as_deref().map(parse_attendees).transpose()?,
             former_attendees: None,
-            description: self
-                .description
-                .as_ref()
-                .map(|it| fields.text("/description", it.as_ref()?)),
+            description: fields.text_change("/description", self.description.as_ref()),
             desk: self.desk.as_ref().and_then(|text| fields.parse("/desk", text)),
-            title: self.title.as_ref().map(|title| fields.text("/title", title.as_ref()?)),
+            title: fields.text_change("/title", self.title.as_ref()),
         };
         fields.finish(Some(edit))
     }

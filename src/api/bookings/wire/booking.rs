@@ -4,6 +4,7 @@ use mesto_booking::model::bookings::booking::BookingStatus;
 use mesto_booking::model::bookings::info::NewInfo;
 use mesto_booking::model::meetings::approval::Approval;
 use mesto_booking::model::meetings::question::Answer;
+use mesto_booking::values::change::Change;
 use mesto_booking::values::ids::{BookingId, UserId};
 use mesto_booking::values::text::Email;
 use mesto_service::Failure;
@@ -19,7 +20,6 @@ use super::info::{
 };
 use crate::{
     meetings::wire::attendee::{AttendeeBody, AttendeeRequest, parse_attendees},
-    spaces::wire::given,
     wire::{Fields, show_instant},
 };
 
@@ -100,13 +100,13 @@ pub struct BookingChange {
     #[schema(pattern = "^usr_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$")]
     pub user: Option<String>,
     /// The new title; `null` removes it.
-    #[serde(default, deserialize_with = "given")]
+    #[serde(default)]
     #[schema(value_type = Option<String>, min_length = 1, max_length = 100)]
-    pub title: Option<Option<String>>,
+    pub title: Change<String>,
     /// The new description; `null` removes it.
-    #[serde(default, deserialize_with = "given")]
+    #[serde(default)]
     #[schema(value_type = Option<String>, min_length = 1, max_length = 1500)]
-    pub description: Option<Option<String>>,
+    pub description: Change<String>,
     /// With `false`, the attendees get no email about the new description. Any other change is still sent.
     #[serde(default)]
     pub send_description: Option<bool>,
@@ -391,18 +391,12 @@ impl BookingChange {
     /// Parses the changes to the title, the description and the attendees. The service checks the
     /// answers.
     pub fn details(&self) -> Result<DetailsEdit, Failure> {
-        // For the two texts, `None` keeps the value and `Some(None)` removes it.
-        let title = match &self.title {
-            Some(text) => Some(parse_title(text.as_deref())?),
-            None => None,
-        };
-        let description = match &self.description {
-            Some(text) => Some(parse_description(text.as_deref())?),
-            None => None,
-        };
+        let title = self.title.as_deref().try_and_then(|text| parse_title(Some(text)))?;
+        let description =
+            self.description.as_deref().try_and_then(|text| parse_description(Some(text)))?;
 
         let attendees = self.attendees.as_deref().map(parse_attendees).transpose()?;
-        let is_silent = description.is_some() && self.send_description == Some(false);
+        let is_silent = !description.is_keep() && self.send_description == Some(false);
         Ok(DetailsEdit { title, answers: self.answers.clone(), description, is_silent, attendees })
     }
 
@@ -412,9 +406,9 @@ impl BookingChange {
             && self.user.is_none()
             && self.starts_at.is_none()
             && self.ends_at.is_none()
-            && self.title.is_none()
+            && self.title.is_keep()
             && self.answers.is_none()
-            && self.description.is_none()
+            && self.description.is_keep()
             && self.attendees.is_none()
     }
 }

@@ -6,11 +6,12 @@ use mesto_booking::model::spaces::desk_kind::DeskKind;
 use mesto_booking::model::statements::codes::{Codes, CodesChange};
 use mesto_booking::model::statements::line::Overage;
 use mesto_booking::rules::memberships::balance::{AllowanceUse, Balance};
+use mesto_booking::values::change::Change;
 use serde::{Deserialize, Serialize};
 use serde_json::Number;
 use utoipa::ToSchema;
 
-use crate::{spaces::wire::given, wire::Fields};
+use crate::wire::Fields;
 
 /// The unit of an allowance. A day is a local date with any booking of the allowance's kinds.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize, Serialize, ToSchema)]
@@ -40,9 +41,9 @@ pub struct AllowanceTermsBody {
     #[serde(default)]
     pub overage: Option<bool>,
     /// The code of its line on the statement. If it is left out of a request, it stays as it is; `null` removes it.
-    #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
+    #[serde(default, skip_serializing_if = "Change::is_keep")]
     #[schema(value_type = Option<String>, max_length = 40)]
-    pub code: Option<Option<String>>,
+    pub code: Change<String>,
 }
 
 /// One allowance in one month. Hours have up to two decimals.
@@ -170,18 +171,22 @@ impl AllowanceTermsBody {
 
     /// Parses the `own` code of a plan or a team, and those of its allowances.
     pub(super) fn codes(
-        own: Option<&Option<String>>,
+        own: Change<&String>,
         all: Option<&[Self]>,
         fields: &mut Fields,
     ) -> CodesChange {
-        let mut change = CodesChange { own: fields.code("/code", own), of_allowances: Vec::new() };
+        let mut change = CodesChange {
+            own: fields.optional_text_change("/code", own),
+            of_allowances: Vec::new(),
+        };
         for (number, terms) in all.unwrap_or_default().iter().take(DeskKind::ALL.len()).enumerate()
         {
             // An unknown kind is reported with the allowance.
             let kinds =
                 terms.kinds.iter().flatten().filter_map(|kind| kind.parse::<DeskKind>().ok());
-            let code = fields.code(&format!("/allowances/{number}/code"), terms.code.as_ref());
-            change.of_allowances.extend(code.map(|code| (kinds.collect(), code)));
+            let code = fields
+                .optional_text_change(&format!("/allowances/{number}/code"), terms.code.as_ref());
+            change.of_allowances.extend(code.new_value().map(|code| (kinds.collect(), code)));
         }
         change
     }
@@ -189,14 +194,17 @@ impl AllowanceTermsBody {
     pub(super) fn show_all(allowances: &[Allowance], codes: Option<&Codes>) -> Vec<Self> {
         let with_code = |allowance: &Allowance| {
             let code = codes.and_then(|codes| codes.of_allowances.get(&allowance.kinds));
-            Self { code: code.map(|code| Some(code.to_string())), ..Self::show(allowance) }
+            Self {
+                code: Change::set_or_keep(code.map(ToString::to_string)),
+                ..Self::show(allowance)
+            }
         };
         allowances.iter().map(with_code).collect()
     }
 
     fn show(allowance: &Allowance) -> Self {
         Self {
-            code: None,
+            code: Change::Keep,
             unit: allowance.unit.into(),
             amount: allowance.amount.map(i64::from),
             kinds: Some(kind_names(allowance.kinds)),

@@ -1,7 +1,8 @@
 //! The fields that plans, teams, passes and desks share: first and last days, and codes.
 
-use mesto_booking::values::{calendar::LocalDate, text::Code};
-use mesto_service::shared::text;
+use mesto_booking::values::calendar::LocalDate;
+use mesto_booking::values::change::Change;
+use mesto_service::shared::text::{self, Typed};
 use mesto_service::use_cases::memberships::dates::RequestedDates;
 
 use crate::wire::Fields;
@@ -12,28 +13,31 @@ impl Fields {
         &mut self,
         prefix: &str,
         from: Option<&String>,
-        until: Option<&Option<String>>,
+        until: Change<&String>,
     ) -> RequestedDates {
         RequestedDates {
             from: from.and_then(|text| self.parse(&format!("/{prefix}from"), text.trim())),
-            until: self.nullable_date(&format!("/{prefix}until"), until),
+            until: self.date_change(&format!("/{prefix}until"), until),
         }
     }
 
-    /// Parses a date that may be left out (`None`) or `null` (`Some(None)`).
-    pub fn nullable_date(
-        &mut self,
-        pointer: &str,
-        given: Option<&Option<String>>,
-    ) -> Option<Option<LocalDate>> {
-        Some(given?.as_ref().and_then(|text| self.parse(pointer, text.trim())))
+    pub fn date_change(&mut self, pointer: &str, given: Change<&String>) -> Change<LocalDate> {
+        given.and_then(|text| self.parse(pointer, text.trim()))
     }
 
-    /// Parses a code or a customer number that may be left out (`None`). A blank one removes it, as
-    /// `null` does.
-    pub fn code(&mut self, pointer: &str, given: Option<&Option<String>>) -> Option<Option<Code>> {
-        let typed = given?.as_deref().filter(|typed| !text::clean(typed).is_empty());
-        Some(typed.and_then(|typed| self.text(pointer, typed)))
+    /// Parses a change of a text. A blank text is refused.
+    pub fn text_change<T: Typed>(&mut self, pointer: &str, given: Change<&String>) -> Change<T> {
+        given.and_then(|typed| self.text(pointer, typed))
+    }
+
+    /// Parses a change of a text, such as a code. A blank text clears the field, as `null` does.
+    pub fn optional_text_change<T: Typed>(
+        &mut self,
+        pointer: &str,
+        given: Change<&String>,
+    ) -> Change<T> {
+        let given = given.and_then(|typed| (!text::clean(typed).is_empty()).then_some(typed));
+        self.text_change(pointer, given)
     }
 }
 

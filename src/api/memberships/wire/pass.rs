@@ -2,6 +2,7 @@
 
 use mesto_booking::model::memberships::allowance::Allowance;
 use mesto_booking::model::memberships::pass::Pass;
+use mesto_booking::values::change::Change;
 use mesto_service::Failure;
 use mesto_service::use_cases::memberships::passes;
 use serde::{Deserialize, Serialize};
@@ -90,12 +91,12 @@ impl NewPass {
     pub fn parse(self) -> Result<passes::NewPass, Failure> {
         let Self { unit, amount, kinds, overage, expires_on, name, covers_from, code } = self;
         let mut fields = Fields::new();
-        let allowance =
-            AllowanceTermsBody { unit, amount, kinds, overage, code: None }.parse(&mut fields, "");
+        let allowance = AllowanceTermsBody { unit, amount, kinds, overage, code: Change::Keep }
+            .parse(&mut fields, "");
         let expires_on = expires_on.and_then(|text| fields.parse("/expires_on", text.trim()));
         let name = name.and_then(|text| fields.text("/name", &text));
         let covers_from = covers_from.and_then(|text| fields.parse("/covers_from", text.trim()));
-        let code = fields.code("/code", Some(&code)).flatten();
+        let code = fields.optional_text_change("/code", Change::to(code.as_ref())).value();
         fields.finish(Some(passes::NewPass { allowance, expires_on, name, covers_from, code }))
     }
 }

@@ -3,6 +3,7 @@
 use mesto_booking::model::memberships::plan::{
     MAX_HOURS_PER_MONTH, MAX_PLAN_PLACES, MembershipPlan, PlanChange,
 };
+use mesto_booking::values::change::Change;
 use mesto_booking::values::format::Added;
 use mesto_booking::values::instant::MINUTE_MS;
 use mesto_service::Failure;
@@ -15,7 +16,7 @@ use super::{
     allowance::{AllowanceTermsBody, BalanceBody},
     dates::text_of,
 };
-use crate::{spaces::wire::given, wire::Fields};
+use crate::wire::Fields;
 
 /// A membership plan to create.
 #[derive(Debug, Deserialize, ToSchema)]
@@ -61,32 +62,32 @@ pub struct MembershipPlanChange {
     #[schema(min_length = 1, max_length = 60)]
     pub name: Option<String>,
     /// The spaces that members may book, by id or slug; all if empty or `null`.
-    #[serde(default, deserialize_with = "given")]
+    #[serde(default)]
     #[schema(value_type = Option<Vec<String>>, max_items = 200)]
-    pub spaces: Option<Option<Vec<String>>>,
+    pub spaces: Change<Vec<String>>,
     /// The zones that members may book, by id, name or kind; all desks if empty or `null`.
-    #[serde(default, deserialize_with = "given")]
+    #[serde(default)]
     #[schema(value_type = Option<Vec<String>>, max_items = 200)]
-    pub zones: Option<Option<Vec<String>>>,
+    pub zones: Change<Vec<String>>,
     /// Any of `desk`, `room` and `parking`; all if empty or `null`.
-    #[serde(default, deserialize_with = "given")]
+    #[serde(default)]
     #[schema(value_type = Option<Vec<String>>)]
-    pub kinds: Option<Option<Vec<String>>>,
+    pub kinds: Change<Vec<String>>,
     /// The hours that a member may book in a local month; `null` is unlimited.
-    #[serde(default, deserialize_with = "given")]
+    #[serde(default)]
     #[schema(value_type = Option<u16>, maximum = 9999)]
-    pub hours_per_month: Option<Option<u16>>,
+    pub hours_per_month: Change<u16>,
     /// Replaces the allowances, from the start of the current month; none if empty or `null`.
-    #[serde(default, deserialize_with = "given")]
+    #[serde(default)]
     #[schema(value_type = Option<Vec<AllowanceTermsBody>>, max_items = 3)]
-    pub allowances: Option<Option<Vec<AllowanceTermsBody>>>,
+    pub allowances: Change<Vec<AllowanceTermsBody>>,
     /// Whether the bookings of a member's guests are charged to the member's allowances.
     #[serde(default)]
     pub charge_guests: Option<bool>,
     /// The code of its line on the statement; `null` for none.
-    #[serde(default, deserialize_with = "given")]
+    #[serde(default)]
     #[schema(value_type = Option<String>, max_length = 40)]
-    pub code: Option<Option<String>>,
+    pub code: Change<String>,
 }
 
 /// The terms of a membership plan. An empty list allows everything.
@@ -146,13 +147,15 @@ impl From<NewMembershipPlan> for MembershipPlanChange {
     fn from(new: NewMembershipPlan) -> Self {
         Self {
             name: Some(new.name),
-            spaces: Some(new.spaces),
-            zones: Some(new.zones),
-            kinds: Some(new.kinds),
-            hours_per_month: Some(new.hours_per_month),
-            allowances: new.allowances.filter(|allowances| !allowances.is_empty()).map(Some),
+            spaces: Change::to(new.spaces),
+            zones: Change::to(new.zones),
+            kinds: Change::to(new.kinds),
+            hours_per_month: Change::to(new.hours_per_month),
+            allowances: Change::set_or_keep(
+                new.allowances.filter(|allowances| !allowances.is_empty()),
+            ),
             charge_guests: new.charge_guests.filter(|on| *on),
-            code: new.code.map(Some),
+            code: Change::set_or_keep(new.code),
         }
     }
 }
@@ -165,10 +168,10 @@ impl MembershipPlanChange {
         }
 
         // `null` means the same as an empty list.
-        let spaces = self.spaces.map(Option::unwrap_or_default);
-        let zones = self.zones.map(Option::unwrap_or_default);
-        let kinds = self.kinds.map(Option::unwrap_or_default);
-        let allowances = self.allowances.map(Option::unwrap_or_default);
+        let spaces = self.spaces.new_value().map(Option::unwrap_or_default);
+        let zones = self.zones.new_value().map(Option::unwrap_or_default);
+        let kinds = self.kinds.new_value().map(Option::unwrap_or_default);
+        let allowances = self.allowances.new_value().map(Option::unwrap_or_default);
 
         for (pointer, list) in [("/spaces", &spaces), ("/zones", &zones), ("/kinds", &kinds)] {
             if let Some(list) = list {
@@ -176,7 +179,7 @@ impl MembershipPlanChange {
                 fields.check_length(pointer, list.len(), 0..=MAX_PLAN_PLACES, why);
             }
         }
-        if self.hours_per_month.flatten() > Some(MAX_HOURS_PER_MONTH) {
+        if self.hours_per_month.value() > Some(MAX_HOURS_PER_MONTH) {
             let why = format!("it is 0 to {MAX_HOURS_PER_MONTH}, or null for no limit");
             fields.refuse("/hours_per_month", "out_of_range", why);
         }
@@ -206,14 +209,14 @@ impl MembershipPlanChange {
     }
 
     fn is_empty(&self) -> bool {
-        self.spaces.is_none()
-            && self.zones.is_none()
-            && self.kinds.is_none()
+        self.spaces.is_keep()
+            && self.zones.is_keep()
+            && self.kinds.is_keep()
             && self.name.is_none()
-            && self.hours_per_month.is_none()
-            && self.allowances.is_none()
+            && self.hours_per_month.is_keep()
+            && self.allowances.is_keep()
             && self.charge_guests.is_none()
-            && self.code.is_none()
+            && self.code.is_keep()
     }
 }
 

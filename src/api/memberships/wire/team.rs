@@ -4,6 +4,7 @@ use mesto_booking::model::memberships::allowance::Unit;
 use mesto_booking::model::memberships::paying::PayingChange;
 use mesto_booking::model::memberships::team::{MAX_TEAM_ZONES, Team, TeamChange, TeamInvitation};
 use mesto_booking::model::statements::line::Overage;
+use mesto_booking::values::change::{AddedChange, Change};
 use mesto_booking::values::format::Added;
 use mesto_booking::values::month::Month;
 use mesto_booking::values::text::Name;
@@ -19,8 +20,7 @@ use super::{
     dates::text_of,
 };
 use crate::{
-    spaces::wire::given,
-    statements::wire::price::{first_month, nullable},
+    statements::wire::price::first_month,
     statements::wire::usage::{DaysByKindBody, MinutesByKindBody},
     wire::{Fields, show_utc},
 };
@@ -78,29 +78,29 @@ pub struct TeamPatch {
     #[schema(min_length = 1, max_length = 60)]
     pub name: Option<String>,
     /// Replaces its allowances, from the start of the current month; none if empty or `null`.
-    #[serde(default, deserialize_with = "given")]
+    #[serde(default)]
     #[schema(value_type = Option<Vec<AllowanceTermsBody>>, max_items = 3)]
-    pub allowances: Option<Option<Vec<AllowanceTermsBody>>>,
+    pub allowances: Change<Vec<AllowanceTermsBody>>,
     /// Replaces the zones that are kept for it; none if empty or `null`.
-    #[serde(default, deserialize_with = "given")]
+    #[serde(default)]
     #[schema(value_type = Option<Vec<String>>, max_items = 50)]
-    pub zones: Option<Option<Vec<String>>>,
+    pub zones: Change<Vec<String>>,
     /// The first local day on which it pays and is invoiced; `null` for the day of its creation.
-    #[serde(default, deserialize_with = "given")]
+    #[serde(default)]
     #[schema(value_type = Option<String>, format = Date)]
-    pub from: Option<Option<String>>,
+    pub from: Change<String>,
     /// The last such day; `null` for none.
-    #[serde(default, deserialize_with = "given")]
+    #[serde(default)]
     #[schema(value_type = Option<String>, format = Date)]
-    pub until: Option<Option<String>>,
+    pub until: Change<String>,
     /// The code of its line on the statement; `null` for none.
-    #[serde(default, deserialize_with = "given")]
+    #[serde(default)]
     #[schema(value_type = Option<String>, max_length = 40)]
-    pub code: Option<Option<String>>,
+    pub code: Change<String>,
     /// Its number in your accounting program; `null` for none.
-    #[serde(default, deserialize_with = "given")]
+    #[serde(default)]
     #[schema(value_type = Option<String>, max_length = 40)]
-    pub customer_ref: Option<Option<String>>,
+    pub customer_ref: Change<String>,
     /// Whether its members' lines go on its invoice.
     #[serde(default)]
     pub pays_for_members: Option<bool>,
@@ -109,9 +109,9 @@ pub struct TeamPatch {
     #[schema(example = "2027-03")]
     pub pays_from: Option<String>,
     /// The email address on its invoices; `null` for none.
-    #[serde(default, deserialize_with = "given")]
+    #[serde(default)]
     #[schema(value_type = Option<String>, max_length = 254)]
-    pub billing_email: Option<Option<String>>,
+    pub billing_email: Change<String>,
 }
 
 /// A team.
@@ -239,15 +239,15 @@ impl From<NewTeam> for TeamPatch {
     fn from(new: NewTeam) -> Self {
         Self {
             name: Some(new.name),
-            allowances: Some(new.allowances),
-            zones: Some(new.zones),
-            from: new.from.map(Some),
-            until: new.until.map(Some),
-            code: new.code.map(Some),
-            customer_ref: new.customer_ref.map(Some),
+            allowances: Change::to(new.allowances),
+            zones: Change::to(new.zones),
+            from: Change::set_or_keep(new.from),
+            until: Change::set_or_keep(new.until),
+            code: Change::set_or_keep(new.code),
+            customer_ref: Change::set_or_keep(new.customer_ref),
             pays_for_members: new.pays_for_members,
             pays_from: new.pays_from,
-            billing_email: new.billing_email.map(Some),
+            billing_email: Change::set_or_keep(new.billing_email),
         }
     }
 }
@@ -257,16 +257,16 @@ impl TeamPatch {
         let mut fields = Fields::new();
         let texts = [&self.from, &self.until, &self.code, &self.customer_ref, &self.billing_email];
         if self.name.is_none()
-            && self.allowances.is_none()
-            && self.zones.is_none()
+            && self.allowances.is_keep()
+            && self.zones.is_keep()
             && self.pays_for_members.is_none()
-            && texts.iter().all(|text| text.is_none())
+            && texts.iter().all(|text| text.is_keep())
         {
             fields.refuse("", "empty", "name something to change");
         }
 
         // `null` means the same as an empty list.
-        let zones = self.zones.map(Option::unwrap_or_default);
+        let zones = self.zones.new_value().map(Option::unwrap_or_default);
         if let Some(zones) = &zones {
             let why = format!("list at most {MAX_TEAM_ZONES}");
             fields.check_length("/zones", zones.len(), 0..=MAX_TEAM_ZONES, why);
@@ -279,16 +279,20 @@ impl TeamPatch {
         let from = pays_from.unwrap_or(Month::FIRST);
         let paying = self.pays_for_members.map(|pays| PayingChange { pays, from });
 
-        let allowances = self.allowances.map(Option::unwrap_or_default);
+        let allowances = self.allowances.new_value().map(Option::unwrap_or_default);
         let codes =
             AllowanceTermsBody::codes(self.code.as_ref(), allowances.as_deref(), &mut fields);
         let change = TeamChange {
-            from: Added(fields.nullable_date("/from", self.from.as_ref())),
-            until: Added(fields.nullable_date("/until", self.until.as_ref())),
+            from: AddedChange(fields.date_change("/from", self.from.as_ref())),
+            until: AddedChange(fields.date_change("/until", self.until.as_ref())),
             codes: Added(Some(codes)),
-            customer_ref: Added(fields.code("/customer_ref", self.customer_ref.as_ref())),
+            customer_ref: AddedChange(
+                fields.optional_text_change("/customer_ref", self.customer_ref.as_ref()),
+            ),
             pays_for_members: Added(paying),
-            billing_email: Added(nullable(&mut fields, "/billing_email", self.billing_email)),
+            billing_email: AddedChange(
+                fields.optional_text_change("/billing_email", self.billing_email.as_ref()),
+            ),
             name: self.name.and_then(|name| fields.text("/name", &name)),
             allowances: allowances.map(|all| AllowanceTermsBody::parse_all(&all, &mut fields)),
             zones: None,

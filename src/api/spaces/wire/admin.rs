@@ -1,15 +1,16 @@
 //! Request and response bodies of the administrators' space list and desk switch.
 
 use mesto_booking::model::spaces::room::RoomChange;
+use mesto_booking::values::change::Change;
 use mesto_booking::values::format::Added;
 use mesto_service::Failure;
-use mesto_service::use_cases::memberships::assignments::{AssignmentRequest, NewOwner};
+use mesto_service::use_cases::memberships::assignments::AssignmentRequest;
 use mesto_service::use_cases::spaces::floors::SpaceCounts;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use super::SpaceSummary;
 use super::room_rules::RoomRulesBody;
-use super::{SpaceSummary, given};
 use crate::wire::{Fields, show_instant};
 
 /// A space in an administrator's list.
@@ -51,41 +52,41 @@ pub struct DeskSwitch {
     #[serde(default)]
     pub active: Option<bool>,
     /// Its owner, by id or email address; `null` for nobody. Others can book the desk only while the owner has released it.
-    #[serde(default, deserialize_with = "given")]
+    #[serde(default)]
     #[schema(value_type = Option<String>)]
-    pub assigned_to: Option<Option<String>>,
+    pub assigned_to: Change<String>,
     /// The first local day of `assigned_to`, or without it of the present or next assignment. It may be past, in a month that is not closed.
     #[serde(default)]
     #[schema(format = Date)]
     pub assigned_from: Option<String>,
     /// Its last day; `null` removes the end.
-    #[serde(default, deserialize_with = "given")]
+    #[serde(default)]
     #[schema(value_type = Option<String>, format = Date)]
-    pub assigned_until: Option<Option<String>>,
+    pub assigned_until: Change<String>,
     /// Its code on the statement; `null` for none.
-    #[serde(default, deserialize_with = "given")]
+    #[serde(default)]
     #[schema(value_type = Option<String>, max_length = 40)]
-    pub code: Option<Option<String>>,
+    pub code: Change<String>,
     /// A room's description; `null` removes it.
-    #[serde(default, deserialize_with = "given")]
+    #[serde(default)]
     #[schema(value_type = Option<String>, max_length = 500)]
-    pub description: Option<Option<String>>,
+    pub description: Change<String>,
     /// A room's own rule `approval`; `null` for that of its zone or space.
-    #[serde(default, deserialize_with = "given")]
+    #[serde(default)]
     #[schema(value_type = Option<bool>)]
-    pub approval: Option<Option<bool>>,
+    pub approval: Change<bool>,
     /// Likewise the rule `public_requests`.
-    #[serde(default, deserialize_with = "given")]
+    #[serde(default)]
     #[schema(value_type = Option<bool>)]
-    pub public_requests: Option<Option<bool>>,
+    pub public_requests: Change<bool>,
     /// The weight of a room's hours in a charge, in percent; 100 at first. Bookings that exist keep theirs.
     #[serde(default)]
     #[schema(maximum = 1000)]
     pub charge_percent: Option<u16>,
     /// All of a room's own limits; `{}` or `null` removes them.
-    #[serde(default, deserialize_with = "given")]
+    #[serde(default)]
     #[schema(value_type = Option<RoomRulesBody>)]
-    pub rules: Option<Option<RoomRulesBody>>,
+    pub rules: Change<RoomRulesBody>,
 }
 
 impl DeskSwitch {
@@ -94,7 +95,8 @@ impl DeskSwitch {
         let mut fields = Fields::new();
         let rules = [self.approval, self.public_requests];
         let change = super::desk::room_change(&mut fields, "", self.description.as_ref(), rules);
-        let limits = self.rules.map(|rules| rules.unwrap_or_default().parse(&mut fields, ""));
+        let limits =
+            self.rules.new_value().map(|rules| rules.unwrap_or_default().parse(&mut fields, ""));
 
         let charge_percent = Added(self.charge_percent);
         fields.finish(Some(RoomChange { charge_percent, limits: Added(limits), ..change }))
@@ -105,9 +107,9 @@ impl DeskSwitch {
         let mut fields = Fields::new();
         let request = AssignmentRequest {
             owner: match &self.assigned_to {
-                None => NewOwner::Keep,
-                Some(None) => NewOwner::Nobody,
-                Some(Some(name)) => NewOwner::User(name.clone()),
+                Change::Keep => Change::Keep,
+                Change::Clear => Change::Clear,
+                Change::Set(name) => Change::Set(name.clone()),
             },
             dates: fields.dates(
                 "assigned_",
@@ -115,7 +117,7 @@ impl DeskSwitch {
                 self.assigned_until.as_ref(),
             ),
             active: self.active,
-            code: fields.code("/code", self.code.as_ref()),
+            code: fields.optional_text_change("/code", self.code.as_ref()),
         };
         fields.finish(Some(request))
     }

@@ -3,6 +3,7 @@
 use mesto_booking::model::meetings::question::Question;
 use mesto_booking::model::spaces::layout::{Rules, SpaceDetails};
 use mesto_booking::values::calendar::{Closure, OpeningHours};
+use mesto_booking::values::change::Change;
 use mesto_booking::values::format::Added;
 use mesto_booking::values::text::{Name, Slug, StreetAddress, TimeZoneName};
 use mesto_service::Failure;
@@ -56,14 +57,14 @@ pub struct SpaceChange {
     #[serde(default)]
     pub visibility: Option<VisibilityBody>,
     /// The street address, which invitations name; `null` removes it.
-    #[serde(default, deserialize_with = "super::given")]
+    #[serde(default)]
     #[schema(value_type = Option<String>, min_length = 1, max_length = 200)]
-    pub address: Option<Option<String>>,
+    pub address: Change<String>,
 }
 
 /// A parsed [`SpaceChange`]. A field that is `None` keeps its value.
 #[derive(Debug)]
-pub struct Change {
+pub struct ParsedSpaceChange {
     slug: Option<Slug>,
     name: Option<Name>,
     time_zone: Option<TimeZoneName>,
@@ -75,11 +76,11 @@ pub struct Change {
     kept_rules: Vec<OptionalSetting>,
     open: Option<bool>,
     visibility: Option<VisibilityBody>,
-    address: Option<Added<9, StreetAddress>>,
+    address: Change<StreetAddress>,
 }
 
 impl SpaceChange {
-    pub fn parse(&self) -> Result<Change, Failure> {
+    pub fn parse(&self) -> Result<ParsedSpaceChange, Failure> {
         let mut fields = Fields::new();
         if self.is_empty() {
             fields.refuse("", "empty", "name something to change");
@@ -99,12 +100,9 @@ impl SpaceChange {
             .as_ref()
             .and_then(|closures| parse_closures(&mut fields, "/closures", closures));
         let rules = self.rules.as_ref().map(|rules| (rules.parse(), rules.questions(&mut fields)));
-        let address = self
-            .address
-            .as_ref()
-            .map(|address| Added(address.as_ref().and_then(|text| fields.text("/address", text))));
+        let address = fields.text_change("/address", self.address.as_ref());
 
-        let change = Change {
+        let change = ParsedSpaceChange {
             slug,
             name,
             time_zone,
@@ -130,11 +128,11 @@ impl SpaceChange {
             && self.rules.is_none()
             && self.open.is_none()
             && self.visibility.is_none()
-            && self.address.is_none()
+            && self.address.is_keep()
     }
 }
 
-impl Change {
+impl ParsedSpaceChange {
     /// Returns the space's details with this change applied.
     pub fn apply(&self, details: SpaceDetails) -> Result<SpaceDetails, Failure> {
         let previous = details.clone();
@@ -148,7 +146,7 @@ impl Change {
             opening_hours: self.opening_hours.clone().unwrap_or(details.opening_hours),
             closures: self.closures.clone().unwrap_or(details.closures),
             rules,
-            address: self.address.clone().unwrap_or(details.address),
+            address: Added(self.address.clone().applied_to(details.address.into_inner())),
             open: self.open.unwrap_or(details.open),
             visibility: self.visibility.map_or(details.visibility, |body| body.parse().stored()),
         };

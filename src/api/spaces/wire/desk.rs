@@ -6,6 +6,7 @@ use mesto_booking::model::spaces::layout::{
     Desk, DeskDraft, DeskSpec, FloorDesk, Hall, Point, Size,
 };
 use mesto_booking::model::spaces::room::RoomChange;
+use mesto_booking::values::change::{AddedChange, Change};
 use mesto_booking::values::format::Added;
 use mesto_booking::values::text::Amenity;
 use mesto_service::shared::text;
@@ -53,25 +54,25 @@ macro_rules! desk_document {
             #[schema(value_type = String, required = false, pattern = "^(desk|room|parking)$")]
             pub kind: Option<String>,
             /// How many people it is for. If it is left out, it stays as it is; `null` removes it.
-            #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
+            #[serde(default, skip_serializing_if = "Change::is_keep")]
             #[schema(value_type = Option<u16>, minimum = 1, maximum = 1000)]
-            pub capacity: Option<Option<u16>>,
+            pub capacity: Change<u16>,
             /// Its size on the plan. If it is left out, it stays as it is; `null` is the usual size of its kind.
-            #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
+            #[serde(default, skip_serializing_if = "Change::is_keep")]
             #[schema(value_type = Option<SizeBody>)]
-            pub size: Option<Option<SizeBody>>,
+            pub size: Change<SizeBody>,
             /// A room's description. If it is left out, it stays as it is; `null` removes it.
-            #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
+            #[serde(default, skip_serializing_if = "Change::is_keep")]
             #[schema(value_type = Option<String>, max_length = 500)]
-            pub description: Option<Option<String>>,
+            pub description: Change<String>,
             /// A room's own rule `approval`. If it is left out, it stays as it is; `null` is that of its zone or space.
-            #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
+            #[serde(default, skip_serializing_if = "Change::is_keep")]
             #[schema(value_type = Option<bool>)]
-            pub approval: Option<Option<bool>>,
+            pub approval: Change<bool>,
             /// Likewise the rule `public_requests`.
-            #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
+            #[serde(default, skip_serializing_if = "Change::is_keep")]
             #[schema(value_type = Option<bool>)]
-            pub public_requests: Option<Option<bool>>,
+            pub public_requests: Change<bool>,
             /// The weight of a room's hours in a charge, in percent. If it is left out, it stays as it is; a new room has 100.
             #[serde(default, skip_serializing_if = "Option::is_none")]
             #[schema(maximum = 1000)]
@@ -128,8 +129,8 @@ macro_rules! desk_document {
                 let spec = DeskSpec {
                     room: Added((room != RoomChange::default()).then(|| Box::new(room))),
                     kind: Added(kind),
-                    capacity: Added(self.capacity),
-                    size: Added(self.size.map(|size| size.map(SizeBody::parse))),
+                    capacity: AddedChange(self.capacity),
+                    size: AddedChange(self.size.map(SizeBody::parse)),
                     code: Added(None),
                 };
                 if let Err(invalid) = spec.validate() {
@@ -161,16 +162,10 @@ desk_document! {
 pub(super) fn room_change(
     fields: &mut Fields,
     at: &str,
-    description: Option<&Option<String>>,
-    [approval, public_requests]: [Option<Option<bool>>; 2],
+    description: Change<&String>,
+    [approval, public_requests]: [Change<bool>; 2],
 ) -> RoomChange {
-    // A blank description removes it, as `null` does.
-    let description = description.map(|given| {
-        given
-            .as_deref()
-            .filter(|typed| !text::clean(typed).is_empty())
-            .and_then(|typed| fields.text(&format!("{at}/description"), typed))
-    });
+    let description = fields.optional_text_change(&format!("{at}/description"), description);
     RoomChange { description, approval, public_requests, ..RoomChange::default() }
 }
 
@@ -213,11 +208,11 @@ impl DeskDocument {
             zone: zone.map(|zone| zone.name.to_string()),
             features: desk.features.iter().map(ToString::to_string).collect(),
             kind: desk.kind.map(|kind| kind.name().to_owned()),
-            capacity: desk.capacity.map(Some),
-            size: desk.size.map(SizeBody::show).map(Some),
-            description: room.description.map(String::from).map(Some),
-            approval: room.approval.map(Some),
-            public_requests: room.public_requests.map(Some),
+            capacity: Change::set_or_keep(desk.capacity.get()),
+            size: Change::set_or_keep(desk.size.map(SizeBody::show)),
+            description: Change::set_or_keep(room.description.map(String::from)),
+            approval: Change::set_or_keep(room.approval),
+            public_requests: Change::set_or_keep(room.public_requests),
             charge_percent: room.charge_percent.get(),
             rules: RoomRulesBody::show(desk),
             active: desk.active,
@@ -289,9 +284,9 @@ pub struct DeskBody {
     #[schema(required = false)]
     pub archived: bool,
     /// The id of the member to whom it is assigned, or `null`. Only under `/admin/desks`.
-    #[serde(skip_serializing_if = "Option::is_none")]
+    #[serde(skip_serializing_if = "Change::is_keep")]
     #[schema(value_type = Option<String>)]
-    pub assigned_to: Option<Option<String>>,
+    pub assigned_to: Change<String>,
     /// The first day of that assignment; left out unless dates were entered. While the desk has no owner, these three fields describe its next one.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(format = Date)]
@@ -351,7 +346,7 @@ impl DeskBody {
         });
 
         Self {
-            assigned_to: Some(text_of(owner)),
+            assigned_to: Change::to(text_of(owner)),
             assigned_from: text_of(dates.and_then(|dates| dates.from)),
             assigned_until: text_of(dates.and_then(|dates| dates.until)),
             next_assignment,
@@ -375,7 +370,7 @@ impl DeskBody {
             size: desk.size.map(SizeBody::show),
             active: desk.active,
             archived: desk.is_archived(),
-            assigned_to: None,
+            assigned_to: Change::Keep,
             assigned_from: None,
             assigned_until: None,
             next_assignment: None,

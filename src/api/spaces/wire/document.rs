@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use mesto_booking::model::spaces::layout::{DEFAULT_SLOT_MINUTES, SpaceDetails};
+use mesto_booking::values::change::Change;
 use mesto_booking::values::format::Added;
 use mesto_booking::values::text::Name;
 use mesto_service::Failure;
@@ -61,9 +62,9 @@ pub struct SpaceDocument {
     #[schema(value_type = VisibilityBody, required = false)]
     pub visibility: Option<VisibilityBody>,
     /// The street address, which invitations name; `null` removes it.
-    #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
+    #[serde(default, skip_serializing_if = "Change::is_keep")]
     #[schema(value_type = Option<String>, min_length = 1, max_length = 200)]
-    pub address: Option<Option<String>>,
+    pub address: Change<String>,
     /// The space's halls. Halls are matched by name and desks by label: existing ones are updated, new ones are created, and
     /// omitted ones stay unchanged.
     #[serde(default)]
@@ -146,7 +147,7 @@ impl SpaceDocument {
             (OptionalSetting::Rules, self.rules.is_some()),
             (OptionalSetting::Open, self.open.is_some()),
             (OptionalSetting::Visibility, self.visibility.is_some()),
-            (OptionalSetting::Address, self.address.is_some()),
+            (OptionalSetting::Address, !self.address.is_keep()),
         ];
 
         given
@@ -164,8 +165,7 @@ impl SpaceDocument {
         let time_zone = parse_time_zone(fields, &self.time_zone);
         let opening_hours = parse_hours(fields, "/opening_hours", &self.opening_hours);
         let closures = parse_closures(fields, "/closures", self.closures.as_deref().unwrap_or(&[]));
-        let address =
-            self.address.as_ref().and_then(|address| fields.text("/address", address.as_ref()?));
+        let address = fields.text_change("/address", self.address.as_ref()).value();
 
         let details = SpaceDetails {
             address: Added(address),

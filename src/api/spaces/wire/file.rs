@@ -4,6 +4,7 @@
 //! zone's rules lifts the space's limit; there it is written `"unlimited"`.
 
 use mesto_booking::model::spaces::layout::{Desk, Hall, Zone};
+use mesto_booking::values::change::Change;
 use mesto_service::shared::text::{line_and_column, syntax_hint};
 use mesto_service::use_cases::spaces::layout::WholeSpace;
 use serde_json::Value;
@@ -31,7 +32,7 @@ impl SpaceDocument {
             closures: Some(details.closures.iter().map(ClosureBody::show).collect()),
             rules: Some(RulesBody::show(&details.rules, details.questions())),
             open: Some(details.open),
-            address: details.address.cloned().map(|address| Some(address.into())),
+            address: Change::set_or_keep(details.address.cloned().map(String::from)),
             visibility: whole.space.is_private().then_some(super::VisibilityBody::Members),
             halls: halls.map(|(hall, desks)| HallDocument::show(whole, hall, desks)).collect(),
         }

@@ -21,7 +21,7 @@ mod zone_rules;
 
 pub use admin::{AdminSpaceBody, DeskSwitch};
 pub use availability::{AvailabilityBody, FreeDeskBody, SlotBody};
-pub use change::{Change, SpaceChange};
+pub use change::{ParsedSpaceChange, SpaceChange};
 pub use closures::ClosureBody;
 pub use desk::{DeskBody, DeskDocument, FloorDeskDocument, SizeBody};
 pub use document::{HallDocument, SpaceDocument, ZoneDocument};

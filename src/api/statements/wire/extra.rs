@@ -2,6 +2,7 @@
 
 use mesto_booking::model::statements::extras::{Extra, ExtraDates};
 use mesto_booking::values::calendar::LocalDate;
+use mesto_booking::values::change::Change;
 use mesto_service::Failure;
 use mesto_service::shared::money;
 use mesto_service::use_cases::statements::extras::{ExtraRequest, NamedBuyer};
@@ -10,7 +11,6 @@ use serde_json::Number;
 use utoipa::ToSchema;
 
 use crate::memberships::wire::{allowance::decimal, dates::text_of};
-use crate::spaces::wire::given;
 use crate::wire::Fields;
 
 /// An extra to record, for one of `user`, `team` and `booking`.
@@ -52,9 +52,9 @@ pub struct NewSale {
 #[serde(deny_unknown_fields)]
 pub struct SalePatch {
     /// Its last day; `null` for none.
-    #[serde(default, deserialize_with = "given")]
+    #[serde(default)]
     #[schema(value_type = Option<String>, format = Date)]
-    pub until: Option<Option<String>>,
+    pub until: Change<String>,
 }
 
 /// An extra that was sold.
@@ -139,11 +139,11 @@ impl SalePatch {
     /// Returns the last day.
     pub fn parse(&self) -> Result<Option<LocalDate>, Failure> {
         let mut fields = Fields::new();
-        let until = fields.nullable_date("/until", self.until.as_ref());
-        if until.is_none() {
+        let until = fields.date_change("/until", self.until.as_ref());
+        if until.is_keep() {
             fields.refuse("", "empty", "name something to change");
         }
-        fields.finish(until)
+        fields.finish(until.new_value())
     }
 }
 

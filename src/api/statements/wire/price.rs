@@ -1,16 +1,15 @@
 //! Request and response bodies of prices, and of the settings of invoices.
 
 use mesto_booking::model::statements::prices::{InvoicingChange, MAX_DUE_DAYS, Price, PricePeriod};
+use mesto_booking::values::change::Change;
 use mesto_booking::values::money::Currency;
 use mesto_booking::values::month::Month;
 use mesto_service::Failure;
-use mesto_service::shared::text::{self, Typed};
 use mesto_service::use_cases::statements::prices::{PriceRequest, Prices};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::memberships::wire::dates::text_of;
-use crate::spaces::wire::given;
 use crate::wire::Fields;
 
 /// The period of a room's or a desk's price: an `hour` of an outside customer, or a `month` of a member that it is assigned to. Lines in the other unit then have no price.
@@ -33,21 +32,21 @@ pub struct NewPrice {
     #[schema(example = "2027-03")]
     pub from: Option<String>,
     /// With `null`, the amount is for whatever unit a line has.
-    #[serde(default, deserialize_with = "given")]
+    #[serde(default)]
     #[schema(value_type = Option<PricePeriodBody>)]
-    pub per: Option<Option<PricePeriodBody>>,
+    pub per: Change<PricePeriodBody>,
     /// The text of its invoice lines.
-    #[serde(default, deserialize_with = "given")]
+    #[serde(default)]
     #[schema(value_type = Option<String>, max_length = 100)]
-    pub description: Option<Option<String>>,
+    pub description: Change<String>,
     /// The code of its account in your accounting program.
-    #[serde(default, deserialize_with = "given")]
+    #[serde(default)]
     #[schema(value_type = Option<String>, max_length = 40)]
-    pub account: Option<Option<String>>,
+    pub account: Change<String>,
     /// The name of its tax rate in your accounting program.
-    #[serde(default, deserialize_with = "given")]
+    #[serde(default)]
     #[schema(value_type = Option<String>, max_length = 60)]
-    pub tax: Option<Option<String>>,
+    pub tax: Change<String>,
 }
 
 /// The price of a code, from a month until its next price.
@@ -127,12 +126,12 @@ impl NewPrice {
         let mut fields = Fields::new();
         let code = fields.text("/code", code);
         let from = first_month(&mut fields, "/from", self.from.as_deref());
-        let description = nullable(&mut fields, "/description", self.description);
-        let account = nullable(&mut fields, "/account", self.account);
-        let tax = nullable(&mut fields, "/tax", self.tax);
+        let description = fields.optional_text_change("/description", self.description.as_ref());
+        let account = fields.optional_text_change("/account", self.account.as_ref());
+        let tax = fields.optional_text_change("/tax", self.tax.as_ref());
 
         let amount = self.amount;
-        let per = self.per.map(|period| period.map(PricePeriod::from));
+        let per = self.per.map(PricePeriod::from);
         fields.finish(code.map(|code| PriceRequest {
             code,
             amount,
@@ -175,16 +174,6 @@ pub(crate) fn first_month(
         fields.refuse(pointer, "not_a_month", "must be a month from 1970-01 on, YYYY-MM");
     }
     month
-}
-
-/// Parses a text that may be left out (`None`). A blank one removes it, as `null` does.
-pub(crate) fn nullable<T: Typed>(
-    fields: &mut Fields,
-    pointer: &str,
-    given: Option<Option<String>>,
-) -> Option<Option<T>> {
-    let typed = given?.filter(|typed| !text::clean(typed).is_empty());
-    Some(typed.and_then(|typed| fields.text(pointer, &typed)))
 }
 
 impl PriceBody {

@@ -31,7 +31,7 @@ impl Applier<'_> {
                     refuse_common_passwords: refuse_common_passwords.get(),
                     front_desk_sees_members: front_desk_sees_members.get(),
                     retention: retention.unwrap_or_default(),
-                    default_plan: default_plan.get(),
+                    default_plan: default_plan.0,
                     legal_links: legal_links.into_inner().unwrap_or_default(),
                 };
                 self.change_settings(change, expected_version)

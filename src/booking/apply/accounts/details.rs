@@ -48,8 +48,8 @@ impl Applier<'_> {
         let mut user = keys::USER.get(self.store, id).expect("accounts are never removed");
         let before = user.clone();
 
-        if let Some(name) = details.display_name.filter(|name| *name != user.display_name) {
-            user.display_name = name;
+        if details.display_name.alters(user.display_name.as_ref()) {
+            user.display_name = details.display_name.value();
             self.note(AccountEvent::Renamed { user: id });
         }
         if let Some(email) = details.email.filter(|email| user.email.as_ref() != Some(email)) {
@@ -61,15 +61,15 @@ impl Applier<'_> {
                 self.mark_second_factor_as_owners(id);
             }
         }
-        if let Some(phone) = details.phone.filter(|phone| *phone != *user.phone) {
-            user.phone = Added(phone);
+        if details.phone.alters(user.phone.as_ref()) {
+            user.phone = Added(details.phone.value());
             self.note(AccountEvent::PhoneChanged { user: id });
         }
-        if let Some(note) = details.note.filter(|note| *note != *user.note) {
-            user.note = Added(note);
+        if details.note.alters(user.note.as_ref()) {
+            user.note = Added(details.note.value());
             self.note(AccountEvent::NoteChanged { user: id });
         }
-        if let Some(number) = details.customer_ref.into_inner()
+        if let Some(number) = details.customer_ref.0.new_value()
             && number != *user.customer_ref
         {
             user.customer_ref = Added(number);

@@ -206,13 +206,13 @@ impl Applier<'_> {
         // A plan or team that no longer exists is ignored. Only staff bring back a member who has
         // left.
         let is_member = !user.has_left();
-        if let Some(plan) = assertion.plan
+        if let Some(plan) = assertion.plan.new_value()
             && is_member
             && plan.is_none_or(|plan| self.membership_plan(plan).is_ok())
         {
             self.set_plan(&mut user, plan);
         }
-        if let Some(team) = assertion.team.get()
+        if let Some(team) = assertion.team.new_value()
             && is_member
             && team.is_none_or(|team| self.team(team).is_ok())
         {

@@ -13,6 +13,7 @@ use crate::model::refusal::{Invalid, Limited, RecordKind, Refusal};
 use crate::model::reply::Outcome;
 use crate::query;
 use crate::store::keys;
+use crate::values::change::Change;
 use crate::values::codec;
 use crate::values::ids::{ProviderId, UserId};
 
@@ -33,13 +34,12 @@ impl Applier<'_> {
         keys::PROVIDER.get(self.store, id).ok_or(Refusal::NotFound(RecordKind::Provider))
     }
 
-    /// Creates a provider, or changes the one whose id and version `old` names. A `client_secret`
-    /// of `None` keeps the stored one, and `Some(None)` removes it.
+    /// Creates a provider, or changes the one whose id and version `old` names.
     fn save_provider(
         &mut self,
         old: Option<(ProviderId, u32)>,
         settings: ProviderSettings,
-        client_secret: Option<Option<Wrappable<PrivateKey>>>,
+        client_secret: Change<Wrappable<PrivateKey>>,
     ) -> Result<Outcome, Refusal> {
         self.require_admin()?;
 
@@ -51,7 +51,7 @@ impl Applier<'_> {
         if codec::encode(&settings).len() > MAX_SETTINGS_BYTES {
             return Err(Refusal::Invalid(Invalid::ProviderSize));
         }
-        if let Some(Some(secret)) = &client_secret {
+        if let Change::Set(secret) = &client_secret {
             check_wrapping(self.store, secret)?;
             if let Wrappable::Clear(clear) = secret
                 && clear.expose().len() > MAX_CLIENT_SECRET_BYTES
@@ -76,7 +76,7 @@ impl Applier<'_> {
             },
         };
 
-        if let Some(secret) = client_secret {
+        if let Some(secret) = client_secret.new_value() {
             provider.has_client_secret = secret.is_some();
             match secret {
                 Some(secret) => keys::CLIENT_SECRET.put(self.store, provider.id, &secret),

@@ -12,6 +12,7 @@ use crate::model::reply::Outcome;
 use crate::model::statements::line::{Contact, Payer};
 use crate::rules::authorization::{self, Authority};
 use crate::store::keys;
+use crate::values::change::Change;
 use crate::values::format::Added;
 use crate::values::gate;
 use crate::values::ids::{MembershipPlanId, SessionId, UserId};
@@ -114,7 +115,7 @@ impl Applier<'_> {
             return Err(Refusal::Forbidden);
         }
 
-        let name = change.display_name.filter(|name| *name != user.display_name);
+        let name = change.display_name.new_value().filter(|name| *name != user.display_name);
         if name.is_none() && privacy == old {
             return Ok(Outcome::User(user));
         }
@@ -170,7 +171,7 @@ impl Applier<'_> {
         id: UserId,
         role: Option<Role>,
         disabled: Option<bool>,
-        plan: Option<Option<MembershipPlanId>>,
+        plan: Change<MembershipPlanId>,
         expected_version: Option<u32>,
     ) -> Result<Outcome, Refusal> {
         self.require_admin()?;
@@ -187,11 +188,11 @@ impl Applier<'_> {
         if role != user.role {
             self.check_role(role)?;
         }
-        if let Some(Some(plan)) = plan {
+        if let Change::Set(plan) = plan {
             self.membership_plan(plan)?;
         }
 
-        let gets_plan = plan.is_some_and(|plan| self.set_plan(&mut user, plan));
+        let gets_plan = plan.new_value().is_some_and(|plan| self.set_plan(&mut user, plan));
         let gets_role = user.role != role;
         let gets_status = user.status != status;
         let was_admin = user.is_admin();

@@ -21,6 +21,7 @@ use crate::rules::authorization::own_booking;
 use crate::rules::bookings::admission::Admission;
 use crate::rules::bookings::judge::{Admitted, charge_percent_after, check_coherent, only_shrinks};
 use crate::store::keys;
+use crate::values::change::Change;
 use crate::values::format::{Added, Since};
 use crate::values::gate;
 use crate::values::ids::{BookingId, DeskId};
@@ -35,8 +36,7 @@ pub(in crate::apply) const SAME_VISIT_MS: u64 = 12 * HOUR_MS;
 pub(in crate::apply) struct Patch {
     pub(in crate::apply) expected_version: Option<u32>,
     pub(in crate::apply) to: Option<Destination>,
-    /// `Some(None)` removes the title.
-    pub(in crate::apply) title: Option<Option<Title>>,
+    pub(in crate::apply) title: Change<Title>,
     pub(in crate::apply) details: Option<Details>,
 }
 
@@ -53,8 +53,7 @@ pub(in crate::apply) struct Destination {
 pub(in crate::apply) struct Details {
     pub(in crate::apply) answers: Option<Vec<Answer>>,
     pub(in crate::apply) attendees: Option<Vec<Person>>,
-    /// `Some(None)` removes the description.
-    pub(in crate::apply) description: Option<Option<Description>>,
+    pub(in crate::apply) description: Change<Description>,
     /// Whether a new description is kept from the attendees' inboxes.
     pub(in crate::apply) is_silent: bool,
 }
@@ -83,7 +82,7 @@ impl Applier<'_> {
     ) -> Result<Outcome, Refusal> {
         let changed = match patch {
             // A plain move checks everything before it writes, so it needs no scratch store.
-            Patch { expected_version, to: Some(to), title: None, details: None } => {
+            Patch { expected_version, to: Some(to), title: Change::Keep, details: None } => {
                 self.move_booking(id, &to, expected_version)
             }
             patch => self.atomically(|applier| applier.edit_booking(id, patch)),
@@ -127,7 +126,8 @@ impl Applier<'_> {
         let has_moved = booking.version != old.version;
 
         // A move emails the attendees already.
-        let description = patch.details.as_ref().and_then(|details| details.description.clone());
+        let details = patch.details.as_ref();
+        let description = details.map_or(Change::Keep, |details| details.description.clone());
         let has_new_text = self.set_title_and_description(&mut booking, patch.title, description);
         if has_new_text && !has_moved {
             // A new title has raised the version, and is in everybody's calendar.
@@ -209,14 +209,15 @@ impl Applier<'_> {
     fn set_title_and_description(
         &mut self,
         booking: &mut Booking,
-        title: Option<Option<Title>>,
-        description: Option<Option<Description>>,
+        title: Change<Title>,
+        description: Change<Description>,
     ) -> bool {
         let info = keys::booking_info::get(self.store, booking);
         booking.info = Added(Some(()));
 
-        let new_description = description.filter(|description| *description != info.description);
-        let new_title = title.filter(|title| *title != info.title);
+        let new_description =
+            description.new_value().filter(|description| *description != info.description);
+        let new_title = title.new_value().filter(|title| *title != info.title);
         let has_new_text = new_title.is_some() || new_description.is_some();
 
         if let Some(title) = new_title {

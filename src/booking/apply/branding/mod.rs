@@ -20,9 +20,9 @@ impl Applier<'_> {
         check_version(change.expected_version, old.version)?;
 
         let mut new = Branding {
-            name: change.name.unwrap_or_else(|| old.name.clone()),
-            accent: change.accent.unwrap_or(old.accent),
-            logo: change.logo.unwrap_or(old.logo),
+            name: change.name.applied_to(old.name.clone()),
+            accent: change.accent.applied_to(old.accent),
+            logo: change.logo.applied_to(old.logo),
             version: old.version,
         };
 

@@ -18,7 +18,7 @@ use crate::model::reply::{MAX_IMPORT_REFUSALS, Outcome};
 use crate::rules::bookings::origin::Origin;
 use crate::rules::imports::judge::{self, Importer, RowChange};
 use crate::store::keys;
-use crate::values::format::Added;
+use crate::values::change::{AddedChange, Change};
 use crate::values::gate;
 use crate::values::ids::{SpaceId, UserId};
 
@@ -96,15 +96,21 @@ impl Applier<'_> {
         let dates = row.dates.as_deref();
         let dated = dates.map(|dates| DatedChange {
             today: dates.today,
-            plan: dates.plan.map(|change| PeriodChange { id: row.plan.take().map(Some), ..change }),
-            team: dates.team.map(|change| PeriodChange { id: team.take().map(Some), ..change }),
+            plan: dates
+                .plan
+                .map(|change| PeriodChange { id: Change::set_or_keep(row.plan.take()), ..change }),
+            team: dates
+                .team
+                .map(|change| PeriodChange { id: Change::set_or_keep(team.take()), ..change }),
         });
 
         let user = match verdict.change {
             RowChange::Create(()) => self.create_user(row.email, row.name, None).id,
             RowChange::Update(user) => {
-                let change =
-                    ProfileChange { display_name: row.name.map(Some), ..ProfileChange::default() };
+                let change = ProfileChange {
+                    display_name: Change::set_or_keep(row.name),
+                    ..ProfileChange::default()
+                };
                 self.change_profile(user.id, change, None).expect(JUDGED);
                 user.id
             }
@@ -112,15 +118,15 @@ impl Applier<'_> {
         };
 
         if outcome != RowOutcome::Unchanged && (row.role.is_some() || row.plan.is_some()) {
-            let plan = row.plan.map(Some);
+            let plan = Change::set_or_keep(row.plan);
             self.change_user(user, row.role, None, plan, None).expect(JUDGED);
         }
         if row.phone.is_some() || team.is_some() || row.customer_ref.is_some() {
             let details = AccountDetailsChange {
-                customer_ref: Added(row.customer_ref.into_inner().map(Some)),
-                phone: row.phone.into_inner().map(Some),
+                customer_ref: AddedChange(Change::set_or_keep(row.customer_ref.into_inner())),
+                phone: Change::set_or_keep(row.phone.into_inner()),
                 membership: MembershipChange {
-                    team: team.map(Some),
+                    team: Change::set_or_keep(team),
                     ..MembershipChange::default()
                 },
                 ..AccountDetailsChange::default()
@@ -179,7 +185,7 @@ impl Applier<'_> {
                 self.create(&admitted, Draft::unless_empty(info));
             }
             RowChange::Update(booking) => {
-                let patch = Patch { title: Some(row.title), ..Patch::default() };
+                let patch = Patch { title: Change::to(row.title), ..Patch::default() };
                 self.change_booking(booking.id, patch)?;
             }
             RowChange::Nothing => {}

@@ -38,7 +38,7 @@ impl Applier<'_> {
                     details: Some(Details {
                         answers: change.answers,
                         attendees: change.attendees,
-                        description: change.description.into_inner(),
+                        description: change.description.0,
                         is_silent: change.is_silent.is_some(),
                     }),
                 };

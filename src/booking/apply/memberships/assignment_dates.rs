@@ -23,6 +23,7 @@ use crate::rules::statements::sales;
 use crate::store::keys;
 use crate::store::keys::timer::{Timer, TimerKind};
 use crate::values::calendar::LocalDate;
+use crate::values::change::Change;
 use crate::values::format::{Added, Since};
 use crate::values::gate;
 use crate::values::ids::{DeskId, UserId, index_of};
@@ -48,13 +49,15 @@ impl Applier<'_> {
         if let Some(active) = change.active {
             self.set_desk_active(id, active)?;
         }
-        if let Some(code) = change.code {
+        if let Some(code) = change.code.new_value() {
             self.set_desk_code(self.desk(id)?, code);
         }
 
         match change.assignment {
-            Some(PeriodChange { id: Some(owner), start: None, end: None }) => {
-                self.assign_desk(id, owner, None)?;
+            Some(PeriodChange { id: owner, start: None, end: Change::Keep })
+                if !owner.is_keep() =>
+            {
+                self.assign_desk(id, owner.value(), None)?;
             }
             Some(assignment) => self.assign_by_date(&self.desk(id)?, &assignment, change.today)?,
             None => {}
@@ -78,9 +81,9 @@ impl Applier<'_> {
         new.change(change, self.day_of_now(today), Vacated::StayEmpty).map_err(Refusal::Invalid)?;
 
         // Without a last day of its own, an assignment ends with its owner's membership.
-        if let Some(Some(owner)) = change.id
+        if let Change::Set(owner) = change.id
             && let Some(end) = self.end_of_membership(owner)
-            && change.end.is_none()
+            && change.end.is_keep()
             && self.begins_before(change.start, today, end)
         {
             take_from(&mut new, owner, desk.id, end);
@@ -94,7 +97,7 @@ impl Applier<'_> {
             return Err(self.full(Limited::DatedChanges, MAX_STEPS));
         }
         let ahead = new.spans().filter(|span| !span.is_over(self.now()));
-        for owner in ahead.filter_map(|span| span.status.id()).chain(change.id.flatten()) {
+        for owner in ahead.filter_map(|span| span.status.id()).chain(change.id.value()) {
             self.check_new_owner(owner, desk.id)?;
         }
 

@@ -12,6 +12,7 @@ use crate::model::refusal::{Limited, RecordKind, Refusal};
 use crate::model::reply::Outcome;
 use crate::model::spaces::layout::{Desk, MAX_DAYS_AHEAD};
 use crate::store::keys;
+use crate::values::change::Change;
 use crate::values::format::Added;
 use crate::values::gate;
 use crate::values::ids::{DeskId, UserId};
@@ -80,7 +81,7 @@ impl Applier<'_> {
         };
         self.assign_by_date(
             &desk,
-            &PeriodChange { id: Some(owner), start, end: None },
+            &PeriodChange { id: Change::to(owner), start, end: Change::Keep },
             self.today(),
         )?;
         Ok(Outcome::Desks(vec![id]))

@@ -23,7 +23,7 @@ impl Applier<'_> {
     ) {
         let mut events = Vec::new();
         if self.is_enabled(gate::NAMES_DATES_IN_EVENTS) {
-            let change = Change { user, old, new };
+            let change = DateChange { user, old, new };
             events = [change.of_plans(), change.of_teams(), change.of_pauses()].concat();
         }
 
@@ -38,13 +38,13 @@ impl Applier<'_> {
     }
 }
 
-struct Change<'a> {
+struct DateChange<'a> {
     user: UserId,
     old: &'a MembershipDates,
     new: &'a MembershipDates,
 }
 
-impl Change<'_> {
+impl DateChange<'_> {
     fn of_plans(&self) -> Vec<AccountEvent> {
         let user = self.user;
         let mut events = Vec::new();

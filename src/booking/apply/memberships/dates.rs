@@ -15,6 +15,7 @@ use crate::rules::memberships::terms::own_terms_by_month;
 use crate::store::keys;
 use crate::store::keys::timer::{Timer, TimerKind};
 use crate::values::calendar::LocalDate;
+use crate::values::change::Change;
 use crate::values::format::{Added, Since};
 use crate::values::ids::{MembershipPlanId, TeamId, UserId};
 use crate::values::instant::{DAY_MS, Instant};
@@ -64,14 +65,14 @@ impl Applier<'_> {
         let today = self.day_of_now(change.today);
 
         if let Some(of_plan) = &change.plan {
-            if let Some(Some(plan)) = of_plan.id {
+            if let Change::Set(plan) = of_plan.id {
                 self.membership_plan(plan)?;
             }
             self.check_days(of_plan.days())?;
             new.plans.change(of_plan, today, Vacated::KeepPrevious).map_err(Refusal::Invalid)?;
         }
         if let Some(of_team) = &change.team {
-            if let Some(Some(team)) = of_team.id {
+            if let Change::Set(team) = of_team.id {
                 self.team(team)?;
             }
             self.check_days(of_team.days())?;

@@ -6,6 +6,7 @@ use crate::model::memberships::dates::DatedChange;
 use crate::model::memberships::timeline::{DayStart, PeriodChange};
 use crate::model::refusal::Refusal;
 use crate::store::keys;
+use crate::values::change::Change;
 use crate::values::ids::UserId;
 
 impl Applier<'_> {
@@ -20,7 +21,7 @@ impl Applier<'_> {
     pub(in crate::apply) fn give_invited_plan(&mut self, id: UserId, plan: InvitedPlan) {
         let mut user = keys::USER.get(self.store, id).expect("accounts are never removed");
         let start = plan.first_day.and_then(|day| self.first_open_day_from(day));
-        let period = PeriodChange { id: Some(Some(plan.id)), start, end: None };
+        let period = PeriodChange { id: Change::Set(plan.id), start, end: Change::Keep };
         let change = DatedChange { today: self.today(), plan: Some(period), team: None };
 
         if let Ok(dates) = self.changed_dates(&user, &change) {

@@ -30,7 +30,7 @@ use crate::model::memberships::terms::MembershipChange;
 use crate::model::refusal::Refusal;
 use crate::model::reply::Outcome;
 use crate::store::keys;
-use crate::values::format::Added;
+use crate::values::change::{AddedChange, Change};
 use crate::values::gate;
 
 impl Applier<'_> {
@@ -140,9 +140,9 @@ impl Applier<'_> {
         self.end_plan(user.id, self.today());
         self.set_plan(user, None);
         let nothing = MembershipChange {
-            team: Some(None),
-            next_plan: Some(None),
-            next_team: Added(Some(None)),
+            team: Change::Clear,
+            next_plan: Change::Clear,
+            next_team: AddedChange(Change::Clear),
             ..MembershipChange::default()
         };
         self.change_membership(user, &nothing);

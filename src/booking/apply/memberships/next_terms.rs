@@ -10,7 +10,7 @@ use crate::rules::memberships::month::in_utc;
 use crate::store::keys;
 use crate::store::keys::timer::{Timer, TimerKind};
 use crate::values::calendar::LocalDate;
-use crate::values::format::Added;
+use crate::values::change::{AddedChange, Change};
 use crate::values::ids::{MembershipPlanId, TeamId, UserId};
 use crate::values::instant::{DAY_MS, Instant};
 use crate::values::month::Month;
@@ -31,7 +31,7 @@ impl Applier<'_> {
     pub(in crate::apply) fn postpone_if_asked(
         &self,
         user: UserId,
-        plan: &mut Option<Option<MembershipPlanId>>,
+        plan: &mut Change<MembershipPlanId>,
         change: &mut MembershipChange,
     ) {
         let Some((from, starts_at)) = self.postponed() else {
@@ -41,26 +41,26 @@ impl Applier<'_> {
             return;
         };
 
-        if let Some(plan) = plan.take() {
+        if let Some(plan) = plan.take().new_value() {
             change.next_plan =
-                Some((plan != user.plan.get()).then_some(NextPlan { plan, from, starts_at }));
+                Change::to((plan != user.plan.get()).then_some(NextPlan { plan, from, starts_at }));
         }
-        if let Some(team) = change.team.take() {
+        if let Some(team) = change.team.take().new_value() {
             let next = if team == user.team() {
                 None
             } else {
                 let is_manager = change.manages_team.take() == Some(true);
                 Some(NextTeam { team, is_manager, from, starts_at })
             };
-            change.next_team = Added(Some(next));
+            change.next_team = AddedChange(Change::to(next));
         }
     }
 
     /// Puts a user into a team or into none, now or when the command asks for. The caller saves the
     /// account.
     pub(super) fn change_team(&mut self, user: &mut User, team: Option<TeamId>) {
-        let mut change = MembershipChange { team: Some(team), ..MembershipChange::default() };
-        self.postpone_if_asked(user.id, &mut None, &mut change);
+        let mut change = MembershipChange { team: Change::to(team), ..MembershipChange::default() };
+        self.postpone_if_asked(user.id, &mut Change::Keep, &mut change);
         self.change_membership(user, &change);
     }
 
@@ -69,7 +69,7 @@ impl Applier<'_> {
         user: &User,
         change: &MembershipChange,
     ) -> Result<(), Refusal> {
-        if let Some(Some(next)) = change.next_plan
+        if let Change::Set(next) = change.next_plan
             && Some(next) != user.next_plan.get()
         {
             if let Some(plan) = next.plan {
@@ -80,7 +80,7 @@ impl Applier<'_> {
             }
         }
 
-        if let Some(Some(next)) = change.next_team.get()
+        if let Change::Set(next) = change.next_team.0
             && Some(next) != user.next_team.get()
         {
             if let Some(team) = next.team {
@@ -104,11 +104,11 @@ impl Applier<'_> {
     }
 
     pub(super) fn change_next_terms(&mut self, user: &mut User, change: &MembershipChange) {
-        if self.needs_dates(user, change.next_team.flatten().and_then(|next| next.team)) {
+        if self.needs_dates(user, change.next_team.value().and_then(|next| next.team)) {
             return self.change_next_terms_by_date(user, change);
         }
 
-        if let Some(next) = change.next_plan
+        if let Some(next) = change.next_plan.new_value()
             && next != user.next_plan.get()
         {
             let first_changed =
@@ -121,7 +121,7 @@ impl Applier<'_> {
             self.note(AccountEvent::NextPlanSet { user: user.id, plan, from });
         }
 
-        if let Some(next) = change.next_team.get()
+        if let Some(next) = change.next_team.new_value()
             && next != user.next_team.get()
         {
             let first_changed =
@@ -140,14 +140,14 @@ impl Applier<'_> {
         let old_team = (user.upcoming_team(), user.will_manage_next_team());
         self.set_next_terms_by_date(user, change);
 
-        if let Some(next) = change.next_plan
+        if let Some(next) = change.next_plan.new_value()
             && old_plan != user.upcoming_plan()
         {
             let plan = next.and_then(|next| next.plan);
             let from = next.map(|next| next.from);
             self.note(AccountEvent::NextPlanSet { user: user.id, plan, from });
         }
-        if let Some(next) = change.next_team.get()
+        if let Some(next) = change.next_team.new_value()
             && old_team != (user.upcoming_team(), user.will_manage_next_team())
         {
             let team = next.and_then(|next| next.team);

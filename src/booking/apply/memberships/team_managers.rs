@@ -15,6 +15,7 @@ use crate::rules::authorization::managed_team;
 use crate::store::keys;
 use crate::store::keys::timer::{Timer, TimerKind};
 use crate::store::lookups::is_stranger;
+use crate::values::change::Change;
 use crate::values::gate;
 use crate::values::ids::{TeamId, TeamInvitationId, UserId};
 use crate::values::text::Email;
@@ -100,7 +101,8 @@ impl Applier<'_> {
             && self.postponed().is_none()
             && user.team().is_none();
         if joins_today {
-            let team = PeriodChange { id: Some(Some(invitation.team)), start: None, end: None };
+            let team =
+                PeriodChange { id: Change::Set(invitation.team), start: None, end: Change::Keep };
             let change = DatedChange { today: self.today(), plan: None, team: Some(team) };
             let dates = self.changed_dates(&user, &change)?;
             self.forget_team_invitation(&invitation);

@@ -156,7 +156,7 @@ impl Applier<'_> {
         user: &User,
         change: &MembershipChange,
     ) -> Result<(), Refusal> {
-        let mut team = change.team.unwrap_or(user.team());
+        let mut team = change.team.applied_to(user.team());
         if let Some(team) = team {
             self.team(team)?;
         }
@@ -191,13 +191,13 @@ impl Applier<'_> {
             self.commit_dates(user, &dates);
         }
 
-        self.set_team(user, change.team.unwrap_or(user.team()), manages_team);
+        self.set_team(user, change.team.applied_to(user.team()), manages_team);
         self.change_next_terms(user, change);
     }
 
     /// The team that `manages_team` is about, beside a dated change of team.
     fn team_to_manage(&self, dates: &MembershipDates, change: &DatedChange) -> Option<TeamId> {
-        let named = change.team.and_then(|change| change.id).flatten();
+        let named = change.team.and_then(|change| change.id.value());
         named.or_else(|| dates.teams.present_or_next(self.now())?.status.id())
     }
 

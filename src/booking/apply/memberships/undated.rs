@@ -118,11 +118,11 @@ impl Applier<'_> {
         let now = self.now();
         let mut dates = self.dates_of(user);
 
-        if let Some(next) = change.next_plan {
+        if let Some(next) = change.next_plan.new_value() {
             let step = next.map(|next| (first_day(next.from, next.starts_at), next.plan));
             dates.plans.replace_next(now, step);
         }
-        if let Some(next) = change.next_team.get() {
+        if let Some(next) = change.next_team.new_value() {
             let step = next.map(|next| (first_day(next.from, next.starts_at), next.team));
             dates.teams.replace_next(now, step);
             dates.will_manage = next.filter(|next| next.is_manager).and_then(|next| next.team);

@@ -9,6 +9,7 @@ use crate::model::spaces::layout::{Desk, DeskKind};
 use crate::model::spaces::room::{Room, RoomChange};
 use crate::model::statements::closed::ClosedMonths;
 use crate::store::keys;
+use crate::values::change::Change;
 use crate::values::format::{Added, Since};
 use crate::values::gate;
 use crate::values::ids::DeskId;
@@ -21,7 +22,7 @@ impl Applier<'_> {
         &mut self,
         id: DeskId,
         change: RoomChange,
-        code: Option<Option<Code>>,
+        code: Change<Code>,
     ) -> Result<Outcome, Refusal> {
         self.require_admin()?;
         let mut desk = keys::DESK
@@ -57,7 +58,7 @@ impl Applier<'_> {
             // Those who wait for the room may get it under its new limits.
             self.raise_schedule(desk.space);
         }
-        if let Some(code) = code {
+        if let Some(code) = code.new_value() {
             self.set_desk_code(desk, code);
         }
         Ok(Outcome::Desks(vec![id]))

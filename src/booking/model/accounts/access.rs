@@ -12,6 +12,7 @@ use super::{
 use crate::model::data_key::Wrappable;
 use crate::model::legal_links::LegalLinksChange;
 use crate::model::settings::{Language, Registration, RetentionChange};
+use crate::values::change::AddedChange;
 use crate::values::format::{Added, AddedFlag, Since};
 use crate::values::ids::{ApiTokenId, InviteId, MembershipPlanId, SessionId, UserId};
 use crate::values::secret::{PasswordHash, TokenHash, TotpSecret};
@@ -32,7 +33,7 @@ pub enum AccessCommand {
         refuse_common_passwords: Added<7, bool>,
         retention: Added<7, RetentionChange>,
         front_desk_sees_members: Added<8, bool>,
-        default_plan: Added<8, Option<MembershipPlanId>>,
+        default_plan: AddedChange<8, MembershipPlanId>,
         legal_links: Added<10, LegalLinksChange>,
     },
     /// Makes an invitation. Operator and admins.

@@ -5,6 +5,7 @@ use crate::model::memberships::dates::MembershipDates;
 use crate::model::memberships::team::TeamMembership;
 use crate::model::memberships::terms::{MembershipChange, NextPlan, NextTeam};
 use crate::values::calendar::LocalDate;
+use crate::values::change::{AddedChange, Change};
 use crate::values::format::Added;
 use crate::values::ids::{
     BookingId, KeyId, MembershipPlanId, ProviderId, SessionId, SpaceId, UserId, VisitorId,
@@ -89,17 +90,17 @@ pub struct User {
 /// An administrator's change of an account's details; a `None` leaves its field unchanged.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AccountDetailsChange {
-    pub display_name: Option<Option<DisplayName>>,
+    pub display_name: Change<DisplayName>,
     /// The new address is not verified. Only the operator may change an administrator's.
     pub email: Option<Email>,
-    pub phone: Option<Option<Phone>>,
-    pub note: Option<Option<StaffNote>>,
+    pub phone: Change<Phone>,
+    pub note: Change<StaffNote>,
     /// Cancels the upcoming bookings, if the account is suspended after the change.
     pub cancel_bookings: bool,
     /// With a new address: the old one was somebody else's, so every credential ends.
     pub revoke_access: bool,
     pub membership: MembershipChange,
-    pub customer_ref: Added<10, Option<Code>>,
+    pub customer_ref: AddedChange<10, Code>,
 }
 
 /// A user's privacy settings towards other members. They do not restrict staff.
@@ -121,7 +122,7 @@ impl Default for Privacy {
 /// A change of a user's profile; a `None` leaves its field unchanged.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ProfileChange {
-    pub display_name: Option<Option<DisplayName>>,
+    pub display_name: Change<DisplayName>,
     pub show_on_plan: Option<bool>,
     pub bookable_by_others: Option<bool>,
 }

@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 use super::{account::Role, second_factor::FactorProof};
 use crate::model::acme::PrivateKey;
 use crate::model::data_key::Wrappable;
+use crate::values::change::{AddedChange, Change};
 use crate::values::format::Added;
 use crate::values::ids::{MembershipPlanId, ProviderId, TeamId, UserId};
 use crate::values::instant::{HOUR_MS, Instant};
@@ -114,10 +115,8 @@ pub struct Assertion {
     pub name: Option<DisplayName>,
     /// `None` leaves the role as it is.
     pub role: Option<Role>,
-    /// `None` leaves the plan as it is.
-    pub plan: Option<Option<MembershipPlanId>>,
-    /// `None` leaves the team as it is.
-    pub team: Added<8, Option<TeamId>>,
+    pub plan: Change<MembershipPlanId>,
+    pub team: AddedChange<8, TeamId>,
     /// The account to which the browser was signed in already.
     pub signed_in_as: Option<UserId>,
     /// The invitation whose link the sign-in began with.
@@ -144,8 +143,7 @@ pub enum SsoCommand {
         /// The provider to change, and the version that it must have.
         provider: Option<(ProviderId, u32)>,
         settings: Box<ProviderSettings>,
-        /// `None` keeps the secret, and `Some(None)` removes it.
-        client_secret: Option<Option<Wrappable<PrivateKey>>>,
+        client_secret: Change<Wrappable<PrivateKey>>,
     },
     /// Operator and admins. Identities stay: they belong to the issuer.
     DeleteProvider { provider: ProviderId },

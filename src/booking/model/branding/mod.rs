@@ -9,6 +9,7 @@ use std::{fmt, str::FromStr};
 use serde::{Deserialize, Serialize};
 
 use self::image::ImageId;
+use crate::values::change::Change;
 use crate::values::text::Name;
 
 /// The name, colour and logo that pages and emails show in place of the product's own.
@@ -29,20 +30,24 @@ impl Branding {
     }
 }
 
-/// A change of the branding. `None` leaves a field unchanged, and `Some(None)` removes it. `Logo`
-/// is the type in which the new logo is given.
+/// A change of the branding. `Logo` is the type in which the new logo is given.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BrandingChange<Logo> {
-    pub name: Option<Option<Name>>,
-    pub accent: Option<Option<Color>>,
-    pub logo: Option<Option<Logo>>,
+    pub name: Change<Name>,
+    pub accent: Change<Color>,
+    pub logo: Change<Logo>,
     /// Refused if the branding's version differs.
     pub expected_version: Option<u32>,
 }
 
 impl<Logo> Default for BrandingChange<Logo> {
     fn default() -> Self {
-        Self { name: None, accent: None, logo: None, expected_version: None }
+        Self {
+            name: Change::Keep,
+            accent: Change::Keep,
+            logo: Change::Keep,
+            expected_version: None,
+        }
     }
 }
 

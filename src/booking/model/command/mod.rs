@@ -45,6 +45,7 @@ use crate::model::spaces::layout::{DeskDraft, FloorDraft, HallDraft, SpaceDetail
 use crate::model::spaces::removal::{Removal, RemovalTarget};
 use crate::model::webhooks::WebhookCommand;
 use crate::values::calendar::{LocalDate, LocalStart};
+use crate::values::change::AddedChange;
 use crate::values::format::{Added, AddedFlag, Since};
 use crate::values::ids::{
     BlockId, BookingId, DeskId, GroupId, HallId, KeyId, MembershipPlanId, SeriesId, SessionId,
@@ -261,8 +262,7 @@ pub enum Command {
         role: Option<Role>,
         /// Suspension closes the sessions. `None` leaves it unchanged.
         disabled: Option<bool>,
-        /// The plan from now on, or none, if it is to change.
-        plan: Added<7, Option<MembershipPlanId>>,
+        plan: AddedChange<7, MembershipPlanId>,
         details: Added<8, AccountDetailsChange>,
         /// Refused if the account's version differs.
         expected_version: Option<u32>,
@@ -484,7 +484,7 @@ pub enum Command {
     /// The caller who made it.
     UndoOwnBooking { since: Since<9>, booking: BookingId },
     /// Changes a room's description, photo or own rules. Operator and admins.
-    ChangeRoom { since: Since<9>, desk: DeskId, change: RoomChange, code: Added<10, Option<Code>> },
+    ChangeRoom { since: Since<9>, desk: DeskId, change: RoomChange, code: AddedChange<10, Code> },
     /// Gives a booking that was released as a no-show its desk back, and checks it in. Any other
     /// booking is only checked in. As [`Self::CreateBooking`].
     CheckInLate {

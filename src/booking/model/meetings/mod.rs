@@ -14,6 +14,7 @@ use crate::model::bookings::info::Guest;
 use crate::model::bookings::placement::{MoveTo, Placement};
 use crate::model::settings::Language;
 use crate::values::calendar::LocalDate;
+use crate::values::change::{AddedChange, Change};
 use crate::values::format::{Added, AddedFlag, Since};
 use crate::values::ids::{BookingId, DeskId, DeviceId, SeriesId, SpaceId, UserId, VisitorId};
 use crate::values::instant::Instant;
@@ -164,12 +165,11 @@ pub enum Decision {
 /// A change of a booking's details. `None` leaves one as it is.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DetailsChange {
-    /// `Some(None)` removes the title.
-    pub title: Option<Option<Title>>,
+    pub title: Change<Title>,
     pub answers: Option<Vec<Answer>>,
     /// The whole list from now on.
     pub attendees: Option<Vec<Person>>,
-    pub description: Added<9, Option<Description>>,
+    pub description: AddedChange<9, Description>,
     /// Set if the attendees are not to be emailed about the new description.
     pub is_silent: AddedFlag<11>,
 }

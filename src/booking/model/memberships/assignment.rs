@@ -3,6 +3,7 @@
 use super::timeline::{Period, PeriodChange, Span, Status};
 use crate::model::spaces::layout::Desk;
 use crate::values::calendar::LocalDate;
+use crate::values::change::Change;
 use crate::values::ids::UserId;
 use crate::values::instant::{Instant, Interval};
 use crate::values::text::Code;
@@ -27,7 +28,7 @@ pub struct DeskChange {
     pub today: LocalDate,
     pub assignment: Option<PeriodChange<UserId>>,
     pub active: Option<bool>,
-    pub code: Option<Option<Code>>,
+    pub code: Change<Code>,
 }
 
 impl Assignment {

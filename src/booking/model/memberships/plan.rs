@@ -5,6 +5,7 @@ use crate::model::refusal::Invalid;
 use crate::model::spaces::desk_kind::DeskKind;
 use crate::model::spaces::layout::Desk;
 use crate::model::statements::codes::{Codes, CodesChange};
+use crate::values::change::Change;
 use crate::values::format::{Added, AddedFlag};
 use crate::values::ids::{MembershipPlanId, SpaceId, ZoneId};
 use crate::values::instant::HOUR_MS;
@@ -82,7 +83,7 @@ pub struct PlanChange {
     pub spaces: Option<BTreeSet<SpaceId>>,
     pub zones: Option<BTreeSet<ZoneId>>,
     pub kinds: Option<BTreeSet<DeskKind>>,
-    pub hours_per_month: Option<Option<u16>>,
+    pub hours_per_month: Change<u16>,
     pub allowances: Added<8, Vec<Allowance>>,
     pub charges_guests: Added<8, bool>,
     pub codes: Added<10, CodesChange>,
@@ -96,7 +97,7 @@ impl PlanChange {
             spaces: self.spaces.unwrap_or(plan.spaces),
             zones: self.zones.unwrap_or(plan.zones),
             kinds: self.kinds.unwrap_or(plan.kinds),
-            hours_per_month: self.hours_per_month.unwrap_or(plan.hours_per_month),
+            hours_per_month: self.hours_per_month.applied_to(plan.hours_per_month),
             allowances: Added(
                 self.allowances
                     .into_inner()

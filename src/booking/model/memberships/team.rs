@@ -9,6 +9,7 @@ use crate::model::accounts::account::User;
 use crate::model::refusal::Invalid;
 use crate::model::statements::codes::{Codes, CodesChange};
 use crate::values::calendar::LocalDate;
+use crate::values::change::AddedChange;
 use crate::values::format::Added;
 use crate::values::ids::{TeamId, TeamInvitationId, UserId, ZoneId};
 use crate::values::instant::{DAY_MS, Instant};
@@ -61,12 +62,12 @@ pub struct TeamChange {
     pub name: Option<Name>,
     pub allowances: Option<Vec<Allowance>>,
     pub zones: Option<BTreeSet<ZoneId>>,
-    pub from: Added<10, Option<LocalDate>>,
-    pub until: Added<10, Option<LocalDate>>,
+    pub from: AddedChange<10, LocalDate>,
+    pub until: AddedChange<10, LocalDate>,
     pub codes: Added<10, CodesChange>,
-    pub customer_ref: Added<10, Option<Code>>,
+    pub customer_ref: AddedChange<10, Code>,
     pub pays_for_members: Added<11, PayingChange>,
-    pub billing_email: Added<11, Option<Email>>,
+    pub billing_email: AddedChange<11, Email>,
 }
 
 impl TeamChange {
@@ -74,8 +75,8 @@ impl TeamChange {
     pub(crate) fn applied_to(self, team: Team) -> Result<Team, Invalid> {
         let old_dates = team.dates.unwrap_or_default();
         let dates = Period {
-            from: self.from.unwrap_or(old_dates.from),
-            until: self.until.unwrap_or(old_dates.until),
+            from: self.from.applied_to(old_dates.from),
+            until: self.until.applied_to(old_dates.until),
         };
         let codes = self.codes.into_inner().unwrap_or_default();
 
@@ -89,10 +90,10 @@ impl TeamChange {
 
         let team = Team {
             pays_for_members: Added((!paying.0.is_empty()).then_some(paying)),
-            billing_email: self.billing_email.into_inner().map_or(team.billing_email, Added),
+            billing_email: Added(self.billing_email.0.applied_to(team.billing_email.into_inner())),
             dates: Added((dates != Period::default()).then_some(dates)),
             codes: Added(codes.applied_to(team.codes.into_inner())),
-            customer_ref: self.customer_ref.into_inner().map_or(team.customer_ref, Added),
+            customer_ref: Added(self.customer_ref.0.applied_to(team.customer_ref.into_inner())),
             name: self.name.unwrap_or(team.name),
             allowances: self.allowances.unwrap_or(team.allowances),
             zones: self.zones.unwrap_or(team.zones),

@@ -15,6 +15,7 @@ use super::team::Team;
 use crate::model::accounts::account::User;
 use crate::model::spaces::desk_kind::DeskKind;
 use crate::values::calendar::LocalDate;
+use crate::values::change::{AddedChange, Change};
 use crate::values::format::Added;
 use crate::values::gate;
 use crate::values::ids::{MembershipPlanId, SpaceId, TeamId, ZoneId};
@@ -67,10 +68,10 @@ impl ProposerCalendar {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct MembershipChange {
     /// A user who changes teams does not manage the new one, unless `manages_team` says so.
-    pub team: Option<Option<TeamId>>,
+    pub team: Change<TeamId>,
     pub manages_team: Option<bool>,
-    pub next_plan: Option<Option<NextPlan>>,
-    pub next_team: Added<9, Option<NextTeam>>,
+    pub next_plan: Change<NextPlan>,
+    pub next_team: AddedChange<9, NextTeam>,
     pub dated: Added<10, DatedChange>,
 }
 

@@ -5,6 +5,7 @@
 
 use crate::model::refusal::Invalid;
 use crate::values::calendar::LocalDate;
+use crate::values::change::Change;
 use crate::values::instant::{DAY_MS, Instant};
 use crate::values::month::Month;
 use serde::{Deserialize, Serialize};
@@ -126,24 +127,24 @@ impl<Id> Span<Id> {
 /// A request to give a plan, a team or an owner some dates.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PeriodChange<Id> {
-    /// `None` changes the dates of the present one, or else of the next or the last one.
-    pub id: Option<Option<Id>>,
+    /// `Keep` changes the dates of the present one, or else of the next or the last one.
+    pub id: Change<Id>,
     /// `None` keeps the first day, and a new period then begins today.
     pub start: Option<DayStart>,
-    /// The first day after the period. `None` keeps a later change, and `Some(None)` removes an
+    /// The first day after the period. `Keep` keeps a later change, and `Clear` removes an
     /// end.
-    pub end: Option<Option<DayStart>>,
+    pub end: Change<DayStart>,
 }
 
 impl<Id> PeriodChange<Id> {
     /// The change to `id` from a day on.
     #[must_use]
-    pub const fn from_day(id: Option<Id>, start: DayStart) -> Self {
-        PeriodChange { id: Some(id), start: Some(start), end: None }
+    pub fn from_day(id: Option<Id>, start: DayStart) -> Self {
+        PeriodChange { id: Change::to(id), start: Some(start), end: Change::Keep }
     }
 
     pub(crate) fn days(&self) -> impl Iterator<Item = DayStart> + use<Id> {
-        self.start.into_iter().chain(self.end.flatten())
+        self.start.into_iter().chain(self.end.value())
     }
 }
 
@@ -335,7 +336,7 @@ impl<Id: Copy + Eq> Timeline<Id> {
         vacated: Vacated,
     ) -> Result<(), Invalid> {
         let old = self.period_to_change(change, today);
-        let status = match (change.id, old) {
+        let status = match (change.id.new_value(), old) {
             (Some(id), _) => Status::from(id),
             (None, Some(old)) => old.status,
             (None, None) => return Err(Invalid::NothingToDate),
@@ -347,7 +348,7 @@ impl<Id: Copy + Eq> Timeline<Id> {
             Some(_) if old_start.is_none() => None,
             _ => Some(change.start.or(old_start).unwrap_or(today)),
         };
-        let end = change.end.unwrap_or_else(|| old?.end);
+        let end = change.end.applied_to(old.and_then(|old| old.end));
         if let Some(end) = end
             && start.or(change.start).is_some_and(|start| end.date <= start.date)
         {
@@ -357,7 +358,7 @@ impl<Id: Copy + Eq> Timeline<Id> {
         if let Some(start) = start {
             self.move_start(old_start, start, vacated);
         }
-        if let Some(Some(end)) = change.end {
+        if let Change::Set(end) = change.end {
             self.fill_period(start, end, status);
             return Ok(());
         }
@@ -369,7 +370,7 @@ impl<Id: Copy + Eq> Timeline<Id> {
             let through = old_start.map_or(past, |old_start| old_start.date);
             self.begin(start, through, status);
         }
-        if change.end.is_some() {
+        if !change.end.is_keep() {
             self.remove_end(start);
         }
         Ok(())
@@ -377,12 +378,12 @@ impl<Id: Copy + Eq> Timeline<Id> {
 
     /// The stored period that a change is about, if it does not begin a new one.
     fn period_to_change(&self, change: &PeriodChange<Id>, today: DayStart) -> Option<Span<Id>> {
-        let Some(id) = change.id else {
+        let Some(id) = change.id.new_value() else {
             let last = || self.spans().filter(|span| span.status.id().is_some()).last();
             return self.present_or_next(today.at).or_else(last);
         };
 
-        let last_day = change.end.flatten().and_then(|end| end.date.previous());
+        let last_day = change.end.value().and_then(|end| end.date.previous());
         let span = match (change.start, last_day) {
             (Some(start), _) => self.spans().find(|span| span.period().contains(start.date))?,
             (None, Some(last)) if last < today.date => {

@@ -16,6 +16,7 @@ use super::{
 use crate::model::memberships::assignment::Assignment;
 use crate::model::memberships::timeline::Timeline;
 use crate::model::refusal::Invalid;
+use crate::values::change::{AddedChange, Change};
 use crate::values::format::Added;
 use crate::values::ids::{DeskId, HallId, SpaceId, UserId, ZoneId};
 use crate::values::text::{Amenity, Code, Label};
@@ -88,10 +89,9 @@ pub type FloorDesk = DeskDraft<u8>;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DeskSpec {
     pub kind: Added<7, DeskKind>,
-    /// `Some(None)` removes the capacity.
-    pub capacity: Added<7, Option<u16>>,
-    /// `Some(None)` restores the usual size of the kind.
-    pub size: Added<7, Option<Size>>,
+    pub capacity: AddedChange<7, u16>,
+    /// `Clear` restores the usual size of the kind.
+    pub size: AddedChange<7, Size>,
     /// Its photo is ignored.
     pub room: Added<9, Box<RoomChange>>,
     /// Its code for invoices.
@@ -130,8 +130,8 @@ impl Desk {
             rotation_degrees: draft.rotation_degrees,
             features: draft.features.into_iter().collect(),
             kind: kind.stored(),
-            capacity: Added(capacity.unwrap_or_else(|| old?.capacity.get())),
-            size: Added(size.unwrap_or_else(|| old?.size.get())),
+            capacity: Added(capacity.applied_to(old.and_then(|old| old.capacity.get()))),
+            size: Added(size.applied_to(old.and_then(|old| old.size.get()))),
             active: draft.active,
             version: old.map_or(0, |old| old.version) + 1,
             archived: Added(None),
@@ -260,13 +260,13 @@ impl DeskSpec {
             room.validate()?;
         }
 
-        let capacity = self.capacity.flatten();
+        let capacity = self.capacity.value();
         if capacity.is_some_and(|people| !(1..=MAX_CAPACITY).contains(&people)) {
             return Err(Invalid::DeskCapacity);
         }
 
         let fits = |side| (MIN_DESK_SIDE..=MAX_PLAN_SIDE).contains(&side);
-        match self.size.flatten() {
+        match self.size.value() {
             Some(size) if !(fits(size.width) && fits(size.height)) => Err(Invalid::DeskSize),
             _ => Ok(()),
         }
@@ -277,9 +277,9 @@ impl DeskSpec {
     pub fn retain_changes(&mut self, old: Option<&Desk>) {
         // No `..`, so that a new field must be compared too.
         let DeskSpec { kind, capacity, size, room, code } = self;
-        drop_if_equal(kind, &old.map(Desk::kind).unwrap_or_default());
-        drop_if_equal(capacity, &old.and_then(|old| old.capacity.get()));
-        drop_if_equal(size, &old.and_then(|old| old.size.get()));
+        kind.take_if(|kind| *kind == old.map(Desk::kind).unwrap_or_default());
+        capacity.0 = capacity.if_different(old.and_then(|old| old.capacity.as_ref()));
+        size.0 = size.if_different(old.and_then(|old| old.size.as_ref()));
         code.take_if(|code| old.is_some_and(|old| old.code.as_ref() == Some(code)));
         room.take_if(|change| room_after(old, Some(change)) == room_after(old, None));
     }
@@ -290,10 +290,6 @@ impl DeskSpec {
 fn room_after(old: Option<&Desk>, change: Option<&RoomChange>) -> Option<Box<Room>> {
     let old = old.and_then(|desk| desk.room.cloned());
     let Some(change) = change else { return old };
-    let new = old.unwrap_or_default().changed(RoomChange { photo: None, ..change.clone() });
+    let new = old.unwrap_or_default().changed(RoomChange { photo: Change::Keep, ..change.clone() });
     (new != Room::default()).then(|| Box::new(new))
-}
-
-fn drop_if_equal<const FORMAT: u32, T: PartialEq>(change: &mut Added<FORMAT, T>, stored: &T) {
-    change.take_if(|new| new == stored);
 }

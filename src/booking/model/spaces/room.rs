@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 use super::rules::{CheckIn, Rules, ZoneRules};
 use crate::model::branding::image::ImageId;
 use crate::model::refusal::Invalid;
+use crate::values::change::Change;
 use crate::values::format::Added;
 use crate::values::text::RoomDescription;
 
@@ -65,13 +66,13 @@ impl RoomLimits {
 /// The largest weight of a room's hours.
 pub const MAX_CHARGE_PERCENT: u16 = 1_000;
 
-/// A change of a [`Room`]. `None` leaves a field unchanged, and `Some(None)` removes it.
+/// A change of a [`Room`].
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RoomChange {
-    pub description: Option<Option<RoomDescription>>,
-    pub photo: Option<Option<ImageId>>,
-    pub approval: Option<Option<bool>>,
-    pub public_requests: Option<Option<bool>>,
+    pub description: Change<RoomDescription>,
+    pub photo: Change<ImageId>,
+    pub approval: Change<bool>,
+    pub public_requests: Change<bool>,
     pub charge_percent: Added<10, u16>,
     /// Replaces all of the room's own limits.
     pub limits: Added<11, RoomLimits>,
@@ -107,10 +108,10 @@ impl Room {
         let limits = change.limits.or(self.limits.get());
         Self {
             limits: Added(limits.filter(|limits| *limits != RoomLimits::default())),
-            description: change.description.unwrap_or_else(|| self.description.clone()),
-            photo: change.photo.unwrap_or(self.photo),
-            approval: change.approval.unwrap_or(self.approval),
-            public_requests: change.public_requests.unwrap_or(self.public_requests),
+            description: change.description.applied_to(self.description.clone()),
+            photo: change.photo.applied_to(self.photo),
+            approval: change.approval.applied_to(self.approval),
+            public_requests: change.public_requests.applied_to(self.public_requests),
             charge_percent: Added(
                 change
                     .charge_percent

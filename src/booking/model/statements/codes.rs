@@ -4,6 +4,7 @@
 //! Closing stores them with the lines.
 
 use crate::model::memberships::allowance::DeskKinds;
+use crate::values::change::Change;
 use crate::values::text::Code;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -20,7 +21,7 @@ pub struct Codes {
 /// A change of [`Codes`]. A code that is not named stays, and `None` in its place removes it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CodesChange {
-    pub own: Option<Option<Code>>,
+    pub own: Change<Code>,
     pub of_allowances: Vec<(DeskKinds, Option<Code>)>,
 }
 
@@ -28,9 +29,7 @@ impl CodesChange {
     /// The codes after the change; `None` if there are none.
     pub(crate) fn applied_to(self, codes: Option<Codes>) -> Option<Codes> {
         let mut codes = codes.unwrap_or_default();
-        if let Some(own) = self.own {
-            codes.own = own;
-        }
+        codes.own = self.own.applied_to(codes.own);
         for (kinds, code) in self.of_allowances {
             match code {
                 Some(code) if kinds.is_known() => codes.of_allowances.insert(kinds, code),

@@ -96,7 +96,7 @@ fn is_new_period<Id: Copy + Eq>(
     named: Option<Option<Id>>,
     stored: Option<(Id, Period)>,
 ) -> Result<bool, Refusal> {
-    let end = change.end.flatten();
+    let end = change.end.value();
     if change.start.zip(end).is_some_and(|(start, end)| end.date <= start.date) {
         return Err(Refusal::Invalid(Invalid::EndBeforeStart));
     }

@@ -5,6 +5,7 @@ use mesto_booking::model::branding::image::{
     ImageFormat, ImageId, ImageInfo, ImageOwner, ImagePart, MAX_IMAGE_BYTES, PART_BYTES, PENDING_MS,
 };
 use mesto_booking::model::spaces::removal::{Removal, RemovalProgress, RemovalTarget};
+use mesto_booking::values::change::Change;
 use mesto_booking::values::format::Since;
 use mesto_booking::values::ids::HallId;
 use mesto_booking::{Actor, Command, Refusal, query};
@@ -109,7 +110,7 @@ fn an_image_has_one_owner_a_limit_and_needs_an_administrator() {
     let (mut world, hall) = world_with_hall();
     let logo = upload(ImageOwner::Logo, 0, 10);
     let member = Actor::Member(world.register("anna"));
-    let change = BrandingChange { logo: Some(Some(logo.id)), ..BrandingChange::default() };
+    let change = BrandingChange { logo: Change::Set(logo.id), ..BrandingChange::default() };
     for command in [
         logo.parts[0].clone(),
         Command::ChangeBranding { since: Since, change },

@@ -5,6 +5,7 @@ use mesto_booking::model::accounts::account::Role;
 use mesto_booking::model::accounts::sso::{
     Assertion, ProviderSettings, ProviderSignIn, SsoCommand,
 };
+use mesto_booking::values::change::Change;
 use mesto_booking::values::format::Added;
 use mesto_booking::values::instant::DAY_MS;
 use mesto_booking::values::secret::TokenHash;
@@ -60,7 +61,7 @@ fn time_reset_caps_token_access_from_a_future_sign_in() {
     let save = SsoCommand::SaveProvider {
         provider: None,
         settings: Box::new(settings),
-        client_secret: None,
+        client_secret: Change::Keep,
     };
     let Outcome::Provider(provider) = world.must(Actor::Operator, save.into()) else {
         panic!("another outcome")
@@ -74,7 +75,7 @@ fn time_reset_caps_token_access_from_a_future_sign_in() {
             email: "anna@a.b".parse().ok(),
             name: None,
             role: None,
-            plan: None,
+            plan: Change::Keep,
             signed_in_as: None,
             team: Default::default(),
             invite: Default::default(),

@@ -3,6 +3,7 @@
 use mesto_booking::model::accounts::access::AccessCommand;
 use mesto_booking::model::bookings::booking::Booking;
 use mesto_booking::model::settings::RetentionChange;
+use mesto_booking::values::change::Change;
 use mesto_booking::values::format::Added;
 use mesto_booking::values::ids::UserId;
 use mesto_booking::values::month::Month;
@@ -26,7 +27,7 @@ pub(crate) fn keep_for(world: &mut World, guest_days: Option<u16>, booking_days:
         retention: Added(Some(RetentionChange {
             invoice_names_days: Default::default(),
             guest_retention_days: guest_days,
-            anonymize_after_days: Some(booking_days),
+            anonymize_after_days: Change::to(booking_days),
         })),
         default_plan: Default::default(),
     };

@@ -6,6 +6,7 @@ use mesto_booking::model::accounts::sso::SsoCommand;
 use mesto_booking::model::acme::{Account, AcmeRecord, Certificate, PrivateKey};
 use mesto_booking::model::data_key::{DataKeyId, KeyPlace, MAX_WRAPPED_BYTES, Wrappable, Wrapped};
 use mesto_booking::model::rotation::{MAX_REWRAPPED, Rewrapped, RotationCommand};
+use mesto_booking::values::change::Change;
 use mesto_booking::values::format::Since;
 use mesto_booking::values::ids::UserId;
 use mesto_booking::values::secret::{KeySecret, TotpSecret};
@@ -171,7 +172,7 @@ fn a_client_secret_is_rewrapped_and_its_loss_turns_passwords_on() {
     let save = Command::from(SsoCommand::SaveProvider {
         provider: None,
         settings: Box::new(crate::golden::sso::settings()),
-        client_secret: Some(Some(PrivateKey::new(vec![77; 20]).into())),
+        client_secret: Change::Set(PrivateKey::new(vec![77; 20]).into()),
     });
     world.must(Actor::Operator, save.clone());
     world.must(Actor::Operator, SsoCommand::AllowPasswords { allowed: false }.into());

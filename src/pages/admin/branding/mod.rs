@@ -5,6 +5,7 @@ pub(super) mod hall_image;
 use maud::{Markup, html};
 use mesto_api::{branding::wire::BrandingDocument, problem::Problem};
 use mesto_booking::model::branding::{Branding, BrandingChange};
+use mesto_booking::values::change::Change;
 use mesto_service::shared::limits::{IMAGE_FILE_BYTES, MAX_IMAGE_MEGAPIXELS};
 
 use super::{
@@ -116,13 +117,14 @@ pub(crate) async fn change(
     let document = BrandingDocument {
         name: form.optional("name"),
         accent_color: accent.filter(|accent| !is_reset && accent != DEFAULT_ACCENT),
-        logo: None,
+        logo: Change::Keep,
     };
 
     // `None` keeps the logo, and `Some(None)` removes it.
     let logo = match upload.file("logo") {
-        Some(file) => Some(Some(file.bytes.clone())),
-        None => form.optional("remove_logo").map(|_| None),
+        Some(file) => Change::Set(file.bytes.clone()),
+        None if form.optional("remove_logo").is_some() => Change::Clear,
+        None => Change::Keep,
     };
 
     let changed = async {

@@ -10,6 +10,7 @@ use mesto_booking::model::spaces::layout::{
     Desk, DeskKind, FloorDesk, FloorDraft, Hall, HallDraft, MAX_FEATURES, MAX_PLAN_SIDE, Point,
     Size, ZoneDraft, ZoneRules,
 };
+use mesto_booking::values::change::{AddedChange, Change};
 use mesto_booking::values::format::Added;
 use mesto_booking::values::text::Amenity;
 use mesto_service::shared::text;
@@ -237,8 +238,8 @@ fn parse_desk(form: &Form, floor: &Floor, old: Option<&Desk>) -> Result<FloorDes
         ..FloorDesk::new(label, at)
     };
     desk.spec.kind = Added(kind);
-    desk.spec.capacity = Added(Some(capacity));
-    desk.spec.size = Added(Some(size));
+    desk.spec.capacity = AddedChange(Change::to(capacity));
+    desk.spec.size = AddedChange(Change::to(size));
     Ok(desk)
 }
 

@@ -141,7 +141,7 @@ pub(in crate::admin) fn parse(
         amount: amount.map(i64::from),
         kinds: (kinds != ALL).then(|| kinds.split_whitespace().map(str::to_owned).collect()),
         overage: Some(form.optional(&format!("{prefix}overage")).is_some()),
-        code: dates::sent(form, &format!("{prefix}code")),
+        code: form.change(&format!("{prefix}code")),
     })
 }
 

@@ -44,12 +44,6 @@ pub(in crate::admin) fn code_field(
     }
 }
 
-/// The value of an optional field for a request: `None` if the form lacks it, and `Some(None)` if
-/// it is empty.
-pub(in crate::admin) fn sent(form: &Form, name: &str) -> Option<Option<String>> {
-    form.all(name).first().map(|_| form.optional(name))
-}
-
 /// Such as "from Mon, 1 Mar", or "Mon, 1 Mar – Wed, 30 Jun"; empty without dates.
 pub(in crate::admin) fn in_words(locale: &Locale, period: Period) -> String {
     let from = period.from.map(|date| locale.short_date(date));

@@ -8,9 +8,10 @@ use mesto_api::{problem::Problem, wire::Fields};
 use mesto_booking::model::accounts::account::User;
 use mesto_booking::model::memberships::timeline::Period;
 use mesto_booking::model::spaces::layout::Desk;
+use mesto_booking::values::change::Change;
 use mesto_booking::values::ids::DeskId;
 use mesto_booking::values::month::Month;
-use mesto_service::use_cases::memberships::assignments::{AssignmentRequest, NewOwner};
+use mesto_service::use_cases::memberships::assignments::AssignmentRequest;
 use mesto_service::use_cases::review::Reviewed;
 use mesto_service::use_cases::spaces::layout::WholeSpace;
 use mesto_service::{Consistency, Failure, Service};
@@ -304,22 +305,23 @@ async fn request_of(
     desk: &Desk,
 ) -> Result<AssignmentRequest, Failure> {
     let mut fields = Fields::new();
-    let until = form.optional("assigned_until").map(Some);
+    let until = Change::set_or_keep(form.optional("assigned_until"));
     let mut request = AssignmentRequest {
-        owner: NewOwner::Nobody,
+        owner: Change::Clear,
         dates: fields.dates("assigned_", form.optional("assigned_from").as_ref(), until.as_ref()),
         active: None,
-        code: fields.code("/code", form.optional("code").map(Some).as_ref()),
+        code: fields
+            .optional_text_change("/code", Change::set_or_keep(form.optional("code").as_ref())),
     };
 
     if let Some(typed) = form.all("assigned_to").first() {
-        request.owner = NewOwner::User(picker::resolve(ctx, "assigned_to", typed).await?);
+        request.owner = Change::Set(picker::resolve(ctx, "assigned_to", typed).await?);
     } else if let Some(owner) = form.optional("ending") {
-        let last_day = form.optional("ending_until").map(Some);
+        let last_day = Change::set_or_keep(form.optional("ending_until"));
         let ending =
             fields.dates("ending_", form.optional("ending_from").as_ref(), last_day.as_ref());
-        if ending.until.is_some() {
-            request.owner = NewOwner::User(owner);
+        if !ending.until.is_keep() {
+            request.owner = Change::Set(owner);
             request.dates = ending;
         } else if desk.owner().is_none_or(|present| present.to_string() != owner) {
             // An assignment that has not begun is withdrawn.

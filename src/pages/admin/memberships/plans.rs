@@ -6,6 +6,7 @@ use axum::{extract::Path, response::Response};
 use maud::{Markup, html};
 use mesto_api::{memberships::wire::plan::MembershipPlanChange, problem::Problem};
 use mesto_booking::model::memberships::plan::{MAX_HOURS_PER_MONTH, MembershipPlan};
+use mesto_booking::values::change::Change;
 use mesto_service::shared::collation::sort_by_name;
 use mesto_service::use_cases::memberships::new_terms::Owner;
 use mesto_service::use_cases::memberships::plans::PlanRequest;
@@ -13,7 +14,7 @@ use mesto_service::use_cases::review::Reviewed;
 use mesto_service::use_cases::statements::prices::Prices;
 use mesto_service::{Consistency, Failure, Service};
 
-use super::{allowances, dates, plan_fields::PlanFields};
+use super::{allowances, plan_fields::PlanFields};
 use crate::{
     PageResult,
     admin::{
@@ -238,16 +239,16 @@ fn request_of(form: &Form) -> Result<PlanRequest, Failure> {
     let allowances = allowances::parse_rows(form, &mut wrong);
     require_valid(wrong)?;
 
-    let list = |name| Some(Some(form.all(name).to_vec()));
+    let list = |name| Change::Set(form.all(name).to_vec());
     let change = MembershipPlanChange {
         name: Some(form.text("name")),
         spaces: list("spaces"),
         zones: list("zones"),
         kinds: list("kinds"),
-        hours_per_month: Some(hours),
+        hours_per_month: Change::to(hours),
         charge_guests: allowances.is_some().then(|| form.optional("charge_guests").is_some()),
-        allowances: allowances.map(Some),
-        code: dates::sent(form, "code"),
+        allowances: Change::set_or_keep(allowances),
+        code: form.change("code"),
     };
     change.parse()
 }

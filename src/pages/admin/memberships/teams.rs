@@ -11,6 +11,7 @@ use mesto_api::{
     wire::Fields,
 };
 use mesto_booking::model::memberships::team::{MAX_TEAM_ZONES, Team};
+use mesto_booking::values::change::{AddedChange, Change};
 use mesto_booking::values::month::Month;
 use mesto_service::shared::collation::sorted_by_name;
 use mesto_service::use_cases::accounts::user_list::UserChange;
@@ -250,13 +251,13 @@ async fn save_with_last_day(
     request: &TeamRequest,
     version: Option<u32>,
 ) -> Result<Indexed<Team>, Failure> {
-    let last_day = request.change.until.flatten();
+    let last_day = request.change.until.value();
     let Some((team, until)) = team.zip(last_day) else {
         return service.save_team(admin, write, team, request, version).await;
     };
 
     let mut request = request.clone();
-    request.change.until.take();
+    request.change.until = AddedChange(Change::Keep);
     let saved = service.save_team(admin, write, Some(team), &request, version).await?;
     if saved.value.dates.and_then(|dates| dates.until) == Some(until) {
         return Ok(saved);
@@ -268,7 +269,7 @@ async fn save_with_last_day(
 
 fn request_of(form: &Form) -> Result<TeamRequest, Failure> {
     let mut wrong = Vec::new();
-    let allowances = allowances::parse_rows(form, &mut wrong).map(Some);
+    let allowances = Change::set_or_keep(allowances::parse_rows(form, &mut wrong));
     require_valid(wrong)?;
 
     let is_edited = |name| form.text(name) != form.text(&first(name));
@@ -277,14 +278,14 @@ fn request_of(form: &Form) -> Result<TeamRequest, Failure> {
     let patch = TeamPatch {
         name: Some(form.text("name")),
         allowances,
-        zones: Some(Some(form.all("zones").to_vec())),
-        from: dates::sent(form, "from"),
-        until: dates::sent(form, "until"),
-        code: dates::sent(form, "code"),
-        customer_ref: dates::sent(form, "customer_ref"),
+        zones: Change::Set(form.all("zones").to_vec()),
+        from: form.change("from"),
+        until: form.change("until"),
+        code: form.change("code"),
+        customer_ref: form.change("customer_ref"),
         pays_for_members: changes_paying.then(|| form.has("pays_for_members")),
         pays_from: if changes_paying { prices::month_in(form, "pays_from") } else { None },
-        billing_email: dates::sent(form, "billing_email"),
+        billing_email: form.change("billing_email"),
     };
     patch.parse()
 }
@@ -349,11 +350,11 @@ async fn add(admin_ctx: &AdminContext, team: &str, form: &Form) -> Result<Respon
     let address = &picker::resolve(ctx, "user", &form.text("user")).await?;
 
     let mut fields = Fields::new();
-    let until = form.optional("team_until").map(Some);
+    let until = Change::set_or_keep(form.optional("team_until"));
     let team_dates = fields.dates("team_", form.optional("team_from").as_ref(), until.as_ref());
     let membership = MembershipRequest {
         team_dates: fields.finish(Some(team_dates))?,
-        team: Some(Some(team.id.to_string())),
+        team: Change::Set(team.id.to_string()),
         ..MembershipRequest::default()
     };
     let wanted = &UserChange { membership, ..UserChange::default() };

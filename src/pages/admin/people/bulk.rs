@@ -12,6 +12,7 @@ use mesto_api::wire::Fields;
 use mesto_booking::model::accounts::account::{AccountDetailsChange, User};
 use mesto_booking::model::memberships::plan::MembershipPlan;
 use mesto_booking::values::calendar::LocalDate;
+use mesto_booking::values::change::Change;
 use mesto_booking::values::month::Month;
 use mesto_service::shared::write::TermsStart;
 use mesto_service::use_cases::accounts::user_list::UserChange;
@@ -174,11 +175,11 @@ async fn set_plan(
 
 fn plan_change(form: &Form) -> Result<UserChange, Failure> {
     let mut fields = Fields::new();
-    let dates = fields.dates("plan_", form.optional("plan_from").as_ref(), None);
+    let dates = fields.dates("plan_", form.optional("plan_from").as_ref(), Change::Keep);
 
     let plan_dates = fields.finish(Some(dates))?;
     let membership = MembershipRequest { plan_dates, ..MembershipRequest::default() };
-    Ok(UserChange { plan: Some(form.optional("plan")), membership, ..UserChange::default() })
+    Ok(UserChange { plan: Change::to(form.optional("plan")), membership, ..UserChange::default() })
 }
 
 /// The day on which the new plan begins.

@@ -12,6 +12,7 @@ use mesto_api::accounts::wire::{
 };
 use mesto_booking::Refusal;
 use mesto_booking::model::accounts::account::{Role, User};
+use mesto_booking::values::change::Change;
 use mesto_service::use_cases::accounts::user_list::UserChange;
 use mesto_service::use_cases::imports::invitations::INVITATION_DAYS;
 use mesto_service::use_cases::memberships::leaving::MembershipEnd;
@@ -29,7 +30,6 @@ use crate::{
     admin::{
         context::AdminContext,
         layout::{Section, page},
-        memberships::dates,
         review::{self, Heading},
     },
     shared::{
@@ -48,8 +48,7 @@ async fn account(admin_ctx: &AdminContext, user: &str) -> Result<User, Failure> 
 /// The change that a form asks for. A field that the form lacks is left out. So is a detail that
 /// has its old value, because a cluster that is not upgraded yet may have no place for it.
 pub(super) fn request(form: &Form, old: &User) -> UserChangeRequest {
-    let sent = |name| dates::sent(form, name);
-    let changed = |name, stored: Option<String>| sent(name).filter(|typed| *typed != stored);
+    let changed = |name, stored: Option<String>| form.change(name).if_different(stored.as_ref());
 
     let role = form.text("role");
     let (kind, space) = role.split_once(':').unwrap_or((&role, ""));
@@ -65,31 +64,31 @@ pub(super) fn request(form: &Form, old: &User) -> UserChangeRequest {
         },
         space: Some(space.to_owned()).filter(|space| !space.is_empty()),
         status: form.optional("status"),
-        plan: sent("plan"),
-        next_plan: sent("next_plan/from").map(|from| {
-            from.map(|from| NextPlanBody { plan: form.optional("next_plan/plan"), from })
+        plan: form.change("plan"),
+        next_plan: form
+            .change("next_plan/from")
+            .map(|from| NextPlanBody { plan: form.optional("next_plan/plan"), from }),
+        next_team: form.change("next_team/from").map(|from| NextTeamBody {
+            team: form.optional("next_team/team"),
+            manages_team: form.text("next_team/manages_team") == "yes",
+            from,
         }),
-        next_team: sent("next_team/from").map(|from| {
-            from.map(|from| NextTeamBody {
-                team: form.optional("next_team/team"),
-                manages_team: form.text("next_team/manages_team") == "yes",
-                from,
-            })
-        }),
-        team: sent("team"),
+        team: form.change("team"),
         plan_from: form.optional("plan_from"),
-        plan_until: form.optional("plan_until").map(Some),
+        plan_until: Change::set_or_keep(form.optional("plan_until")),
         team_from: form.optional("team_from"),
-        team_until: form.optional("team_until").map(Some),
+        team_until: Change::set_or_keep(form.optional("team_until")),
         customer_ref: changed("customer_ref", old.customer_ref.cloned().map(String::from)),
         // The box follows a hidden "no". It means nothing beside "no team".
         manages_team: form
             .all("manages_team")
             .last()
-            .map(|value| value == "yes" && keeps_tick && sent("team") != Some(None)),
+            .map(|value| value == "yes" && keeps_tick && form.change("team") != Change::Clear),
         cancel_bookings: form.optional("cancel_bookings").map(|_| true),
         display_name: changed("display_name", old.display_name.clone().map(String::from)),
-        email: changed("email", old.email.clone().map(String::from)).map(Option::unwrap_or_default),
+        email: changed("email", old.email.clone().map(String::from))
+            .new_value()
+            .map(Option::unwrap_or_default),
         revoke_access: form.optional("revoke_access").map(|_| true),
         phone: changed("phone", old.phone.cloned().map(String::from)),
         note: changed("note", old.note.cloned().map(String::from)),

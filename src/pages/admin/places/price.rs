@@ -92,10 +92,10 @@ async fn review_or_save(
     let (with_code, prices) = price_fields::read(admin_ctx, form, vec![priced]).await?;
 
     let mut fields = Fields::new();
-    let code = fields.code("/code", dates::sent(&with_code, "code").as_ref());
-    let code = fields.finish(Some(code))?.filter(|code| *code != *place.code);
+    let code = fields.optional_text_change("/code", with_code.change("code").as_ref());
+    let code = fields.finish(Some(code))?.if_different(place.code.as_ref());
 
-    let keeps_code = code.is_none();
+    let keeps_code = code.is_keep();
     let request = &AssignmentRequest { code, ..AssignmentRequest::default() };
     let prices = &prices;
     let write = form.write();

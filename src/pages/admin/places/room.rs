@@ -7,6 +7,7 @@ use maud::{Markup, html};
 use mesto_api::wire::Fields;
 use mesto_booking::model::spaces::layout::Desk;
 use mesto_booking::model::spaces::room::{MAX_CHARGE_PERCENT, RoomChange};
+use mesto_booking::values::change::Change;
 use mesto_booking::values::format::Added;
 use mesto_booking::values::gate;
 use mesto_booking::values::ids::DeskId;
@@ -242,22 +243,22 @@ pub(in crate::admin) async fn save(
     let inherited = room.inherited;
 
     let saved = async {
-        // `None` leaves a rule as it is. `Some(None)` removes the room's own rule, which would only
-        // repeat the inherited one.
+        // A room's own rule is removed where it would only repeat the inherited one.
         let rule = |name: &str, is_inherited_on: bool| {
             let is_on = form.has(name);
             let is_edited = is_on != form.has(&format!("was_{name}"));
             let own_rule = (is_on != is_inherited_on).then_some(is_on);
-            is_edited.then_some(own_rule)
+            if is_edited { Change::to(own_rule) } else { Change::Keep }
         };
 
         let mut fields = Fields::new();
         let is_edited = !form.text("description").lines().eq(form.text("was_description").lines());
-        let description = is_edited.then(|| {
-            form.optional("description").and_then(|text| fields.text("/description", &text))
-        });
+        let description =
+            if is_edited { Change::to(form.optional("description")) } else { Change::Keep };
+        let description = fields.text_change("/description", description.as_ref());
         let has_edit = |name: &str| form.text(name) != form.text(&format!("was_{name}"));
-        let code = fields.code("/code", has_edit(CODE).then(|| form.optional(CODE)).as_ref());
+        let code = if has_edit(CODE) { Change::to(form.optional(CODE)) } else { Change::Keep };
+        let code = fields.optional_text_change("/code", code.as_ref());
         let mut wrong = Vec::new();
         let percent =
             number(form, CHARGE_PERCENT, 0..=MAX_CHARGE_PERCENT, &mut wrong).unwrap_or(100);
@@ -267,7 +268,7 @@ pub(in crate::admin) async fn save(
             charge_percent: Added(has_edit(CHARGE_PERCENT).then_some(percent)),
             limits: Added(None),
             description,
-            photo: form.has("remove_photo").then_some(None),
+            photo: if form.has("remove_photo") { Change::Clear } else { Change::Keep },
             approval: rule(APPROVAL, inherited.approval.is_some()),
             public_requests: rule(PUBLIC_REQUESTS, inherited.public_requests.is_some()),
         }))?;

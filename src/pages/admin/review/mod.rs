@@ -13,6 +13,7 @@ use std::sync::Arc;
 
 use axum::response::Response;
 use maud::{Markup, html};
+use mesto_booking::values::change::Change;
 use mesto_booking::values::month::Month;
 use mesto_service::shared::collation::sorted_by_name;
 use mesto_service::use_cases::review::{BookingEffect, Review, Reviewed, Warning};
@@ -77,7 +78,7 @@ async fn set_default_plan(
         return Ok(());
     };
 
-    let change = SettingsChange { default_plan: Some(Some(plan)), ..SettingsChange::default() };
+    let change = SettingsChange { default_plan: Change::Set(plan), ..SettingsChange::default() };
     let write = form.write().step(DEFAULT_PLAN);
     with_retries(|| service.change_settings(&admin_ctx.admin, &write, change.clone())).await?;
     Ok(())

@@ -5,6 +5,7 @@ mod subject;
 
 use maud::{Markup, html};
 use mesto_booking::model::spaces::room::RoomChange;
+use mesto_booking::values::change::Change;
 use mesto_booking::values::format::Added;
 use mesto_booking::values::gate;
 use mesto_booking::values::ids::DeskId;
@@ -138,7 +139,8 @@ async fn save_rule(admin_ctx: &AdminContext, room: ShownRoom, form: &Form) -> Re
 
     for (id, change) in changes {
         let write = form.write().step(id);
-        let call = || ctx.service().change_room(admin, &write, id, (change.clone(), None), None);
+        let call =
+            || ctx.service().change_room(admin, &write, id, (change.clone(), Change::Keep), None);
         with_retries(call).await?;
     }
     Ok(())

@@ -2,6 +2,7 @@
 
 use mesto_booking::model::spaces::room::{RoomChange, RoomLimits};
 use mesto_booking::rules::statements::itemised::shared;
+use mesto_booking::values::change::Change;
 use mesto_booking::values::format::Added;
 use mesto_service::Failure;
 use mesto_service::use_cases::spaces::floors::Floor;
@@ -37,7 +38,7 @@ pub(in crate::admin) async fn give_to_new_rooms(
             let id = room.desk.id;
             let write = form.write().step(id);
             with_retries(|| {
-                ctx.service().change_room(admin, &write, id, (change.clone(), None), None)
+                ctx.service().change_room(admin, &write, id, (change.clone(), Change::Keep), None)
             })
             .await?;
         }

@@ -217,12 +217,12 @@ pub(super) fn patch_of(form: &Form) -> Result<SettingsPatch, Failure> {
         is_in_form.then(|| number(form, name, range, &mut wrong))
     };
     let guest_days = days("guest_retention_days", GUEST_RETENTION_DAYS);
-    let anonymize_after_days = days("anonymize_after_days", ANONYMIZE_AFTER_DAYS);
+    let anonymize_after_days = days("anonymize_after_days", ANONYMIZE_AFTER_DAYS).into();
     let names_days = days("invoice_names_days", INVOICE_NAMES_DAYS);
     let had_names_days = form.optional(&first("invoice_names_days")).is_some();
     require_valid(wrong)?;
 
-    let link = |page: LegalPage| form.has(page.setting()).then(|| form.optional(page.setting()));
+    let link = |page: LegalPage| form.change(page.setting());
 
     Ok(SettingsPatch {
         privacy_url: link(LegalPage::Privacy),
@@ -231,7 +231,7 @@ pub(super) fn patch_of(form: &Form) -> Result<SettingsPatch, Failure> {
         invoice_names_days: names_days.and_then(|days| days.or(had_names_days.then_some(0))),
         guest_retention_days: guest_days.map(|days| days.unwrap_or(DEFAULT_GUEST_RETENTION_DAYS)),
         anonymize_after_days,
-        default_plan: form.all("default_plan").first().map(|_| form.optional("default_plan")),
+        default_plan: form.change("default_plan"),
         refuse_common_passwords: switch("refuse_common_passwords"),
         front_desk_sees_members: switch("front_desk_sees_members"),
         registration,

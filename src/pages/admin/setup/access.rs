@@ -8,6 +8,7 @@ use mesto_api::{accounts::wire::settings::SettingsBody, problem::Problem};
 use mesto_booking::model::memberships::allowance::{Allowance, DeskKinds, Unit};
 use mesto_booking::model::memberships::plan::PlanChange;
 use mesto_booking::model::settings::Registration;
+use mesto_booking::values::change::Change;
 use mesto_booking::values::format::Added;
 use mesto_service::shared::text;
 use mesto_service::use_cases::memberships::plans::PlanRequest;
@@ -115,7 +116,7 @@ pub(crate) async fn save(admin_ctx: AdminContext, form: Form) -> PageResult {
             matches!(change.registration, Some(Registration::Domains(_))).then_some(true);
         change.front_desk_sees_members = Some(form.optional("front_desk_sees_members").is_some());
         if form.text("default_plan") == PASSES_ONLY {
-            change.default_plan = Some(Some(plan_without_allowance(&admin_ctx).await?));
+            change.default_plan = Change::Set(plan_without_allowance(&admin_ctx).await?);
         }
 
         language::adopt(&admin_ctx).await?;

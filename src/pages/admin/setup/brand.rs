@@ -3,6 +3,7 @@
 use maud::html;
 use mesto_api::problem::Problem;
 use mesto_booking::model::branding::BrandingChange;
+use mesto_booking::values::change::Change;
 use mesto_service::Failure;
 use mesto_service::shared::limits::IMAGE_FILE_BYTES;
 use mesto_service::shared::text;
@@ -83,8 +84,8 @@ pub(crate) async fn save(admin_ctx: AdminContext, upload: Upload<IMAGE_FILE_BYTE
             .transpose()
             .map_err(|error| Failure::Fields(vec![error.at("/name")]))?;
         let change = BrandingChange {
-            name: Some(name),
-            logo: upload.file("logo").map(|file| Some(file.bytes.clone())),
+            name: Change::to(name),
+            logo: Change::set_or_keep(upload.file("logo").map(|file| file.bytes.clone())),
             ..BrandingChange::default()
         };
 

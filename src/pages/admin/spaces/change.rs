@@ -114,7 +114,7 @@ fn change_of(locale: &Locale, form: &Form, stored: &SpaceDetails) -> Result<Spac
         rules,
         open: has_field(form, "open").then(|| form.optional("open").is_some()),
         visibility,
-        address: form.has("address").then(|| form.optional("address")),
+        address: form.change("address"),
     })
 }
 

@@ -9,6 +9,7 @@ use mesto_api::{
 };
 use mesto_booking::model::spaces::layout::{MAX_SLOT_MINUTES, MIN_SLOT_MINUTES};
 use mesto_booking::values::calendar::DAY_MINUTES;
+use mesto_booking::values::change::Change;
 use mesto_booking::values::gate;
 use mesto_booking::values::instant::MINUTE_MS;
 use mesto_booking::values::text::Slug;
@@ -192,7 +193,7 @@ pub(in crate::admin) async fn create(
         closures: None,
         rules: Some(RulesBody { book_running_slot: Some(is_upgraded), ..RulesBody::default() }),
         open: None,
-        address: None,
+        address: Change::Keep,
         visibility: is_upgraded.then_some(VisibilityBody::Members),
         halls: Vec::new(),
     };

@@ -13,6 +13,7 @@ use mesto_booking::model::accounts::sso::{
     DEFAULT_SESSION_HOURS, MAX_CLIENT_SECRET_BYTES, MAX_ISSUER_BYTES, Provider, ProviderSettings,
     SESSION_HOURS,
 };
+use mesto_booking::values::change::Change;
 use mesto_service::shared::text::Expected;
 use mesto_service::use_cases::accounts::sso::callback_path;
 use mesto_service::use_cases::accounts::sso::providers::{DEFAULT_SCOPES, ProviderRequest};
@@ -353,15 +354,15 @@ pub(super) fn parse(form: &Form) -> Result<ProviderRequest, Failure> {
         name: Some(form.text("name")),
         issuer: Some(form.text("issuer")),
         client_id: Some(form.text("client_id")),
-        client_secret: form.optional("client_secret").map(Some),
+        client_secret: Change::set_or_keep(form.optional("client_secret")),
         scopes: Some(words(form, "scopes")),
         create_accounts: Some(form.optional("create_accounts").is_some()),
         domains: Some(words(form, "domains")),
         trust_unverified_emails: Some(form.optional("trust_unverified_emails").is_some()),
-        role_claim: Some(form.optional("role_claim")),
+        role_claim: Change::to(form.optional("role_claim")),
         roles: Some(roles.collect()),
-        plan_claim: Some(form.optional("plan_claim")),
-        team_claim: form.all("team_claim").first().map(|_| form.optional("team_claim")),
+        plan_claim: Change::to(form.optional("plan_claim")),
+        team_claim: form.change("team_claim"),
         plans: Some(plans.collect()),
         session_hours,
         tokens_lapse: Some(form.optional("tokens_lapse").is_some()),

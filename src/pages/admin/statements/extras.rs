@@ -9,6 +9,7 @@ use mesto_api::statements::wire::extra::{NewSale, SalePatch, buyer_of};
 use mesto_booking::model::memberships::timeline::Period;
 use mesto_booking::model::statements::extras::{Extra, ExtraDates};
 use mesto_booking::model::statements::line::Payer;
+use mesto_booking::values::change::Change;
 use mesto_booking::values::ids::{BookingId, ExtraId};
 use mesto_booking::values::month::Month;
 use mesto_service::shared::collation::sort_by_name;
@@ -331,7 +332,7 @@ pub(crate) async fn end(staff_ctx: StaffContext, form: Form) -> PageResult {
     let extra = extra_in(&form)?;
 
     let ended = async {
-        let until = SalePatch { until: Some(form.optional("until")) }.parse()?;
+        let until = SalePatch { until: Change::to(form.optional("until")) }.parse()?;
         with_retries(|| ctx.service().end_extra(staff, form.write(), extra, until)).await?;
         Ok(done(ctx, "saved"))
     };

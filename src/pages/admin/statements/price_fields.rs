@@ -5,6 +5,7 @@
 
 use maud::{Markup, html};
 use mesto_booking::model::statements::prices::PricePeriod;
+use mesto_booking::values::change::Change;
 use mesto_booking::values::gate;
 use mesto_booking::values::text::Code;
 use mesto_service::shared::{money, text};
@@ -196,10 +197,11 @@ fn edit_of(
         code,
         amount,
         from: waits.then_some(month),
-        per: period.map(|(period, ..)| *period),
-        description: description.map(|text| text::clean(text).parse().ok()),
-        account: None,
-        tax: None,
+        per: period.map_or(Change::Keep, |(period, ..)| Change::to(*period)),
+        description: Change::set_or_keep(description)
+            .and_then(|text| text::clean(text).parse().ok()),
+        account: Change::Keep,
+        tax: Change::Keep,
     }))
 }
 

@@ -7,6 +7,7 @@ use maud::{Markup, html};
 use mesto_api::problem::{Code as ProblemCode, Problem};
 use mesto_api::statements::wire::price::{InvoicingPatch, NewPrice};
 use mesto_booking::model::statements::prices::{MAX_DUE_DAYS, Price};
+use mesto_booking::values::change::Change;
 use mesto_booking::values::month::Month;
 use mesto_booking::values::text::Code;
 use mesto_service::use_cases::review::Reviewed;
@@ -267,7 +268,7 @@ fn is_of_another_thing(prices: &Prices, request: &PriceRequest) -> bool {
 
     let is_before_its_first =
         request.from.is_some_and(|from| prices.list.price(&old.code, from).is_none());
-    let is_renamed = request.description.as_ref().is_some_and(|text| *text != old.description);
+    let is_renamed = request.description.alters(old.description.as_ref());
     is_renamed && !is_before_its_first
 }
 
@@ -286,11 +287,14 @@ pub(crate) async fn set(admin_ctx: AdminContext, form: Form) -> PageResult {
         };
 
         // The form of a new price has not shown the texts that its code may have.
-        let text = |name| Some(form.optional(name)).filter(|it| it.is_some() || form.has(LISTED));
+        let text = |name| match form.optional(name) {
+            None if !form.has(LISTED) => Change::Keep,
+            text => Change::to(text),
+        };
         let price = NewPrice {
             amount: form.text("amount"),
             from: month_in(&form, "from"),
-            per: None,
+            per: Change::Keep,
             description: text("description"),
             account: text("account"),
             tax: text("tax"),

@@ -3,6 +3,7 @@
 use mesto_api::bookings::series::wire::SeriesChangeRequest;
 use mesto_api::meetings::wire::attendee::parse_attendees;
 use mesto_booking::model::bookings::series::recurrence::{Frequency, MonthDay};
+use mesto_booking::values::change::Change;
 use mesto_booking::values::format::Since;
 use mesto_booking::values::ids::SeriesId;
 use mesto_service::Failure;
@@ -31,8 +32,10 @@ pub(crate) async fn change(ctx: PageContext, id: PathId<SeriesId>, form: Form) -
         !form.text(name).trim().lines().eq(form.text(&format!("was_{name}")).trim().lines())
     };
     let edited = |name: &str| if is_edited(name) { form.optional(name) } else { None };
+    let change =
+        |name: &str| if is_edited(name) { Change::to(form.optional(name)) } else { Change::Keep };
     let weekdays = form.all("weekday").to_vec();
-    let until = is_edited("until").then(|| form.optional("until"));
+    let until = change("until");
     let request = SeriesChangeRequest {
         from: form.optional("from"),
         desk: edited("desk"),
@@ -40,16 +43,16 @@ pub(crate) async fn change(ctx: PageContext, id: PathId<SeriesId>, form: Form) -
         // A time input cannot say 24:00.
         end_time: edited("end_time").map(|it| it.replace("00:00", "24:00")),
         // As in the sheet, a new end may be beyond the booking window.
-        rolling: (form.has("rolling") || until.is_some() && form.has("was_until")).then_some(true),
+        rolling: (form.has("rolling") || !until.is_keep() && form.has("was_until")).then_some(true),
         until,
         allow_overage: form.optional(ALLOW_OVERAGE).map(|answer| answer == "yes"),
         skip_conflicts: form.has(SKIP_CONFLICTS),
         include: form.all("include").to_vec(),
         weekdays: Some(weekdays)
             .filter(|it| !it.is_empty() && it.join(" ") != form.text("was_weekdays")),
-        description: is_edited("description").then(|| form.optional("description")),
+        description: change("description"),
         attendees: (is_edited("attendees") || form.optional("colleague").is_some()).then(Vec::new),
-        title: is_edited("title").then(|| form.optional("title")),
+        title: change("title"),
         answers: crate::meetings::questions::changed(&form),
         ..SeriesChangeRequest::default()
     };

@@ -7,6 +7,7 @@ use maud::{Markup, html};
 use mesto_api::bookings::wire::info::{parse_description, parse_title};
 use mesto_api::problem::Problem;
 use mesto_booking::model::bookings::booking::Booking;
+use mesto_booking::values::change::Change;
 use mesto_booking::values::gate;
 use mesto_booking::values::ids::DeskId;
 use mesto_service::shared::shown_booking::ShownBooking;
@@ -63,12 +64,12 @@ impl Sheet<'_> {
 
         if form.has("title") {
             let title = parse_title(form.optional("title").as_deref())?;
-            edit.title = (title != old.title).then_some(title);
+            edit.title = Change::to(title).if_different(old.title.as_ref());
         }
         if form.has("description") {
             let description = parse_description(form.optional("description").as_deref())?;
-            edit.description = (description != old.description).then_some(description);
-            edit.is_silent = edit.description.is_some() && form.optional(SILENT).is_some();
+            edit.description = Change::to(description).if_different(old.description.as_ref());
+            edit.is_silent = !edit.description.is_keep() && form.optional(SILENT).is_some();
         }
 
         if PeopleList::is_in(form) {
@@ -109,7 +110,7 @@ impl Sheet<'_> {
         let only_title = DetailsEdit { title: edit.title.clone(), ..DetailsEdit::default() };
         let what = match wanted {
             Some(_) => "moved",
-            None if edit.title.is_some() && edit == only_title => "titled",
+            None if !edit.title.is_keep() && edit == only_title => "titled",
             None => "details",
         };
         if wanted.is_none() && edit == DetailsEdit::default() {

@@ -13,6 +13,7 @@ use mesto_booking::model::bookings::booking::Booking;
 use mesto_booking::model::bookings::series::recurrence::Frequency;
 use mesto_booking::model::meetings::attendee::Person;
 use mesto_booking::values::calendar::{DAY_MINUTES, LocalDate};
+use mesto_booking::values::change::Change;
 use mesto_booking::values::format::Added;
 use mesto_booking::values::gate;
 use mesto_booking::values::ids::{BookingId, DeskId, SeriesId};
@@ -254,10 +255,11 @@ impl Sheet<'_> {
         let request = SeriesChangeRequest {
             weekdays: self.new_weekdays(series, start.date, new_date)?,
             rolling: (until.is_some() && self.can_roll()).then_some(true),
-            until: until.map(|until| (!until.is_empty()).then_some(until)),
+            until: Change::set_or_keep(until)
+                .and_then(|until| (!until.is_empty()).then_some(until)),
             ..SeriesChangeRequest::default()
         };
-        let has_new_dates = request.weekdays.is_some() || request.until.is_some();
+        let has_new_dates = request.weekdays.is_some() || !request.until.is_keep();
         let mut edit = if has_new_dates { request.parse()? } else { SeriesEdit::default() };
         if new_start.date != start.date {
             edit.edited_from = Some((booking.id, new_start.date));
@@ -347,9 +349,9 @@ impl Sheet<'_> {
         let unchanged = SeriesEdit { from: edit.from, ..SeriesEdit::default() };
         if edit == unchanged {
             let DateInSeries { text, .. } = series;
-            edit.title = (details.title != text.title).then(|| details.title.clone());
+            edit.title = Change::to(details.title.clone()).if_different(text.title.as_ref());
             edit.description =
-                (details.description != text.description).then(|| details.description.clone());
+                Change::to(details.description.clone()).if_different(text.description.as_ref());
         }
         let skips_conflicts = self.form.optional(SKIP_CONFLICTS).is_some();
         let shown_date = Some(details.booking.id);

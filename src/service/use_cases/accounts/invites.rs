@@ -5,6 +5,7 @@ use mesto_booking::model::accounts::account::Role;
 use mesto_booking::model::accounts::invite::{Invite, InvitedPlan};
 use mesto_booking::query::{self, Page};
 use mesto_booking::values::calendar::LocalDate;
+use mesto_booking::values::change::Change;
 use mesto_booking::values::format::Added;
 use mesto_booking::values::gate;
 use mesto_booking::values::ids::InviteId;
@@ -112,8 +113,10 @@ impl Service {
             }
             (role, _) => role,
         };
-        let dates =
-            RequestedDates { from: wanted.plan.and_then(|plan| plan.first_day), until: None };
+        let dates = RequestedDates {
+            from: wanted.plan.and_then(|plan| plan.first_day),
+            until: Change::Keep,
+        };
 
         let is_emailed = recipient.is_some() && self.is_enabled(gate::HAS_EMAILED_INVITES);
         let request = write.secret_request(self, admin.actor());

@@ -21,6 +21,7 @@
 
 use mesto_booking::Command;
 use mesto_booking::model::accounts::account::{AccountDetailsChange, ProfileChange, Role};
+use mesto_booking::values::change::{AddedChange, Change};
 use mesto_booking::values::format::{Added, Since};
 use mesto_booking::values::ids::{MembershipPlanId, UserId};
 use mesto_booking::values::text::Email;
@@ -31,8 +32,7 @@ pub(super) struct UserChangeDraft {
     pub(super) user: UserId,
     pub(super) role: Option<Role>,
     pub(super) disabled: Option<bool>,
-    /// `Some(None)` takes the plan away.
-    pub(super) plan: Option<Option<MembershipPlanId>>,
+    pub(super) plan: Change<MembershipPlanId>,
     pub(super) details: AccountDetailsChange,
     /// Refused if the account's version differs.
     pub(super) expected_version: Option<u32>,
@@ -52,11 +52,11 @@ pub(super) fn change_profile(
 ) -> Command {
     // The pattern names every field, so that the older command cannot silently drop a new one.
     match change {
-        ProfileChange {
-            display_name: Some(display_name),
-            show_on_plan: None,
-            bookable_by_others: None,
-        } => Command::UpdateUser { user, display_name, expected_version },
+        ProfileChange { display_name, show_on_plan: None, bookable_by_others: None }
+            if !display_name.is_keep() =>
+        {
+            Command::UpdateUser { user, display_name: display_name.value(), expected_version }
+        }
         change => Command::ChangeProfile { since: Since, user, change, expected_version },
     }
 }
@@ -70,7 +70,7 @@ pub(super) fn change_user(draft: UserChangeDraft) -> Command {
         user,
         role,
         disabled,
-        plan: Added(plan),
+        plan: AddedChange(plan),
         details: Added(has_details.then_some(details)),
         expected_version,
     }

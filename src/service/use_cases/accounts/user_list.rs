@@ -4,6 +4,7 @@ use mesto_booking::model::accounts::account::{AccountDetailsChange, User};
 use mesto_booking::model::accounts::identity::AccountEvent;
 use mesto_booking::model::ledger::EventKind;
 use mesto_booking::query::{self, is_stranger};
+use mesto_booking::values::change::Change;
 use mesto_booking::values::ids::UserId;
 use mesto_booking::values::text::Email;
 use mesto_booking::{Command, Fingerprint};
@@ -26,7 +27,7 @@ pub struct UserChange {
     /// Suspended or not.
     pub disabled: Option<bool>,
     /// The membership plan from now on, by id or name, or none.
-    pub plan: Option<Option<String>>,
+    pub plan: Change<String>,
     pub details: AccountDetailsChange,
     pub membership: MembershipRequest,
     /// Only if the account still has this version.
@@ -93,7 +94,7 @@ impl Service {
         let found = self
             .read_as_admin(admin, |view| {
                 let user = user_named(view, name).ok_or(Failure::NotFound("user"))?;
-                if matches!(plan, Some(Some(_))) || grants_membership(&membership) {
+                if plan.is_set() || grants_membership(&membership) {
                     check_recipient(view, name, &user)?;
                 }
                 let resolved = membership.resolve(view, user.id, plan.as_ref())?;
@@ -107,12 +108,10 @@ impl Service {
         };
         let plan = match &plan {
             // A plan with dates is part of the details.
-            _ if !membership.plan_dates.is_empty() => Ok(None),
-            Some(Some(name)) => {
-                self.plan_for_user(admin, "/plan", name).await.map(|id| Some(Some(id)))
-            }
-            Some(None) => Ok(Some(None)),
-            None => Ok(None),
+            _ if !membership.plan_dates.is_empty() => Ok(Change::Keep),
+            Change::Set(name) => self.plan_for_user(admin, "/plan", name).await.map(Change::Set),
+            Change::Clear => Ok(Change::Clear),
+            Change::Keep => Ok(Change::Keep),
         };
 
         let old = found.as_ref().ok().map(|Indexed { value: (user, _), .. }| user.clone());
@@ -241,9 +240,9 @@ fn parse_account_name(name: &str) -> Option<AccountName> {
 
 /// Whether a request gives a team, a future plan or team, or the right to manage a team.
 fn grants_membership(request: &MembershipRequest) -> bool {
-    matches!(request.team, Some(Some(_)))
-        || matches!(request.next_plan, Some(Some((Some(_), _))))
-        || matches!(request.next_team, Some(Some((Some(_), ..))))
+    matches!(request.team, Change::Set(_))
+        || matches!(request.next_plan, Change::Set((Some(_), _)))
+        || matches!(request.next_team, Change::Set((Some(_), ..)))
         || request.manages_team == Some(true)
 }
 

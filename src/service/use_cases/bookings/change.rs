@@ -5,6 +5,7 @@ use mesto_booking::model::bookings::placement::MoveTo;
 use mesto_booking::model::meetings::DetailsChange;
 use mesto_booking::model::meetings::attendee::Person;
 use mesto_booking::model::meetings::question::Answer;
+use mesto_booking::values::change::{AddedChange, Change};
 use mesto_booking::values::format::Added;
 use mesto_booking::values::ids::{BookingId, DeskId, SpaceId};
 use mesto_booking::values::text::{Description, Title};
@@ -60,14 +61,12 @@ impl Move {
 /// A change of a booking's details; `None` leaves one as it is.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct DetailsEdit {
-    /// `Some(None)` removes the title.
-    pub title: Option<Option<Title>>,
+    pub title: Change<Title>,
     /// Replaces all answers.
     pub answers: Option<GivenAnswers>,
     /// Replaces all attendees.
     pub attendees: Option<Vec<Person>>,
-    /// `Some(None)` removes the description.
-    pub description: Option<Option<Description>>,
+    pub description: Change<Description>,
     /// Whether the attendees get no email about the new description.
     pub is_silent: bool,
 }
@@ -205,7 +204,7 @@ impl ChangeRequest<'_> {
                 title: self.edit.title.clone(),
                 answers,
                 attendees: self.edit.attendees.clone(),
-                description: Added(self.edit.description.clone()),
+                description: AddedChange(self.edit.description.clone()),
                 is_silent: Added(self.edit.is_silent.then_some(())),
             },
         };

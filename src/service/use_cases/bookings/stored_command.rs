@@ -27,6 +27,7 @@ use mesto_booking::model::bookings::info::NewInfo;
 use mesto_booking::model::bookings::placement::MoveTo;
 use mesto_booking::model::meetings::{DetailsChange, MeetingCommand};
 use mesto_booking::model::statements::StatementCommand;
+use mesto_booking::values::change::{AddedChange, Change};
 use mesto_booking::values::format::{Added, Since};
 use mesto_booking::values::ids::{BookingId, DeskId, UserId};
 use mesto_booking::values::text::Notice;
@@ -88,10 +89,10 @@ pub(super) fn change(draft: ChangeDraft) -> Command {
     match (details, to) {
         (
             DetailsChange {
-                title: None,
+                title: Change::Keep,
                 answers: None,
                 attendees: None,
-                description: Added(None),
+                description: AddedChange(Change::Keep),
                 is_silent: Added(None),
             },
             Some(MoveTo { desk, placement, placed_from }),
@@ -104,14 +105,16 @@ pub(super) fn change(draft: ChangeDraft) -> Command {
         },
         (
             DetailsChange {
-                title: Some(title),
+                title,
                 answers: None,
                 attendees: None,
-                description: Added(None),
+                description: AddedChange(Change::Keep),
                 is_silent: Added(None),
             },
             to,
-        ) => Command::SetTitle { since: Since, booking, title, expected_version, to },
+        ) if !title.is_keep() => {
+            Command::SetTitle { since: Since, booking, title: title.value(), expected_version, to }
+        }
         (change, to) => {
             MeetingCommand::ChangeDetails { booking, change, expected_version, to }.into()
         }

@@ -55,7 +55,7 @@ impl Service {
         write: &Write,
         change: BrandingChange<Bytes>,
     ) -> Result<Indexed<Branding>, Failure> {
-        let logo = match change.logo.clone().flatten() {
+        let logo = match change.logo.clone().value() {
             Some(file) => Some(self.convert_image(ImageOwner::Logo, file).await?),
             None => None,
         };
@@ -65,8 +65,7 @@ impl Service {
             change: BrandingChange {
                 name: change.name,
                 accent: change.accent,
-                // `None` keeps the logo, and `Some(None)` removes it.
-                logo: change.logo.map(|_| logo.as_ref().map(|image| image.info.id)),
+                logo: change.logo.and_then(|_| logo.as_ref().map(|image| image.info.id)),
                 expected_version: change.expected_version,
             },
         };

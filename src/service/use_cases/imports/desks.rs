@@ -8,6 +8,7 @@ use mesto_booking::model::spaces::layout::{
     Space, ZoneDraft, ZoneRules, digest_of_names,
 };
 use mesto_booking::model::spaces::room::RoomChange;
+use mesto_booking::values::change::{AddedChange, Change};
 use mesto_booking::values::format::Added;
 use mesto_booking::values::gate;
 use mesto_booking::values::ids::{HallId, SpaceId, ZoneId};
@@ -447,7 +448,7 @@ impl PlannedHall {
 fn fill(draft: &mut FloorDesk, row: &DeskRow, stored: Option<&Desk>) -> Result<(), RowError> {
     let spec = &mut draft.spec;
     spec.kind = Added(row.kind);
-    spec.capacity = Added(row.capacity.map(Some));
+    spec.capacity = AddedChange(Change::set_or_keep(row.capacity));
     spec.validate()
         .map_err(|why| RowError::new(Field::Capacity, "out_of_range", why.to_string()))?;
 
@@ -523,7 +524,7 @@ impl PlannedDesk {
             preview::text(Field::Label, Some(&draft.label)),
             preview::text(Field::Zone, zone.map(|zone| &zone.name)),
             preview::text(Field::Kind, Some(self.kind().name())),
-            preview::text(Field::Capacity, draft.spec.capacity.unwrap_or(stored)),
+            preview::text(Field::Capacity, draft.spec.capacity.applied_to(stored)),
             preview::text(Field::Features, Some(features).filter(|features| !features.is_empty())),
             preview::text(Field::X, Some(draft.at.x)),
             preview::text(Field::Y, Some(draft.at.y)),

@@ -10,6 +10,7 @@ use mesto_booking::model::refusal::Invalid;
 use mesto_booking::model::statements::closed::ClosedMonths;
 use mesto_booking::rules::memberships::implied_dates;
 use mesto_booking::values::calendar::LocalDate;
+use mesto_booking::values::change::Change;
 use mesto_booking::values::format::Added;
 use mesto_booking::values::gate;
 use mesto_booking::values::ids::UserId;
@@ -237,7 +238,7 @@ impl RowDates {
 
         let start = period.from.map(|from| self.day(from_field, from)).transpose()?;
         let end = period.until.map(|last| self.day_after(until_field, last)).transpose()?;
-        Ok(Some(PeriodChange { id: None, start, end: end.map(Some) }))
+        Ok(Some(PeriodChange { id: Change::Keep, start, end: Change::set_or_keep(end) }))
     }
 
     fn day(&self, field: Field, date: LocalDate) -> Result<DayStart, RowError> {
@@ -272,9 +273,9 @@ fn invalid_date(field: Field, why: Invalid) -> RowError {
 pub(super) fn refused_column(dates: &ImportedDates, refusal: &Refusal) -> Option<Field> {
     let columns = [
         (Field::PlanFrom, dates.plan.and_then(|change| change.start)),
-        (Field::PlanUntil, dates.plan.and_then(|change| change.end.flatten())),
+        (Field::PlanUntil, dates.plan.and_then(|change| change.end.value())),
         (Field::TeamFrom, dates.team.and_then(|change| change.start)),
-        (Field::TeamUntil, dates.team.and_then(|change| change.end.flatten())),
+        (Field::TeamUntil, dates.team.and_then(|change| change.end.value())),
         (Field::MembershipUntil, dates.end),
     ];
     let further =

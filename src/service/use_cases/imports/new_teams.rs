@@ -9,7 +9,8 @@ use mesto_booking::model::memberships::MembershipCommand;
 use mesto_booking::model::memberships::team::{Team, TeamChange};
 use mesto_booking::model::memberships::timeline::Status;
 use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::format::{Added, Since};
+use mesto_booking::values::change::{AddedChange, Change};
+use mesto_booking::values::format::Since;
 use mesto_booking::values::ids::TeamId;
 use mesto_booking::{Command, query};
 
@@ -49,7 +50,7 @@ fn set_first_day(view: &ReadView<'_>, team: &Team) -> Option<Command> {
         return None;
     }
 
-    let change = TeamChange { from: Added(Some(Some(first_day))), ..TeamChange::default() };
+    let change = TeamChange { from: AddedChange(Change::Set(first_day)), ..TeamChange::default() };
     Some(command(MembershipCommand::SaveTeam {
         since: Since,
         team: Some(team.id),

@@ -5,6 +5,7 @@ use mesto_booking::model::memberships::MembershipCommand;
 use mesto_booking::model::memberships::assignment::DeskChange;
 use mesto_booking::model::spaces::layout::{Desk, Space};
 use mesto_booking::values::calendar::LocalDate;
+use mesto_booking::values::change::Change;
 use mesto_booking::values::format::Since;
 use mesto_booking::values::ids::{DeskId, UserId};
 use mesto_booking::values::text::Code;
@@ -49,34 +50,14 @@ pub struct AssignedDesk {
     pub releases: Vec<Interval>,
 }
 
-/// The owner of a desk after a change.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub enum NewOwner<Id> {
-    #[default]
-    Keep,
-    Nobody,
-    User(Id),
-}
-
-impl<Id> NewOwner<Id> {
-    /// The form that commands store.
-    fn into_stored(self) -> Option<Option<Id>> {
-        match self {
-            Self::Keep => None,
-            Self::Nobody => Some(None),
-            Self::User(id) => Some(Some(id)),
-        }
-    }
-}
-
 /// An administrator's change of a desk. A `None` leaves its part unchanged.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct AssignmentRequest {
     /// A user is named by id or email address.
-    pub owner: NewOwner<String>,
+    pub owner: Change<String>,
     pub dates: RequestedDates,
     pub active: Option<bool>,
-    pub code: Option<Option<Code>>,
+    pub code: Change<Code>,
 }
 
 const DATES: DateFields = ("/assigned_from", "/assigned_until");
@@ -87,29 +68,26 @@ impl AssignmentRequest {
         &self,
         view: &ReadView<'_>,
         desk: DeskId,
-        mut owner: NewOwner<UserId>,
+        mut owner: Change<UserId>,
     ) -> Result<MembershipCommand, Failure> {
         let stored = query::desk(view.store, desk).ok_or(Failure::NotFound("desk"))?;
-        let code = self.code.clone().filter(|code| *code != *stored.code);
-        if let Some(owner) = owner.into_stored()
+        let code = self.code.clone().if_different(stored.code.as_ref());
+        if let Some(owner) = owner.new_value()
             && self.dates.is_empty()
-            && code.is_none()
+            && code.is_keep()
         {
             return Ok(MembershipCommand::AssignDesk { desk, owner, active: self.active });
         }
 
         // Nobody, with only a last day, means that the present assignment ends then.
-        if owner == NewOwner::Nobody
-            && self.dates.from.is_none()
-            && self.dates.until.flatten().is_some()
-        {
-            owner = NewOwner::Keep;
+        if owner == Change::Clear && self.dates.from.is_none() && self.dates.until.is_set() {
+            owner = Change::Keep;
         }
 
         let space = query::space(view.store, stored.space).ok_or(Failure::NotFound("space"))?;
         let zone = &space.details.time_zone;
-        let assignment = if owner != NewOwner::Keep || !self.dates.is_empty() {
-            Some(self.dates.resolve(owner.into_stored(), zone, DATES)?)
+        let assignment = if owner != Change::Keep || !self.dates.is_empty() {
+            Some(self.dates.resolve(owner, zone, DATES)?)
         } else {
             None
         };
@@ -150,9 +128,9 @@ impl Service {
                 Ok::<_, Failure>(user.id)
             };
             let owner = match &request.owner {
-                NewOwner::Keep => NewOwner::Keep,
-                NewOwner::Nobody => NewOwner::Nobody,
-                NewOwner::User(name) => NewOwner::User(find(name.as_str())?),
+                Change::Keep => Change::Keep,
+                Change::Clear => Change::Clear,
+                Change::Set(name) => Change::Set(find(name.as_str())?),
             };
             request.command(view, desk, owner)
         });

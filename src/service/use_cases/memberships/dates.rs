@@ -4,6 +4,7 @@ use mesto_booking::Refusal;
 use mesto_booking::model::memberships::timeline::{DayStart, PeriodChange};
 use mesto_booking::model::refusal::Invalid;
 use mesto_booking::values::calendar::LocalDate;
+use mesto_booking::values::change::Change;
 use mesto_booking::values::text::TimeZoneName;
 
 use crate::shared::Failure;
@@ -13,8 +14,7 @@ use crate::shared::schedule::at_clock;
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct RequestedDates {
     pub from: Option<LocalDate>,
-    /// `Some(None)` removes the end.
-    pub until: Option<Option<LocalDate>>,
+    pub until: Change<LocalDate>,
 }
 
 /// The pointers of a request's fields for the first and the last day.
@@ -29,16 +29,12 @@ impl RequestedDates {
     /// The change that gives these dates to `id`, or else to the present plan, team or owner.
     pub(crate) fn resolve<Id>(
         self,
-        id: Option<Option<Id>>,
+        id: Change<Id>,
         zone: &TimeZoneName,
         (from_field, until_field): DateFields,
     ) -> Result<PeriodChange<Id>, Failure> {
         let start = self.from.map(|date| day_start(date, zone, from_field)).transpose()?;
-        let end = match self.until {
-            Some(Some(last)) => Some(Some(day_after(last, zone, until_field)?)),
-            Some(None) => Some(None),
-            None => None,
-        };
+        let end = self.until.try_map(|last| day_after(last, zone, until_field))?;
         Ok(PeriodChange { id, start, end })
     }
 
@@ -55,7 +51,7 @@ impl RequestedDates {
             return failure;
         };
 
-        let last_given = if self.until.is_some() { until_field } else { from_field };
+        let last_given = if !self.until.is_keep() { until_field } else { from_field };
         let first_given = if self.from.is_some() { from_field } else { until_field };
         let (pointer, code) = match invalid {
             Invalid::EndBeforeStart => (last_given, "before_start"),

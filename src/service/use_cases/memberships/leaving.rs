@@ -10,6 +10,7 @@ use mesto_booking::model::spaces::layout::Desk;
 use mesto_booking::query::{self, leaving};
 use mesto_booking::rules::memberships::terms::{plan_grant, team_grant};
 use mesto_booking::values::calendar::LocalDate;
+use mesto_booking::values::change::Change;
 use mesto_booking::values::format::Since;
 use mesto_booking::values::ids::UserId;
 use mesto_booking::values::month::Month;
@@ -134,7 +135,7 @@ impl Service {
             }))
         });
 
-        let dates = RequestedDates { from: None, until: Some(Some(wanted.until)) };
+        let dates = RequestedDates { from: None, until: Change::Set(wanted.until) };
         let proposed = self.propose_or_replay(admin.actor(), write, prepared.await?.value).await;
         let proposed = proposed.map_err(|failure| dates.at_field(failure, ("/until", "/until")))?;
         let Indexed { value: user, index } = outcome!(proposed, User)?;

@@ -10,6 +10,7 @@ use mesto_booking::model::statements::closed::ClosedMonths;
 use mesto_booking::query;
 use mesto_booking::rules::memberships::balance::charged_days;
 use mesto_booking::values::calendar::LocalDate;
+use mesto_booking::values::change::Change;
 use mesto_booking::values::format::{Added, Since};
 use mesto_booking::values::gate;
 use mesto_booking::values::ids::{PassId, UserId};
@@ -118,7 +119,7 @@ impl Service {
         });
 
         let command = prepared.await?.value;
-        let dates = RequestedDates { from: *covers_from, until: None };
+        let dates = RequestedDates { from: *covers_from, until: Change::Keep };
         let proposed = self.propose_or_replay(staff.actor(), write, command).await;
         let proposed =
             proposed.map_err(|failure| dates.at_field(failure, ("/covers_from", "/expires_on")))?;

@@ -4,6 +4,7 @@ use mesto_booking::Command;
 use mesto_booking::model::accounts::account::User;
 use mesto_booking::model::memberships::MembershipCommand;
 use mesto_booking::values::calendar::LocalDate;
+use mesto_booking::values::change::Change;
 use mesto_booking::values::format::Since;
 
 use super::balances::time_zone_for;
@@ -49,7 +50,7 @@ impl Service {
             }))
         });
 
-        let dates = RequestedDates { from: Some(pause.from), until: Some(Some(pause.until)) };
+        let dates = RequestedDates { from: Some(pause.from), until: Change::Set(pause.until) };
         let paused = self.change_pauses(admin, write, prepared.await?.value).await;
         paused.map_err(|failure| dates.at_field(failure, ("/from", "/until")))
     }

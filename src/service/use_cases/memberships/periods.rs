@@ -8,11 +8,12 @@ use mesto_booking::model::memberships::timeline::Period;
 use mesto_booking::query;
 use mesto_booking::query::terms::{MemberTimeline, Term};
 use mesto_booking::values::calendar::LocalDate;
+use mesto_booking::values::change::Change;
 use mesto_booking::values::gate;
 use mesto_booking::values::ids::{DeskId, UserId};
 use mesto_booking::values::month::Month;
 
-use super::assignments::{AssignmentRequest, NewOwner};
+use super::assignments::AssignmentRequest;
 use super::balances::today_for;
 use super::dates::RequestedDates;
 use super::leaving::member_named;
@@ -61,13 +62,14 @@ impl Present {
         let literal = RequestedDates { from: Some(first_day), ..entered };
 
         // Dates in the wrong order are left for the command to refuse.
-        let is_reversed = entered.until.flatten().is_some_and(|last| last < first_day);
+        let is_reversed = entered.until.value().is_some_and(|last| last < first_day);
         let Some(id) = id.filter(|_| !is_reversed) else {
             return literal;
         };
 
         let running = terms.iter().find(|term| term.period.contains(first_day));
-        let until = entered.until.or_else(|| self.open_end(running?.period, terms));
+        let open_end = running.map_or(Change::Keep, |term| self.open_end(term.period, terms));
+        let until = entered.until.or(open_end);
 
         // A later first day would take the months before it away.
         let renewed = running.filter(|term| term.id == id);
@@ -76,14 +78,16 @@ impl Present {
     }
 
     /// The last day that lets a period go on until the next one or the end of the membership.
-    /// `None` if it does so already.
-    fn open_end<Id>(&self, period: Period, terms: &[Term<Id>]) -> Option<Option<LocalDate>> {
-        let last_day = period.until?;
+    /// `Keep` if it does so already.
+    fn open_end<Id>(&self, period: Period, terms: &[Term<Id>]) -> Change<LocalDate> {
+        let Some(last_day) = period.until else {
+            return Change::Keep;
+        };
 
         let others = terms.iter().map(|term| &term.period).chain(&self.timeline.absences);
         let next = others.filter_map(|other| other.from).filter(|first| *first > last_day).min();
         let until = next.and_then(LocalDate::previous);
-        (until != Some(last_day)).then_some(until)
+        Change::to(until).if_different(Some(&last_day))
     }
 
     /// The member's assignments of a desk, and the present and later ones of others.
@@ -130,11 +134,11 @@ impl Service {
             let MemberTimeline { plans, teams, .. } = &present.timeline;
             let mut request = change.membership.clone();
 
-            if let Some(plan) = &change.plan {
+            if let Some(plan) = change.plan.as_ref().new_value() {
                 let id = plan.as_ref().and_then(|name| plan_named(view, name)).map(|plan| plan.id);
                 request.plan_dates = present.dates_for(id, plans, request.plan_dates, start);
             }
-            if let Some(team) = &request.team {
+            if let Some(team) = request.team.as_ref().new_value() {
                 let id = team.as_ref().and_then(|name| team_named(view, name)).map(|team| team.id);
                 request.team_dates = present.dates_for(id, teams, request.team_dates, start);
             }
@@ -156,7 +160,7 @@ impl Service {
         desk: DeskId,
         mut request: AssignmentRequest,
     ) -> Result<(), Failure> {
-        if let NewOwner::User(name) = &request.owner
+        if let Change::Set(name) = &request.owner
             && self.is_enabled(gate::HAS_MEMBERSHIP_DATES)
         {
             let dated = self.read_as_admin(admin, |view| {
@@ -217,10 +221,10 @@ impl Service {
         }
 
         let request = if from < Some(day) {
-            assignment_to(user, RequestedDates { from, until: Some(day.previous()) })
+            assignment_to(user, RequestedDates { from, until: Change::to(day.previous()) })
         } else {
-            let dates = RequestedDates { from, until: until.map(Some) };
-            AssignmentRequest { owner: NewOwner::Nobody, dates, ..AssignmentRequest::default() }
+            let dates = RequestedDates { from, until: Change::set_or_keep(until) };
+            AssignmentRequest { owner: Change::Clear, dates, ..AssignmentRequest::default() }
         };
 
         let step = write.step(format_args!("{} {from:?}", term.id));
@@ -230,6 +234,6 @@ impl Service {
 }
 
 pub(super) fn assignment_to(user: &User, dates: RequestedDates) -> AssignmentRequest {
-    let owner = NewOwner::User(user.id.to_string());
+    let owner = Change::Set(user.id.to_string());
     AssignmentRequest { owner, dates, ..AssignmentRequest::default() }
 }

@@ -4,6 +4,7 @@ use mesto_booking::Instant;
 use mesto_booking::model::accounts::account::User;
 use mesto_booking::model::memberships::timeline::{Status, Timeline};
 use mesto_booking::values::calendar::LocalDate;
+use mesto_booking::values::change::Change;
 
 use super::dates::RequestedDates;
 use super::periods::assignment_to;
@@ -59,9 +60,9 @@ impl Service {
     ) -> Result<(), Failure> {
         let mut membership = MembershipRequest::default();
         if planned == Planned::NextPlan {
-            membership.next_plan = Some(None);
+            membership.next_plan = Change::Clear;
         } else {
-            membership.next_team = Some(None);
+            membership.next_team = Change::Clear;
         }
         let change = UserChange { membership, ..UserChange::default() };
 
@@ -87,7 +88,7 @@ impl Service {
             self.give_up_desk(admin, write, &present.user, term, day).await?;
         }
         for term in desks.iter().filter(|term| term.period.until == day.previous()) {
-            let dates = RequestedDates { from: term.period.until, until: None };
+            let dates = RequestedDates { from: term.period.until, until: Change::Keep };
             let request = assignment_to(&present.user, dates);
             self.enter_assignment(admin, &write.step(term.id), term.id, request).await?;
         }

@@ -8,7 +8,7 @@ use mesto_booking::model::memberships::team::{Team, TeamChange};
 use mesto_booking::model::memberships::timeline::{Period, Status};
 use mesto_booking::rules::memberships::implied_dates::dates_of;
 use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::format::Added;
+use mesto_booking::values::change::{AddedChange, Change};
 use mesto_booking::values::ids::UserId;
 use mesto_booking::values::month::Month;
 use mesto_booking::{Command, query};
@@ -83,7 +83,8 @@ impl Service {
         }
 
         // The team comes last, because its former last day tells a repeat who ends with it.
-        let change = TeamChange { until: Added(Some(Some(end.until))), ..TeamChange::default() };
+        let change =
+            TeamChange { until: AddedChange(Change::Set(end.until)), ..TeamChange::default() };
         let request = TeamRequest { change, zones: None };
         self.save_team(admin, write, Some(name), &request, end.expected_version).await
     }
@@ -107,10 +108,10 @@ impl Service {
             }
 
             let membership = MembershipRequest {
-                team: Some(Some(team.id.to_string())),
+                team: Change::Set(team.id.to_string()),
                 team_dates: RequestedDates {
                     from: period.from.or(period.until),
-                    until: Some(None),
+                    until: Change::Clear,
                 },
                 ..MembershipRequest::default()
             };
@@ -118,7 +119,7 @@ impl Service {
             self.change_user(admin, &write, &id, change).await?;
         }
 
-        let change = TeamChange { until: Added(Some(None)), ..TeamChange::default() };
+        let change = TeamChange { until: AddedChange(Change::Clear), ..TeamChange::default() };
         self.save_team(admin, write, Some(name), &TeamRequest { change, zones: None }, None).await
     }
 
@@ -167,9 +168,12 @@ impl Service {
         } else {
             (Some(team.id.to_string()), Some(end.until))
         };
-        let team_dates = RequestedDates { from, until: until.map(Some) };
-        let membership =
-            MembershipRequest { team: Some(team), team_dates, ..MembershipRequest::default() };
+        let team_dates = RequestedDates { from, until: Change::set_or_keep(until) };
+        let membership = MembershipRequest {
+            team: Change::to(team),
+            team_dates,
+            ..MembershipRequest::default()
+        };
         let change = UserChange { membership, ..UserChange::default() };
         let index = self.change_user(admin, write, &name, change).await?.index;
 

@@ -7,6 +7,7 @@ use mesto_booking::model::memberships::terms::{MembershipChange, NextPlan, NextT
 use mesto_booking::model::spaces::layout::Hall;
 use mesto_booking::query;
 use mesto_booking::rules::memberships::month::in_utc;
+use mesto_booking::values::change::{AddedChange, Change};
 use mesto_booking::values::format::{Added, Since};
 use mesto_booking::values::ids::{UserId, ZoneId};
 use mesto_booking::values::month::Month;
@@ -37,12 +38,12 @@ pub struct TeamRequest {
 /// field unchanged.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct MembershipRequest {
-    pub team: Option<Option<String>>,
+    pub team: Change<String>,
     pub manages_team: Option<bool>,
     /// The plan, or none, and its first month.
-    pub next_plan: Option<Option<(Option<String>, Month)>>,
+    pub next_plan: Change<(Option<String>, Month)>,
     /// The team, or none, whether the user manages it, and its first month.
-    pub next_team: Option<Option<(Option<String>, bool, Month)>>,
+    pub next_team: Change<(Option<String>, bool, Month)>,
     pub plan_dates: RequestedDates,
     pub team_dates: RequestedDates,
 }
@@ -97,10 +98,8 @@ impl Service {
         });
 
         let command = prepared.await?.value;
-        let dates = RequestedDates {
-            from: request.change.from.flatten(),
-            until: request.change.until.get(),
-        };
+        let dates =
+            RequestedDates { from: request.change.from.value(), until: request.change.until.0 };
         let proposed = self.propose_or_replay(admin.actor(), write, command).await;
         let proposed = proposed.map_err(|failure| dates.at_field(failure, ("/from", "/until")))?;
         outcome!(proposed, Team)
@@ -152,16 +151,14 @@ fn resolve(
     // A form sends the fields that it leaves as they are, which must not need a new format.
     let old_dates = old.and_then(|old| old.dates.get()).unwrap_or_default();
     let old_codes = old.and_then(|old| old.codes.as_ref());
-    change.from.take_if(|from| *from == old_dates.from);
-    change.until.take_if(|until| *until == old_dates.until);
-    change
-        .customer_ref
-        .take_if(|number| number.as_ref() == old.and_then(|old| old.customer_ref.as_ref()));
+    change.from.0 = change.from.if_different(old_dates.from.as_ref());
+    change.until.0 = change.until.if_different(old_dates.until.as_ref());
+    change.customer_ref.0 =
+        change.customer_ref.0.if_different(old.and_then(|old| old.customer_ref.as_ref()));
     let old_paying = old.map(Team::paying_months).unwrap_or_default();
     change.pays_for_members.take_if(|paying| old_paying.clone().changed(*paying) == old_paying);
-    change
-        .billing_email
-        .take_if(|email| email.as_ref() == old.and_then(|old| old.billing_email.as_ref()));
+    change.billing_email.0 =
+        change.billing_email.0.if_different(old.and_then(|old| old.billing_email.as_ref()));
     change.codes =
         Added(change.codes.into_inner().and_then(|codes| codes.unless_same_as(old_codes)));
 
@@ -186,7 +183,7 @@ impl MembershipRequest {
     /// Points a refusal of its dates at their field.
     pub(crate) fn at_field(&self, failure: Failure) -> Failure {
         let is_reversed = |dates: RequestedDates| {
-            dates.from.zip(dates.until.flatten()).is_some_and(|(first, last)| last < first)
+            dates.from.zip(dates.until.value()).is_some_and(|(first, last)| last < first)
         };
         if self.plan_dates.is_empty() || is_reversed(self.team_dates) {
             self.team_dates.at_field(failure, TEAM_DATES)
@@ -201,7 +198,7 @@ impl MembershipRequest {
         &self,
         view: &ReadView<'_>,
         user: UserId,
-        dated_plan: Option<&Option<String>>,
+        dated_plan: Change<&String>,
     ) -> Result<MembershipChange, Failure> {
         let team = |pointer: &str, name: &String| {
             let why = "no team has this id or name; send null for no team";
@@ -219,29 +216,30 @@ impl MembershipRequest {
             starts_at.ok_or_else(|| Failure::field(pointer, "out_of_range", why))
         };
 
-        let next_plan = |(name, from): &(Option<String>, Month)| {
+        let next_plan = |(name, from): &(Option<String>, Month)| -> Result<_, Failure> {
             Ok(NextPlan {
                 plan: name.as_ref().map(|name| plan("/next_plan/plan", name)).transpose()?,
                 from: *from,
                 starts_at: start("/next_plan/from", *from)?,
             })
         };
-        let next_team = |(name, is_manager, from): &(Option<String>, bool, Month)| {
-            Ok(NextTeam {
-                team: name.as_ref().map(|name| team("/next_team/team", name)).transpose()?,
-                is_manager: *is_manager,
-                from: *from,
-                starts_at: start("/next_team/from", *from)?,
-            })
-        };
+        let next_team =
+            |(name, is_manager, from): &(Option<String>, bool, Month)| -> Result<_, Failure> {
+                Ok(NextTeam {
+                    team: name.as_ref().map(|name| team("/next_team/team", name)).transpose()?,
+                    is_manager: *is_manager,
+                    from: *from,
+                    starts_at: start("/next_team/from", *from)?,
+                })
+            };
 
-        let mut team_id = resolve_field(&self.team, |name| team("/team", name))?;
+        let mut team_id = self.team.as_ref().try_map(|name| team("/team", name))?;
         let mut dated = None;
         if self.has_dates() {
             let zone = time_zone_for(view, user);
             let mut change = DatedChange { today: today_for(view, user), plan: None, team: None };
             if !self.plan_dates.is_empty() {
-                let id = resolve_field(&dated_plan.cloned(), |name| plan("/plan", name))?;
+                let id = dated_plan.try_map(|name| plan("/plan", name))?;
                 change.plan = Some(self.plan_dates.resolve(id, &zone, PLAN_DATES)?);
             }
             if !self.team_dates.is_empty() {
@@ -253,23 +251,10 @@ impl MembershipRequest {
         Ok(MembershipChange {
             team: team_id,
             dated: Added(dated),
-            next_team: Added(resolve_field(&self.next_team, next_team)?),
+            next_team: AddedChange(self.next_team.as_ref().try_map(next_team)?),
             manages_team: self.manages_team,
-            next_plan: resolve_field(&self.next_plan, next_plan)?,
+            next_plan: self.next_plan.as_ref().try_map(next_plan)?,
         })
-    }
-}
-
-/// Resolves the value of a field that may also be left unchanged (`None`) or cleared
-/// (`Some(None)`).
-fn resolve_field<T, U>(
-    field: &Option<Option<T>>,
-    resolve: impl FnOnce(&T) -> Result<U, Failure>,
-) -> Result<Option<Option<U>>, Failure> {
-    match field {
-        None => Ok(None),
-        Some(None) => Ok(Some(None)),
-        Some(Some(value)) => Ok(Some(Some(resolve(value)?))),
     }
 }
 

@@ -4,6 +4,7 @@ use bytes::Bytes;
 use mesto_booking::model::branding::image::ImageOwner;
 use mesto_booking::model::spaces::layout::{Desk, DeskKind, Hall, Rules, Space};
 use mesto_booking::model::spaces::room::RoomChange;
+use mesto_booking::values::change::{AddedChange, Change};
 use mesto_booking::values::format::{Added, Since};
 use mesto_booking::values::ids::{DeskId, SpaceId};
 use mesto_booking::values::text::Code;
@@ -91,17 +92,17 @@ impl Service {
         admin: &Admin,
         write: &Write,
         desk: DeskId,
-        (mut change, code): (RoomChange, Option<Option<Code>>),
+        (mut change, code): (RoomChange, Change<Code>),
         photo: Option<Bytes>,
     ) -> Result<Indexed<Desk>, Failure> {
         let mut image = None;
         if let Some(file) = photo {
             let converted = self.convert_image(ImageOwner::Room(Since, desk), file).await?;
-            change.photo = Some(Some(converted.info.id));
+            change.photo = Change::Set(converted.info.id);
             image = Some(converted);
         }
 
-        let command = Command::ChangeRoom { since: Since, desk, change, code: Added(code) };
+        let command = Command::ChangeRoom { since: Since, desk, change, code: AddedChange(code) };
         let proposed = self.propose_with_image(admin, write, image.as_ref(), command).await?;
         self.after(&proposed, |view| query::desk(view.store, desk)).await
     }

@@ -8,6 +8,7 @@ use mesto_booking::model::statements::line::Payer;
 use mesto_booking::query;
 use mesto_booking::rules::statements::extras;
 use mesto_booking::values::calendar::LocalDate;
+use mesto_booking::values::change::Change;
 use mesto_booking::values::format::Since;
 use mesto_booking::values::ids::{BookingId, ExtraId};
 use mesto_booking::values::month::Month;
@@ -182,11 +183,10 @@ fn resolve(
 /// Points a refusal of an extra's dates at their field.
 fn at_field(failure: Failure, dates: Option<ExtraDates>) -> Failure {
     match dates {
-        Some(ExtraDates::Once(date)) => {
-            RequestedDates { from: Some(date), until: None }.at_field(failure, ("/date", "/date"))
-        }
+        Some(ExtraDates::Once(date)) => RequestedDates { from: Some(date), until: Change::Keep }
+            .at_field(failure, ("/date", "/date")),
         Some(ExtraDates::Monthly { from, until }) => {
-            let dates = RequestedDates { from: Some(from), until: until.map(Some) };
+            let dates = RequestedDates { from: Some(from), until: Change::set_or_keep(until) };
             dates.at_field(failure, ("/from", "/until"))
         }
         None => failure,

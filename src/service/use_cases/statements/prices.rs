@@ -6,6 +6,7 @@ use mesto_booking::model::statements::StatementCommand;
 use mesto_booking::model::statements::closed::ClosedMonths;
 use mesto_booking::model::statements::codes::Codes;
 use mesto_booking::model::statements::prices::{InvoicingChange, Price, PriceList, PricePeriod};
+use mesto_booking::values::change::Change;
 use mesto_booking::values::format::Since;
 use mesto_booking::values::money::Currency;
 use mesto_booking::values::month::Month;
@@ -34,10 +35,10 @@ pub struct PriceRequest {
     pub amount: String,
     /// See [`Prices::usual_first_month`].
     pub from: Option<Month>,
-    pub per: Option<Option<PricePeriod>>,
-    pub description: Option<Option<Title>>,
-    pub account: Option<Option<Code>>,
-    pub tax: Option<Option<Name>>,
+    pub per: Change<PricePeriod>,
+    pub description: Change<Title>,
+    pub account: Change<Code>,
+    pub tax: Change<Name>,
 }
 
 impl Prices {
@@ -96,10 +97,10 @@ impl Prices {
             since: Since,
             from,
             amount,
-            per: per.unwrap_or_else(|| old?.per),
-            description: description.unwrap_or_else(|| old?.description.clone()),
-            account: account.unwrap_or_else(|| old?.account.clone()),
-            tax: tax.unwrap_or_else(|| old?.tax.clone()),
+            per: per.applied_to(old.and_then(|old| old.per)),
+            description: description.applied_to(old.and_then(|old| old.description.clone())),
+            account: account.applied_to(old.and_then(|old| old.account.clone())),
+            tax: tax.applied_to(old.and_then(|old| old.tax.clone())),
             code,
         })
     }

@@ -4,6 +4,7 @@ use mesto_booking::model::webhooks::{
     EventKinds, SigningSecret, Webhook, WebhookCommand, WebhookUrl,
 };
 use mesto_booking::query::{self, Page};
+use mesto_booking::values::change::Change;
 use mesto_booking::values::ids::{MessageId, SpaceId, WebhookId};
 use mesto_booking::values::instant::HOUR_MS;
 use mesto_booking::values::secret::KeySecret;
@@ -27,7 +28,7 @@ pub struct NewWebhook {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct WebhookChange {
     pub url: Option<WebhookUrl>,
-    pub kinds: Option<Option<EventKinds>>,
+    pub kinds: Change<EventKinds>,
     /// Whether it delivers.
     pub enabled: Option<bool>,
     /// Only if it still has this version.

@@ -5,6 +5,7 @@ use std::time::Duration;
 use mesto_booking::model::bookings::series::IntentChange;
 use mesto_booking::model::bookings::series::record::SeriesChange;
 use mesto_booking::values::calendar::LocalDate;
+use mesto_booking::values::change::{AddedChange, Change};
 use mesto_booking::values::format::{Added, Since};
 use mesto_booking::values::meter::Meter;
 use mesto_booking::{Actor, Command, DedupKey, Envelope, Fingerprint, UtcDay, decode_reply, query};
@@ -52,9 +53,9 @@ async fn store_return(club: &Club, series: &Value, from: LocalDate) {
         series: id,
         from: UtcDay::from_number(from.days_since_epoch()).starts(),
         moves: Vec::new(),
-        title: None,
+        title: Change::Keep,
         answers: Added(None),
-        description: Added(None),
+        description: AddedChange(Change::Keep),
         attendees: Added(Some(vec![listed().attendee.person])),
         dates: Added(None),
         own_texts: Added(None),

@@ -160,8 +160,8 @@ impl Applier<'_> {
 
             let mut text = old_text.clone();
             if is_edited(intent, &part, wanted) {
-                text.title = change.title.clone().unwrap_or(text.title);
-                text.description = change.description.cloned().unwrap_or(text.description);
+                text.title = change.title.clone().applied_to(text.title);
+                text.description = change.description.0.clone().applied_to(text.description);
                 text.answers = wanted.answers.clone().unwrap_or(text.answers);
             }
 
@@ -345,8 +345,8 @@ fn end_approval_before_returning_dates(old: &Intent, new: &mut Intent) {
 /// Whether a change gives its dates other places, and does nothing that an Undo of moves would
 /// leave behind.
 fn only_moves(change: &SeriesChange, wanted: &IntentChange) -> bool {
-    change.title.is_none()
-        && change.description.is_none()
+    change.title.is_keep()
+        && change.description.is_keep()
         && change.attendees.is_none()
         && wanted.answers.is_none()
         && wanted.dropped.is_empty()

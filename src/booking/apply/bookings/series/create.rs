@@ -19,6 +19,7 @@ use crate::rules::authorization::{account_to_seat, own_booking};
 use crate::rules::bookings::judge::guests::check_capacity;
 use crate::rules::bookings::judge::may_change;
 use crate::store::keys;
+use crate::values::change::Change;
 use crate::values::format::Added;
 use crate::values::ids::{BookingId, SeriesId, UserId};
 
@@ -144,11 +145,11 @@ impl Applier<'_> {
         let patch = Patch {
             expected_version: None,
             to: Some(to.into()),
-            title: Some(text.title.clone()),
+            title: Change::to(text.title.clone()),
             details: Some(Details {
                 answers: Some(text.answers.clone()),
                 attendees: Some(details.attendees.clone()),
-                description: Some(text.description.clone()),
+                description: Change::to(text.description.clone()),
                 is_silent: false,
             }),
         };

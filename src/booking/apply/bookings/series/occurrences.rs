@@ -17,6 +17,7 @@ use crate::query;
 use crate::rules::authorization::account_to_seat;
 use crate::rules::bookings::judge::guests::check_capacity;
 use crate::store::keys;
+use crate::values::change::Change;
 use crate::values::format::Added;
 use crate::values::ids::BookingId;
 
@@ -131,15 +132,19 @@ impl Applier<'_> {
         let details = Details {
             answers: answers.cloned(),
             attendees: self.attendees_after(change, id),
-            description: if keeps_description { None } else { change.description.cloned() },
+            description: if keeps_description {
+                Change::Keep
+            } else {
+                change.description.0.clone()
+            },
             is_silent: false,
         };
         let has_details =
-            answers.is_some() || details.attendees.is_some() || details.description.is_some();
+            answers.is_some() || details.attendees.is_some() || !details.description.is_keep();
 
         Patch {
             to: Some(to.into()),
-            title: if keeps_title { None } else { change.title.clone() },
+            title: if keeps_title { Change::Keep } else { change.title.clone() },
             details: has_details.then_some(details),
             expected_version: None,
         }

@@ -11,6 +11,7 @@ use crate::model::bookings::placement::{MoveTo, Placement};
 use crate::model::meetings::attendee::Person;
 use crate::model::meetings::question::Answer;
 use crate::values::calendar::LocalDate;
+use crate::values::change::{AddedChange, Change};
 use crate::values::format::Added;
 use crate::values::gate;
 use crate::values::ids::{BookingId, DeskId, SeriesId, SpaceId, UserId};
@@ -85,11 +86,10 @@ pub struct SeriesChange {
     /// The destination of each booking that it [reaches](Self::reaches), in order. Refused as stale
     /// if those are others by now.
     pub moves: Vec<(BookingId, MoveTo)>,
-    /// `Some(None)` removes the titles.
-    pub title: Option<Option<Title>>,
+    pub title: Change<Title>,
     /// All answers from now on, of each booking in `moves`, or one list for all.
     pub answers: Added<9, Vec<Vec<Answer>>>,
-    pub description: Added<9, Option<Description>>,
+    pub description: AddedChange<9, Description>,
     /// The whole list from now on.
     pub attendees: Added<9, Vec<Person>>,
     pub dates: Added<9, NewDates>,

@@ -1,6 +1,7 @@
 //! Tests of timelines.
 
 use super::*;
+use crate::values::change::Change;
 
 /// A day of March 2027.
 fn day(number: u8) -> DayStart {
@@ -39,12 +40,12 @@ fn changed(
     before: &str,
     id: Option<char>,
     from: Option<u8>,
-    until: Option<Option<u8>>,
+    until: Change<u8>,
 ) -> Result<String, Invalid> {
     let change = PeriodChange {
-        id: id.map(|id| (id != '.').then_some(id)),
+        id: Change::set_or_keep(id).and_then(|id| (id != '.').then_some(id)),
         start: from.map(day),
-        end: until.map(|until| until.map(|last| day(last + 1))),
+        end: until.map(|last| day(last + 1)),
     };
     let mut timeline = timeline(before);
     timeline.change(&change, day(5), Vacated::KeepPrevious)?;
@@ -74,7 +75,7 @@ fn changes_give_the_dates_that_were_asked_for() {
         ("aaa-------", Some('b'), Some(8), None, "aaa----bbb"),
     ];
     for (before, id, from, until, after) in cases {
-        let result = changed(before, id, from, until);
+        let result = changed(before, id, from, until.into());
         assert_eq!(result.as_deref(), Ok(after), "{before} {id:?} {from:?} {until:?}");
     }
 }
@@ -82,10 +83,10 @@ fn changes_give_the_dates_that_were_asked_for() {
 #[test]
 fn impossible_dates_are_refused() {
     let ends_early = Err(Invalid::EndBeforeStart);
-    assert_eq!(changed("..........", Some('a'), Some(6), Some(Some(5))), ends_early);
-    assert_eq!(changed("...aaaaaaa", None, None, Some(Some(2))), ends_early);
-    assert_eq!(changed("aaaaaaxxxx", None, Some(8), None), ends_early);
-    assert_eq!(changed("..........", None, None, Some(Some(7))), Err(Invalid::NothingToDate));
+    assert_eq!(changed("..........", Some('a'), Some(6), Change::Set(5)), ends_early);
+    assert_eq!(changed("...aaaaaaa", None, None, Change::Set(2)), ends_early);
+    assert_eq!(changed("aaaaaaxxxx", None, Some(8), Change::Keep), ends_early);
+    assert_eq!(changed("..........", None, None, Change::Set(7)), Err(Invalid::NothingToDate));
 }
 
 #[test]

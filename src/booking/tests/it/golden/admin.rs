@@ -5,7 +5,7 @@ use mesto_booking::model::bookings::bulk_cancel::BulkCancel;
 use mesto_booking::model::command::{Command, ImportRow};
 use mesto_booking::model::refusal::Invalid;
 use mesto_booking::model::spaces::layout::{FloorDesk, FloorDraft, Point, ZoneDraft, ZoneRules};
-use mesto_booking::values::format::Added;
+use mesto_booking::values::change::{AddedChange, Change};
 use mesto_booking::values::ids::{DeskId, HallId, SpaceId, UserId, ZoneId};
 use mesto_booking::{Actor, Interval, Refusal};
 
@@ -82,7 +82,7 @@ pub(crate) fn commands() -> Vec<(&'static str, Actor, Command)> {
             Actor::Operator,
             Command::ChangeUser {
                 details: Default::default(),
-                plan: Added(None),
+                plan: AddedChange(Change::Keep),
                 user,
                 role: Some(Role::Member),
                 disabled: Some(false),

@@ -14,6 +14,7 @@ use mesto_booking::model::refusal::Quota;
 use mesto_booking::model::spaces::desk_kind::DeskKind;
 use mesto_booking::model::webhooks::EventKinds;
 use mesto_booking::values::calendar::{ClockChange, LocalStart};
+use mesto_booking::values::change::{AddedChange, Change};
 use mesto_booking::values::format::{Added, Since};
 use mesto_booking::values::ids::{
     MembershipPlanId, PassId, TeamId, TeamInvitationId, UserId, ZoneId,
@@ -51,11 +52,11 @@ fn allowances_keep_their_bytes() {
         allowances: Some(allowances.clone()),
         zones: Some(zones.into()),
         codes: Added(None),
-        customer_ref: Added(None),
+        customer_ref: AddedChange(Change::Keep),
         pays_for_members: Added(None),
-        billing_email: Added(None),
-        from: Added(None),
-        until: Added(None),
+        billing_email: AddedChange(Change::Keep),
+        from: AddedChange(Change::Keep),
+        until: AddedChange(Change::Keep),
     };
     golden.pin(
         "commands",
@@ -89,12 +90,12 @@ fn allowances_keep_their_bytes() {
             ..PlanChange::default()
         },
     );
-    let next_plan = Some(Some(NextPlan { plan, from: month, starts_at: at }));
+    let next_plan = Change::Set(NextPlan { plan, from: month, starts_at: at });
     golden.pin(
         "membership_change",
         MembershipChange {
             next_team: Default::default(),
-            team: Some(Some(team)),
+            team: Change::Set(team),
             manages_team: Some(true),
             next_plan,
             dated: Added(None),

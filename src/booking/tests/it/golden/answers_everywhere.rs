@@ -4,6 +4,7 @@ use mesto_booking::Command;
 use mesto_booking::model::bookings::series::record::SeriesChange;
 use mesto_booking::model::meetings::attendee::{Attendance, Attendee, Person};
 use mesto_booking::model::meetings::question::{Answer, AnswerValue};
+use mesto_booking::values::change::Change;
 use mesto_booking::values::format::{Added, Since};
 use mesto_booking::values::ids::{DeskId, SeriesId};
 
@@ -30,7 +31,7 @@ fn the_new_fields_keep_their_bytes() {
         series: SeriesId::from_number(13),
         from: placement().bookable_from,
         moves: Vec::new(),
-        title: None,
+        title: Change::Keep,
         answers: Added(answers().into_inner().map(|it| vec![it])),
         attendees: Default::default(),
         dates: Default::default(),

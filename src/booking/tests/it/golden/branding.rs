@@ -5,6 +5,7 @@ use mesto_booking::model::branding::image::{
     ImageFormat, ImageId, ImageInfo, ImageOwner, ImagePart, ImageRecord,
 };
 use mesto_booking::model::branding::{Branding, BrandingChange, Color};
+use mesto_booking::values::change::Change;
 use mesto_booking::values::ids::HallId;
 
 use super::Golden;
@@ -17,9 +18,9 @@ fn branding_and_images_keep_their_bytes() {
     let branding = Branding { name: "Hub".parse().ok(), accent, logo: Some(id), version: 4 };
     golden.pin("branding", branding);
     let change = BrandingChange {
-        name: None,
-        accent: Some(None),
-        logo: Some(Some(id)),
+        name: Change::Keep,
+        accent: Change::Clear,
+        logo: Change::Set(id),
         expected_version: Some(4),
     };
     golden.pin("change", change);

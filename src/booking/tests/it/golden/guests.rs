@@ -3,6 +3,7 @@
 use mesto_booking::Instant;
 use mesto_booking::model::bookings::info::{BookingInfo, Guest, StoredGuest};
 use mesto_booking::model::settings::RetentionChange;
+use mesto_booking::values::change::Change;
 use mesto_booking::values::format::Added;
 
 use super::Golden;
@@ -27,7 +28,7 @@ fn a_bookings_text_and_the_retention_keep_their_bytes() {
     let retention = RetentionChange {
         invoice_names_days: Default::default(),
         guest_retention_days: Some(2),
-        anonymize_after_days: Some(Some(8)),
+        anonymize_after_days: Change::Set(8),
     };
     golden.pin("info", info);
     golden.pin("retention", retention);

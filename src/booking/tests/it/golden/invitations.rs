@@ -8,6 +8,7 @@ use mesto_booking::model::meetings::device::DeviceAction;
 use mesto_booking::model::meetings::invitation::{InvitationToken, LinkAction, Meeting};
 use mesto_booking::model::meetings::{Dates, Decision, MeetingCommand};
 use mesto_booking::model::spaces::room::RoomChange;
+use mesto_booking::values::change::{AddedChange, Change};
 use mesto_booking::values::format::{Added, Since};
 use mesto_booking::values::ids::{BookingId, DeskId, SeriesId};
 use mesto_booking::values::secret::TokenHash;
@@ -59,9 +60,9 @@ fn the_new_commands_keep_their_bytes() {
             series,
             from: placement().bookable_from,
             moves: Vec::new(),
-            title: None,
+            title: Change::Keep,
             answers: Added(None),
-            description: Added(Some(None)),
+            description: AddedChange(Change::Clear),
             attendees: Added(Some(attendees)),
             dates: Added(Some(dates)),
             own_texts: Added(None),
@@ -106,11 +107,14 @@ fn the_new_commands_keep_their_bytes() {
     golden.pin("undo_at_display", Command::from(MeetingCommand::AtDevice { token, action }));
     let change = RoomChange {
         limits: Added(None),
-        description: Some("Bright".parse().ok()),
-        photo: Some(Some(ImageId([7; 8]))),
-        approval: Some(Some(true)),
-        public_requests: Some(None),
+        description: Change::to("Bright".parse().ok()),
+        photo: Change::Set(ImageId([7; 8])),
+        approval: Change::Set(true),
+        public_requests: Change::Clear,
         charge_percent: Added(None),
     };
-    golden.pin("change_room", Command::ChangeRoom { since, desk, change, code: Added(None) });
+    golden.pin(
+        "change_room",
+        Command::ChangeRoom { since, desk, change, code: AddedChange(Change::Keep) },
+    );
 }

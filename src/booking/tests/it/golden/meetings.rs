@@ -16,6 +16,7 @@ use mesto_booking::model::meetings::visitor::Visitor;
 use mesto_booking::model::meetings::{DetailsChange, MeetingCommand};
 use mesto_booking::model::spaces::rules::ZoneRules;
 use mesto_booking::model::webhooks::EventKinds;
+use mesto_booking::values::change::Change;
 use mesto_booking::values::format::{Added, Since};
 use mesto_booking::values::ids::{
     BookingId, DeskId, DeviceId, SeriesId, SpaceId, UserId, VisitorId,
@@ -68,7 +69,7 @@ fn meetings_keep_their_bytes() {
         shows_titles: true,
     };
     let change = DetailsChange {
-        title: Some(None),
+        title: Change::Clear,
         answers: Some(answers.clone()),
         attendees: Some(vec![person.clone()]),
         ..DetailsChange::default()
@@ -116,7 +117,7 @@ fn meetings_keep_their_bytes() {
         series: SeriesId::from_number(13),
         from: at,
         moves: vec![(booking, to)],
-        title: Some(None),
+        title: Change::Clear,
         attendees: Default::default(),
         dates: Default::default(),
         description: Default::default(),

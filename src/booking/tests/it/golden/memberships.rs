@@ -4,6 +4,7 @@ use mesto_booking::model::memberships::MembershipCommand;
 use mesto_booking::model::memberships::assignment::Assignment;
 use mesto_booking::model::memberships::plan::{MembershipPlan, PlanChange};
 use mesto_booking::model::spaces::desk_kind::DeskKind;
+use mesto_booking::values::change::Change;
 use mesto_booking::values::format::Added;
 use mesto_booking::values::ids::{DeskId, MembershipPlanId, SpaceId, UserId, ZoneId};
 use mesto_booking::{Instant, Interval};
@@ -29,7 +30,7 @@ fn memberships_keep_their_bytes() {
     };
     let change = PlanChange {
         name: Some(plan.name.clone()),
-        hours_per_month: Some(None),
+        hours_per_month: Change::Clear,
         ..PlanChange::default()
     };
     let desk = DeskId::from_number(7);

@@ -9,6 +9,7 @@ use mesto_booking::model::accounts::token::Purpose;
 use mesto_booking::model::imports::MemberRow;
 use mesto_booking::model::ledger::EventKind;
 use mesto_booking::model::settings::Settings;
+use mesto_booking::values::change::{AddedChange, Change};
 use mesto_booking::values::format::{Added, Since};
 use mesto_booking::values::ids::{BookingId, UserId};
 use mesto_booking::values::secret::{TokenHash, TotpSecret};
@@ -25,20 +26,20 @@ fn people_keep_their_bytes() {
     let booking = BookingId::from_number(7);
     let email: Email = "a@b.cd".parse().unwrap();
     let details = AccountDetailsChange {
-        display_name: Some(None),
+        display_name: Change::Clear,
         email: Some(email.clone()),
-        phone: Some("1".parse().ok()),
-        note: Some("n".parse().ok()),
+        phone: Change::to("1".parse().ok()),
+        note: Change::to("n".parse().ok()),
         cancel_bookings: true,
         revoke_access: true,
         membership: Default::default(),
-        customer_ref: Added(None),
+        customer_ref: AddedChange(Change::Keep),
     };
     let change = Command::ChangeUser {
         user,
         role: None,
         disabled: Some(true),
-        plan: Added(None),
+        plan: AddedChange(Change::Keep),
         details: Added(Some(details)),
         expected_version: None,
     };

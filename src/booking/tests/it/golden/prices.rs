@@ -11,6 +11,7 @@ use mesto_booking::model::statements::prices::{
     Invoicing, InvoicingChange, InvoicingHistory, Price, PricePeriod,
 };
 use mesto_booking::values::calendar::LocalDate;
+use mesto_booking::values::change::{AddedChange, Change};
 use mesto_booking::values::format::{Added, Since};
 use mesto_booking::values::ids::{ExtraId, UserId};
 use mesto_booking::values::money::Amount;
@@ -79,7 +80,7 @@ fn prices_and_extras_keep_their_bytes() {
 
     let billing = TeamChange {
         pays_for_members: Added(Some(PayingChange { pays: true, from })),
-        billing_email: Added(Some("pay@example.com".parse().ok())),
+        billing_email: AddedChange(Change::to("pay@example.com".parse().ok())),
         ..TeamChange::default()
     };
     golden.pin("billing", billing);

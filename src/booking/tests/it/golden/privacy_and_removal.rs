@@ -5,6 +5,7 @@ use mesto_booking::model::spaces::layout::Visibility;
 use mesto_booking::model::spaces::removal::{
     Archived, Removal, RemovalProgress, RemovalState, RemovalTarget,
 };
+use mesto_booking::values::change::Change;
 use mesto_booking::values::ids::{DeskId, UserId};
 use mesto_booking::{Instant, UtcDay};
 
@@ -16,7 +17,7 @@ fn privacy_and_removal_keep_their_bytes() {
     golden.pin("visibility", Visibility::Members.stored());
     golden.pin("privacy", Privacy::default());
     let change = ProfileChange {
-        display_name: Some(None),
+        display_name: Change::Clear,
         show_on_plan: Some(true),
         bookable_by_others: None,
     };

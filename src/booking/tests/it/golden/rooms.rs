@@ -1,6 +1,7 @@
 //! Golden bytes of what format 7 adds for rooms and amenities.
 
 use mesto_booking::model::spaces::layout::{DeskKind, DeskSpec, Size};
+use mesto_booking::values::change::{AddedChange, Change};
 use mesto_booking::values::codec;
 use mesto_booking::values::format::Added;
 use mesto_booking::values::text::{Amenity, Slug};
@@ -14,8 +15,8 @@ fn a_room_keeps_its_bytes() {
     let height = 100;
     let spec = DeskSpec {
         kind: Added(Some(DeskKind::Room)),
-        capacity: Added(Some(Some(8))),
-        size: Added(Some(Some(Size { width, height }))),
+        capacity: AddedChange(Change::Set(8)),
+        size: AddedChange(Change::Set(Size { width, height })),
         room: Added(None),
         code: Added(None),
     };

@@ -5,6 +5,7 @@ use mesto_booking::model::accounts::account::{Role, Session};
 use mesto_booking::model::accounts::sso::{
     Assertion, LinkedIdentity, Provider, ProviderSettings, ProviderSignIn, SsoCommand,
 };
+use mesto_booking::values::change::Change;
 use mesto_booking::values::format::Added;
 use mesto_booking::values::ids::{MembershipPlanId, ProviderId, SessionId, UserId};
 use mesto_booking::values::secret::TokenHash;
@@ -41,7 +42,7 @@ fn single_sign_on_keeps_its_bytes() {
     let save = SsoCommand::SaveProvider {
         provider: Some((id, 6)),
         settings: Box::new(settings()),
-        client_secret: Some(None),
+        client_secret: Change::Clear,
     };
     golden.pin("save_provider", save);
     golden.pin("delete_provider", SsoCommand::DeleteProvider { provider: id });
@@ -61,7 +62,7 @@ fn single_sign_on_keeps_its_bytes() {
         email: Some(identity.email.clone()),
         name: None,
         role: Some(Role::Admin),
-        plan: Some(None),
+        plan: Change::Clear,
         signed_in_as: Some(user),
         team: Default::default(),
         invite: Default::default(),

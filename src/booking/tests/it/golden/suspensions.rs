@@ -1,5 +1,6 @@
 //! Golden bytes of the record that keeps a suspension off earlier months.
 
+use mesto_booking::values::change::{AddedChange, Change};
 use mesto_booking::values::format::{Added, NEWEST};
 use mesto_booking::{Actor, Command};
 
@@ -13,7 +14,7 @@ fn a_former_suspension_keeps_its_bytes() {
         user: world.register("anna"),
         role: None,
         disabled: Some(true),
-        plan: Added(None),
+        plan: AddedChange(Change::Keep),
         details: Added(None),
         expected_version: None,
     };

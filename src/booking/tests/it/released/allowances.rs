@@ -9,6 +9,7 @@ use mesto_booking::model::memberships::team::TeamChange;
 use mesto_booking::model::memberships::terms::MembershipChange;
 use mesto_booking::model::spaces::desk_kind::DeskKind;
 use mesto_booking::model::spaces::layout::{Point, ZoneDraft};
+use mesto_booking::values::change::{AddedChange, Change};
 use mesto_booking::values::format::{Added, Since};
 use mesto_booking::{Actor, Command, Outcome, Refusal};
 
@@ -60,11 +61,11 @@ pub(super) fn world() -> World {
             allowances: Some(vec![one_day]),
             zones: Some([zones[0]].into()),
             codes: Added(None),
-            customer_ref: Added(None),
+            customer_ref: AddedChange(Change::Keep),
             pays_for_members: Added(None),
-            billing_email: Added(None),
-            from: Added(None),
-            until: Added(None),
+            billing_email: AddedChange(Change::Keep),
+            from: AddedChange(Change::Keep),
+            until: AddedChange(Change::Keep),
         },
         expected_version: None,
     };
@@ -76,13 +77,13 @@ pub(super) fn world() -> World {
         user: anna,
         role: None,
         disabled: None,
-        plan: Added(None),
+        plan: AddedChange(Change::Keep),
         details: Added(Some(AccountDetailsChange {
             membership: MembershipChange {
                 next_team: Default::default(),
-                team: Some(team),
+                team: Change::to(team),
                 manages_team: Some(team.is_some()),
-                next_plan: None,
+                next_plan: Change::Keep,
                 dated: Added(None),
             },
             ..AccountDetailsChange::default()
@@ -159,7 +160,7 @@ pub(super) fn world() -> World {
         refuse_common_passwords: Added(None),
         retention: Added(None),
         front_desk_sees_members: Added(None),
-        default_plan: Added(Some(Some(plan.id))),
+        default_plan: AddedChange(Change::Set(plan.id)),
     };
     world.must(staff, Command::Access(settings));
     submit(&mut world, staff, MembershipCommand::DeletePlan { plan: plan.id }).unwrap_err();

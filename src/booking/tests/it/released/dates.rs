@@ -9,6 +9,7 @@ use mesto_booking::model::memberships::terms::MembershipChange;
 use mesto_booking::model::memberships::timeline::{DayStart, PeriodChange};
 use mesto_booking::model::statements::codes::CodesChange;
 use mesto_booking::model::statements::{Correction, StatementCommand};
+use mesto_booking::values::change::{AddedChange, Change};
 use mesto_booking::values::format::{Added, NEWEST, Since};
 use mesto_booking::values::ids::UserId;
 use mesto_booking::values::month::Month;
@@ -46,7 +47,7 @@ pub(crate) fn world(format: u32) -> World {
     let staff = Actor::Operator;
     let today = day(1).date;
 
-    let codes = CodesChange { own: Some("FLEX".parse().ok()), of_allowances: Vec::new() };
+    let codes = CodesChange { own: Change::to("FLEX".parse().ok()), of_allowances: Vec::new() };
     let change = PlanChange {
         name: "Flex".parse().ok(),
         codes: Added(Some(codes)),
@@ -63,7 +64,7 @@ pub(crate) fn world(format: u32) -> World {
     };
     let details = AccountDetailsChange {
         membership: MembershipChange { dated: Added(Some(dated)), ..MembershipChange::default() },
-        customer_ref: Added(Some("C-1".parse().ok())),
+        customer_ref: AddedChange(Change::to("C-1".parse().ok())),
         ..AccountDetailsChange::default()
     };
     let details = Added(Some(details));
@@ -73,14 +74,15 @@ pub(crate) fn world(format: u32) -> World {
             user: anna,
             role: None,
             disabled: None,
-            plan: Added(None),
+            plan: AddedChange(Change::Keep),
             details,
             expected_version: None,
         },
     );
 
     let assignment = Some(PeriodChange::from_day(Some(anna), day(6)));
-    let change = DeskChange { today, assignment, active: None, code: Some("DESK".parse().ok()) };
+    let change =
+        DeskChange { today, assignment, active: None, code: Change::to("DESK".parse().ok()) };
     world.must(staff, membership(MembershipCommand::ChangeDesk { since: Since, desk, change }));
     let booking = world.book(anna, desk, hour(2, 9));
 

@@ -28,6 +28,7 @@ use mesto_booking::model::spaces::room::{RoomChange, RoomLimits};
 use mesto_booking::model::statements::codes::CodesChange;
 use mesto_booking::model::webhooks::{EventKinds, WebhookCommand};
 use mesto_booking::rules::memberships::month;
+use mesto_booking::values::change::{AddedChange, Change};
 use mesto_booking::values::format::{Added, Since};
 use mesto_booking::values::ids::{DeskId, HallId, MembershipPlanId, SpaceId, TeamId, UserId};
 use mesto_booking::values::month::Month;
@@ -56,12 +57,11 @@ const STEPS: [Step; 3] = [Step::Set, Step::Keep, Step::Clear];
 
 impl Step {
     /// What a command's field holds in this step.
-    #[expect(clippy::option_option, reason = "the commands have this type")]
-    fn of<T>(self, value: T) -> Option<Option<T>> {
+    fn of<T>(self, value: T) -> Change<T> {
         match self {
-            Step::Set => Some(Some(value)),
-            Step::Keep => None,
-            Step::Clear => Some(None),
+            Step::Set => Change::Set(value),
+            Step::Keep => Change::Keep,
+            Step::Clear => Change::Clear,
         }
     }
 }
@@ -115,11 +115,11 @@ fn team(world: &mut World) -> TeamId {
         let codes = CodesChange { own: step.of("TEAM".parse().unwrap()), of_allowances: vec![] };
         let change = TeamChange {
             name: "Acme".parse().ok(),
-            from: Added(step.of(day(2).date)),
-            until: Added(step.of(day(90).date)),
+            from: AddedChange(step.of(day(2).date)),
+            until: AddedChange(step.of(day(90).date)),
             codes: Added(Some(codes)),
-            customer_ref: Added(step.of("C-1".parse().unwrap())),
-            billing_email: Added(step.of("bills@example.org".parse().unwrap())),
+            customer_ref: AddedChange(step.of("C-1".parse().unwrap())),
+            billing_email: AddedChange(step.of("bills@example.org".parse().unwrap())),
             ..TeamChange::default()
         };
         let save =
@@ -138,7 +138,7 @@ fn change_terms(user: UserId, membership: MembershipChange) -> Command {
         user,
         role: None,
         disabled: None,
-        plan: Added(None),
+        plan: AddedChange(Change::Keep),
         details: Added(Some(details)),
         expected_version: None,
     }
@@ -150,7 +150,7 @@ fn account(world: &mut World, user: UserId, plan: MembershipPlanId, team: TeamId
             display_name: step.of("Anna".parse().unwrap()),
             phone: step.of("+7 812 555-01-00".parse().unwrap()),
             note: step.of("Has a key".parse().unwrap()),
-            customer_ref: Added(step.of("C-2".parse().unwrap())),
+            customer_ref: AddedChange(step.of("C-2".parse().unwrap())),
             membership: MembershipChange { team: step.of(team), ..MembershipChange::default() },
             ..AccountDetailsChange::default()
         };
@@ -158,7 +158,7 @@ fn account(world: &mut World, user: UserId, plan: MembershipPlanId, team: TeamId
             user,
             role: None,
             disabled: None,
-            plan: Added(step.of(plan)),
+            plan: AddedChange(step.of(plan)),
             details: Added(Some(details)),
             expected_version: None,
         };
@@ -185,7 +185,7 @@ fn next_terms(world: &mut World, user: UserId, plan: MembershipPlanId, team: Tea
     for step in STEPS {
         let change = MembershipChange {
             next_plan: step.of(next_plan),
-            next_team: Added(step.of(next_team)),
+            next_team: AddedChange(step.of(next_team)),
             ..MembershipChange::default()
         };
         world.must(STAFF, change_terms(user, change));
@@ -251,7 +251,7 @@ fn provider(world: &mut World, plan: MembershipPlanId, team: TeamId) {
                 name: None,
                 role: None,
                 plan: step.of(plan),
-                team: Added(step.of(team)),
+                team: AddedChange(step.of(team)),
                 signed_in_as: None,
                 invite: Added(None),
             },
@@ -270,8 +270,8 @@ fn room(world: &mut World, hall: HallId) -> DeskId {
     for step in STEPS {
         let mut draft = DeskDraft { id, ..desk_draft("R-1", None, Point { x: 300, y: 200 }) };
         draft.spec.kind = DeskKind::Room.stored();
-        draft.spec.capacity = Added(step.of(6));
-        draft.spec.size = Added(step.of(Size { width: 200, height: 100 }));
+        draft.spec.capacity = AddedChange(step.of(6));
+        draft.spec.size = AddedChange(step.of(Size { width: 200, height: 100 }));
         id = Some(world.put_desks(hall, vec![draft])[0]);
     }
 
@@ -285,7 +285,7 @@ fn room(world: &mut World, hall: HallId) -> DeskId {
             public_requests: step.of(false),
             ..RoomChange::default()
         };
-        let code = Added(step.of("ROOM".parse().unwrap()));
+        let code = AddedChange(step.of("ROOM".parse().unwrap()));
         world.must(STAFF, Command::ChangeRoom { since: Since, desk, change, code });
     }
     desk
@@ -295,13 +295,16 @@ fn room(world: &mut World, hall: HallId) -> DeskId {
 fn room_limits(world: &mut World, desk: DeskId) {
     for step in STEPS {
         let limits = RoomLimits {
-            longest_slots: step.of(4),
-            shortest_slots: step.of(2),
-            check_in: step.of(CHECK_IN),
+            longest_slots: step.of(4).new_value(),
+            shortest_slots: step.of(2).new_value(),
+            check_in: step.of(CHECK_IN).new_value(),
             ..RoomLimits::default()
         };
         let change = RoomChange { limits: Added(Some(limits)), ..RoomChange::default() };
-        world.must(STAFF, Command::ChangeRoom { since: Since, desk, change, code: Added(None) });
+        world.must(
+            STAFF,
+            Command::ChangeRoom { since: Since, desk, change, code: AddedChange(Change::Keep) },
+        );
     }
 }
 
@@ -310,16 +313,16 @@ fn zone_rules(world: &mut World, space: SpaceId) {
     let mut zone = None;
     for step in STEPS {
         let rules = ZoneRules {
-            longest_slots: step.of(4),
-            shortest_slots: step.of(2),
-            open_bookings_per_user: step.of(3),
-            hours_per_week: step.of(20),
-            check_in: step.of(CHECK_IN),
-            slot_minutes: Added(step.of(30)),
-            book_running_slot: Added(step.of(true)),
-            approval: Added(step.of(true)),
-            public_requests: Added(step.of(false)),
-            questions: Added(step.of(Vec::new())),
+            longest_slots: step.of(4).new_value(),
+            shortest_slots: step.of(2).new_value(),
+            open_bookings_per_user: step.of(3).new_value(),
+            hours_per_week: step.of(20).new_value(),
+            check_in: step.of(CHECK_IN).new_value(),
+            slot_minutes: Added(step.of(30).new_value()),
+            book_running_slot: Added(step.of(true).new_value()),
+            approval: Added(step.of(true).new_value()),
+            public_requests: Added(step.of(false).new_value()),
+            questions: Added(step.of(Vec::new()).new_value()),
             ..ZoneRules::default()
         };
         let mut draft = hall_draft("attic");
@@ -338,7 +341,7 @@ fn texts(world: &mut World, user: UserId, desk: DeskId) {
     for step in STEPS {
         let change = DetailsChange {
             title: step.of("Planning".parse().unwrap()),
-            description: Added(step.of("Agenda".parse().unwrap())),
+            description: AddedChange(step.of("Agenda".parse().unwrap())),
             attendees: Some(Vec::new()),
             ..DetailsChange::default()
         };
@@ -370,7 +373,7 @@ fn texts(world: &mut World, user: UserId, desk: DeskId) {
             from: moment(1, 0),
             moves: moves.collect(),
             title: step.of("Stand-up".parse().unwrap()),
-            description: Added(step.of("Round".parse().unwrap())),
+            description: AddedChange(step.of("Round".parse().unwrap())),
             answers: Added(None),
             attendees: Added(None),
             dates: Added(None),
@@ -397,7 +400,7 @@ fn site_settings(world: &mut World, plan: MembershipPlanId) {
             refuse_common_passwords: Added(None),
             retention: Added(Some(retention)),
             front_desk_sees_members: Added(None),
-            default_plan: Added(step.of(plan)),
+            default_plan: AddedChange(step.of(plan)),
             legal_links: Added(None),
         };
         world.must(STAFF, change.into());

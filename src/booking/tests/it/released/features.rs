@@ -23,6 +23,7 @@ use mesto_booking::model::spaces::desk_kind::DeskKind;
 use mesto_booking::model::spaces::layout::Point;
 use mesto_booking::model::spaces::recount::RecountStep;
 use mesto_booking::model::spaces::removal::{Removal, RemovalProgress, RemovalTarget};
+use mesto_booking::values::change::{AddedChange, Change};
 use mesto_booking::values::format::{Added, NEWEST, Since};
 use mesto_booking::values::ids::{DeskId, UserId};
 use mesto_booking::values::secret::{KeySecret, TokenHash};
@@ -133,7 +134,7 @@ fn guests() -> World {
         since: Since,
         user: anna,
         change: ProfileChange {
-            display_name: Some("Anna".parse().ok()),
+            display_name: Change::to("Anna".parse().ok()),
             show_on_plan: Some(true),
             bookable_by_others: Some(false),
         },
@@ -203,7 +204,7 @@ fn memberships() -> World {
         change: PlanChange {
             name: "Flex".parse().ok(),
             kinds: Some([kind].into()),
-            hours_per_month: Some(Some(1)),
+            hours_per_month: Change::Set(1),
             ..PlanChange::default()
         },
         expected_version: None,
@@ -216,7 +217,7 @@ fn memberships() -> World {
         user: anna,
         role: None,
         disabled: None,
-        plan: Added(Some(plan)),
+        plan: AddedChange(Change::to(plan)),
         expected_version: None,
     };
     let delete = || MembershipCommand::DeletePlan { plan: plan.id };
@@ -351,9 +352,9 @@ fn images() -> World {
         world.must(Actor::Operator, Command::SetHallImage { since, hall, image });
     }
     let change = BrandingChange {
-        name: Some("Hub".parse().ok()),
-        accent: Some(Some(Color([1, 2, 3]))),
-        logo: Some(Some(upload(&mut world, ImageOwner::Logo, 2))),
+        name: Change::to("Hub".parse().ok()),
+        accent: Change::Set(Color([1, 2, 3])),
+        logo: Change::Set(upload(&mut world, ImageOwner::Logo, 2)),
         expected_version: None,
     };
     let since = Since;
@@ -380,7 +381,7 @@ fn single_sign_on() -> World {
     let save = SsoCommand::SaveProvider {
         provider: None,
         settings: Box::new(settings()),
-        client_secret: Some(Some(PrivateKey::new(vec![7; 20]).into())),
+        client_secret: Change::Set(PrivateKey::new(vec![7; 20]).into()),
     };
     let Outcome::Provider(provider) = world.must(Actor::Operator, save.into()) else {
         panic!("another outcome")
@@ -403,7 +404,7 @@ fn single_sign_on() -> World {
                 email: email.parse().ok(),
                 name: None,
                 role: Some(Role::Admin),
-                plan: None,
+                plan: Change::Keep,
                 signed_in_as: None,
                 team: Default::default(),
                 invite: Default::default(),

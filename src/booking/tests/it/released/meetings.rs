@@ -16,6 +16,7 @@ use mesto_booking::model::spaces::desk_kind::DeskKind;
 use mesto_booking::model::spaces::layout::{CheckIn, Point};
 use mesto_booking::model::spaces::room::RoomChange;
 use mesto_booking::values::calendar::LocalDate;
+use mesto_booking::values::change::{AddedChange, Change};
 use mesto_booking::values::format::{Added, Since};
 use mesto_booking::values::ids::{BookingId, DeskId, SpaceId, UserId};
 use mesto_booking::values::secret::{KeySecret, TokenHash};
@@ -44,7 +45,7 @@ pub(super) fn world() -> World {
     });
     let hall = world.make_hall(space, "main");
     let mut draft = desk_draft("R-1", None, Point { x: 100, y: 100 });
-    (draft.spec.kind, draft.spec.capacity) = (DeskKind::Room.stored(), Added(Some(Some(3))));
+    (draft.spec.kind, draft.spec.capacity) = (DeskKind::Room.stored(), AddedChange(Change::Set(3)));
     let room = world.put_desks(hall, vec![draft])[0];
     let anna = world.register("anna");
     let boris = world.register("boris");
@@ -173,7 +174,7 @@ fn series(world: &mut World, user: UserId, desk: DeskId) {
         series: series.id,
         from: moment(1, 0),
         moves: later.collect(),
-        title: None,
+        title: Change::Keep,
         attendees: Default::default(),
         dates: Default::default(),
         description: Default::default(),
@@ -231,10 +232,11 @@ fn recurring_event(world: &mut World, room: DeskId, (anna, boris): (UserId, User
     world.must(Actor::System, MeetingCommand::UseInvitation { since, token: link, action }.into());
     let feed = MeetingCommand::SetRoomFeed { since, desk: bookings[0].desk, token: Some(token(9)) };
     world.must(Actor::Member(boris), feed.into());
-    let change = RoomChange { description: Some("Bright".parse().ok()), ..Default::default() };
+    let change =
+        RoomChange { description: Change::to("Bright".parse().ok()), ..Default::default() };
     world.must(
         Actor::Operator,
-        Command::ChangeRoom { since, desk: room, change, code: Added(None) },
+        Command::ChangeRoom { since, desk: room, change, code: AddedChange(Change::Keep) },
     );
     world.must(Actor::Member(anna), Command::UndoOwnBooking { since, booking: bookings[0].id });
 }

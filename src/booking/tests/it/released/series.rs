@@ -12,6 +12,7 @@ use mesto_booking::model::meetings::attendee::Person;
 use mesto_booking::model::spaces::desk_kind::DeskKind;
 use mesto_booking::model::spaces::layout::Point;
 use mesto_booking::values::calendar::LocalDate;
+use mesto_booking::values::change::{AddedChange, Change};
 use mesto_booking::values::format::{Added, Since};
 use mesto_booking::values::ids::{BookingId, DeskId, SeriesId};
 use mesto_booking::{Actor, Command, Outcome, query};
@@ -141,9 +142,9 @@ fn invite_from(world: &World, series: SeriesId, day: u64, people: Vec<Person>) -
         series,
         from: moment(day, 0),
         moves: Vec::new(),
-        title: None,
+        title: Change::Keep,
         answers: Added(None),
-        description: Added(None),
+        description: AddedChange(Change::Keep),
         attendees: Added(Some(people)),
         dates: Added(None),
         own_texts: Added(None),

@@ -12,6 +12,7 @@ use mesto_booking::model::statements::StatementCommand;
 use mesto_booking::model::statements::extras::{Buyer, ExtraDates, NewExtra};
 use mesto_booking::model::statements::prices::{InvoicingChange, Price};
 use mesto_booking::rules::memberships::month;
+use mesto_booking::values::change::{AddedChange, Change};
 use mesto_booking::values::format::{Added, Since};
 use mesto_booking::values::ids::UserId;
 use mesto_booking::values::instant::DAY_MS;
@@ -52,11 +53,11 @@ pub(crate) fn world(format: u32) -> World {
         allowances: Some(vec![allowance]),
         zones: None,
         codes: Added(None),
-        customer_ref: Added(None),
+        customer_ref: AddedChange(Change::Keep),
         pays_for_members: Added(None),
-        billing_email: Added(None),
-        from: Added(None),
-        until: Added(None),
+        billing_email: AddedChange(Change::Keep),
+        from: AddedChange(Change::Keep),
+        until: AddedChange(Change::Keep),
     };
     let Outcome::Team(team) = change_membership(
         &mut world,
@@ -66,8 +67,8 @@ pub(crate) fn world(format: u32) -> World {
     };
     let set_terms = |user, plan, team, next_team| {
         let membership = MembershipChange {
-            team: Some(team),
-            next_team: Added(next_team),
+            team: Change::to(team),
+            next_team: AddedChange(next_team),
             ..MembershipChange::default()
         };
         let details =
@@ -76,12 +77,12 @@ pub(crate) fn world(format: u32) -> World {
             user,
             role: None,
             disabled: None,
-            plan: Added(Some(plan)),
+            plan: AddedChange(Change::to(plan)),
             details,
             expected_version: None,
         }
     };
-    world.must(staff, set_terms(anna, Some(plan.id), Some(team.id), None));
+    world.must(staff, set_terms(anna, Some(plan.id), Some(team.id), Change::Keep));
     let details = Added(Some(PassDetails {
         name: "Trial".parse().ok(),
         given_on: today,
@@ -147,7 +148,7 @@ pub(crate) fn world(format: u32) -> World {
     let from = Month::in_utc_at(moment(70, 0).plus_ms(62 * DAY_MS));
     let starts_at = month::in_utc(from).unwrap().starts();
     let next = NextTeam { team: Some(team.id), is_manager: true, from, starts_at };
-    world.must(staff, set_terms(anna, None, None, Some(Some(next))));
+    world.must(staff, set_terms(anna, None, None, Change::Set(next)));
     world
 }
 

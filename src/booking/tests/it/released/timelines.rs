@@ -15,6 +15,7 @@ use mesto_booking::model::memberships::timeline::PeriodChange;
 use mesto_booking::model::spaces::layout::{CheckIn, DeskKind, Point};
 use mesto_booking::model::spaces::room::{RoomChange, RoomLimits};
 use mesto_booking::model::statements::StatementCommand;
+use mesto_booking::values::change::{AddedChange, Change};
 use mesto_booking::values::format::{Added, Since};
 use mesto_booking::values::ids::{DeskId, MembershipPlanId, SpaceId, TeamId, UserId};
 use mesto_booking::values::month::Month;
@@ -53,7 +54,7 @@ pub(super) fn world() -> World {
     let month = Month::of(day(1).date);
     world.must(STAFF, StatementCommand::Close { month }.into());
     world.must(Actor::System, StatementCommand::ContinueClosing.into());
-    let code = Added(Some("HALL".parse().ok()));
+    let code = AddedChange(Change::to("HALL".parse().ok()));
     let change = RoomChange::default();
     world.must(STAFF, Command::ChangeRoom { since: Since, desk: room, change, code });
 
@@ -179,7 +180,7 @@ fn book_anyway(world: &mut World, user: UserId, desk: DeskId) {
         Person { email: "gleb@example.com".parse().ok(), name: None, is_picked: Added(None) };
     let invite = DetailsChange { attendees: Some(vec![gleb]), ..DetailsChange::default() };
     let agenda = DetailsChange {
-        description: Added(Some("Agenda".parse().ok())),
+        description: AddedChange(Change::to("Agenda".parse().ok())),
         is_silent: Added(Some(())),
         ..DetailsChange::default()
     };
@@ -212,7 +213,7 @@ fn suspend(user: UserId) -> Command {
         user,
         role: None,
         disabled: Some(true),
-        plan: Added(None),
+        plan: AddedChange(Change::Keep),
         details: Added(None),
         expected_version: None,
     }

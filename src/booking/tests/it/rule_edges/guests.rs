@@ -6,6 +6,7 @@ use mesto_booking::model::memberships::team::TeamChange;
 use mesto_booking::model::memberships::terms::MembershipChange;
 use mesto_booking::model::refusal::Quota;
 use mesto_booking::model::spaces::layout::{Rules, ZoneRules};
+use mesto_booking::values::change::{AddedChange, Change};
 use mesto_booking::values::format::{self, Added, Since};
 use mesto_booking::{Outcome, Refusal};
 
@@ -65,16 +66,16 @@ fn only_a_teams_members_seat_guests_in_its_zone() {
         allowances: None,
         zones: Some([zone].into()),
         codes: Added(None),
-        customer_ref: Added(None),
+        customer_ref: AddedChange(Change::Keep),
         pays_for_members: Added(None),
-        billing_email: Added(None),
-        from: Added(None),
-        until: Added(None),
+        billing_email: AddedChange(Change::Keep),
+        from: AddedChange(Change::Keep),
+        until: AddedChange(Change::Keep),
     };
     let save =
         MembershipCommand::SaveTeam { since: Since, team: None, change, expected_version: None };
     let Outcome::Team(team) = office.administer(save) else { panic!("no team") };
-    let join = MembershipChange { team: Some(Some(team.id)), ..MembershipChange::default() };
+    let join = MembershipChange { team: Change::Set(team.id), ..MembershipChange::default() };
     office.change_membership(anna, join);
 
     assert_eq!(office.book_for_guest(boris, zone_desks[0], hours(9, 10)), Err(Refusal::TeamsOnly));

@@ -7,6 +7,7 @@ use mesto_booking::model::spaces::desk_kind::DeskKind;
 use mesto_booking::model::spaces::layout::{Rules, ZoneRules};
 use mesto_booking::rules::bookings::dry_run::{self, DryRun};
 use mesto_booking::rules::memberships::terms::default_plan;
+use mesto_booking::values::change::Change;
 use mesto_booking::values::month::Month;
 use mesto_booking::{Actor, MemoryStore, Order, Pair, Refusal, Store, View};
 use std::{cell::RefCell, collections::BTreeSet};
@@ -23,7 +24,7 @@ fn only(kind: DeskKind) -> PlanChange {
 }
 
 fn four_hours_a_month() -> PlanChange {
-    PlanChange { hours_per_month: Some(Some(4)), ..PlanChange::default() }
+    PlanChange { hours_per_month: Change::Set(4), ..PlanChange::default() }
 }
 
 #[test]
@@ -45,7 +46,7 @@ fn next_months_plan_binds_only_a_booking_that_reaches_into_that_month() {
     let starts_at = moment(LAST_OF_MONTH + 1, 0);
     let plan = Some(office.make_plan(only(DeskKind::Room)));
     let next = NextPlan { plan, from: Month::in_utc_at(starts_at), starts_at };
-    let change = MembershipChange { next_plan: Some(Some(next)), ..MembershipChange::default() };
+    let change = MembershipChange { next_plan: Change::Set(next), ..MembershipChange::default() };
     office.change_membership(anna, change);
 
     let past_midnight = office.book(anna, desks[0], hours_on(LAST_OF_MONTH, 22, 25));

@@ -8,6 +8,7 @@ use mesto_booking::model::memberships::plan::PlanChange;
 use mesto_booking::model::memberships::terms::MembershipChange;
 use mesto_booking::model::spaces::desk_kind::DeskKind;
 use mesto_booking::model::spaces::layout::{Point, Rules, SpaceDetails, ZoneDraft, ZoneRules};
+use mesto_booking::values::change::{AddedChange, Change};
 use mesto_booking::values::format::{self, Added, Since};
 use mesto_booking::values::ids::{
     BookingId, DeskId, HallId, MembershipPlanId, SpaceId, UserId, ZoneId,
@@ -79,7 +80,7 @@ impl Office {
         let room = |label, zone, x, capacity| {
             let mut draft = desk(label, zone, x);
             draft.spec.kind = DeskKind::Room.stored();
-            draft.spec.capacity = Added(Some(Some(capacity)));
+            draft.spec.capacity = AddedChange(Change::Set(capacity));
             draft
         };
         let drafts = vec![
@@ -137,7 +138,7 @@ impl Office {
             user,
             role: None,
             disabled: None,
-            plan: Added(Some(Some(plan))),
+            plan: AddedChange(Change::Set(plan)),
             details: Added(None),
             expected_version: None,
         };
@@ -151,7 +152,7 @@ impl Office {
             user,
             role: None,
             disabled: None,
-            plan: Added(None),
+            plan: AddedChange(Change::Keep),
             details: Added(Some(details)),
             expected_version: None,
         };

@@ -7,7 +7,7 @@ use mesto_booking::model::bookings::bulk_cancel::BulkCancel;
 use mesto_booking::model::command::Command;
 use mesto_booking::model::spaces::layout::{FloorDesk, FloorDraft, Point, ZoneDraft, ZoneRules};
 use mesto_booking::query::{self, BookingFilter, UserFilter};
-use mesto_booking::values::format::Added;
+use mesto_booking::values::change::{AddedChange, Change};
 use mesto_booking::values::ids::{DeskId, HallId, ZoneId};
 
 use crate::{
@@ -29,7 +29,7 @@ impl Story {
                 self.actor(who),
                 Command::ChangeUser {
                     details: Default::default(),
-                    plan: Added(None),
+                    plan: AddedChange(Change::Keep),
                     user: self.user(user),
                     role: line.options.get("role").map(|role| role_named(role)),
                     disabled: line.options.get("suspended").map(|suspended| *suspended == "yes"),

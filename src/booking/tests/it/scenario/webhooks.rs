@@ -6,6 +6,7 @@ use mesto_booking::model::refusal::{Invalid, RecordKind};
 use mesto_booking::model::webhooks::{
     DeliveryFailure, DeliveryProgress, EventKinds, Failing, Webhook, WebhookCommand, WebhookState,
 };
+use mesto_booking::values::change::Change;
 use mesto_booking::values::ids::{MessageId, SpaceId, WebhookId};
 use mesto_booking::values::instant::HOUR_MS;
 use mesto_booking::{Actor, Command, Refusal, query};
@@ -35,7 +36,7 @@ impl Story {
                 let command = WebhookCommand::Change {
                     webhook: self.hook(hook),
                     url: line.options.get("url").map(|url| url.parse().unwrap()),
-                    kinds,
+                    kinds: kinds.into(),
                     enabled: line.options.get("enabled").map(|it| *it == "yes"),
                     expected_version: line.small("version"),
                 };
@@ -234,7 +235,7 @@ pub(crate) fn commands(first: u64) -> Vec<(&'static str, Actor, Command)> {
             WebhookCommand::Change {
                 webhook: other,
                 url: Some("http://127.0.0.1:8080/".parse().unwrap()),
-                kinds: Some(None),
+                kinds: Change::Clear,
                 enabled: Some(false),
                 expected_version: Some(1),
             },

@@ -6,6 +6,7 @@ use mesto_api::memberships::wire::pause::{PauseRequest, ResumeRequest};
 use mesto_api::wire::Fields;
 use mesto_booking::model::accounts::account::User;
 use mesto_booking::values::calendar::LocalDate;
+use mesto_booking::values::change::Change;
 use mesto_service::use_cases::accounts::user_list::UserChange;
 use mesto_service::use_cases::memberships::leaving::MembershipEnd;
 use mesto_service::use_cases::memberships::pauses::Pause;
@@ -79,7 +80,7 @@ impl TermsRequest {
 
 fn desk_move(form: &Form) -> Result<DeskMove, Failure> {
     let mut fields = Fields::new();
-    let until = form.optional("assigned_until").map(Some);
+    let until = Change::set_or_keep(form.optional("assigned_until"));
     let dates = fields.dates("assigned_", form.optional("assigned_from").as_ref(), until.as_ref());
     let desk = form.optional("desk").and_then(|desk| fields.parse("/desk", &desk));
     let gives_up: Vec<_> = form.all("gives_up").iter().filter_map(|id| id.parse().ok()).collect();

@@ -3,7 +3,7 @@
 use mesto_booking::model::accounts::account::Role;
 use mesto_booking::model::accounts::sso::{Assertion, Provider, ProviderSettings};
 use mesto_booking::model::memberships::team::Team;
-use mesto_booking::values::format::Added;
+use mesto_booking::values::change::{AddedChange, Change};
 use mesto_booking::values::ids::{TeamId, UserId};
 use serde_json::Value;
 
@@ -72,8 +72,8 @@ impl IdentityClaims {
             email: self.address(&settings.issuer, settings.trusts_unverified_emails()).ok(),
             name: name.and_then(|name| text::parse(name).ok()),
             role,
-            plan,
-            team: Added(None),
+            plan: plan.into(),
+            team: AddedChange(Change::Keep),
             signed_in_as,
             invite: Default::default(),
             subject: self.subject.clone(),
@@ -97,7 +97,7 @@ impl IdentityClaims {
             assertion.role = None;
         }
         if keeps_plan {
-            assertion.plan = None;
+            assertion.plan = Change::Keep;
         }
     }
 
@@ -109,14 +109,9 @@ impl IdentityClaims {
     /// The team that the claim names, as a change of the user's team. The user's own wins among
     /// several. A claim that names no team takes the user out of theirs. So does a missing one,
     /// since providers leave out an empty list of groups. One that is withheld changes nothing.
-    pub(super) fn team(
-        &self,
-        path: &str,
-        teams: &[Team],
-        own: Option<TeamId>,
-    ) -> Option<Option<TeamId>> {
+    pub(super) fn team(&self, path: &str, teams: &[Team], own: Option<TeamId>) -> Change<TeamId> {
         if self.is_withheld(path) {
-            return None;
+            return Change::Keep;
         }
 
         let teams = || teams.iter().map(|team| (team.name.as_str(), team.id));
@@ -125,7 +120,7 @@ impl IdentityClaims {
         let named =
             Vec::from_iter(self.texts(path).iter().take(MAX_TEAM_VALUES).flat_map(teams_named));
 
-        Some(own.filter(|own| named.contains(own)).or(named.first().copied()))
+        Change::to(own.filter(|own| named.contains(own)).or(named.first().copied()))
     }
 
     fn texts(&self, path: &str) -> Vec<String> {

@@ -6,6 +6,7 @@ use mesto_booking::model::accounts::sso::{
 };
 use mesto_booking::model::acme::PrivateKey;
 use mesto_booking::query;
+use mesto_booking::values::change::Change;
 use mesto_booking::values::format::Added;
 use mesto_booking::values::gate;
 use mesto_booking::values::ids::{MembershipPlanId, ProviderId};
@@ -25,7 +26,7 @@ pub struct ProviderRequest {
     pub name: Option<Name>,
     pub issuer: Option<String>,
     pub client_id: Option<String>,
-    pub client_secret: Option<Option<Secret>>,
+    pub client_secret: Change<Secret>,
     pub scopes: Option<Vec<String>>,
     pub create_accounts: Option<bool>,
     pub domains: Option<Vec<MailDomain>>,
@@ -33,10 +34,10 @@ pub struct ProviderRequest {
     /// administrator confirms.
     pub requires_domains: bool,
     pub trust_unverified_emails: Option<bool>,
-    pub role_claim: Option<Option<String>>,
+    pub role_claim: Change<String>,
     pub roles: Option<Vec<(String, RequestedRole)>>,
-    pub plan_claim: Option<Option<String>>,
-    pub team_claim: Option<Option<String>>,
+    pub plan_claim: Change<String>,
+    pub team_claim: Change<String>,
     /// Plans by id or name.
     pub plans: Option<Vec<(String, Option<String>)>>,
     pub session_hours: Option<u16>,
@@ -90,12 +91,7 @@ impl Service {
                         let secret = PrivateKey::new(secret.reveal().into());
                         self.data_keys.protect(active, secret, self.entropy())
                     };
-                    // `None` keeps the stored secret, and `Some(None)` removes it.
-                    let client_secret = match &request.client_secret {
-                        Some(Some(secret)) => Some(Some(protect(secret)?)),
-                        Some(None) => Some(None),
-                        None => None,
-                    };
+                    let client_secret = request.client_secret.as_ref().try_map(protect)?;
                     let settings = Box::new(settings.clone());
                     Ok(SsoCommand::SaveProvider { provider, settings, client_secret }.into())
                 })
@@ -124,7 +120,7 @@ impl Service {
         if let Some(old) = &old
             && old.has_client_secret
             && !is_same_issuer(&old.settings.issuer, &settings.issuer)
-            && request.client_secret.is_none()
+            && request.client_secret.is_keep()
         {
             let why = "a new issuer needs the client secret again, since the stored one is sent to no other issuer";
             return Err(Failure::field("/client_secret", "missing_field", why));
@@ -302,9 +298,9 @@ fn merge(
         scopes: request.scopes.unwrap_or(old.scopes),
         create_accounts: request.create_accounts.unwrap_or(old.create_accounts),
         domains: request.domains.unwrap_or(old.domains),
-        role_claim: request.role_claim.unwrap_or(old.role_claim),
-        plan_claim: request.plan_claim.unwrap_or(old.plan_claim),
-        team_claim: request.team_claim.map_or(old.team_claim, Added),
+        role_claim: request.role_claim.applied_to(old.role_claim),
+        plan_claim: request.plan_claim.applied_to(old.plan_claim),
+        team_claim: Added(request.team_claim.applied_to(old.team_claim.into_inner())),
         trust_unverified_emails: Added(trusts.then_some(true)),
         session_hours: Added((hours != DEFAULT_SESSION_HOURS).then_some(hours)),
         tokens_lapse: Added(tokens_lapse.then_some(true)),

@@ -10,6 +10,7 @@ use mesto_booking::model::accounts::sso::{
     Assertion, Denial, MAX_SUBJECT_BYTES, Provider, ProviderSignIn, SsoCommand,
 };
 use mesto_booking::query::{self, MAX_PAGE_ITEMS, SsoAccount};
+use mesto_booking::values::change::AddedChange;
 use mesto_booking::values::format::Added;
 use mesto_booking::values::gate;
 use mesto_booking::values::ids::UserId;
@@ -249,7 +250,7 @@ impl Service {
                 _ => None,
             };
             let teams = self.read_local(|view| query::teams(view.store))?.value;
-            assertion.team = Added(claims.team(path, &teams, current_team));
+            assertion.team = AddedChange(claims.team(path, &teams, current_team));
         }
 
         if !matches!(account, Ok(SsoAccount::New { .. })) {

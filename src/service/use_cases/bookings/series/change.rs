@@ -14,6 +14,7 @@ use mesto_booking::model::meetings::question::Answer;
 use mesto_booking::query::{self, BookingDetails};
 use mesto_booking::rules::bookings::series::{derived, rivals};
 use mesto_booking::values::calendar::LocalDate;
+use mesto_booking::values::change::{AddedChange, Change};
 use mesto_booking::values::format::{Added, Since};
 use mesto_booking::values::gate;
 use mesto_booking::values::ids::{BookingId, DeskId, SeriesId};
@@ -86,13 +87,12 @@ pub struct SeriesEdit {
     /// The local start time. Without an end, each booking keeps its length.
     pub start_minute: Option<u16>,
     pub end_minute: Option<u16>,
-    /// `Some(None)` removes the titles.
-    pub title: Option<Option<Title>>,
+    pub title: Change<Title>,
     /// Answers to the questions that a new desk adds.
     pub answers: Option<GivenAnswers>,
     /// Whether `answers` are instead all answers from now on.
     pub replaces_answers: bool,
-    pub description: Option<Option<Description>>,
+    pub description: Change<Description>,
     /// All attendees from now on.
     pub attendees: Option<Vec<Person>>,
     /// See [`SeriesChange::former_attendees`].
@@ -342,8 +342,8 @@ fn prepare(
     let answers =
         answers_of(view, caller, channel, &model, edit)?.filter(|new| *new != text.answers);
     let changes_text = answers.is_some()
-        || edit.title.as_ref().is_some_and(|title| *title != text.title)
-        || edit.description.as_ref().is_some_and(|description| *description != text.description);
+        || edit.title.alters(text.title.as_ref())
+        || edit.description.alters(text.description.as_ref());
 
     let bookings = query::series(view.store, id).map(|(_, all)| all).unwrap_or_default();
     if edit.changes_bookings() {
@@ -370,7 +370,7 @@ fn prepare(
         moves: Vec::new(),
         title: edit.title.clone(),
         answers: Added(answers_of_dates(view, caller, channel, reached, edit)?),
-        description: Added(edit.description.clone()),
+        description: AddedChange(edit.description.clone()),
         attendees: Added(edit.attendees.clone()),
         dates: Added(None),
         former_attendees: Added(edit.former_attendees.clone()),

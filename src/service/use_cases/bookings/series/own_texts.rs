@@ -18,7 +18,7 @@ pub(super) fn own_texts(
     edit: &SeriesEdit,
 ) -> Option<OwnTexts> {
     let shown = edit.shown_date?;
-    let has_text = edit.title.is_some() || edit.description.is_some();
+    let has_text = !edit.title.is_keep() || !edit.description.is_keep();
     if !has_text || !gate::KEEPS_TEXTS_OF_DATES.is_enabled(view.format) {
         return None;
     }
@@ -29,10 +29,10 @@ pub(super) fn own_texts(
         let usual = text_of(view, series, intent.part_on(date).number);
         let details = view.details(booking, Actor::Operator);
 
-        if edit.title.is_some() && details.title != usual.title {
+        if !edit.title.is_keep() && details.title != usual.title {
             own.titles.push(booking.id);
         }
-        if edit.description.is_some() && details.description != usual.description {
+        if !edit.description.is_keep() && details.description != usual.description {
             own.descriptions.push(booking.id);
         }
     }
