@@ -67,7 +67,7 @@ jobs:
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: rustup component add llvm-tools
       - run: scripts/package packages
-      - run: MESTO_BIN=$PWD/target/dist/mesto scripts/smoke
+      - run: MESTO_BIN=$PWD/target/dist/mesto scripts/steps/smoke
 
   # The only run of scripts/dist for x86-64 before a release.
   container:

@@ -23,7 +23,7 @@ jobs:
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: rustup component add llvm-tools
       - run: scripts/package packages
-      - run: MESTO_BIN=$PWD/target/dist/mesto scripts/smoke
+      - run: MESTO_BIN=$PWD/target/dist/mesto scripts/steps/smoke
       - name: Check that the tag names the version
         run: test "v$(target/dist/mesto --version | cut -d' ' -f2)" = "$GITHUB_REF_NAME"
       - uses: actions/upload-artifact@v7

@@ -1,5 +1,5 @@
 # Prometheus alert rules for Mesto. Scrape each cluster as one job whose name begins with "mesto".
-# The descriptions refer to docs/operating/troubleshooting.md; scripts/alerts tests the rules.
+# The descriptions refer to docs/operating/troubleshooting.md; scripts/steps/alerts tests the rules.
 groups:
   - name: mesto-availability
     rules:

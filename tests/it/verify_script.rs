@@ -84,9 +84,9 @@ fn an_unknown_group_or_release_is_refused() {
 struct Checkout(TempDir);
 
 const SET_UP: &str = r#"
-mkdir -p scripts .ci target/tools/bin
+mkdir -p scripts/steps .ci target/tools/bin
 cp "$PROJECT"/scripts/{verify,upgrade} scripts
-cat >scripts/s3 <<'MOCK'
+cat >scripts/steps/s3 <<'MOCK'
 #!/usr/bin/env bash
 name=${0##*/}
 [[ $name != cargo ]] || name=$1
@@ -97,8 +97,8 @@ hook=on_$name
 eval "${!hook}"
 MOCK
 printf '#!/bin/sh\necho LLVM_COV=none\n' >.ci/llvm-tools
-chmod +x scripts/s3 .ci/llvm-tools
-for mock in scripts/acme target/tools/bin/cargo{,-llvm-cov}; do cp scripts/s3 "$mock"; done
+chmod +x scripts/steps/s3 .ci/llvm-tools
+for mock in scripts/steps/acme target/tools/bin/cargo{,-llvm-cov}; do cp scripts/steps/s3 "$mock"; done
 
 echo target >.gitignore
 git init
@@ -159,7 +159,7 @@ fn a_pass_counts_only_for_its_commit_and_settings() {
         format!("{RESUME} --strict"),
         format!("MESTO_VERIFY_SEEDS=1 {RESUME}"),
         format!("git commit --allow-empty -m second; {RESUME}"),
-        format!("echo >>scripts/s3; {RESUME}"),
+        format!("echo >>scripts/steps/s3; {RESUME}"),
         format!("touch untracked; {RESUME}"),
     ] {
         let checkout = Checkout::new();

@@ -1,4 +1,4 @@
-"""ACME in a cluster of three, against Pebble. scripts/acme runs this."""
+"""ACME in a cluster of three, against Pebble. scripts/steps/acme runs this."""
 
 import json
 import os

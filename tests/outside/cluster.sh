@@ -8,7 +8,7 @@ export no_proxy NO_PROXY=$no_proxy
 
 folder=$(mktemp -d)
 export MESTO_DATA=$folder/cluster
-MESTO_HTTP_BASE=$(scripts/free-ports)
+MESTO_HTTP_BASE=$(scripts/steps/free-ports)
 MESTO_PEER_BASE=$((MESTO_HTTP_BASE + 10))
 export MESTO_HTTP_BASE MESTO_PEER_BASE MESTO_LOW_DISK_MB=0
 cluster_script=$PWD/scripts/cluster

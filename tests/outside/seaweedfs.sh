@@ -4,7 +4,7 @@
 
 # Nothing may use the caller's own credentials or server.
 unset "${!AWS_@}"
-ports=$(scripts/free-ports)
+ports=$(scripts/steps/free-ports)
 export AWS_ENDPOINT_URL=http://127.0.0.1:$((ports + 1)) AWS_ACCESS_KEY_ID=test-key AWS_SECRET_ACCESS_KEY=test-secret
 
 # s3 PATH [CURL_ARGUMENT...]

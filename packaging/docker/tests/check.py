@@ -1,4 +1,4 @@
-"""Runs the image as docs/operating/containers.md does: alone, and with compose.yaml. scripts/container prepares podman for it."""
+"""Runs the image as docs/operating/containers.md does: alone, and with compose.yaml. scripts/steps/container prepares podman for it."""
 
 from bookings import Client, attempt, eventually, fetch, first_link, run, voters
 

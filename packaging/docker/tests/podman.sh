@@ -36,7 +36,7 @@ isolate() {
   ((EUID == 0)) || skip "only root can make the namespaces"
   "${namespaces[@]}" true || skip "no namespaces can be made"
   install_podman
-  MESTO_BASE_ROOT=$(scripts/debian-root) || exit
+  MESTO_BASE_ROOT=$(scripts/steps/debian-root) || exit
   [[ -n ${MESTO_BIN:-} ]] || cargo build --release --locked --bin mesto
   MESTO_BIN=$(realpath "${MESTO_BIN:-${CARGO_TARGET_DIR:-target}/release/mesto}")
   folder=$(mktemp -d)

@@ -1,4 +1,4 @@
-"""Follows the steps of docs/operating/containers.md for Kubernetes. scripts/helm starts the control plane for it."""
+"""Follows the steps of docs/operating/containers.md for Kubernetes. scripts/steps/helm starts the control plane for it."""
 
 import base64
 import json

@@ -1,5 +1,5 @@
 //! Tests of the headers that proxies, password gates and sibling sites add or change.
-//! `scripts/proxies` runs real proxies.
+//! `scripts/steps/proxies` runs real proxies.
 
 use axum::http::StatusCode;
 use serde_json::json;

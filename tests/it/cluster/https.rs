@@ -1,6 +1,6 @@
 //! HTTPS from files: what clients and commands see, bad files, and reloading.
 //!
-//! `scripts/acme` tests ACME.
+//! `scripts/steps/acme` tests ACME.
 
 use std::fs;
 use std::path::Path;

@@ -1,4 +1,4 @@
-"""What clients see through nginx and Caddy while nodes fail. scripts/proxies starts the cluster and runs this."""
+"""What clients see through nginx and Caddy while nodes fail. scripts/steps/proxies starts the cluster and runs this."""
 
 import datetime
 import html

@@ -3,7 +3,7 @@
 //! Events have times in UTC. A recurring one has local times, and brings its time zone. The RFC has
 //! three requirements: lines end with CR LF, they are folded before they have more than 75 octets
 //! and never within a character, and commas, semicolons, backslashes and line breaks in a text are
-//! escaped. Two third-party parsers check the output: `scripts/messages-from-outside`.
+//! escaped. Two third-party parsers check the output: `scripts/steps/messages-from-outside`.
 //!
 //! The `icalendar` crate, which reads imported calendars, does not write this output: it can fold a
 //! line at 76 octets, keeps control characters, and stamps every component with the system's clock.

@@ -206,7 +206,7 @@ async fn a_text_stays_text_in_a_spreadsheet() {
     assert_eq!(cells(&file, &["Description", "Quantity", "Code"]), ["'=1+1 · 2026-03-02 1 4400"]);
 }
 
-/// `scripts/hledger` runs the guide's command on this file.
+/// `scripts/steps/hledger` runs the guide's command on this file.
 #[tokio::test]
 async fn the_guides_example_is_what_mesto_exports() {
     let club = Club::new(&["anna"]).await;

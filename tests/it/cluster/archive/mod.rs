@@ -1,4 +1,4 @@
-//! Continuous backup with real nodes. `scripts/s3` tries a real S3 server.
+//! Continuous backup with real nodes. `scripts/steps/s3` tries a real S3 server.
 
 mod bucket;
 mod clocks;

@@ -119,7 +119,7 @@ impl Drop for Scripted {
 #[ignore = "needs the released binary: scripts/upgrade"]
 async fn up_serves_and_upgrades_what_a_killed_release_left() {
     let today = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let port_base = succeed(&mut Command::new(today.join("scripts/free-ports")));
+    let port_base = succeed(&mut Command::new(today.join("scripts/steps/free-ports")));
     let http = mesto_raft::http_client_builder();
     let mut cluster = Scripted {
         checkout: path_from("MESTO_RELEASED_SOURCE"),

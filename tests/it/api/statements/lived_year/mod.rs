@@ -6,7 +6,7 @@
 //! where each change must also equal its [review](clerk).
 //!
 //! `MESTO_YEAR_SEED` chooses another year. With `MESTO_YEAR_FILES`, the invoices and the test's
-//! totals are written to that folder, for `scripts/hledger`.
+//! totals are written to that folder, for `scripts/steps/hledger`.
 
 mod amounts;
 mod clerk;
@@ -153,7 +153,7 @@ fn totals(invoices: &str) -> Totals {
     all
 }
 
-/// Writes a month's invoices and the test's own totals, as `scripts/hledger` compares them.
+/// Writes a month's invoices and the test's own totals, as `scripts/steps/hledger` compares them.
 fn write_files(folder: &Path, month: Date, currency: Currency, invoices: &str, own: &Totals) {
     let rows = rows(invoices);
     let mut totals = String::new();
