@@ -13,6 +13,7 @@ mod history_checker;
 mod laws;
 mod manual;
 mod pages;
+mod profiles;
 mod released;
 mod slips;
 mod text;
