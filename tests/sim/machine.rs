@@ -37,7 +37,7 @@ use mesto_service::{Service, ServiceParts};
 use mesto_storage::{LogOptions, MemoryDisk, PowerLoss, StateOptions, Transaction};
 use parking_lot::Mutex;
 use prometheus_client::registry::Registry;
-use tokio::runtime::{Builder, RngSeed, Runtime, UnhandledPanic};
+use tokio::runtime::{Builder, Runtime};
 use tokio::sync::mpsc::UnboundedReceiver;
 use tokio::sync::watch;
 
@@ -427,12 +427,22 @@ impl Process {
 /// Builds a runtime whose time is simulated and whose randomness is seeded.
 pub(crate) fn runtime_builder(seed: u64) -> Builder {
     let mut builder = Builder::new_current_thread();
+    builder.enable_time().start_paused(true);
+    seed_runtime(&mut builder, seed);
     builder
-        .enable_time()
-        .start_paused(true)
-        .rng_seed(RngSeed::from_bytes(&seed.to_be_bytes()))
-        .unhandled_panic(UnhandledPanic::ShutdownRuntime);
-    builder
+}
+
+#[cfg(tokio_unstable)]
+fn seed_runtime(builder: &mut Builder, seed: u64) {
+    use tokio::runtime::{RngSeed, UnhandledPanic};
+
+    builder.rng_seed(RngSeed::from_bytes(&seed.to_be_bytes()));
+    builder.unhandled_panic(UnhandledPanic::ShutdownRuntime);
+}
+
+#[cfg(not(tokio_unstable))]
+fn seed_runtime(_: &mut Builder, _: u64) {
+    unreachable!("`main` starts no run without tokio_unstable");
 }
 
 /// One life of a process.

@@ -139,11 +139,21 @@ impl Arguments {
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
+const NEEDS_FLAG: &str = "because a seed cannot be replayed without `--cfg tokio_unstable`. \
+    RUSTFLAGS replaces the flags of .cargo/config.toml, so add that one to it.";
+
 fn main() -> ExitCode {
     let arguments = Arguments::parse();
     if arguments.harness.means_others("sim") {
         return ExitCode::SUCCESS;
     }
+    if !cfg!(tokio_unstable) {
+        // A plain `cargo test` goes on to the other tests. A run that was asked for fails.
+        let is_asked_for = arguments.harness.wants_long_tests();
+        runs::say(&format!("sim: {}, {NEEDS_FLAG}", if is_asked_for { "failed" } else { "ignored" }));
+        return if is_asked_for { ExitCode::from(2) } else { ExitCode::SUCCESS };
+    }
+
     match run_chosen(&arguments) {
         Ok(true) => ExitCode::SUCCESS,
         Ok(false) => ExitCode::FAILURE,
