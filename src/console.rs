@@ -77,7 +77,7 @@ pub(crate) fn rely_on_disk_of(data_dir: &Path) {
 pub(crate) fn write_output(lines: &[u8]) {
     match QUEUES.get() {
         Some(queues) => write(&queues.output, lines, MAX_OUTPUT_BYTES),
-        None => drop(io::stdout().write_all(lines)),
+        None => write_directly(io::stdout(), lines),
     }
 }
 
@@ -87,7 +87,16 @@ pub(crate) fn write_error(lines: &[u8]) {
         Some(Queues { output, errors }) => {
             write(errors.as_ref().unwrap_or(output), lines, MAX_ERROR_BYTES);
         }
-        None => drop(io::stderr().write_all(lines)),
+        None => write_directly(io::stderr(), lines),
+    }
+}
+
+fn write_directly(mut stream: impl io::Write, lines: &[u8]) {
+    if cfg!(test) {
+        // The test harness captures only the printing macros. It shows their text if a test fails.
+        eprint!("{}", String::from_utf8_lossy(lines));
+    } else {
+        drop(stream.write_all(lines));
     }
 }
 
