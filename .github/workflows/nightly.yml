@@ -37,9 +37,12 @@ jobs:
           - upgrade-0.6.0
     runs-on: ubuntu-24.04
     timeout-minutes: 60
+    # These groups need loop devices, mounts, network namespaces or containers of their own.
     container:
       image: rust:1.95-bookworm
-      options: --privileged --init --volume /dev:/dev
+      options: >-
+        --init
+        ${{ contains(fromJSON('["clients", "faults", "liveness", "packages"]'), matrix.group) && '--privileged --volume /dev:/dev' || '' }}
     steps:
       # The upgrade test builds the released commits.
       - uses: actions/checkout@v7

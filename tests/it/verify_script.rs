@@ -1,4 +1,4 @@
-//! The groups of `scripts/verify`, and how it resumes.
+//! The parts and groups of `scripts/verify`, and how it resumes.
 
 use std::fs;
 use std::path::Path;
@@ -39,9 +39,16 @@ fn steps(arguments: &str) -> Vec<String> {
     steps
 }
 
-fn groups() -> Vec<String> {
-    let listed = output_of(root(), "scripts/verify --groups");
+/// The names that `--groups` or `--parts` lists.
+fn names(option: &str) -> Vec<String> {
+    let listed = output_of(root(), &format!("scripts/verify {option}"));
     listed.lines().filter_map(|line| line.split(' ').next()).map(str::to_owned).collect()
+}
+
+/// The values of one key of a workflow's matrix.
+fn matrix<'a>(workflow: &'a str, key: &str) -> Vec<&'a str> {
+    let (_, list) = workflow.split_once(&format!(" {key}:\n")).expect("a key of the matrix");
+    list.lines().map_while(|line| line.trim().strip_prefix("- ")).collect()
 }
 
 #[test]
@@ -51,7 +58,7 @@ fn every_step_is_in_exactly_one_group() {
     let functions = script.lines().filter_map(|line| line.strip_prefix("step_")?.split_once('('));
     let defined: Vec<_> = functions.map(|(step, _)| step).collect();
 
-    let grouped = steps(&format!("--group {}", groups().join(" --group ")));
+    let grouped = steps(&format!("--group {}", names("--groups").join(" --group ")));
     assert_eq!(grouped, steps(&defined.join(" ")));
     assert_eq!(grouped, steps("--long"));
 }
@@ -60,19 +67,35 @@ fn every_step_is_in_exactly_one_group() {
 #[cfg_attr(not(target_os = "linux"), ignore = "needs Linux: bash 4 and GNU tools")]
 fn the_nightly_workflow_runs_every_group() {
     let workflow = read(".github/workflows/nightly.yml");
-    let (_, matrix) = workflow.split_once(" group:\n").expect("a matrix of groups");
-    let named: Vec<_> = matrix.lines().map_while(|line| line.trim().strip_prefix("- ")).collect();
-
-    assert_eq!(named, groups());
+    assert_eq!(matrix(&workflow, "group"), names("--groups"));
     assert!(workflow.contains("run: .ci/run --long --group ${{ matrix.group }}\n"));
 }
 
 #[test]
 #[cfg_attr(not(target_os = "linux"), ignore = "needs Linux: bash 4 and GNU tools")]
+fn every_step_of_ci_is_in_exactly_one_part() {
+    let in_parts = steps(&format!("--part {}", names("--parts").join(" --part ")));
+    assert_eq!(in_parts, steps(""));
+}
+
+#[test]
+#[cfg_attr(not(target_os = "linux"), ignore = "needs Linux: bash 4 and GNU tools")]
+fn the_workflow_runs_every_part() {
+    let workflow = read(".github/workflows/ci.yml");
+    assert_eq!(matrix(&workflow, "part"), names("--parts"));
+    assert!(workflow.contains("run: .ci/run --part ${{ matrix.part }}\n"));
+}
+
+#[test]
+#[cfg_attr(not(target_os = "linux"), ignore = "needs Linux: bash 4 and GNU tools")]
 fn an_unknown_group_or_release_is_refused() {
-    for command in
-        ["verify --group", "verify --group none", "verify upgrade-0.0.0", "upgrade 0.0.0"]
-    {
+    for command in [
+        "verify --part none",
+        "verify --group",
+        "verify --group none",
+        "verify upgrade-0.0.0",
+        "upgrade 0.0.0",
+    ] {
         let (script, arguments) = command.split_once(' ').expect("arguments");
         let output = shell(root(), &format!("scripts/{script} --list {arguments}"));
         assert_eq!(output.status.code(), Some(2), "{command}: {output:?}");

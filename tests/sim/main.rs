@@ -150,7 +150,10 @@ fn main() -> ExitCode {
     if !cfg!(tokio_unstable) {
         // A plain `cargo test` goes on to the other tests. A run that was asked for fails.
         let is_asked_for = arguments.harness.wants_long_tests();
-        runs::say(&format!("sim: {}, {NEEDS_FLAG}", if is_asked_for { "failed" } else { "ignored" }));
+        runs::say(&format!(
+            "sim: {}, {NEEDS_FLAG}",
+            if is_asked_for { "failed" } else { "ignored" }
+        ));
         return if is_asked_for { ExitCode::from(2) } else { ExitCode::SUCCESS };
     }
 
