@@ -185,7 +185,8 @@ fn a_follower_that_is_damaged_under_load_votes_again_and_no_request_fails() {
     third.stop();
     flip_a_byte_of_a_table(&third.path("data"));
     let mut loading = first.mesto(&format!("{load} 20"));
-    let loading = loading.stdout(Stdio::piped()).spawn().expect("mesto runs");
+    let loading = loading.stdout(Stdio::piped()).stderr(Stdio::piped());
+    let loading = loading.spawn().expect("mesto runs");
     third.serve();
     third.await_log("consensus has failed");
     third.await_log("has repaired itself");
