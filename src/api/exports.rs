@@ -1,5 +1,6 @@
-//! The endpoint that exports members, desks, bookings, usage, the statement and draft invoices as
-//! CSV or XLSX.
+//! The endpoints that export lists as CSV or XLSX.
+//!
+//! The lists are members, desks, bookings, usage, the statement, charges and draft invoices.
 
 use std::sync::Arc;
 

@@ -1,5 +1,6 @@
-//! Strict JSON deserialization: a struct must be an object, a tuple must have its exact length, and
-//! a map has each key once.
+//! Strict JSON deserialization.
+//!
+//! A struct must be an object, a tuple must have its exact length, and a map has each key once.
 //!
 //! serde also reads a struct from an array, so `[null, null]` would be a whole invitation. It reads
 //! an enum variant from `{"name": null}`. And if an array is longer than its tuple, serde_json

@@ -1,5 +1,6 @@
-//! Staff endpoints for bookings: the booking list, bulk cancel and import. A front desk sees only
-//! its own space.
+//! Staff endpoints for bookings: the booking list, bulk cancel and import.
+//!
+//! A front desk sees only its own space.
 
 use std::sync::Arc;
 

@@ -1,5 +1,6 @@
-//! Operators' endpoints for the cluster: status, bootstrap, membership, leadership, snapshots and
-//! upgrades.
+//! Operators' endpoints for the cluster.
+//!
+//! They cover its status, bootstrap, membership, leadership, snapshots and upgrades.
 
 pub(crate) mod backup;
 pub(crate) mod config;

@@ -1,5 +1,6 @@
-//! The client's IP address behind trusted proxies (`X-Forwarded-For`), its `User-Agent`, and the
-//! host and scheme it asked for.
+//! The client's IP address and `User-Agent`, and the host and scheme that it asked for.
+//!
+//! Behind trusted proxies, the address comes from `X-Forwarded-For`.
 
 use std::{
     net::{IpAddr, Ipv6Addr, SocketAddr},

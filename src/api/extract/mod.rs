@@ -1,5 +1,6 @@
-//! Request extractors: JSON bodies, queries, path segments and idempotency keys. Each failure is a
-//! [`Problem`].
+//! Request extractors: JSON bodies, queries, path segments and idempotency keys.
+//!
+//! Each failure is a [`Problem`].
 //!
 //! A body is limited in size before it is parsed, must be declared as JSON, and may have no unknown
 //! field. A write takes no query string and may carry an `Idempotency-Key`; a read takes the

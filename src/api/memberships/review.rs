@@ -1,5 +1,7 @@
-//! `?dry_run=true` on a change of terms: the handler runs as always, but on a service that stores
-//! nothing, and the response is the review.
+//! The dry run of a change of terms, which `?dry_run=true` asks for.
+//!
+//! The handler runs as always, but on a service that stores nothing, and the response is the
+//! review.
 
 use std::sync::Arc;
 

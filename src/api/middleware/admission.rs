@@ -1,5 +1,6 @@
-//! Admission control and load shedding: limits on the size and number of requests, and the wait for
-//! `Mesto-Min-Index`.
+//! Admission control and load shedding: limits on the size and number of requests.
+//!
+//! A request also waits here for its `Mesto-Min-Index`.
 
 use std::{net::IpAddr, sync::Arc, time::Duration};
 

@@ -1,5 +1,6 @@
-//! The middleware around every request: request id, admission, timeout, panic recovery, error
-//! responses and logging.
+//! The middleware around every request.
+//!
+//! It handles the request id, admission, the timeout, panic recovery, error responses and logging.
 //!
 //! It is the outermost layer, and [`handle`] takes each request through four steps:
 //!

@@ -1,5 +1,4 @@
-//! The error codes that the OpenAPI document lists for an operation besides those that its handler
-//! names.
+//! The error codes that the OpenAPI document adds to those that a handler names.
 
 use std::collections::BTreeSet;
 

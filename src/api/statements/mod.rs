@@ -1,5 +1,4 @@
-//! API handlers for statements: reading and closing a month, prices, extras, usage by member,
-//! and waivers.
+//! API handlers for statements: reading and closing a month, prices, extras, usage and waivers.
 
 pub(crate) mod extras;
 pub(crate) mod months;

@@ -1,5 +1,6 @@
-//! Validation of request fields, and the JSON types that all features share: lists, problems and
-//! times.
+//! Validation of request fields, and the JSON types that all features share.
+//!
+//! Those types are lists, problems and times.
 //!
 //! Wire types stay in this package: the service takes and returns domain values. A request is read
 //! twice: first as JSON of the right types, where unknown fields are refused, then field by field

@@ -1,5 +1,6 @@
-//! Request and response bodies of single sign-on. The requests hold a client secret, so they have
-//! no `Debug`.
+//! Request and response bodies of single sign-on.
+//!
+//! The requests hold a client secret, so they have no `Debug`.
 
 use mesto_booking::model::accounts::sso::{
     LinkedIdentity, MAX_CLIENT_SECRET_BYTES, Provider, SESSION_HOURS,
