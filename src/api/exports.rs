@@ -16,7 +16,7 @@ use mesto_service::use_cases::exports::{Export, ExportFormat, ExportKind, Select
 
 use crate::{
     App,
-    extract::{Administrator, Parameters, PathText, Query, RawQuery, SignedIn, bad_query},
+    extract::{Administrator, InPath, Parameters, Query, RawQuery, SignedIn, bad_query, path},
     problem::{Code, Problem},
     response::Download,
 };
@@ -132,12 +132,7 @@ fn take_date(query: &mut RawQuery, name: &str) -> Result<Option<Date>, Problem> 
     tag = "admin",
     operation_id = "export_list",
     params(
-        (
-            "list" = String,
-            Path,
-            description = "`members`, `desks`, `bookings`, `usage`, `statement`, `charges` or `invoices`",
-            pattern = "^(members|desks|bookings|usage|statement|charges|invoices)$",
-        ),
+        path::ExportedList,
         (
             "format" = Option<String>,
             Query,
@@ -208,7 +203,7 @@ fn take_date(query: &mut RawQuery, name: &str) -> Result<Option<Date>, Problem> 
 pub(crate) async fn download(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathText(list): PathText,
+    InPath(list): InPath<path::ExportedList>,
     query: Query<ExportQuery>,
 ) -> Result<Response, Problem> {
     let unknown = || {

@@ -18,8 +18,8 @@ use crate::memberships::review::ReviewQuery;
 use crate::{
     App,
     extract::{
-        Administrator, IfMatch, Json, NoBody, NoParameters, Operator, PageOf, Paging, Parameters,
-        PathText, Query, RawQuery, StaffMember, address_in_query, bad_query,
+        Administrator, IfMatch, InPath, Json, NoBody, NoParameters, Operator, PageOf, Paging,
+        Parameters, Query, RawQuery, StaffMember, address_in_query, bad_query, path,
     },
     problem::Problem,
     response::{JsonResponse, NoContent},
@@ -162,13 +162,13 @@ impl Parameters for UserQuery {
     path = "/api/v1/admin/users/{user}",
     tag = "admin",
     operation_id = "show_user",
-    params(("user" = String, Path, description = "The user's id or email address")),
+    params(path::User),
     responses((status = 200, description = "The account", body = UserBody)),
 )]
 pub(crate) async fn show(
     State(app): State<Arc<App>>,
     StaffMember(staff): StaffMember,
-    PathText(user): PathText,
+    InPath(user): InPath<path::User>,
     query: Query<NoParameters>,
 ) -> Result<JsonResponse<UserBody>, Problem> {
     let result = app.service.member_details(&staff, query.consistency, &user).await?;
@@ -187,7 +187,7 @@ pub(crate) async fn show(
     tag = "admin",
     operation_id = "change_user",
     request_body = UserChangeRequest,
-    params(("user" = String, Path, description = "The user's id or email address"), IfMatch, ReviewQuery),
+    params(path::User, IfMatch, ReviewQuery),
     responses(
         (status = 200, description = "The account as it is now", body = UserBody),
         (
@@ -202,7 +202,7 @@ pub(crate) async fn show(
 pub(crate) async fn change(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathText(user): PathText,
+    InPath(user): InPath<path::User>,
     if_match: IfMatch,
     review: ReviewQuery,
     request: Json<UserChangeRequest>,
@@ -224,13 +224,13 @@ pub(crate) async fn change(
     path = "/api/v1/admin/users/{user}",
     tag = "admin",
     operation_id = "erase_user",
-    params(("user" = String, Path, description = "The user's id or email address")),
+    params(path::User),
     responses((status = 204, description = "The account is erased")),
 )]
 pub(crate) async fn erase(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathText(user): PathText,
+    InPath(user): InPath<path::User>,
     NoBody { write }: NoBody,
 ) -> Result<NoContent, Problem> {
     let index = app.service.erase_user(&admin, &write, &user).await?;
@@ -247,7 +247,7 @@ pub(crate) async fn erase(
     tag = "admin",
     operation_id = "set_user_role",
     request_body = RoleChange,
-    params(("user" = String, Path, description = "The user's id or email address"), IfMatch),
+    params(path::User, IfMatch),
     responses(
         (status = 200, description = "The user as it is now", body = UserBody),
         (status = 412, description = "`version_mismatch`"),
@@ -256,7 +256,7 @@ pub(crate) async fn erase(
 pub(crate) async fn set_role(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathText(user): PathText,
+    InPath(user): InPath<path::User>,
     if_match: IfMatch,
     request: Json<RoleChange>,
 ) -> Result<JsonResponse<UserBody>, Problem> {
@@ -285,13 +285,13 @@ pub(crate) async fn set_role(
     tag = "admin",
     operation_id = "set_user_password",
     request_body = NewPassword,
-    params(("user" = String, Path, description = "The user's id or email address")),
+    params(path::User),
     responses((status = 204, description = "The password is set")),
 )]
 pub(crate) async fn set_password(
     State(app): State<Arc<App>>,
     _: Operator,
-    PathText(user): PathText,
+    InPath(user): InPath<path::User>,
     request: Json<NewPassword>,
 ) -> Result<NoContent, Problem> {
     let takes_over = request.value.take_over;

@@ -10,7 +10,7 @@ use super::wire::credentials::{
 };
 use crate::{
     App,
-    extract::{Administrator, Json, NoBody, NoParameters, PathText, Query, SignedIn, id_in_path},
+    extract::{Administrator, InPath, Json, NoBody, NoParameters, Query, SignedIn, path},
     problem::Problem,
     response::{JsonResponse, NoContent},
     wire::ListBody,
@@ -45,17 +45,16 @@ pub(crate) async fn sessions(
     delete,
     path = "/api/v1/me/sessions/{id}",
     tag = "me",
-    params(("id" = String, Path, description = "The session's id")),
+    params(path::Session),
     responses((status = 204, description = "The session is closed")),
 )]
 pub(crate) async fn close_session(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
-    PathText(id): PathText,
+    InPath(session): InPath<path::Session>,
     request: NoBody,
 ) -> Result<NoContent, Problem> {
-    let session = id_in_path(&id, "session")?;
-    let index = app.service.close_session(&caller, &request.write, session).await?;
+    let index = app.service.close_session(&caller, &request.write, session?).await?;
     Ok(NoContent { index })
 }
 
@@ -116,17 +115,16 @@ pub(crate) async fn tokens(
     delete,
     path = "/api/v1/me/tokens/{id}",
     tag = "me",
-    params(("id" = String, Path, description = "The token's id")),
+    params(path::ApiToken),
     responses((status = 204, description = "The token is revoked")),
 )]
 pub(crate) async fn revoke_token(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
-    PathText(id): PathText,
+    InPath(token): InPath<path::ApiToken>,
     request: NoBody,
 ) -> Result<NoContent, Problem> {
-    let token = id_in_path(&id, "API token")?;
-    let index = app.service.delete_api_token(&caller, &request.write, token).await?;
+    let index = app.service.delete_api_token(&caller, &request.write, token?).await?;
     Ok(NoContent { index })
 }
 
@@ -225,7 +223,7 @@ pub(crate) async fn remove_totp(
     path = "/api/v1/admin/users/{user}/totp",
     tag = "admin",
     operation_id = "remove_user_totp",
-    params(("user" = String, Path, description = "The user's id or email address")),
+    params(path::User),
     responses(
         (status = 204, description = "Sign-in no longer requires a code"),
         (
@@ -237,7 +235,7 @@ pub(crate) async fn remove_totp(
 pub(crate) async fn remove_totp_of(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathText(user): PathText,
+    InPath(user): InPath<path::User>,
     request: NoBody,
 ) -> Result<NoContent, Problem> {
     let index = app.service.remove_second_factor_of(&admin, &request.write, &user).await?;

@@ -13,8 +13,7 @@ use crate::memberships::review::ReviewQuery;
 use crate::{
     App,
     extract::{
-        Administrator, IfMatch, Json, NoBody, NoParameters, PageOf, Paging, PathText, Query,
-        id_in_path,
+        Administrator, IfMatch, InPath, Json, NoBody, NoParameters, PageOf, Paging, Query, path,
     },
     problem::Problem,
     response::{JsonResponse, NoContent},
@@ -124,16 +123,15 @@ pub(crate) async fn invites(
     delete,
     path = "/api/v1/admin/invites/{id}",
     tag = "admin",
-    params(("id" = String, Path, description = "The invitation's id")),
+    params(path::Invite),
     responses((status = 204, description = "The invitation is gone")),
 )]
 pub(crate) async fn remove_invite(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathText(id): PathText,
+    InPath(invite): InPath<path::Invite>,
     request: NoBody,
 ) -> Result<NoContent, Problem> {
-    let invite = id_in_path(&id, "invitation")?;
-    let index = app.service.delete_invite(&admin, &request.write, invite).await?;
+    let index = app.service.delete_invite(&admin, &request.write, invite?).await?;
     Ok(NoContent { index })
 }

@@ -11,16 +11,12 @@ use super::wire::sso::{
 use crate::{
     App,
     extract::{
-        Administrator, IfMatch, Json, NoBody, NoParameters, PageOf, Paging, PathText, Query,
-        id_in_path,
+        Administrator, IfMatch, InPath, Json, NoBody, NoParameters, PageOf, Paging, Query, path,
     },
     problem::Problem,
     response::{JsonResponse, NoContent},
     wire::ListBody,
 };
-
-/// The word for a provider in a `not_found` error.
-const RESOURCE: &str = "identity provider";
 
 /// Add an identity provider
 ///
@@ -79,17 +75,16 @@ pub(crate) async fn list(
     path = "/api/v1/admin/identity-providers/{id}",
     tag = "admin",
     operation_id = "show_identity_provider",
-    params(("id" = String, Path, description = "The provider's id")),
+    params(path::Provider),
     responses((status = 200, description = "The provider", body = IdentityProviderBody)),
 )]
 pub(crate) async fn show(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathText(id): PathText,
+    InPath(id): InPath<path::Provider>,
     query: Query<NoParameters>,
 ) -> Result<JsonResponse<IdentityProviderBody>, Problem> {
-    let id = id_in_path(&id, RESOURCE)?;
-    let result = app.service.provider(&admin, query.consistency, id).await?;
+    let result = app.service.provider(&admin, query.consistency, id?).await?;
     Ok(JsonResponse::ok(result, |provider| IdentityProviderBody::show(&provider))
         .version(|body| body.version))
 }
@@ -103,7 +98,7 @@ pub(crate) async fn show(
     tag = "admin",
     operation_id = "change_identity_provider",
     request_body = IdentityProviderChange,
-    params(("id" = String, Path, description = "The provider's id"), IfMatch),
+    params(path::Provider, IfMatch),
     responses(
         (status = 200, description = "The provider as it is now", body = IdentityProviderBody),
         (status = 409, description = "`upgrade_pending`"),
@@ -113,11 +108,11 @@ pub(crate) async fn show(
 pub(crate) async fn change(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathText(id): PathText,
+    InPath(id): InPath<path::Provider>,
     if_match: IfMatch,
     request: Json<IdentityProviderChange>,
 ) -> Result<JsonResponse<IdentityProviderBody>, Problem> {
-    let id = id_in_path(&id, RESOURCE)?;
+    let id = id?;
     let wanted = request.value.parse()?;
     let version = if_match.version()?;
 
@@ -135,7 +130,7 @@ pub(crate) async fn change(
     path = "/api/v1/admin/identity-providers/{id}",
     tag = "admin",
     operation_id = "delete_identity_provider",
-    params(("id" = String, Path, description = "The provider's id")),
+    params(path::Provider),
     responses(
         (status = 204, description = "The provider is deleted"),
         (
@@ -148,11 +143,10 @@ pub(crate) async fn change(
 pub(crate) async fn delete(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathText(id): PathText,
+    InPath(id): InPath<path::Provider>,
     request: NoBody,
 ) -> Result<NoContent, Problem> {
-    let id = id_in_path(&id, RESOURCE)?;
-    let index = app.service.delete_provider(&admin, &request.write, id).await?;
+    let index = app.service.delete_provider(&admin, &request.write, id?).await?;
     Ok(NoContent { index })
 }
 
@@ -205,7 +199,7 @@ pub(crate) async fn set_passwords(
     path = "/api/v1/admin/users/{user}/identities",
     tag = "admin",
     operation_id = "unlink_identities",
-    params(("user" = String, Path, description = "The user's id or email address")),
+    params(path::User),
     responses(
         (status = 204, description = "The user has no linked identity"),
         (status = 409, description = "`upgrade_pending`"),
@@ -214,7 +208,7 @@ pub(crate) async fn set_passwords(
 pub(crate) async fn unlink(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathText(user): PathText,
+    InPath(user): InPath<path::User>,
     request: NoBody,
 ) -> Result<NoContent, Problem> {
     let index = app.service.unlink_identities(&admin, &request.write, &user).await?;

@@ -29,8 +29,8 @@ use super::wire::{
 use crate::{
     App,
     extract::{
-        IfMatch, Json, JsonRead, NoParameters, OptionalBody, PageOf, Paging, Parameters, PathText,
-        Query, RawQuery, SignedIn, bad_query, id_in_path,
+        IfMatch, InPath, Json, JsonRead, NoParameters, OptionalBody, PageOf, Paging, Parameters,
+        Query, RawQuery, SignedIn, bad_query, path,
     },
     problem::Problem,
     response::JsonResponse,
@@ -257,16 +257,16 @@ pub(super) fn status_in_query(text: &str) -> Result<BookingStatus, Problem> {
     path = "/api/v1/bookings/{id}",
     tag = "bookings",
     operation_id = "show_booking",
-    params(("id" = String, Path, description = "Its id")),
+    params(path::Booking),
     responses((status = 200, description = "The booking", body = BookingBody)),
 )]
 pub(crate) async fn show(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
-    PathText(id): PathText,
+    InPath(id): InPath<path::Booking>,
     query: Query<NoParameters>,
 ) -> Result<JsonResponse<BookingBody>, Problem> {
-    let id = id_in_path(&id, "booking")?;
+    let id = id?;
     let result = match app.service.booking(&caller, query.consistency, id).await {
         Err(Failure::NotFound(_)) => {
             let meeting = app.service.meeting_of_attendee(&caller, query.consistency, id).await?;
@@ -300,7 +300,7 @@ pub(crate) async fn show(
     tag = "bookings",
     operation_id = "move_booking",
     request_body = BookingChange,
-    params(("id" = String, Path, description = "Its id"), IfMatch),
+    params(path::Booking, IfMatch),
     responses(
         (status = 200, description = "The booking as it is now", body = BookingBody),
         (
@@ -314,12 +314,11 @@ pub(crate) async fn show(
 pub(crate) async fn change(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
-    PathText(id): PathText,
+    InPath(id): InPath<path::Booking>,
     if_match: IfMatch,
     request: Json<BookingChange>,
 ) -> Result<JsonResponse<BookingBody>, Problem> {
-    let id = id_in_path(&id, "booking")?;
-    let wanted = request.value.parse(id, if_match.version()?)?;
+    let wanted = request.value.parse(id?, if_match.version()?)?;
     let edit = request.value.details()?;
 
     let service = &app.service;
@@ -341,7 +340,7 @@ pub(crate) async fn change(
     tag = "bookings",
     operation_id = "cancel_booking",
     request_body = Option<CancelRequest>,
-    params(("id" = String, Path, description = "Its id"), IfMatch),
+    params(path::Booking, IfMatch),
     responses(
         (status = 200, description = "The booking as it is now", body = BookingBody),
         (status = 409, description = "`already_started`, `too_late_to_cancel`"),
@@ -351,11 +350,11 @@ pub(crate) async fn change(
 pub(crate) async fn cancel(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
-    PathText(id): PathText,
+    InPath(id): InPath<path::Booking>,
     if_match: IfMatch,
     OptionalBody(request): OptionalBody<CancelRequest>,
 ) -> Result<JsonResponse<BookingBody>, Problem> {
-    let id = id_in_path(&id, "booking")?;
+    let id = id?;
     let expected_version = if_match.version()?;
     let reason = request.value.parse()?;
 
@@ -374,7 +373,7 @@ pub(crate) async fn cancel(
     tag = "bookings",
     operation_id = "end_booking",
     request_body = Option<EndRequest>,
-    params(("id" = String, Path, description = "Its id"), IfMatch),
+    params(path::Booking, IfMatch),
     responses(
         (status = 200, description = "The booking as it is now", body = BookingBody),
         (status = 409, description = "`not_running`, `booking_cancelled`, `upgrade_pending`"),
@@ -384,11 +383,11 @@ pub(crate) async fn cancel(
 pub(crate) async fn end(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
-    PathText(id): PathText,
+    InPath(id): InPath<path::Booking>,
     if_match: IfMatch,
     OptionalBody(request): OptionalBody<EndRequest>,
 ) -> Result<JsonResponse<BookingBody>, Problem> {
-    let id = id_in_path(&id, "booking")?;
+    let id = id?;
     let expected_version = if_match.version()?;
     let at_once = request.value.at_once;
 

@@ -17,8 +17,8 @@ use super::wire::{
 use crate::{
     App,
     extract::{
-        Administrator, Json, NoBody, NoParameters, PathText, Query, SignedIn, host_of, id_in_path,
-        is_forwarded_https,
+        Administrator, InPath, Json, NoBody, NoParameters, Query, SignedIn, host_of,
+        is_forwarded_https, path,
     },
     middleware::ResponseIndex,
     problem::Problem,
@@ -33,7 +33,7 @@ use crate::{
     post,
     path = "/api/v1/bookings/{id}/check-in",
     tag = "bookings",
-    params(("id" = String, Path, description = "The booking's id")),
+    params(path::Booking),
     responses(
         (status = 200, description = "The booking as it is now", body = BookingBody),
         (
@@ -46,11 +46,10 @@ use crate::{
 pub(crate) async fn check_in(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
-    PathText(id): PathText,
+    InPath(id): InPath<path::Booking>,
     request: NoBody,
 ) -> Result<JsonResponse<BookingBody>, Problem> {
-    let id = id_in_path(&id, "booking")?;
-    let result = app.service.check_in(&caller, &request.write, id).await?;
+    let result = app.service.check_in(&caller, &request.write, id?).await?;
     Ok(JsonResponse::ok(result, |shown| BookingBody::show(&shown)).version(|body| body.version))
 }
 
@@ -62,7 +61,7 @@ pub(crate) async fn check_in(
     post,
     path = "/api/v1/bookings/{id}/arrival",
     tag = "bookings",
-    params(("id" = String, Path, description = "The booking's id")),
+    params(path::Booking),
     responses(
         (status = 200, description = "The booking as it is now", body = BookingBody),
         (status = 403, description = "`forbidden`: the booking's own user is not staff"),
@@ -76,11 +75,10 @@ pub(crate) async fn check_in(
 pub(crate) async fn record_arrival(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
-    PathText(id): PathText,
+    InPath(id): InPath<path::Booking>,
     request: NoBody,
 ) -> Result<JsonResponse<BookingBody>, Problem> {
-    let id = id_in_path(&id, "booking")?;
-    let result = app.service.record_arrival(&caller, &request.write, id).await?;
+    let result = app.service.record_arrival(&caller, &request.write, id?).await?;
     Ok(JsonResponse::ok(result, |shown| BookingBody::show(&shown)).version(|body| body.version))
 }
 
@@ -93,7 +91,7 @@ pub(crate) async fn record_arrival(
     path = "/api/v1/desks/{id}/check-in",
     tag = "bookings",
     request_body = DeskCheckInRequest,
-    params(("id" = String, Path, description = "The desk's id")),
+    params(path::Desk),
     responses(
         (status = 200, description = "The booking as it is now", body = BookingBody),
         (
@@ -106,10 +104,10 @@ pub(crate) async fn record_arrival(
 pub(crate) async fn check_in_at_desk(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
-    PathText(id): PathText,
+    InPath(desk): InPath<path::Desk>,
     request: Json<DeskCheckInRequest>,
 ) -> Result<JsonResponse<BookingBody>, Problem> {
-    let desk = id_in_path(&id, "desk")?;
+    let desk = desk?;
     let scan = request.value.parse()?;
 
     let result =
@@ -126,16 +124,16 @@ pub(crate) async fn check_in_at_desk(
     path = "/api/v1/admin/desks/{id}/check-in-code",
     tag = "admin",
     operation_id = "show_desk_code",
-    params(("id" = String, Path, description = "The desk's id")),
+    params(path::Desk),
     responses((status = 200, description = "The code", body = DeskCodeBody)),
 )]
 pub(crate) async fn code(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathText(id): PathText,
+    InPath(desk): InPath<path::Desk>,
     query: Query<NoParameters>,
 ) -> Result<JsonResponse<DeskCodeBody>, Problem> {
-    let desk = id_in_path(&id, "desk")?;
+    let desk = desk?;
     let result = app.service.desk_code(&admin, query.consistency, desk).await?;
     Ok(JsonResponse::ok(result, |(desk, code)| DeskCodeBody::show(&desk, code)))
 }
@@ -148,7 +146,7 @@ pub(crate) async fn code(
     path = "/api/v1/admin/desks/{id}/qr",
     tag = "admin",
     operation_id = "draw_desk_code",
-    params(("id" = String, Path, description = "The desk's id")),
+    params(path::Desk),
     responses(
         (status = 200, description = "The picture", body = String, content_type = "image/svg+xml"),
     ),
@@ -156,11 +154,11 @@ pub(crate) async fn code(
 pub(crate) async fn qr(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathText(id): PathText,
+    InPath(desk): InPath<path::Desk>,
     headers: HeaderMap,
     query: Query<NoParameters>,
 ) -> Result<Response<Body>, Problem> {
-    let desk = id_in_path(&id, "desk")?;
+    let desk = desk?;
     let result = app.service.desk_code(&admin, query.consistency, desk).await?;
 
     let (desk, code) = result.value;

@@ -16,8 +16,8 @@ use super::wire::feeds::FeedBody;
 use crate::{
     App,
     extract::{
-        Administrator, NoBody, NoParameters, Parameters, PathText, Query, RawQuery, SignedIn,
-        bad_query, id_in_path,
+        Administrator, InPath, NoBody, NoParameters, Parameters, Query, RawQuery, SignedIn,
+        bad_query, path,
     },
     middleware::{ResponseIndex, etag},
     problem::Problem,
@@ -121,7 +121,7 @@ pub(crate) async fn mine(
     path = "/api/v1/desks/{desk}/calendar-token",
     tag = "meetings",
     operation_id = "open_room_calendar",
-    params(("desk" = String, Path, description = "The room's id")),
+    params(path::Room),
     responses(
         (status = 201, description = "The token, and the path of the feed", body = FeedBody),
         (status = 409, description = "`full`: the caller has the feeds of 100 rooms"),
@@ -130,10 +130,10 @@ pub(crate) async fn mine(
 pub(crate) async fn open_room(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
-    PathText(desk): PathText,
+    InPath(desk): InPath<path::Room>,
     request: NoBody,
 ) -> Result<JsonResponse<FeedBody>, Problem> {
-    let desk = id_in_path(&desk, "desk")?;
+    let desk = desk?;
     let result = app.service.open_room_feed(&caller, &request.write, desk).await?;
     Ok(JsonResponse::created(result, |feed| FeedBody::of_room(desk, &feed)))
 }
@@ -146,17 +146,16 @@ pub(crate) async fn open_room(
     path = "/api/v1/desks/{desk}/calendar-token",
     tag = "meetings",
     operation_id = "close_room_calendar",
-    params(("desk" = String, Path, description = "The room's id")),
+    params(path::Room),
     responses((status = 204, description = "The feed is closed")),
 )]
 pub(crate) async fn close_room(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
-    PathText(desk): PathText,
+    InPath(desk): InPath<path::Room>,
     request: NoBody,
 ) -> Result<NoContent, Problem> {
-    let desk = id_in_path(&desk, "desk")?;
-    let index = app.service.close_room_feed(&caller, &request.write, desk).await?;
+    let index = app.service.close_room_feed(&caller, &request.write, desk?).await?;
     Ok(NoContent { index })
 }
 
@@ -170,7 +169,7 @@ pub(crate) async fn close_room(
     operation_id = "show_room_calendar",
     security(()),
     params(
-        ("desk" = String, Path, description = "The room's id"),
+        path::Room,
         (
             "token" = String,
             Query,
@@ -195,10 +194,10 @@ pub(crate) async fn close_room(
 pub(crate) async fn of_room(
     State(app): State<Arc<App>>,
     headers: HeaderMap,
-    PathText(desk): PathText,
+    InPath(desk): InPath<path::Room>,
     query: Query<WithToken>,
 ) -> Result<Response<Body>, Problem> {
-    let desk = id_in_path(&desk, "desk")?;
+    let desk = desk?;
     let WithToken(token) = &query.value;
     let result = app.service.room_feed(query.consistency, desk, token).await?;
     Ok(calendar(&headers, &result))
@@ -213,7 +212,7 @@ pub(crate) async fn of_room(
     tag = "admin",
     operation_id = "show_desk_calendar",
     params(
-        ("desk" = String, Path, description = "The desk's id"),
+        path::DeskOfFeed,
         (
             "If-None-Match" = Option<String>,
             Header,
@@ -229,12 +228,11 @@ pub(crate) async fn of_room(
 pub(crate) async fn of_desk(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathText(desk): PathText,
+    InPath(desk): InPath<path::DeskOfFeed>,
     headers: HeaderMap,
     query: Query<NoParameters>,
 ) -> Result<Response<Body>, Problem> {
-    let desk = id_in_path(&desk, "desk")?;
-    let result = app.service.feed_of_desk(&admin, query.consistency, desk).await?;
+    let result = app.service.feed_of_desk(&admin, query.consistency, desk?).await?;
     Ok(calendar(&headers, &result))
 }
 

@@ -9,7 +9,7 @@ use mesto_service::use_cases::bookings::channel::Channel;
 use super::{booking::shown, wire::booking::BookingBody};
 use crate::{
     App,
-    extract::{NoBody, PathText, SignedIn, id_in_path},
+    extract::{InPath, NoBody, SignedIn, path},
     problem::Problem,
     response::JsonResponse,
 };
@@ -24,7 +24,7 @@ use crate::{
     path = "/api/v1/bookings/{id}/undo",
     tag = "bookings",
     operation_id = "undo_booking",
-    params(("id" = String, Path, description = "Its id")),
+    params(path::Booking),
     responses(
         (status = 200, description = "The booking as it is now", body = BookingBody),
         (
@@ -37,11 +37,10 @@ use crate::{
 pub(crate) async fn undo(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
-    PathText(id): PathText,
+    InPath(id): InPath<path::Booking>,
     request: NoBody,
 ) -> Result<JsonResponse<BookingBody>, Problem> {
-    let id = id_in_path(&id, "booking")?;
-    Ok(shown(app.service.undo(&caller, &request.write, id).await?))
+    Ok(shown(app.service.undo(&caller, &request.write, id?).await?))
 }
 
 /// Restore a cancelled booking
@@ -53,7 +52,7 @@ pub(crate) async fn undo(
     path = "/api/v1/bookings/{id}/restore",
     tag = "bookings",
     operation_id = "restore_booking",
-    params(("id" = String, Path, description = "Its id")),
+    params(path::Booking),
     responses(
         (status = 200, description = "The booking as it is now", body = BookingBody),
         (status = 403, description = "`forbidden`: somebody else has cancelled it"),
@@ -63,10 +62,10 @@ pub(crate) async fn undo(
 pub(crate) async fn restore(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
-    PathText(id): PathText,
+    InPath(id): InPath<path::Booking>,
     request: NoBody,
 ) -> Result<JsonResponse<BookingBody>, Problem> {
-    let id = id_in_path(&id, "booking")?;
+    let id = id?;
     let service = &app.service;
     let cancelled = service.booking(&caller, Consistency::Linearizable, id).await?.value.details;
     Ok(shown(service.restore_booking(&caller, &request.write, Channel::Api, &cancelled).await?))

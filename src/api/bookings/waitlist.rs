@@ -13,8 +13,7 @@ use super::wire::{
 use crate::{
     App,
     extract::{
-        Json, NoBody, NoParameters, PageOf, Paging, PathText, Query, SignedIn, StaffMember,
-        id_in_path,
+        InPath, Json, NoBody, NoParameters, PageOf, Paging, Query, SignedIn, StaffMember, path,
     },
     problem::Problem,
     response::{JsonResponse, NoContent},
@@ -108,13 +107,13 @@ pub(crate) async fn list(
     path = "/api/v1/admin/spaces/{slug}/waitlist",
     tag = "admin",
     operation_id = "list_waitlist_of_space",
-    params(("slug" = String, Path, description = "The space's slug or id"), Paging),
+    params(path::Slug, Paging),
     responses((status = 200, description = "A page of entries", body = ListBody<WaitBody>)),
 )]
 pub(crate) async fn list_of_space(
     State(app): State<Arc<App>>,
     StaffMember(staff): StaffMember,
-    PathText(space): PathText,
+    InPath(space): InPath<path::Slug>,
     query: Query<PageOf<WaitId>>,
 ) -> Result<JsonResponse<ListBody<WaitBody>>, Problem> {
     let PageOf { cursor, limit } = query.value;
@@ -129,17 +128,16 @@ pub(crate) async fn list_of_space(
     path = "/api/v1/waitlist/{id}",
     tag = "waitlist",
     operation_id = "show_wait",
-    params(("id" = String, Path, description = "The entry's id")),
+    params(path::WaitlistEntry),
     responses((status = 200, description = "The entry", body = WaitBody)),
 )]
 pub(crate) async fn show(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
-    PathText(id): PathText,
+    InPath(id): InPath<path::WaitlistEntry>,
     query: Query<NoParameters>,
 ) -> Result<JsonResponse<WaitBody>, Problem> {
-    let id = id_in_path(&id, "waitlist entry")?;
-    let result = app.service.waiting(&caller, query.consistency, id).await?;
+    let result = app.service.waiting(&caller, query.consistency, id?).await?;
     Ok(JsonResponse::ok(result, |waiting| WaitBody::show(&waiting)))
 }
 
@@ -151,17 +149,16 @@ pub(crate) async fn show(
     path = "/api/v1/waitlist/{id}",
     tag = "waitlist",
     operation_id = "leave_waitlist",
-    params(("id" = String, Path, description = "The entry's id")),
+    params(path::WaitlistEntry),
     responses((status = 204, description = "The entry is gone")),
 )]
 pub(crate) async fn leave(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
-    PathText(id): PathText,
+    InPath(id): InPath<path::WaitlistEntry>,
     request: NoBody,
 ) -> Result<NoContent, Problem> {
-    let id = id_in_path(&id, "waitlist entry")?;
-    let index = app.service.leave_waitlist(&caller, &request.write, id).await?;
+    let index = app.service.leave_waitlist(&caller, &request.write, id?).await?;
     Ok(NoContent { index })
 }
 
@@ -173,7 +170,7 @@ pub(crate) async fn leave(
     path = "/api/v1/waitlist/{id}/confirm",
     tag = "waitlist",
     operation_id = "confirm_hold",
-    params(("id" = String, Path, description = "The entry's id")),
+    params(path::WaitlistEntry),
     responses(
         (status = 200, description = "The booking", body = BookingBody),
         (status = 409, description = "`nothing_held`"),
@@ -182,10 +179,9 @@ pub(crate) async fn leave(
 pub(crate) async fn confirm(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
-    PathText(id): PathText,
+    InPath(id): InPath<path::WaitlistEntry>,
     request: NoBody,
 ) -> Result<JsonResponse<BookingBody>, Problem> {
-    let id = id_in_path(&id, "waitlist entry")?;
-    let result = app.service.confirm_hold(&caller, &request.write, id).await?;
+    let result = app.service.confirm_hold(&caller, &request.write, id?).await?;
     Ok(JsonResponse::ok(result, |shown| BookingBody::show(&shown)).version(|body| body.version))
 }

@@ -11,7 +11,7 @@ use axum::{
 use super::wire::{ImageBody, ImageFile, ImageVersion, image_response};
 use crate::{
     App,
-    extract::{Administrator, Anyone, ImageUpload, NoBody, PathTexts, Query},
+    extract::{Administrator, Anyone, ImageUpload, InPath, NoBody, Query, path},
     problem::Problem,
     response::{JsonResponse, NoContent},
 };
@@ -26,8 +26,8 @@ use crate::{
     operation_id = "show_hall_image",
     security((), ("bearer" = [])),
     params(
-        ("space" = String, Path, description = "The space's slug or id"),
-        ("hall" = String, Path, description = "The hall's id or name"),
+        path::Space,
+        path::Hall,
         (
             "v" = Option<String>,
             Query,
@@ -52,7 +52,8 @@ use crate::{
 pub(crate) async fn show(
     State(app): State<Arc<App>>,
     Anyone(viewer): Anyone,
-    PathTexts(space, hall): PathTexts,
+    InPath(space): InPath<path::Space>,
+    InPath(hall): InPath<path::Hall>,
     headers: HeaderMap,
     query: Query<ImageVersion>,
 ) -> Result<Response<Body>, Problem> {
@@ -69,10 +70,7 @@ pub(crate) async fn show(
     path = "/api/v1/admin/spaces/{slug}/halls/{hall}/image",
     tag = "admin",
     operation_id = "put_hall_image",
-    params(
-        ("slug" = String, Path, description = "The space's slug or id"),
-        ("hall" = String, Path, description = "The hall's id or name"),
-    ),
+    params(path::Slug, path::Hall),
     request_body(content = ImageFile, content_type = "application/octet-stream"),
     responses(
         (status = 200, description = "The picture as it is stored", body = ImageBody),
@@ -82,7 +80,8 @@ pub(crate) async fn show(
 pub(crate) async fn put(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathTexts(space, hall): PathTexts,
+    InPath(space): InPath<path::Slug>,
+    InPath(hall): InPath<path::Hall>,
     ImageUpload { file, write }: ImageUpload,
 ) -> Result<JsonResponse<ImageBody>, Problem> {
     let result = app.service.put_hall_image(&admin, &write, (&space, &hall), file).await?;
@@ -95,16 +94,14 @@ pub(crate) async fn put(
     path = "/api/v1/admin/spaces/{slug}/halls/{hall}/image",
     tag = "admin",
     operation_id = "remove_hall_image",
-    params(
-        ("slug" = String, Path, description = "The space's slug or id"),
-        ("hall" = String, Path, description = "The hall's id or name"),
-    ),
+    params(path::Slug, path::Hall),
     responses((status = 204, description = "The hall has no picture")),
 )]
 pub(crate) async fn remove(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathTexts(space, hall): PathTexts,
+    InPath(space): InPath<path::Slug>,
+    InPath(hall): InPath<path::Hall>,
     NoBody { write }: NoBody,
 ) -> Result<NoContent, Problem> {
     let index = app.service.remove_hall_image(&admin, &write, (&space, &hall)).await?;

@@ -26,7 +26,7 @@ use utoipa::ToSchema;
 
 use crate::{
     App,
-    extract::{Administrator, Json, NoBody, NoParameters, Operator, PathText, Query, id_in_path},
+    extract::{Administrator, InPath, Json, NoBody, NoParameters, Operator, Query, path},
     problem::{Code, Problem},
     response::JsonResponse,
 };
@@ -250,7 +250,7 @@ pub(super) async fn add_node(
     delete,
     path = "/api/v1/cluster/nodes/{id}",
     tag = "cluster",
-    params(("id" = u64, Path, description = "Its id")),
+    params(path::Node),
     responses(
         (status = 200, description = "The node is no longer a member", body = Confirmation),
         (status = 409, description = "`cluster_refused`"),
@@ -259,10 +259,10 @@ pub(super) async fn add_node(
 pub(super) async fn remove_node(
     State(app): State<Arc<App>>,
     _: Administrator,
-    PathText(id): PathText,
+    InPath(id): InPath<path::Node>,
     _: NoBody,
 ) -> Result<JsonResponse<Confirmation>, Problem> {
-    let id = id_in_path(&id, "node")?;
+    let id = id?;
     control(&app)?.remove_node(id).await?;
     Ok(respond(&app, Confirmation { done: true }))
 }
@@ -275,7 +275,7 @@ pub(super) async fn remove_node(
     path = "/api/v1/cluster/nodes/{id}",
     tag = "cluster",
     request_body = NodeChange,
-    params(("id" = u64, Path, description = "Its id")),
+    params(path::Node),
     responses(
         (status = 200, description = "The membership has these addresses", body = Confirmation),
         (status = 409, description = "`cluster_refused`"),
@@ -284,10 +284,10 @@ pub(super) async fn remove_node(
 pub(super) async fn update_node(
     State(app): State<Arc<App>>,
     _: Administrator,
-    PathText(id): PathText,
+    InPath(id): InPath<path::Node>,
     request: Json<NodeChange>,
 ) -> Result<JsonResponse<Confirmation>, Problem> {
-    let id = id_in_path(&id, "node")?;
+    let id = id?;
     let NodeChange { http, peer } = request.value;
     check_addresses(http.as_deref(), peer.as_deref())?;
     control(&app)?.update_node(id, http, peer).await?;

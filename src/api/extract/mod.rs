@@ -11,19 +11,19 @@ mod body;
 mod client;
 mod headers;
 mod json;
+pub(crate) mod path;
 mod query;
 
 use std::sync::Arc;
 
 use axum::{
-    extract::{FromRequest, FromRequestParts, Path, Request},
-    http::{Extensions, request::Parts},
+    extract::{FromRequest, FromRequestParts, Request},
+    http::Extensions,
 };
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
 pub use self::body::{has_media_type, read, read_upload};
-pub(crate) use self::query::split_query;
 use self::{
     body::read_text,
     headers::idempotency_key,
@@ -37,6 +37,7 @@ pub use self::{
         bad_query, time_in_query,
     },
 };
+pub(crate) use self::{path::InPath, query::split_query};
 pub use crate::auth::{
     Administrator, Anyone, AtDevice, Operator, SignedIn, SigningOut, StaffMember,
 };
@@ -339,41 +340,6 @@ async fn read_json<T: DeserializeOwned>(
     let value = parse(&body)?;
     let write = head.into_write(canonical(&body)?.as_bytes());
     Ok(Json { value, write })
-}
-
-/// Parses an id in a path. A malformed id is `not_found`.
-pub fn id_in_path<T: std::str::FromStr>(text: &str, what: &str) -> Result<T, Problem> {
-    text.parse().map_err(|_| Problem::new(Code::NotFound, format!("there is no such {what}")))
-}
-
-/// One path parameter.
-#[derive(Debug)]
-pub struct PathText(pub String);
-
-impl FromRequestParts<Arc<App>> for PathText {
-    type Rejection = Problem;
-
-    async fn from_request_parts(parts: &mut Parts, app: &Arc<App>) -> Result<Self, Problem> {
-        let Path(text) = Path::<String>::from_request_parts(parts, app)
-            .await
-            .map_err(|_| Problem::new(Code::NotFound, "there is nothing at this path"))?;
-        Ok(Self(text))
-    }
-}
-
-/// Two path parameters, in order.
-#[derive(Debug)]
-pub struct PathTexts(pub String, pub String);
-
-impl FromRequestParts<Arc<App>> for PathTexts {
-    type Rejection = Problem;
-
-    async fn from_request_parts(parts: &mut Parts, app: &Arc<App>) -> Result<Self, Problem> {
-        let Path((first, second)) = Path::<(String, String)>::from_request_parts(parts, app)
-            .await
-            .map_err(|_| Problem::new(Code::NotFound, "there is nothing at this path"))?;
-        Ok(Self(first, second))
-    }
 }
 
 /// As [`Fields::finish`], with the failure as a problem.

@@ -13,8 +13,7 @@ use self::wire::{NotificationsBody, OutboxBody};
 use crate::{
     App,
     extract::{
-        Administrator, Json, NoBody, NoParameters, PageOf, Paging, PathText, Query, SignedIn,
-        id_in_path,
+        Administrator, InPath, Json, NoBody, NoParameters, PageOf, Paging, Query, SignedIn, path,
     },
     problem::Problem,
     response::{JsonResponse, NoContent},
@@ -95,17 +94,16 @@ pub(super) async fn show(
     path = "/api/v1/admin/outbox/{id}/retry",
     tag = "admin",
     operation_id = "retry_letter",
-    params(("id" = String, Path, description = "The email's id")),
+    params(path::Email),
     responses((status = 204, description = "It will be tried")),
 )]
 pub(super) async fn retry(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathText(id): PathText,
+    InPath(email): InPath<path::Email>,
     request: NoBody,
 ) -> Result<NoContent, Problem> {
-    let email = id_in_path(&id, "email")?;
-    let index = app.service.decide_email(&admin, &request.write, email, true).await?;
+    let index = app.service.decide_email(&admin, &request.write, email?, true).await?;
     Ok(NoContent { index })
 }
 
@@ -115,16 +113,15 @@ pub(super) async fn retry(
     path = "/api/v1/admin/outbox/{id}",
     tag = "admin",
     operation_id = "drop_letter",
-    params(("id" = String, Path, description = "The email's id")),
+    params(path::Email),
     responses((status = 204, description = "It is gone")),
 )]
 pub(super) async fn discard(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathText(id): PathText,
+    InPath(email): InPath<path::Email>,
     request: NoBody,
 ) -> Result<NoContent, Problem> {
-    let email = id_in_path(&id, "email")?;
-    let index = app.service.decide_email(&admin, &request.write, email, false).await?;
+    let index = app.service.decide_email(&admin, &request.write, email?, false).await?;
     Ok(NoContent { index })
 }

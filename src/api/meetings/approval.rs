@@ -10,9 +10,7 @@ use crate::bookings::booking::shown;
 use crate::bookings::series::wire::{SeriesBody, SeriesCancelRequest, SeriesDeclineRequest};
 use crate::bookings::wire::booking::BookingBody;
 use crate::bookings::wire::info::CancelRequest;
-use crate::extract::{
-    IfMatch, JsonOrNothing, NoBody, OptionalBody, PathText, StaffMember, id_in_path,
-};
+use crate::extract::{IfMatch, InPath, JsonOrNothing, NoBody, OptionalBody, StaffMember, path};
 use crate::problem::Problem;
 use crate::response::JsonResponse;
 
@@ -24,7 +22,7 @@ use crate::response::JsonResponse;
     path = "/api/v1/bookings/{id}/approve",
     tag = "meetings",
     operation_id = "approve_booking",
-    params(("id" = String, Path, description = "Its id"), IfMatch),
+    params(path::Booking, IfMatch),
     responses(
         (status = 200, description = "The booking as it is now", body = BookingBody),
         (status = 403, description = "`forbidden`: only staff decide"),
@@ -39,11 +37,11 @@ use crate::response::JsonResponse;
 pub(crate) async fn approve(
     State(app): State<Arc<App>>,
     StaffMember(staff): StaffMember,
-    PathText(id): PathText,
+    InPath(id): InPath<path::Booking>,
     if_match: IfMatch,
     request: NoBody,
 ) -> Result<JsonResponse<BookingBody>, Problem> {
-    let id = id_in_path(&id, "booking")?;
+    let id = id?;
     let version = if_match.version()?;
     let result = app.service.approve(&staff, &request.write, id, version).await?;
     Ok(shown(result))
@@ -58,7 +56,7 @@ pub(crate) async fn approve(
     tag = "meetings",
     operation_id = "decline_booking",
     request_body = Option<CancelRequest>,
-    params(("id" = String, Path, description = "Its id"), IfMatch),
+    params(path::Booking, IfMatch),
     responses(
         (status = 200, description = "The booking as it is now", body = BookingBody),
         (status = 403, description = "`forbidden`: only staff decide"),
@@ -69,11 +67,11 @@ pub(crate) async fn approve(
 pub(crate) async fn decline(
     State(app): State<Arc<App>>,
     StaffMember(staff): StaffMember,
-    PathText(id): PathText,
+    InPath(id): InPath<path::Booking>,
     if_match: IfMatch,
     OptionalBody(request): OptionalBody<CancelRequest>,
 ) -> Result<JsonResponse<BookingBody>, Problem> {
-    let id = id_in_path(&id, "booking")?;
+    let id = id?;
     let version = if_match.version()?;
     let reason = request.value.parse()?;
     let result = app.service.decline(&staff, &request.write, id, version, reason).await?;
@@ -90,7 +88,7 @@ pub(crate) async fn decline(
     tag = "meetings",
     operation_id = "approve_series",
     request_body = Option<SeriesCancelRequest>,
-    params(("id" = String, Path, description = "Its id")),
+    params(path::Series),
     responses(
         (status = 200, description = "The series as it is now", body = SeriesBody),
         (status = 403, description = "`forbidden`: only staff decide"),
@@ -103,10 +101,10 @@ pub(crate) async fn decline(
 pub(crate) async fn approve_series(
     State(app): State<Arc<App>>,
     StaffMember(staff): StaffMember,
-    PathText(id): PathText,
+    InPath(id): InPath<path::Series>,
     JsonOrNothing(request): JsonOrNothing<SeriesCancelRequest>,
 ) -> Result<JsonResponse<SeriesBody>, Problem> {
-    let id = id_in_path(&id, "series")?;
+    let id = id?;
     let (from, until) = request.value.parse()?;
     let decision = Decision::Approve;
     let result =
@@ -124,7 +122,7 @@ pub(crate) async fn approve_series(
     tag = "meetings",
     operation_id = "decline_series",
     request_body = Option<SeriesDeclineRequest>,
-    params(("id" = String, Path, description = "Its id")),
+    params(path::Series),
     responses(
         (status = 200, description = "The series as it is now", body = SeriesBody),
         (status = 403, description = "`forbidden`: only staff decide"),
@@ -137,10 +135,10 @@ pub(crate) async fn approve_series(
 pub(crate) async fn decline_series(
     State(app): State<Arc<App>>,
     StaffMember(staff): StaffMember,
-    PathText(id): PathText,
+    InPath(id): InPath<path::Series>,
     JsonOrNothing(request): JsonOrNothing<SeriesDeclineRequest>,
 ) -> Result<JsonResponse<SeriesBody>, Problem> {
-    let id = id_in_path(&id, "series")?;
+    let id = id?;
     let ((from, until), decision) = request.value.parse()?;
     let result =
         app.service.decide_series(&staff, &request.write, id, [from, until], decision).await?;

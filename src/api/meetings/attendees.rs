@@ -4,15 +4,13 @@ use std::sync::Arc;
 
 use axum::{Extension, extract::State};
 use mesto_booking::model::meetings::invitation::{LinkAction, Meeting};
-use mesto_service::{Consistency, Context, Failure};
+use mesto_service::{Consistency, Context};
 
 use super::wire::attendance::{AttendanceBody, AttendanceRequest, AttendanceToken, ReplyRequest};
 use crate::{
     App,
     bookings::{booking::shown, wire::booking::BookingBody},
-    extract::{
-        Json, NoBody, NoParameters, PathText, PathTexts, Query, SignedIn, StaffMember, id_in_path,
-    },
+    extract::{InPath, Json, NoBody, NoParameters, Query, SignedIn, StaffMember, path},
     problem::Problem,
     response::{JsonResponse, NoContent},
 };
@@ -25,17 +23,16 @@ use crate::{
     path = "/api/v1/bookings/{id}/attendance",
     tag = "meetings",
     operation_id = "show_attendance",
-    params(("id" = String, Path, description = "The booking's id")),
+    params(path::Booking),
     responses((status = 200, description = "The caller's invitation", body = AttendanceBody)),
 )]
 pub(crate) async fn show(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
-    PathText(id): PathText,
+    InPath(id): InPath<path::Booking>,
     query: Query<NoParameters>,
 ) -> Result<JsonResponse<AttendanceBody>, Problem> {
-    let id = id_in_path(&id, "booking")?;
-    let meeting = app.service.meeting_of_attendee(&caller, query.consistency, id).await?;
+    let meeting = app.service.meeting_of_attendee(&caller, query.consistency, id?).await?;
     Ok(JsonResponse::ok(meeting, |meeting| AttendanceBody::of_member(&meeting)))
 }
 
@@ -48,7 +45,7 @@ pub(crate) async fn show(
     tag = "meetings",
     operation_id = "set_attendance",
     request_body = ReplyRequest,
-    params(("id" = String, Path, description = "The booking's id")),
+    params(path::Booking),
     responses(
         (status = 200, description = "The caller's invitation as it is now", body = AttendanceBody),
         (
@@ -61,10 +58,10 @@ pub(crate) async fn show(
 pub(crate) async fn reply(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
-    PathText(id): PathText,
+    InPath(id): InPath<path::Booking>,
     request: Json<ReplyRequest>,
 ) -> Result<JsonResponse<AttendanceBody>, Problem> {
-    let id = id_in_path(&id, "booking")?;
+    let id = id?;
     let response = request.value.parse()?;
     let read = || app.service.meeting_of_attendee(&caller, Consistency::Linearizable, id);
 
@@ -82,17 +79,16 @@ pub(crate) async fn reply(
     path = "/api/v1/bookings/{id}/attendance",
     tag = "meetings",
     operation_id = "decline_attendance",
-    params(("id" = String, Path, description = "The booking's id")),
+    params(path::Booking),
     responses((status = 204, description = "The caller does not attend")),
 )]
 pub(crate) async fn decline(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
-    PathText(id): PathText,
+    InPath(id): InPath<path::Booking>,
     request: NoBody,
 ) -> Result<NoContent, Problem> {
-    let id = id_in_path(&id, "booking")?;
-    let index = app.service.decline_attendance(&caller, &request.write, id).await?;
+    let index = app.service.decline_attendance(&caller, &request.write, id?).await?;
     Ok(NoContent { index })
 }
 
@@ -104,10 +100,7 @@ pub(crate) async fn decline(
     path = "/api/v1/bookings/{id}/attendees/{number}/check-in",
     tag = "meetings",
     operation_id = "check_in_attendee",
-    params(
-        ("id" = String, Path, description = "The booking's id"),
-        ("number" = u16, Path, description = "The attendee's `number`"),
-    ),
+    params(path::Booking, path::Attendee),
     responses(
         (status = 200, description = "The booking as it is now", body = BookingBody),
         (status = 403, description = "`forbidden`: only staff check attendees in"),
@@ -117,11 +110,12 @@ pub(crate) async fn decline(
 pub(crate) async fn check_in(
     State(app): State<Arc<App>>,
     StaffMember(staff): StaffMember,
-    PathTexts(id, number): PathTexts,
+    InPath(id): InPath<path::Booking>,
+    InPath(number): InPath<path::Attendee>,
     request: NoBody,
 ) -> Result<JsonResponse<BookingBody>, Problem> {
-    let id = id_in_path(&id, "booking")?;
-    let number = number.parse().map_err(|_| Failure::NotFound("attendee"))?;
+    let id = id?;
+    let number = number?;
     Ok(shown(app.service.check_in_attendee(&staff, &request.write, id, number).await?))
 }
 

@@ -10,7 +10,7 @@ use super::wire::device::{
 };
 use crate::{
     App,
-    extract::{Administrator, AtDevice, Json, NoBody, PageOf, Paging, PathText, Query, id_in_path},
+    extract::{Administrator, AtDevice, InPath, Json, NoBody, PageOf, Paging, Query, path},
     problem::Problem,
     response::{JsonResponse, NoContent},
     wire::{ListBody, show_utc},
@@ -76,16 +76,16 @@ pub(crate) async fn list(
     tag = "admin",
     operation_id = "change_device",
     request_body = DeviceChangeRequest,
-    params(("id" = String, Path, description = "Its id")),
+    params(path::Device),
     responses((status = 200, description = "The device as it is now", body = DeviceBody)),
 )]
 pub(crate) async fn change(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathText(id): PathText,
+    InPath(id): InPath<path::Device>,
     Json { value, write }: Json<DeviceChangeRequest>,
 ) -> Result<JsonResponse<DeviceBody>, Problem> {
-    let id = id_in_path(&id, "device")?;
+    let id = id?;
     let change = value.parse()?;
     let result = app.service.change_device(&admin, &write, id, &change).await?;
     Ok(JsonResponse::ok(result, |shown| DeviceBody::show(&shown)))
@@ -99,17 +99,16 @@ pub(crate) async fn change(
     path = "/api/v1/admin/devices/{id}",
     tag = "admin",
     operation_id = "delete_device",
-    params(("id" = String, Path, description = "Its id")),
+    params(path::Device),
     responses((status = 204, description = "The device is gone")),
 )]
 pub(crate) async fn delete(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathText(id): PathText,
+    InPath(id): InPath<path::Device>,
     request: NoBody,
 ) -> Result<NoContent, Problem> {
-    let id = id_in_path(&id, "device")?;
-    let index = app.service.delete_device(&admin, &request.write, id).await?;
+    let index = app.service.delete_device(&admin, &request.write, id?).await?;
     Ok(NoContent { index })
 }
 
@@ -121,17 +120,16 @@ pub(crate) async fn delete(
     path = "/api/v1/admin/devices/{id}/pairing",
     tag = "admin",
     operation_id = "pair_device",
-    params(("id" = String, Path, description = "The id of a display")),
+    params(path::Display),
     responses((status = 201, description = "The code", body = PairingBody)),
 )]
 pub(crate) async fn offer_pairing(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathText(id): PathText,
+    InPath(id): InPath<path::Display>,
     request: NoBody,
 ) -> Result<JsonResponse<PairingBody>, Problem> {
-    let id = id_in_path(&id, "device")?;
-    let result = app.service.offer_pairing(&admin, &request.write, id).await?;
+    let result = app.service.offer_pairing(&admin, &request.write, id?).await?;
     Ok(JsonResponse::created(result, |pairing| PairingBody {
         code: pairing.code.reveal().to_owned(),
         expires_at: show_utc(pairing.expires_at),
@@ -148,7 +146,7 @@ pub(crate) async fn offer_pairing(
     tag = "meetings",
     operation_id = "create_entry",
     request_body = EntryRequest,
-    params(("space" = String, Path, description = "Its id or slug")),
+    params(path::Space),
     responses(
         (status = 200, description = "The decision", body = EntryBody),
         (status = 403, description = "`forbidden`: the device is not a door of this space"),
@@ -157,7 +155,7 @@ pub(crate) async fn offer_pairing(
 pub(crate) async fn enter(
     State(app): State<Arc<App>>,
     AtDevice(door): AtDevice,
-    PathText(space): PathText,
+    InPath(space): InPath<path::Space>,
     Json { value, write }: Json<EntryRequest>,
 ) -> Result<JsonResponse<EntryBody>, Problem> {
     let result = app.service.enter(&write.context, &door, &space, &value.parse()?).await?;

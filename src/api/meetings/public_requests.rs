@@ -11,7 +11,7 @@ use crate::{
     App,
     accounts::wire::credentials::AcceptedBody,
     bookings::wire::booking::BookingBody,
-    extract::{ClientAddress, Json, PathText},
+    extract::{ClientAddress, InPath, Json, path},
     problem::Problem,
     response::JsonResponse,
 };
@@ -26,7 +26,7 @@ use crate::{
     operation_id = "request_room",
     security(()),
     request_body = RoomRequest,
-    params(("space" = String, Path, description = "Its id or slug")),
+    params(path::Space),
     responses(
         (status = 202, description = "An email is on its way", body = AcceptedBody),
         (
@@ -45,7 +45,7 @@ pub(crate) async fn create(
     State(app): State<Arc<App>>,
     Extension(context): Extension<Context>,
     ClientAddress(client): ClientAddress,
-    PathText(space): PathText,
+    InPath(space): InPath<path::Space>,
     request: Json<RoomRequest>,
 ) -> Result<JsonResponse<AcceptedBody>, Problem> {
     let wanted = request.value.parse()?;

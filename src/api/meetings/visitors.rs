@@ -9,8 +9,8 @@ use super::wire::visitor::{VisitorBody, VisitorRequest};
 use crate::{
     App,
     extract::{
-        Json, NoBody, PageOf, Paging, Parameters, PathText, Query, RawQuery, SignedIn, bad_query,
-        id_in_path,
+        InPath, Json, NoBody, PageOf, Paging, Parameters, Query, RawQuery, SignedIn, bad_query,
+        path,
     },
     problem::Problem,
     response::{JsonResponse, NoContent},
@@ -26,7 +26,7 @@ use crate::{
     tag = "meetings",
     operation_id = "create_visitor",
     request_body = VisitorRequest,
-    params(("space" = String, Path, description = "Its id or slug")),
+    params(path::Space),
     responses(
         (status = 201, description = "The visitor", body = VisitorBody),
         (status = 403, description = "`forbidden`: only staff name another host"),
@@ -36,7 +36,7 @@ use crate::{
 pub(crate) async fn create(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
-    PathText(space): PathText,
+    InPath(space): InPath<path::Space>,
     Json { value, write }: Json<VisitorRequest>,
 ) -> Result<JsonResponse<VisitorBody>, Problem> {
     let result = app.service.expect_visitor(&caller, &write, &space, &value.parse()?).await?;
@@ -70,7 +70,7 @@ impl Parameters for VisitorsQuery {
     tag = "meetings",
     operation_id = "list_visitors",
     params(
-        ("space" = String, Path, description = "Its id or slug"),
+        path::Space,
         ("date" = Option<String>, Query, description = "A local date, from 1970 on", format = Date),
         Paging,
     ),
@@ -79,7 +79,7 @@ impl Parameters for VisitorsQuery {
 pub(crate) async fn list(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
-    PathText(space): PathText,
+    InPath(space): InPath<path::Space>,
     query: Query<VisitorsQuery>,
 ) -> Result<JsonResponse<ListBody<VisitorBody>>, Problem> {
     let VisitorsQuery { date, page } = query.value;
@@ -98,7 +98,7 @@ pub(crate) async fn list(
     path = "/api/v1/visitors/{id}/check-in",
     tag = "meetings",
     operation_id = "check_in_visitor",
-    params(("id" = String, Path, description = "Its id")),
+    params(path::Visitor),
     responses(
         (status = 200, description = "The visitor", body = VisitorBody),
         (status = 403, description = "`forbidden`: only staff check visitors in"),
@@ -107,11 +107,10 @@ pub(crate) async fn list(
 pub(crate) async fn check_in(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
-    PathText(id): PathText,
+    InPath(id): InPath<path::Visitor>,
     request: NoBody,
 ) -> Result<JsonResponse<VisitorBody>, Problem> {
-    let id = id_in_path(&id, "visitor")?;
-    let result = app.service.check_in_visitor(&caller, &request.write, id).await?;
+    let result = app.service.check_in_visitor(&caller, &request.write, id?).await?;
     Ok(JsonResponse::ok(result, |shown| VisitorBody::show(&shown)))
 }
 
@@ -123,16 +122,15 @@ pub(crate) async fn check_in(
     path = "/api/v1/visitors/{id}",
     tag = "meetings",
     operation_id = "delete_visitor",
-    params(("id" = String, Path, description = "Its id")),
+    params(path::Visitor),
     responses((status = 204, description = "The visitor is gone")),
 )]
 pub(crate) async fn remove(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
-    PathText(id): PathText,
+    InPath(id): InPath<path::Visitor>,
     request: NoBody,
 ) -> Result<NoContent, Problem> {
-    let id = id_in_path(&id, "visitor")?;
-    let index = app.service.remove_visitor(&caller, &request.write, id).await?;
+    let index = app.service.remove_visitor(&caller, &request.write, id?).await?;
     Ok(NoContent { index })
 }

@@ -3,13 +3,14 @@
 use std::sync::Arc;
 
 use axum::extract::State;
+use mesto_booking::values::ids::DeskId;
 use mesto_service::Caller;
 use mesto_service::use_cases::memberships::assignments::ReleaseAction;
 
 use super::wire::assignment::{AssignedDeskBody, AssignedDesksBody, ReleaseRequest};
 use crate::{
     App,
-    extract::{Json, NoParameters, PathText, Query, SignedIn, id_in_path},
+    extract::{InPath, Json, NoParameters, Query, SignedIn, path},
     problem::Problem,
     response::JsonResponse,
 };
@@ -45,7 +46,7 @@ pub(crate) async fn mine(
     tag = "bookings",
     operation_id = "release_desk",
     request_body = ReleaseRequest,
-    params(("id" = String, Path, description = "The desk's id")),
+    params(path::Desk),
     responses(
         (status = 200, description = "The desk with its releases", body = AssignedDeskBody),
         (status = 403, description = "`forbidden`: the desk is not the caller's"),
@@ -60,10 +61,10 @@ pub(crate) async fn mine(
 pub(crate) async fn release(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
-    PathText(id): PathText,
+    InPath(id): InPath<path::Desk>,
     request: Json<ReleaseRequest>,
 ) -> Result<JsonResponse<AssignedDeskBody>, Problem> {
-    change(&app, &caller, &id, ReleaseAction::Release, &request).await
+    change(&app, &caller, id?, ReleaseAction::Release, &request).await
 }
 
 /// Take a released desk back
@@ -75,7 +76,7 @@ pub(crate) async fn release(
     tag = "bookings",
     operation_id = "take_back_desk",
     request_body = ReleaseRequest,
-    params(("id" = String, Path, description = "The desk's id")),
+    params(path::Desk),
     responses(
         (
             status = 200,
@@ -94,21 +95,20 @@ pub(crate) async fn release(
 pub(crate) async fn take_back(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
-    PathText(id): PathText,
+    InPath(id): InPath<path::Desk>,
     request: Json<ReleaseRequest>,
 ) -> Result<JsonResponse<AssignedDeskBody>, Problem> {
-    change(&app, &caller, &id, ReleaseAction::TakeBack, &request).await
+    change(&app, &caller, id?, ReleaseAction::TakeBack, &request).await
 }
 
 /// Releases a desk or takes it back, for the time that the request names.
 async fn change(
     app: &App,
     caller: &Caller,
-    desk: &str,
+    desk: DeskId,
     action: ReleaseAction,
     request: &Json<ReleaseRequest>,
 ) -> Result<JsonResponse<AssignedDeskBody>, Problem> {
-    let desk = id_in_path(desk, "desk")?;
     let absence = request.value.parse()?;
     let result = app.service.change_release(caller, &request.write, desk, action, absence).await?;
     Ok(JsonResponse::ok(result, |assigned| AssignedDeskBody::show(&assigned)))

@@ -12,7 +12,7 @@ use crate::{
     App,
     accounts::wire::account::UserBody,
     extract::{
-        Administrator, IfMatch, Json, NoBody, Parameters, PathText, Query, RawQuery, bad_query,
+        Administrator, IfMatch, InPath, Json, NoBody, Parameters, Query, RawQuery, bad_query, path,
     },
     problem::Problem,
     response::JsonResponse,
@@ -44,13 +44,13 @@ impl Parameters for LeavingQuery {
     path = "/api/v1/admin/users/{user}/membership/end",
     tag = "admin",
     operation_id = "preview_membership_end",
-    params(("user" = String, Path, description = "The user's id or email address"), LeavingQuery),
+    params(path::User, LeavingQuery),
     responses((status = 200, description = "What the end would affect", body = LeavingBody)),
 )]
 pub(crate) async fn preview(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathText(user): PathText,
+    InPath(user): InPath<path::User>,
     query: Query<LeavingQuery>,
 ) -> Result<JsonResponse<LeavingBody>, Problem> {
     let result = app.service.leaving(&admin, query.consistency, &user, query.value.until).await?;
@@ -67,7 +67,7 @@ pub(crate) async fn preview(
     tag = "admin",
     operation_id = "end_membership",
     request_body = MembershipEndRequest,
-    params(("user" = String, Path, description = "The user's id or email address"), IfMatch, ReviewQuery),
+    params(path::User, IfMatch, ReviewQuery),
     responses(
         (status = 200, description = "The account as it is now", body = UserBody),
         (status = 409, description = "`month_closed`, `upgrade_pending`"),
@@ -77,7 +77,7 @@ pub(crate) async fn preview(
 pub(crate) async fn end(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathText(user): PathText,
+    InPath(user): InPath<path::User>,
     if_match: IfMatch,
     review: ReviewQuery,
     request: Json<MembershipEndRequest>,
@@ -98,7 +98,7 @@ pub(crate) async fn end(
     path = "/api/v1/admin/users/{user}/membership/undo",
     tag = "admin",
     operation_id = "undo_membership_change",
-    params(("user" = String, Path, description = "The user's id or email address"), IfMatch, ReviewQuery),
+    params(path::User, IfMatch, ReviewQuery),
     responses(
         (status = 200, description = "The account as it is now", body = MembershipUndoBody),
         (status = 409, description = "`month_closed`, `upgrade_pending`"),
@@ -109,7 +109,7 @@ pub(crate) async fn end(
 pub(crate) async fn undo(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathText(user): PathText,
+    InPath(user): InPath<path::User>,
     if_match: IfMatch,
     review: ReviewQuery,
     request: NoBody,

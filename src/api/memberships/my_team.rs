@@ -15,9 +15,7 @@ use crate::{
     App,
     accounts::wire::account::UserBody,
     bookings::wire::booking::BookingBody,
-    extract::{
-        Json, NoBody, PageOf, Paging, Parameters, PathText, Query, RawQuery, SignedIn, id_in_path,
-    },
+    extract::{InPath, Json, NoBody, PageOf, Paging, Parameters, Query, RawQuery, SignedIn, path},
     problem::Problem,
     response::{JsonResponse, NoContent},
     wire::{Fields, ListBody},
@@ -98,7 +96,7 @@ pub(crate) async fn bookings(
     path = "/api/v1/me/team/members/{user}",
     tag = "me",
     operation_id = "remove_team_member",
-    params(("user" = String, Path, description = "The member's id or email address")),
+    params(path::User),
     responses(
         (status = 204, description = "The member is removed"),
         (status = 403, description = "`forbidden`"),
@@ -107,7 +105,7 @@ pub(crate) async fn bookings(
 pub(crate) async fn remove_member(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
-    PathText(user): PathText,
+    InPath(user): InPath<path::User>,
     request: NoBody,
 ) -> Result<NoContent, Problem> {
     let index = app.service.remove_from_team(&caller, &request.write, &user).await?;
@@ -180,7 +178,7 @@ pub(crate) async fn invitations(
     path = "/api/v1/me/team/invitations/{id}/accept",
     tag = "me",
     operation_id = "accept_team_invitation",
-    params(("id" = String, Path, description = "The invitation's id")),
+    params(path::TeamInvitation),
     responses(
         (status = 200, description = "The account as it is now", body = UserBody),
         (status = 403, description = "`email_unverified`"),
@@ -190,11 +188,10 @@ pub(crate) async fn invitations(
 pub(crate) async fn accept(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
-    PathText(id): PathText,
+    InPath(id): InPath<path::TeamInvitation>,
     request: NoBody,
 ) -> Result<JsonResponse<UserBody>, Problem> {
-    let id = id_in_path(&id, "invitation")?;
-    let result = app.service.accept_team_invitation(&caller, &request.write, id).await?;
+    let result = app.service.accept_team_invitation(&caller, &request.write, id?).await?;
     Ok(JsonResponse::ok(result, |user| UserBody::show(&user)))
 }
 
@@ -206,16 +203,15 @@ pub(crate) async fn accept(
     path = "/api/v1/me/team/invitations/{id}",
     tag = "me",
     operation_id = "delete_team_invitation",
-    params(("id" = String, Path, description = "The invitation's id")),
+    params(path::TeamInvitation),
     responses((status = 204, description = "The invitation is deleted")),
 )]
 pub(crate) async fn delete_invitation(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
-    PathText(id): PathText,
+    InPath(id): InPath<path::TeamInvitation>,
     request: NoBody,
 ) -> Result<NoContent, Problem> {
-    let id = id_in_path(&id, "invitation")?;
-    let index = app.service.delete_team_invitation(&caller, &request.write, id).await?;
+    let index = app.service.delete_team_invitation(&caller, &request.write, id?).await?;
     Ok(NoContent { index })
 }

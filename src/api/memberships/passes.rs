@@ -8,7 +8,7 @@ use mesto_booking::values::ids::PassId;
 use super::wire::pass::{NewPass, PassBody};
 use crate::{
     App,
-    extract::{Json, NoBody, PageOf, Paging, PathText, PathTexts, Query, StaffMember, id_in_path},
+    extract::{InPath, Json, NoBody, PageOf, Paging, Query, StaffMember, path},
     problem::Problem,
     response::{JsonResponse, NoContent},
     wire::ListBody,
@@ -24,7 +24,7 @@ use crate::{
     tag = "admin",
     operation_id = "give_pass",
     request_body = NewPass,
-    params(("user" = String, Path, description = "The user's id or email address")),
+    params(path::User),
     responses(
         (status = 201, description = "The pass", body = PassBody),
         (status = 403, description = "`email_unverified`: the address must be verified first"),
@@ -34,7 +34,7 @@ use crate::{
 pub(crate) async fn give(
     State(app): State<Arc<App>>,
     StaffMember(staff): StaffMember,
-    PathText(user): PathText,
+    InPath(user): InPath<path::User>,
     request: Json<NewPass>,
 ) -> Result<JsonResponse<PassBody>, Problem> {
     let pass = request.value.parse()?;
@@ -50,13 +50,13 @@ pub(crate) async fn give(
     path = "/api/v1/admin/users/{user}/passes",
     tag = "admin",
     operation_id = "list_passes",
-    params(("user" = String, Path, description = "The user's id or email address"), Paging),
+    params(path::User, Paging),
     responses((status = 200, description = "A page of passes", body = ListBody<PassBody>)),
 )]
 pub(crate) async fn list(
     State(app): State<Arc<App>>,
     StaffMember(staff): StaffMember,
-    PathText(user): PathText,
+    InPath(user): InPath<path::User>,
     query: Query<PageOf<PassId>>,
 ) -> Result<JsonResponse<ListBody<PassBody>>, Problem> {
     let result = app.service.passes(&staff, query.consistency, &user).await?;
@@ -71,20 +71,17 @@ pub(crate) async fn list(
     path = "/api/v1/admin/users/{user}/passes/{pass}",
     tag = "admin",
     operation_id = "remove_pass",
-    params(
-        ("user" = String, Path, description = "The user's id or email address"),
-        ("pass" = String, Path, description = "The id of the pass"),
-    ),
+    params(path::User, path::Pass),
     responses((status = 204, description = "The pass is removed")),
 )]
 pub(crate) async fn remove(
     State(app): State<Arc<App>>,
     StaffMember(staff): StaffMember,
-    PathTexts(user, pass): PathTexts,
+    InPath(user): InPath<path::User>,
+    InPath(pass): InPath<path::Pass>,
     request: NoBody,
 ) -> Result<NoContent, Problem> {
-    let pass = id_in_path(&pass, "pass")?;
-    let index = app.service.remove_pass(&staff, &request.write, &user, pass, false).await?;
+    let index = app.service.remove_pass(&staff, &request.write, &user, pass?, false).await?;
     Ok(NoContent { index })
 }
 
@@ -97,10 +94,7 @@ pub(crate) async fn remove(
     path = "/api/v1/admin/users/{user}/passes/{pass}/take-back",
     tag = "admin",
     operation_id = "take_back_pass",
-    params(
-        ("user" = String, Path, description = "The user's id or email address"),
-        ("pass" = String, Path, description = "The id of the pass"),
-    ),
+    params(path::User, path::Pass),
     responses(
         (status = 204, description = "The pass is removed"),
         (status = 409, description = "`upgrade_pending`"),
@@ -109,10 +103,10 @@ pub(crate) async fn remove(
 pub(crate) async fn take_back(
     State(app): State<Arc<App>>,
     StaffMember(staff): StaffMember,
-    PathTexts(user, pass): PathTexts,
+    InPath(user): InPath<path::User>,
+    InPath(pass): InPath<path::Pass>,
     request: NoBody,
 ) -> Result<NoContent, Problem> {
-    let pass = id_in_path(&pass, "pass")?;
-    let index = app.service.remove_pass(&staff, &request.write, &user, pass, true).await?;
+    let index = app.service.remove_pass(&staff, &request.write, &user, pass?, true).await?;
     Ok(NoContent { index })
 }

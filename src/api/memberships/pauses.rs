@@ -10,7 +10,7 @@ use crate::memberships::review::ReviewQuery;
 use crate::{
     App,
     accounts::wire::account::UserBody,
-    extract::{Administrator, IfMatch, Json, PathText},
+    extract::{Administrator, IfMatch, InPath, Json, path},
     problem::Problem,
     response::JsonResponse,
 };
@@ -25,7 +25,7 @@ use crate::{
     tag = "admin",
     operation_id = "pause_membership",
     request_body = PauseRequest,
-    params(("user" = String, Path, description = "The user's id or email address"), IfMatch, ReviewQuery),
+    params(path::User, IfMatch, ReviewQuery),
     responses(
         (status = 200, description = "The account as it is now", body = UserBody),
         (status = 409, description = "`month_closed`, `upgrade_pending`"),
@@ -35,7 +35,7 @@ use crate::{
 pub(crate) async fn pause(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathText(user): PathText,
+    InPath(user): InPath<path::User>,
     if_match: IfMatch,
     review: ReviewQuery,
     request: Json<PauseRequest>,
@@ -58,7 +58,7 @@ pub(crate) async fn pause(
     tag = "admin",
     operation_id = "resume_membership",
     request_body = ResumeRequest,
-    params(("user" = String, Path, description = "The user's id or email address"), IfMatch, ReviewQuery),
+    params(path::User, IfMatch, ReviewQuery),
     responses(
         (status = 200, description = "The account as it is now", body = UserBody),
         (status = 409, description = "`month_closed`, `upgrade_pending`"),
@@ -68,7 +68,7 @@ pub(crate) async fn pause(
 pub(crate) async fn resume(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathText(user): PathText,
+    InPath(user): InPath<path::User>,
     if_match: IfMatch,
     review: ReviewQuery,
     request: Json<ResumeRequest>,

@@ -14,8 +14,8 @@ use crate::memberships::review::ReviewQuery;
 use crate::{
     App,
     extract::{
-        Administrator, IfMatch, Json, NoBody, NoParameters, PageOf, Paging, PathText, Query,
-        SignedIn,
+        Administrator, IfMatch, InPath, Json, NoBody, NoParameters, PageOf, Paging, Query,
+        SignedIn, path,
     },
     problem::Problem,
     response::{JsonResponse, NoContent},
@@ -76,13 +76,13 @@ pub(crate) async fn list(
     path = "/api/v1/admin/plans/{plan}",
     tag = "admin",
     operation_id = "show_plan",
-    params(("plan" = String, Path, description = "The plan's id or name")),
+    params(path::Plan),
     responses((status = 200, description = "The plan", body = MembershipPlanBody)),
 )]
 pub(crate) async fn show(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathText(plan): PathText,
+    InPath(plan): InPath<path::Plan>,
     query: Query<NoParameters>,
 ) -> Result<JsonResponse<MembershipPlanBody>, Problem> {
     let result = app.service.plan(&admin, query.consistency, &plan).await?;
@@ -99,7 +99,7 @@ pub(crate) async fn show(
     tag = "admin",
     operation_id = "change_plan",
     request_body = MembershipPlanChange,
-    params(("plan" = String, Path, description = "The plan's id or name"), IfMatch, ReviewQuery),
+    params(path::Plan, IfMatch, ReviewQuery),
     responses(
         (status = 200, description = "The plan as it is now", body = MembershipPlanBody),
         (status = 409, description = "`plan_name_taken`"),
@@ -109,7 +109,7 @@ pub(crate) async fn show(
 pub(crate) async fn change(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathText(plan): PathText,
+    InPath(plan): InPath<path::Plan>,
     if_match: IfMatch,
     review: ReviewQuery,
     request: Json<MembershipPlanChange>,
@@ -130,7 +130,7 @@ pub(crate) async fn change(
     path = "/api/v1/admin/plans/{plan}",
     tag = "admin",
     operation_id = "delete_plan",
-    params(("plan" = String, Path, description = "The plan's id or name")),
+    params(path::Plan),
     responses(
         (status = 204, description = "The plan is deleted"),
         (
@@ -143,7 +143,7 @@ pub(crate) async fn change(
 pub(crate) async fn delete(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathText(plan): PathText,
+    InPath(plan): InPath<path::Plan>,
     request: NoBody,
 ) -> Result<NoContent, Problem> {
     let index = app.service.delete_plan(&admin, &request.write, &plan).await?;

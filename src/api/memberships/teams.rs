@@ -12,7 +12,7 @@ use crate::memberships::review::ReviewQuery;
 use crate::{
     App,
     extract::{
-        Administrator, IfMatch, Json, NoBody, NoParameters, PageOf, Paging, PathText, Query,
+        Administrator, IfMatch, InPath, Json, NoBody, NoParameters, PageOf, Paging, Query, path,
     },
     problem::Problem,
     response::{JsonResponse, NoContent},
@@ -73,13 +73,13 @@ pub(crate) async fn list(
     path = "/api/v1/admin/teams/{team}",
     tag = "admin",
     operation_id = "show_team",
-    params(("team" = String, Path, description = "The team's id or name")),
+    params(path::Team),
     responses((status = 200, description = "The team", body = TeamBody)),
 )]
 pub(crate) async fn show(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathText(team): PathText,
+    InPath(team): InPath<path::Team>,
     query: Query<NoParameters>,
 ) -> Result<JsonResponse<TeamBody>, Problem> {
     let result = app.service.team(&admin, query.consistency, &team).await?;
@@ -95,7 +95,7 @@ pub(crate) async fn show(
     tag = "admin",
     operation_id = "change_team",
     request_body = TeamPatch,
-    params(("team" = String, Path, description = "The team's id or name"), IfMatch, ReviewQuery),
+    params(path::Team, IfMatch, ReviewQuery),
     responses(
         (status = 200, description = "The team as it is now", body = TeamBody),
         (status = 409, description = "`team_name_taken`"),
@@ -105,7 +105,7 @@ pub(crate) async fn show(
 pub(crate) async fn change(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathText(team): PathText,
+    InPath(team): InPath<path::Team>,
     if_match: IfMatch,
     review: ReviewQuery,
     request: Json<TeamPatch>,
@@ -126,7 +126,7 @@ pub(crate) async fn change(
     path = "/api/v1/admin/teams/{team}",
     tag = "admin",
     operation_id = "delete_team",
-    params(("team" = String, Path, description = "The team's id or name")),
+    params(path::Team),
     responses(
         (status = 204, description = "The team is deleted"),
         (status = 409, description = "`team_in_use` with `members`, the number of users in it"),
@@ -135,7 +135,7 @@ pub(crate) async fn change(
 pub(crate) async fn delete(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathText(team): PathText,
+    InPath(team): InPath<path::Team>,
     request: NoBody,
 ) -> Result<NoContent, Problem> {
     let index = app.service.delete_team(&admin, &request.write, &team).await?;
@@ -152,7 +152,7 @@ pub(crate) async fn delete(
     tag = "admin",
     operation_id = "end_team",
     request_body = TeamEndRequest,
-    params(("team" = String, Path, description = "The team's id or name"), IfMatch, ReviewQuery),
+    params(path::Team, IfMatch, ReviewQuery),
     responses(
         (status = 200, description = "The team as it is now", body = TeamBody),
         (status = 409, description = "`month_closed`, `upgrade_pending`"),
@@ -162,7 +162,7 @@ pub(crate) async fn delete(
 pub(crate) async fn end(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathText(team): PathText,
+    InPath(team): InPath<path::Team>,
     if_match: IfMatch,
     review: ReviewQuery,
     request: Json<TeamEndRequest>,

@@ -17,7 +17,7 @@ use super::wire::{
 };
 use crate::{
     App,
-    extract::{Administrator, Parameters, PathText, Query, RawQuery, bad_query},
+    extract::{Administrator, InPath, Parameters, Query, RawQuery, bad_query, path},
     problem::Problem,
     response::{Download, JsonResponse},
 };
@@ -97,7 +97,7 @@ fn required_month(query: &mut RawQuery, parameter: &str) -> Result<Month, Proble
     tag = "admin",
     operation_id = "show_analytics",
     params(
-        ("slug" = String, Path, description = "The space's slug or id"),
+        path::Slug,
         (
             "from" = String,
             Query,
@@ -153,7 +153,7 @@ fn required_month(query: &mut RawQuery, parameter: &str) -> Result<Month, Proble
 pub(crate) async fn show(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathText(space): PathText,
+    InPath(space): InPath<path::Slug>,
     headers: HeaderMap,
     query: Query<ReportQuery>,
 ) -> Result<Response, Problem> {

@@ -17,8 +17,8 @@ use crate::memberships::review::ReviewQuery;
 use crate::{
     App,
     extract::{
-        Administrator, Document, IfMatch, Json, LargeJson, NoParameters, PageOf, Paging,
-        Parameters, PathText, PathTexts, Query, RawQuery, bad_query, id_in_path,
+        Administrator, Document, IfMatch, InPath, Json, LargeJson, NoParameters, PageOf, Paging,
+        Parameters, Query, RawQuery, bad_query, path,
     },
     problem::Problem,
     response::{Download, JsonResponse},
@@ -56,7 +56,7 @@ pub(crate) async fn list(
     tag = "admin",
     operation_id = "change_space",
     request_body = SpaceChange,
-    params(("slug" = String, Path, description = "The space's slug or id"), IfMatch),
+    params(path::Slug, IfMatch),
     responses(
         (status = 200, description = "The space as it is now", body = SpaceBody),
         (status = 409, description = "`slug_taken`"),
@@ -66,7 +66,7 @@ pub(crate) async fn list(
 pub(crate) async fn change(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathText(space): PathText,
+    InPath(space): InPath<path::Slug>,
     if_match: IfMatch,
     request: Json<SpaceChange>,
 ) -> Result<JsonResponse<SpaceBody>, Problem> {
@@ -111,7 +111,7 @@ impl Parameters for Format {
     tag = "admin",
     operation_id = "export_space",
     params(
-        ("slug" = String, Path, description = "The space's slug or id"),
+        path::Slug,
         (
             "format" = Option<String>,
             Query,
@@ -130,7 +130,7 @@ impl Parameters for Format {
 pub(crate) async fn export(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathText(space): PathText,
+    InPath(space): InPath<path::Slug>,
     query: Query<Format>,
 ) -> Result<Download, Problem> {
     let result = app.service.exported_space(&admin, query.consistency, &space).await?;
@@ -157,7 +157,7 @@ pub(crate) async fn export(
     path = "/api/v1/admin/spaces/{slug}/halls",
     tag = "admin",
     request_body = FloorDocument,
-    params(("slug" = String, Path, description = "The space's slug or id")),
+    params(path::Slug),
     responses(
         (status = 201, description = "The hall", body = HallBody),
         (status = 409, description = "`name_taken`, `label_taken`, `full`, `archived`"),
@@ -166,7 +166,7 @@ pub(crate) async fn export(
 pub(crate) async fn create_hall(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathText(space): PathText,
+    InPath(space): InPath<path::Slug>,
     LargeJson(request): LargeJson<FloorDocument>,
 ) -> Result<JsonResponse<HallBody>, Problem> {
     let floor = request.value.parse()?;
@@ -189,16 +189,14 @@ pub(crate) async fn create_hall(
     get,
     path = "/api/v1/admin/spaces/{slug}/halls/{hall}",
     tag = "admin",
-    params(
-        ("slug" = String, Path, description = "The space's slug or id"),
-        ("hall" = String, Path, description = "The hall's id or name"),
-    ),
+    params(path::Slug, path::Hall),
     responses((status = 200, description = "The hall", body = HallBody)),
 )]
 pub(crate) async fn show_hall(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathTexts(space, hall): PathTexts,
+    InPath(space): InPath<path::Slug>,
+    InPath(hall): InPath<path::Hall>,
     query: Query<NoParameters>,
 ) -> Result<JsonResponse<HallBody>, Problem> {
     let result = app.service.floor(&admin, query.consistency, &space, &hall).await?;
@@ -219,11 +217,7 @@ pub(crate) async fn show_hall(
     path = "/api/v1/admin/spaces/{slug}/halls/{hall}",
     tag = "admin",
     request_body = FloorDocument,
-    params(
-        ("slug" = String, Path, description = "The space's slug or id"),
-        ("hall" = String, Path, description = "The hall's id or name"),
-        IfMatch,
-    ),
+    params(path::Slug, path::Hall, IfMatch),
     responses(
         (status = 200, description = "The hall as it is now", body = HallBody),
         (
@@ -236,7 +230,8 @@ pub(crate) async fn show_hall(
 pub(crate) async fn put_hall(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathTexts(space, hall): PathTexts,
+    InPath(space): InPath<path::Slug>,
+    InPath(hall): InPath<path::Hall>,
     if_match: IfMatch,
     LargeJson(request): LargeJson<FloorDocument>,
 ) -> Result<JsonResponse<HallBody>, Problem> {
@@ -258,16 +253,16 @@ pub(crate) async fn put_hall(
     get,
     path = "/api/v1/admin/desks/{id}",
     tag = "admin",
-    params(("id" = String, Path, description = "The desk's id")),
+    params(path::Desk),
     responses((status = 200, description = "The desk", body = DeskBody)),
 )]
 pub(crate) async fn show_desk(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathText(id): PathText,
+    InPath(desk): InPath<path::Desk>,
     query: Query<NoParameters>,
 ) -> Result<JsonResponse<DeskBody>, Problem> {
-    let desk = id_in_path(&id, "desk")?;
+    let desk = desk?;
     let result = app.service.desk(&admin, query.consistency, desk).await?;
     Ok(JsonResponse::ok(result, |desk| DeskBody::for_admin(&desk)).version(|desk| desk.version))
 }
@@ -281,7 +276,7 @@ pub(crate) async fn show_desk(
     tag = "admin",
     operation_id = "change_desk",
     request_body = DeskSwitch,
-    params(("id" = String, Path, description = "The desk's id"), ReviewQuery),
+    params(path::Desk, ReviewQuery),
     responses(
         (status = 200, description = "The desk as it is now", body = DeskBody),
         (status = 409, description = "`archived`, `month_closed`"),
@@ -290,11 +285,11 @@ pub(crate) async fn show_desk(
 pub(crate) async fn switch_desk(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathText(id): PathText,
+    InPath(desk): InPath<path::Desk>,
     review: ReviewQuery,
     request: Json<DeskSwitch>,
 ) -> Result<Response, Problem> {
-    let desk = id_in_path(&id, "desk")?;
+    let desk = desk?;
     let room = request.value.of_room()?;
     let changes_room = room != RoomChange::default();
 
@@ -338,7 +333,7 @@ pub(crate) async fn switch_desk(
     path = "/api/v1/admin/spaces/{slug}",
     tag = "admin",
     request_body(content((SpaceDocument = "application/json"), (String = "application/toml"))),
-    params(("slug" = String, Path, description = "The slug of the document")),
+    params(path::DocumentSlug),
     responses(
         (status = 200, description = "The space as it is now", body = SpaceBody),
         (status = 201, description = "The space, which is new", body = SpaceBody),
@@ -354,7 +349,7 @@ pub(crate) async fn switch_desk(
 pub(crate) async fn put_space(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathText(slug): PathText,
+    InPath(slug): InPath<path::DocumentSlug>,
     document: Document<SpaceDocument>,
 ) -> Result<JsonResponse<SpaceBody>, Problem> {
     let request = &document.json;

@@ -18,7 +18,7 @@ use mesto_service::use_cases::spaces::availability::{Availability, AvailabilityQ
 use super::wire::{AvailabilityBody, parse_minute};
 use crate::{
     App,
-    extract::{Anyone, Parameters, PathText, Query, RawQuery, bad_query},
+    extract::{Anyone, InPath, Parameters, Query, RawQuery, bad_query, path},
     middleware::{ResponseIndex, etag},
     problem::Problem,
     response::to_json,
@@ -34,7 +34,7 @@ use crate::{
     operation_id = "show_availability",
     security((), ("bearer" = [])),
     params(
-        ("space" = String, Path, description = "Its id or slug"),
+        path::Space,
         (
             "date" = String,
             Query,
@@ -101,7 +101,7 @@ use crate::{
 pub(crate) async fn show(
     State(app): State<Arc<App>>,
     Anyone(viewer): Anyone,
-    PathText(space): PathText,
+    InPath(space): InPath<path::Space>,
     headers: HeaderMap,
     query: Query<AvailabilityQuery>,
 ) -> Result<Response, Problem> {

@@ -8,7 +8,7 @@ use mesto_booking::values::ids::BlockId;
 use super::wire::block::{BlockBody, BlockMadeBody, BlockRequest};
 use crate::{
     App,
-    extract::{Json, NoBody, PageOf, Paging, PathText, PathTexts, Query, StaffMember, id_in_path},
+    extract::{InPath, Json, NoBody, PageOf, Paging, Query, StaffMember, path},
     problem::Problem,
     response::{JsonResponse, NoContent},
     wire::ListBody,
@@ -24,7 +24,7 @@ use crate::{
     tag = "admin",
     operation_id = "create_block",
     request_body = BlockRequest,
-    params(("slug" = String, Path, description = "The space's slug or id")),
+    params(path::Slug),
     responses(
         (status = 201, description = "The block", body = BlockMadeBody),
         (
@@ -38,7 +38,7 @@ use crate::{
 pub(crate) async fn create(
     State(app): State<Arc<App>>,
     StaffMember(staff): StaffMember,
-    PathText(space): PathText,
+    InPath(space): InPath<path::Slug>,
     request: Json<BlockRequest>,
 ) -> Result<JsonResponse<BlockMadeBody>, Problem> {
     let wanted = request.value.parse()?;
@@ -57,13 +57,13 @@ pub(crate) async fn create(
     path = "/api/v1/admin/spaces/{slug}/blocks",
     tag = "admin",
     operation_id = "list_blocks",
-    params(("slug" = String, Path, description = "The space's slug or id"), Paging),
+    params(path::Slug, Paging),
     responses((status = 200, description = "A page of blocks", body = ListBody<BlockBody>)),
 )]
 pub(crate) async fn list(
     State(app): State<Arc<App>>,
     StaffMember(staff): StaffMember,
-    PathText(space): PathText,
+    InPath(space): InPath<path::Slug>,
     query: Query<PageOf<BlockId>>,
 ) -> Result<JsonResponse<ListBody<BlockBody>>, Problem> {
     let PageOf { cursor, limit } = query.value;
@@ -79,19 +79,16 @@ pub(crate) async fn list(
     path = "/api/v1/admin/spaces/{slug}/blocks/{id}",
     tag = "admin",
     operation_id = "remove_block",
-    params(
-        ("slug" = String, Path, description = "The space's slug or id"),
-        ("id" = String, Path, description = "The block's id"),
-    ),
+    params(path::Slug, path::Block),
     responses((status = 204, description = "The block is gone")),
 )]
 pub(crate) async fn remove(
     State(app): State<Arc<App>>,
     StaffMember(staff): StaffMember,
-    PathTexts(space, id): PathTexts,
+    InPath(space): InPath<path::Slug>,
+    InPath(block): InPath<path::Block>,
     request: NoBody,
 ) -> Result<NoContent, Problem> {
-    let block = id_in_path(&id, "block")?;
-    let index = app.service.delete_block(&staff, &request.write, &space, block).await?;
+    let index = app.service.delete_block(&staff, &request.write, &space, block?).await?;
     Ok(NoContent { index })
 }

@@ -20,7 +20,7 @@ use serde_json::{Value, json};
 use crate::{
     App,
     extract::{
-        Anyone, ClientAddress, LOG_INDEXES, Parameters, PathText, Query, RawQuery, log_index,
+        Anyone, ClientAddress, InPath, LOG_INDEXES, Parameters, Query, RawQuery, log_index, path,
     },
     problem::{Code, Problem},
     wire::show_instant,
@@ -52,7 +52,7 @@ impl Parameters for EventsQuery {
     operation_id = "follow_space",
     security((), ("bearer" = [])),
     params(
-        ("space" = String, Path, description = "Its id or slug"),
+        path::Space,
         (
             "after" = Option<u64>,
             Query,
@@ -76,7 +76,7 @@ impl Parameters for EventsQuery {
 pub(crate) async fn follow(
     State(app): State<Arc<App>>,
     Anyone(viewer): Anyone,
-    PathText(space): PathText,
+    InPath(space): InPath<path::Space>,
     headers: HeaderMap,
     client: ClientAddress,
     query: Query<EventsQuery>,

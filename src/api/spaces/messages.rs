@@ -12,7 +12,7 @@ use utoipa::ToSchema;
 
 use crate::{
     App,
-    extract::{Administrator, Json, NoParameters, PathText, Query},
+    extract::{Administrator, InPath, Json, NoParameters, Query, path},
     problem::Problem,
     response::JsonResponse,
     wire::Fields,
@@ -58,13 +58,13 @@ pub fn parse_instructions(typed: Option<&str>) -> Result<Option<Description>, Fa
     path = "/api/v1/admin/spaces/{slug}/messages",
     tag = "admin",
     operation_id = "show_space_messages",
-    params(("slug" = String, Path, description = "The space's slug or id")),
+    params(path::Slug),
     responses((status = 200, description = "The messages", body = SpaceMessagesBody)),
 )]
 pub(crate) async fn show(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathText(space): PathText,
+    InPath(space): InPath<path::Slug>,
     query: Query<NoParameters>,
 ) -> Result<JsonResponse<SpaceMessagesBody>, Problem> {
     let result = app.service.arrival_instructions(&admin, query.consistency, &space).await?;
@@ -80,7 +80,7 @@ pub(crate) async fn show(
     tag = "admin",
     operation_id = "change_space_messages",
     request_body = SpaceMessagesChange,
-    params(("slug" = String, Path, description = "The space's slug or id")),
+    params(path::Slug),
     responses(
         (status = 200, description = "The messages as they are now", body = SpaceMessagesBody),
         (status = 409, description = "`archived`, `upgrade_pending`"),
@@ -89,7 +89,7 @@ pub(crate) async fn show(
 pub(crate) async fn change(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathText(space): PathText,
+    InPath(space): InPath<path::Slug>,
     request: Json<SpaceMessagesChange>,
 ) -> Result<JsonResponse<SpaceMessagesBody>, Problem> {
     let service = &app.service;

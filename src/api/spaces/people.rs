@@ -8,7 +8,7 @@ use mesto_booking::values::{calendar::LocalDate, ids::DeskId};
 use super::wire::PeopleBody;
 use crate::{
     App,
-    extract::{PageOf, Parameters, PathText, Query, RawQuery, SignedIn, bad_query},
+    extract::{InPath, PageOf, Parameters, Query, RawQuery, SignedIn, bad_query, path},
     problem::Problem,
     response::JsonResponse,
 };
@@ -41,7 +41,7 @@ impl Parameters for PeopleQuery {
     tag = "spaces",
     operation_id = "list_people",
     params(
-        ("space" = String, Path, description = "Its id or slug"),
+        path::Space,
         (
             "date" = Option<String>,
             Query,
@@ -58,7 +58,7 @@ impl Parameters for PeopleQuery {
 pub(crate) async fn list(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
-    PathText(space): PathText,
+    InPath(space): InPath<path::Space>,
     query: Query<PeopleQuery>,
 ) -> Result<JsonResponse<PeopleBody>, Problem> {
     let PeopleQuery { date, cursor } = query.value;

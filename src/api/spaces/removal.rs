@@ -9,9 +9,7 @@ use mesto_service::use_cases::spaces::removal::TargetName;
 use super::wire::{ArchivedBody, RemovalRequest, RemovedBody};
 use crate::{
     App,
-    extract::{
-        Administrator, JsonOrNothing, NoBody, NoParameters, PathText, PathTexts, Query, id_in_path,
-    },
+    extract::{Administrator, InPath, JsonOrNothing, NoBody, NoParameters, Query, path},
     problem::Problem,
     response::{JsonResponse, NoContent},
 };
@@ -25,7 +23,7 @@ use crate::{
     path = "/api/v1/admin/spaces/{slug}",
     tag = "admin",
     request_body = Option<RemovalRequest>,
-    params(("slug" = String, Path, description = "The space's slug or id")),
+    params(path::Slug),
     responses(
         (status = 200, description = "It is deleted or archived", body = RemovedBody),
         (
@@ -38,7 +36,7 @@ use crate::{
 pub(crate) async fn remove_space(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathText(space): PathText,
+    InPath(space): InPath<path::Slug>,
     request: JsonOrNothing<RemovalRequest>,
 ) -> Result<JsonResponse<RemovedBody>, Problem> {
     remove(&app, &admin, TargetName::Space(&space), request).await
@@ -51,13 +49,13 @@ pub(crate) async fn remove_space(
     post,
     path = "/api/v1/admin/spaces/{slug}/restore",
     tag = "admin",
-    params(("slug" = String, Path, description = "The space's slug or id")),
+    params(path::Slug),
     responses((status = 204, description = "It is not archived")),
 )]
 pub(crate) async fn restore_space(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathText(space): PathText,
+    InPath(space): InPath<path::Slug>,
     NoBody { write }: NoBody,
 ) -> Result<NoContent, Problem> {
     let name = TargetName::Space(&space);
@@ -74,10 +72,7 @@ pub(crate) async fn restore_space(
     path = "/api/v1/admin/spaces/{slug}/halls/{hall}",
     tag = "admin",
     request_body = Option<RemovalRequest>,
-    params(
-        ("slug" = String, Path, description = "The space's slug or id"),
-        ("hall" = String, Path, description = "The hall's id or name"),
-    ),
+    params(path::Slug, path::Hall),
     responses(
         (status = 200, description = "It is deleted or archived", body = RemovedBody),
         (
@@ -90,7 +85,8 @@ pub(crate) async fn restore_space(
 pub(crate) async fn remove_hall(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathTexts(space, hall): PathTexts,
+    InPath(space): InPath<path::Slug>,
+    InPath(hall): InPath<path::Hall>,
     request: JsonOrNothing<RemovalRequest>,
 ) -> Result<JsonResponse<RemovedBody>, Problem> {
     remove(&app, &admin, TargetName::Hall(&space, &hall), request).await
@@ -103,16 +99,14 @@ pub(crate) async fn remove_hall(
     post,
     path = "/api/v1/admin/spaces/{slug}/halls/{hall}/restore",
     tag = "admin",
-    params(
-        ("slug" = String, Path, description = "The space's slug or id"),
-        ("hall" = String, Path, description = "The hall's id or name"),
-    ),
+    params(path::Slug, path::Hall),
     responses((status = 204, description = "It is not archived")),
 )]
 pub(crate) async fn restore_hall(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathTexts(space, hall): PathTexts,
+    InPath(space): InPath<path::Slug>,
+    InPath(hall): InPath<path::Hall>,
     NoBody { write }: NoBody,
 ) -> Result<NoContent, Problem> {
     let name = TargetName::Hall(&space, &hall);
@@ -129,7 +123,7 @@ pub(crate) async fn restore_hall(
     path = "/api/v1/admin/desks/{id}",
     tag = "admin",
     request_body = Option<RemovalRequest>,
-    params(("id" = String, Path, description = "The desk's id")),
+    params(path::Desk),
     responses(
         (status = 200, description = "It is deleted or archived", body = RemovedBody),
         (
@@ -142,10 +136,10 @@ pub(crate) async fn restore_hall(
 pub(crate) async fn remove_desk(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathText(id): PathText,
+    InPath(id): InPath<path::Desk>,
     request: JsonOrNothing<RemovalRequest>,
 ) -> Result<JsonResponse<RemovedBody>, Problem> {
-    remove(&app, &admin, TargetName::Desk(id_in_path(&id, "desk")?), request).await
+    remove(&app, &admin, TargetName::Desk(id?), request).await
 }
 
 /// Restore a desk
@@ -155,7 +149,7 @@ pub(crate) async fn remove_desk(
     post,
     path = "/api/v1/admin/desks/{id}/restore",
     tag = "admin",
-    params(("id" = String, Path, description = "The desk's id")),
+    params(path::Desk),
     responses(
         (status = 204, description = "It is not archived"),
         (status = 409, description = "`archived`: restore its hall first"),
@@ -164,10 +158,10 @@ pub(crate) async fn remove_desk(
 pub(crate) async fn restore_desk(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathText(id): PathText,
+    InPath(id): InPath<path::Desk>,
     NoBody { write }: NoBody,
 ) -> Result<NoContent, Problem> {
-    let name = TargetName::Desk(id_in_path(&id, "desk")?);
+    let name = TargetName::Desk(id?);
     let index = app.service.restore(&admin, &write, name).await?;
     Ok(NoContent { index })
 }
@@ -180,13 +174,13 @@ pub(crate) async fn restore_desk(
     path = "/api/v1/admin/spaces/{slug}/archived",
     tag = "admin",
     operation_id = "list_archived",
-    params(("slug" = String, Path, description = "The space's slug or id")),
+    params(path::Slug),
     responses((status = 200, description = "The halls and desks", body = ArchivedBody)),
 )]
 pub(crate) async fn archived(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathText(space): PathText,
+    InPath(space): InPath<path::Slug>,
     query: Query<NoParameters>,
 ) -> Result<JsonResponse<ArchivedBody>, Problem> {
     let parts = app.service.archived_parts(&admin, query.consistency, &space).await?;

@@ -8,7 +8,7 @@ use mesto_booking::values::ids::SpaceId;
 use super::wire::{SpaceBody, SpaceSummary};
 use crate::{
     App,
-    extract::{Anyone, NoParameters, PageOf, Paging, PathText, Query},
+    extract::{Anyone, InPath, NoParameters, PageOf, Paging, Query, path},
     problem::Problem,
     response::JsonResponse,
     wire::ListBody,
@@ -45,13 +45,13 @@ pub(crate) async fn list(
     tag = "spaces",
     operation_id = "show_space",
     security((), ("bearer" = [])),
-    params(("space" = String, Path, description = "Its id or slug")),
+    params(path::Space),
     responses((status = 200, description = "The space", body = SpaceBody)),
 )]
 pub(crate) async fn show(
     State(app): State<Arc<App>>,
     Anyone(viewer): Anyone,
-    PathText(space): PathText,
+    InPath(space): InPath<path::Space>,
     query: Query<NoParameters>,
 ) -> Result<JsonResponse<SpaceBody>, Problem> {
     let result = app.service.space(viewer, query.consistency, &space).await?;

@@ -9,8 +9,8 @@ use mesto_service::use_cases::statements::extras::NamedBuyer;
 use super::wire::extra::{NewSale, SaleBody, SalePatch, buyer_of};
 use crate::App;
 use crate::extract::{
-    Json, NoBody, PageOf, Paging, Parameters, PathText, Query, RawQuery, StaffMember,
-    address_in_query, bad_query, id_in_path,
+    InPath, Json, NoBody, PageOf, Paging, Parameters, Query, RawQuery, StaffMember,
+    address_in_query, bad_query, path,
 };
 use crate::problem::Problem;
 use crate::response::{JsonResponse, NoContent};
@@ -107,7 +107,7 @@ pub(crate) async fn list(
     tag = "admin",
     operation_id = "change_sale",
     request_body = SalePatch,
-    params(("sale" = String, Path, description = "The id of the sale")),
+    params(path::Sale),
     responses(
         (status = 200, description = "The sale as it is now", body = SaleBody),
         (status = 409, description = "`month_closed`, `upgrade_pending`"),
@@ -116,10 +116,10 @@ pub(crate) async fn list(
 pub(crate) async fn change(
     State(app): State<Arc<App>>,
     StaffMember(staff): StaffMember,
-    PathText(sale): PathText,
+    InPath(extra): InPath<path::Sale>,
     request: Json<SalePatch>,
 ) -> Result<JsonResponse<SaleBody>, Problem> {
-    let extra = id_in_path(&sale, "sale")?;
+    let extra = extra?;
     let until = request.value.parse()?;
     let ended = app.service.end_extra(&staff, &request.write, extra, until).await?;
     Ok(JsonResponse::ok(ended, |extra| SaleBody::show(&extra)))
@@ -134,7 +134,7 @@ pub(crate) async fn change(
     path = "/api/v1/admin/sales/{sale}",
     tag = "admin",
     operation_id = "remove_sale",
-    params(("sale" = String, Path, description = "The id of the sale")),
+    params(path::Sale),
     responses(
         (status = 204, description = "The sale is removed"),
         (status = 409, description = "`month_closed`, `upgrade_pending`"),
@@ -143,10 +143,9 @@ pub(crate) async fn change(
 pub(crate) async fn remove(
     State(app): State<Arc<App>>,
     StaffMember(staff): StaffMember,
-    PathText(sale): PathText,
+    InPath(extra): InPath<path::Sale>,
     request: NoBody,
 ) -> Result<NoContent, Problem> {
-    let extra = id_in_path(&sale, "sale")?;
-    let index = app.service.remove_extra(&staff, &request.write, extra).await?;
+    let index = app.service.remove_extra(&staff, &request.write, extra?).await?;
     Ok(NoContent { index })
 }

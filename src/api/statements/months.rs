@@ -3,20 +3,14 @@
 use std::sync::Arc;
 
 use axum::extract::State;
-use mesto_booking::values::month::Month;
-use mesto_service::Failure;
 
 use super::wire::statement::StatementBody;
 use crate::{
     App,
-    extract::{Administrator, NoBody, NoParameters, PathText, Query, SignedIn},
+    extract::{Administrator, InPath, NoBody, NoParameters, Query, SignedIn, path},
     problem::Problem,
     response::JsonResponse,
 };
-
-fn month_in_path(text: &str) -> Result<Month, Failure> {
-    text.parse().map_err(|_| Failure::NotFound("month"))
-}
 
 /// A month's statement
 ///
@@ -27,24 +21,16 @@ fn month_in_path(text: &str) -> Result<Month, Failure> {
     path = "/api/v1/admin/statements/{month}",
     tag = "admin",
     operation_id = "show_statement",
-    params(
-        (
-            "month" = String,
-            Path,
-            description = "`YYYY-MM`",
-            pattern = "^(19[7-9][0-9]|[2-9][0-9]{3})-(0[1-9]|1[0-2])$",
-        ),
-    ),
+    params(path::Month),
     responses((status = 200, description = "The statement", body = StatementBody)),
 )]
 pub(crate) async fn show(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathText(month): PathText,
+    InPath(month): InPath<path::Month>,
     query: Query<NoParameters>,
 ) -> Result<JsonResponse<StatementBody>, Problem> {
-    let month = month_in_path(&month)?;
-    let result = app.service.statement(&admin, query.consistency, Some(month)).await?;
+    let result = app.service.statement(&admin, query.consistency, Some(month?)).await?;
     Ok(JsonResponse::ok(result, |statement| StatementBody::show(&statement)))
 }
 
@@ -57,14 +43,7 @@ pub(crate) async fn show(
     path = "/api/v1/admin/statements/{month}/close",
     tag = "admin",
     operation_id = "close_month",
-    params(
-        (
-            "month" = String,
-            Path,
-            description = "`YYYY-MM`",
-            pattern = "^(19[7-9][0-9]|[2-9][0-9]{3})-(0[1-9]|1[0-2])$",
-        ),
-    ),
+    params(path::Month),
     responses(
         (status = 200, description = "The statement as it stays", body = StatementBody),
         (status = 409, description = "`month_not_ended`, `upgrade_pending`"),
@@ -73,11 +52,10 @@ pub(crate) async fn show(
 pub(crate) async fn close(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathText(month): PathText,
+    InPath(month): InPath<path::Month>,
     request: NoBody,
 ) -> Result<JsonResponse<StatementBody>, Problem> {
-    let month = month_in_path(&month)?;
-    let result = app.service.close_month(&admin, &request.write, month).await?;
+    let result = app.service.close_month(&admin, &request.write, month?).await?;
     Ok(JsonResponse::ok(result, |statement| StatementBody::show(&statement)))
 }
 
@@ -89,23 +67,15 @@ pub(crate) async fn close(
     path = "/api/v1/me/statements/{month}",
     tag = "me",
     operation_id = "show_my_statement",
-    params(
-        (
-            "month" = String,
-            Path,
-            description = "`YYYY-MM`",
-            pattern = "^(19[7-9][0-9]|[2-9][0-9]{3})-(0[1-9]|1[0-2])$",
-        ),
-    ),
+    params(path::Month),
     responses((status = 200, description = "The statement", body = StatementBody)),
 )]
 pub(crate) async fn mine(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
-    PathText(month): PathText,
+    InPath(month): InPath<path::Month>,
     query: Query<NoParameters>,
 ) -> Result<JsonResponse<StatementBody>, Problem> {
-    let month = month_in_path(&month)?;
-    let result = app.service.own_statement(&caller, query.consistency, month).await?;
+    let result = app.service.own_statement(&caller, query.consistency, month?).await?;
     Ok(JsonResponse::ok(result, |statement| StatementBody::show(&statement)))
 }

@@ -11,7 +11,7 @@ use mesto_service::shared::text;
 
 use super::wire::price::{InvoicingBody, InvoicingPatch, NewPrice, PriceBody};
 use crate::App;
-use crate::extract::{Administrator, Json, NoBody, PageOf, Paging, PathText, PathTexts, Query};
+use crate::extract::{Administrator, InPath, Json, NoBody, PageOf, Paging, Query, path};
 use crate::memberships::MonthQuery;
 use crate::memberships::review::ReviewQuery;
 use crate::problem::Problem;
@@ -82,7 +82,7 @@ impl std::str::FromStr for PriceCursor {
     tag = "admin",
     operation_id = "set_price",
     request_body = NewPrice,
-    params(("code" = String, Path, description = "The code of a plan, team, allowance, pass, desk or extra"), ReviewQuery),
+    params(path::PriceCode, ReviewQuery),
     responses(
         (status = 200, description = "The price", body = PriceBody),
         (status = 409, description = "`month_closed`, `upgrade_pending`"),
@@ -91,7 +91,7 @@ impl std::str::FromStr for PriceCursor {
 pub(crate) async fn set(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathText(code): PathText,
+    InPath(code): InPath<path::PriceCode>,
     review: ReviewQuery,
     request: Json<NewPrice>,
 ) -> Result<Response, Problem> {
@@ -111,15 +111,7 @@ pub(crate) async fn set(
     path = "/api/v1/admin/prices/{code}/{month}",
     tag = "admin",
     operation_id = "remove_price",
-    params(
-        ("code" = String, Path, description = "The price's code"),
-        (
-            "month" = String,
-            Path,
-            description = "The price's `from`",
-            pattern = "^(19[7-9][0-9]|[2-9][0-9]{3})-(0[1-9]|1[0-2])$",
-        ),
-    ),
+    params(path::PriceCode, path::PriceMonth),
     responses(
         (status = 204, description = "The price is removed"),
         (status = 409, description = "`month_closed`, `upgrade_pending`"),
@@ -128,7 +120,8 @@ pub(crate) async fn set(
 pub(crate) async fn remove(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathTexts(code, month): PathTexts,
+    InPath(code): InPath<path::PriceCode>,
+    InPath(month): InPath<path::PriceMonth>,
     request: NoBody,
 ) -> Result<NoContent, Problem> {
     let named = text::clean(&code).parse().ok().zip(month.parse().ok());

@@ -8,7 +8,7 @@ use super::wire::statement::WaiveRequest;
 use crate::{
     App,
     bookings::{booking::shown, wire::booking::BookingBody},
-    extract::{Json, NoBody, PathText, StaffMember, id_in_path},
+    extract::{InPath, Json, NoBody, StaffMember, path},
     problem::Problem,
     response::JsonResponse,
 };
@@ -23,7 +23,7 @@ use crate::{
     tag = "bookings",
     operation_id = "waive_booking",
     request_body = WaiveRequest,
-    params(("id" = String, Path, description = "Its id")),
+    params(path::Booking),
     responses(
         (status = 200, description = "The booking as it is now", body = BookingBody),
         (status = 403, description = "`forbidden`: the caller is not staff of its space"),
@@ -33,10 +33,10 @@ use crate::{
 pub(crate) async fn waive(
     State(app): State<Arc<App>>,
     StaffMember(staff): StaffMember,
-    PathText(id): PathText,
+    InPath(id): InPath<path::Booking>,
     request: Json<WaiveRequest>,
 ) -> Result<JsonResponse<BookingBody>, Problem> {
-    let id = id_in_path(&id, "booking")?;
+    let id = id?;
     let reason = request.value.parse()?;
     Ok(shown(app.service.waive(&staff, &request.write, id, reason).await?))
 }
@@ -49,7 +49,7 @@ pub(crate) async fn waive(
     path = "/api/v1/bookings/{id}/waive",
     tag = "bookings",
     operation_id = "remove_waiver",
-    params(("id" = String, Path, description = "Its id")),
+    params(path::Booking),
     responses(
         (status = 200, description = "The booking as it is now", body = BookingBody),
         (status = 403, description = "`forbidden`: the caller is not staff of its space"),
@@ -59,9 +59,8 @@ pub(crate) async fn waive(
 pub(crate) async fn remove(
     State(app): State<Arc<App>>,
     StaffMember(staff): StaffMember,
-    PathText(id): PathText,
+    InPath(id): InPath<path::Booking>,
     request: NoBody,
 ) -> Result<JsonResponse<BookingBody>, Problem> {
-    let id = id_in_path(&id, "booking")?;
-    Ok(shown(app.service.remove_waiver(&staff, &request.write, id).await?))
+    Ok(shown(app.service.remove_waiver(&staff, &request.write, id?).await?))
 }

@@ -14,8 +14,8 @@ use self::wire::{
 use crate::{
     App,
     extract::{
-        Administrator, IfMatch, Json, JsonOrNothing, NoBody, NoParameters, PageOf, Paging,
-        PathText, PathTexts, Query, id_in_path,
+        Administrator, IfMatch, InPath, Json, JsonOrNothing, NoBody, NoParameters, PageOf, Paging,
+        Query, path,
     },
     problem::Problem,
     response::{JsonResponse, NoContent},
@@ -78,24 +78,16 @@ pub(super) async fn list(
     path = "/api/v1/admin/webhooks/{id}",
     tag = "admin",
     operation_id = "show_webhook",
-    params(
-        (
-            "id" = String,
-            Path,
-            description = "The webhook's id",
-            pattern = "^whk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$",
-        ),
-    ),
+    params(path::Webhook),
     responses((status = 200, description = "The webhook", body = WebhookBody)),
 )]
 pub(super) async fn show(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathText(id): PathText,
+    InPath(webhook): InPath<path::Webhook>,
     query: Query<NoParameters>,
 ) -> Result<JsonResponse<WebhookBody>, Problem> {
-    let webhook = id_in_path(&id, "webhook")?;
-    let result = app.service.webhook(&admin, query.consistency, webhook).await?;
+    let result = app.service.webhook(&admin, query.consistency, webhook?).await?;
     Ok(JsonResponse::ok(result, |hook| WebhookBody::show(&hook)).version(|body| body.version))
 }
 
@@ -108,15 +100,7 @@ pub(super) async fn show(
     tag = "admin",
     operation_id = "change_webhook",
     request_body = WebhookPatch,
-    params(
-        (
-            "id" = String,
-            Path,
-            description = "The webhook's id",
-            pattern = "^whk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$",
-        ),
-        IfMatch,
-    ),
+    params(path::Webhook, IfMatch),
     responses(
         (status = 200, description = "The webhook as it is now", body = WebhookBody),
         (status = 412, description = "`version_mismatch`"),
@@ -125,11 +109,11 @@ pub(super) async fn show(
 pub(super) async fn change(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathText(id): PathText,
+    InPath(webhook): InPath<path::Webhook>,
     if_match: IfMatch,
     request: Json<WebhookPatch>,
 ) -> Result<JsonResponse<WebhookBody>, Problem> {
-    let webhook = id_in_path(&id, "webhook")?;
+    let webhook = webhook?;
     let change = request.value.parse(if_match.version()?)?;
     let result = app.service.change_webhook(&admin, &request.write, webhook, change).await?;
     Ok(JsonResponse::ok(result, |hook| WebhookBody::show(&hook)).version(|body| body.version))
@@ -141,24 +125,16 @@ pub(super) async fn change(
     path = "/api/v1/admin/webhooks/{id}",
     tag = "admin",
     operation_id = "remove_webhook",
-    params(
-        (
-            "id" = String,
-            Path,
-            description = "The webhook's id",
-            pattern = "^whk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$",
-        ),
-    ),
+    params(path::Webhook),
     responses((status = 204, description = "The webhook is gone")),
 )]
 pub(super) async fn remove(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathText(id): PathText,
+    InPath(webhook): InPath<path::Webhook>,
     request: NoBody,
 ) -> Result<NoContent, Problem> {
-    let webhook = id_in_path(&id, "webhook")?;
-    let index = app.service.delete_webhook(&admin, &request.write, webhook).await?;
+    let index = app.service.delete_webhook(&admin, &request.write, webhook?).await?;
     Ok(NoContent { index })
 }
 
@@ -172,14 +148,7 @@ pub(super) async fn remove(
     tag = "admin",
     operation_id = "rotate_webhook_secret",
     request_body = Option<RotateBody>,
-    params(
-        (
-            "id" = String,
-            Path,
-            description = "The webhook's id",
-            pattern = "^whk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$",
-        ),
-    ),
+    params(path::Webhook),
     responses(
         (status = 200, description = "The webhook with its new secret", body = MadeWebhookBody),
     ),
@@ -187,10 +156,10 @@ pub(super) async fn remove(
 pub(super) async fn rotate(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathText(id): PathText,
+    InPath(webhook): InPath<path::Webhook>,
     JsonOrNothing(request): JsonOrNothing<RotateBody>,
 ) -> Result<JsonResponse<MadeWebhookBody>, Problem> {
-    let webhook = id_in_path(&id, "webhook")?;
+    let webhook = webhook?;
     let hours = request.value.parse()?;
     let result = app.service.rotate_webhook_secret(&admin, &request.write, webhook, hours).await?;
     let response = JsonResponse::ok(result, |(hook, secret)| MadeWebhookBody::show(&hook, &secret));
@@ -205,14 +174,7 @@ pub(super) async fn rotate(
     path = "/api/v1/admin/webhooks/{id}/ping",
     tag = "admin",
     operation_id = "ping_webhook",
-    params(
-        (
-            "id" = String,
-            Path,
-            description = "The webhook's id",
-            pattern = "^whk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$",
-        ),
-    ),
+    params(path::Webhook),
     responses(
         (status = 202, description = "It will be delivered", body = PingBody),
         (status = 409, description = "`webhook_off`: it delivers nothing now"),
@@ -221,11 +183,10 @@ pub(super) async fn rotate(
 pub(super) async fn ping(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathText(id): PathText,
+    InPath(webhook): InPath<path::Webhook>,
     request: NoBody,
 ) -> Result<JsonResponse<PingBody>, Problem> {
-    let webhook = id_in_path(&id, "webhook")?;
-    let result = app.service.ping_webhook(&admin, &request.write, webhook).await?;
+    let result = app.service.ping_webhook(&admin, &request.write, webhook?).await?;
     Ok(JsonResponse::accepted(result, |message| PingBody { message: message.to_string() }))
 }
 
@@ -239,23 +200,16 @@ pub(super) async fn ping(
     tag = "admin",
     operation_id = "replay_webhook",
     request_body = ReplayBody,
-    params(
-        (
-            "id" = String,
-            Path,
-            description = "The webhook's id",
-            pattern = "^whk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$",
-        ),
-    ),
+    params(path::Webhook),
     responses((status = 202, description = "The webhook as it is now", body = WebhookBody)),
 )]
 pub(super) async fn replay(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathText(id): PathText,
+    InPath(webhook): InPath<path::Webhook>,
     request: Json<ReplayBody>,
 ) -> Result<JsonResponse<WebhookBody>, Problem> {
-    let webhook = id_in_path(&id, "webhook")?;
+    let webhook = webhook?;
     let index = request.value.parse()?;
     let result = app.service.replay_webhook(&admin, &request.write, webhook, index).await?;
     Ok(JsonResponse::accepted(result, |hook| WebhookBody::show(&hook)).version(|body| body.version))
@@ -269,20 +223,7 @@ pub(super) async fn replay(
     path = "/api/v1/admin/webhooks/{id}/messages/{message}/replay",
     tag = "admin",
     operation_id = "replay_webhook_message",
-    params(
-        (
-            "id" = String,
-            Path,
-            description = "The webhook's id",
-            pattern = "^whk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$",
-        ),
-        (
-            "message" = String,
-            Path,
-            description = "The `webhook-id` of the message",
-            pattern = "^msg_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$",
-        ),
-    ),
+    params(path::Webhook, path::Message),
     responses(
         (status = 202, description = "The webhook as it is now", body = WebhookBody),
         (status = 409, description = "`full`: too many messages are queued for replay"),
@@ -291,11 +232,12 @@ pub(super) async fn replay(
 pub(super) async fn replay_message(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    PathTexts(id, message): PathTexts,
+    InPath(webhook): InPath<path::Webhook>,
+    InPath(message): InPath<path::Message>,
     request: NoBody,
 ) -> Result<JsonResponse<WebhookBody>, Problem> {
-    let webhook = id_in_path(&id, "webhook")?;
-    let message = id_in_path(&message, "message")?;
+    let webhook = webhook?;
+    let message = message?;
     let result = app.service.replay_message(&admin, &request.write, webhook, message).await?;
     Ok(JsonResponse::accepted(result, |hook| WebhookBody::show(&hook)).version(|body| body.version))
 }

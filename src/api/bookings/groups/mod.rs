@@ -10,7 +10,7 @@ use mesto_service::use_cases::bookings::channel::Channel;
 use super::wire::suggestion::{SuggestBody, SuggestRequest};
 use crate::{
     App,
-    extract::{Json, JsonRead, NoBody, NoParameters, PathText, Query, SignedIn, id_in_path},
+    extract::{InPath, Json, JsonRead, NoBody, NoParameters, Query, SignedIn, path},
     problem::Problem,
     response::JsonResponse,
 };
@@ -82,17 +82,16 @@ pub(crate) async fn suggest(
     path = "/api/v1/bookings/groups/{id}",
     tag = "bookings",
     operation_id = "show_group",
-    params(("id" = String, Path, description = "Its id")),
+    params(path::Group),
     responses((status = 200, description = "The group", body = GroupBody)),
 )]
 pub(crate) async fn show(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
-    PathText(id): PathText,
+    InPath(id): InPath<path::Group>,
     query: Query<NoParameters>,
 ) -> Result<JsonResponse<GroupBody>, Problem> {
-    let id = id_in_path(&id, "group")?;
-    let result = app.service.group(&caller, query.consistency, id).await?;
+    let result = app.service.group(&caller, query.consistency, id?).await?;
     Ok(JsonResponse::ok(result, |shown| GroupBody::show(&shown)))
 }
 
@@ -105,7 +104,7 @@ pub(crate) async fn show(
     path = "/api/v1/bookings/groups/{id}/cancel",
     tag = "bookings",
     operation_id = "cancel_group",
-    params(("id" = String, Path, description = "Its id")),
+    params(path::Group),
     responses(
         (status = 200, description = "The group as it is now", body = GroupBody),
         (
@@ -118,10 +117,9 @@ pub(crate) async fn show(
 pub(crate) async fn cancel(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
-    PathText(id): PathText,
+    InPath(id): InPath<path::Group>,
     request: NoBody,
 ) -> Result<JsonResponse<GroupBody>, Problem> {
-    let id = id_in_path(&id, "group")?;
-    let result = app.service.cancel_group(&caller, &request.write, id).await?;
+    let result = app.service.cancel_group(&caller, &request.write, id?).await?;
     Ok(JsonResponse::ok(result, |shown| GroupBody::show(&shown)))
 }

@@ -12,9 +12,7 @@ use mesto_service::use_cases::bookings::channel::Channel;
 use super::wire::booking::take_address;
 use crate::{
     App,
-    extract::{
-        Json, JsonOrNothing, NoParameters, PageOf, Paging, PathText, Query, SignedIn, id_in_path,
-    },
+    extract::{InPath, Json, JsonOrNothing, NoParameters, PageOf, Paging, Query, SignedIn, path},
     problem::Problem,
     response::JsonResponse,
     wire::ListBody,
@@ -75,16 +73,15 @@ pub(crate) async fn list(
 
 /// A series
 #[utoipa::path(get, path = "/api/v1/bookings/series/{id}", tag = "bookings", operation_id = "show_series",
-    params(("id" = String, Path, description = "Its id")),
+    params(path::Series),
     responses((status = 200, description = "The series", body = SeriesBody)))]
 pub(crate) async fn show(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
-    PathText(id): PathText,
+    InPath(id): InPath<path::Series>,
     query: Query<NoParameters>,
 ) -> Result<JsonResponse<SeriesBody>, Problem> {
-    let id = id_in_path(&id, "series")?;
-    let result = app.service.series(&caller, query.consistency, id).await?;
+    let result = app.service.series(&caller, query.consistency, id?).await?;
     Ok(JsonResponse::ok(result, |shown| SeriesBody::show(&shown)))
 }
 
@@ -94,7 +91,7 @@ pub(crate) async fn show(
 /// move is, and a refusal lists `conflicts` as for a new series; `occurrence` counts the bookings that were to change, and then the added ones.
 /// With `user` alone, it hands the series to that member.
 #[utoipa::path(patch, path = "/api/v1/bookings/series/{id}", tag = "bookings", operation_id = "change_series", request_body = SeriesChangeRequest,
-    params(("id" = String, Path, description = "Its id")),
+    params(path::Series),
     responses(
         (status = 200, description = "The series as it is now", body = SeriesBody),
         (status = 409, description = "`conflicts` with the reason for each occurrence; `full`, `upgrade_pending`"),
@@ -102,11 +99,11 @@ pub(crate) async fn show(
 pub(crate) async fn change(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
-    PathText(id): PathText,
+    InPath(id): InPath<path::Series>,
     Json { value, write }: Json<SeriesChangeRequest>,
 ) -> Result<JsonResponse<SeriesBody>, Problem> {
     let service = &app.service;
-    let id = id_in_path(&id, "series")?;
+    let id = id?;
 
     let result = match value.successor()? {
         Some(user) => service.hand_over_series(&caller, &write, Channel::Api, id, user).await?,
@@ -121,7 +118,7 @@ pub(crate) async fn change(
 /// started or start too soon stay. A rolling series books no later date in that range either. Cancelling again changes nothing. A single occurrence is cancelled like any booking. The
 /// body is optional.
 #[utoipa::path(post, path = "/api/v1/bookings/series/{id}/cancel", tag = "bookings", operation_id = "cancel_series", request_body = Option<SeriesCancelRequest>,
-    params(("id" = String, Path, description = "Its id")),
+    params(path::Series),
     responses(
         (status = 200, description = "The series as it is now", body = SeriesBody),
         (status = 409, description = "None of that can be cancelled any more: `already_started`, `too_late_to_cancel`; `full`: too many dates would be left out"),
@@ -129,11 +126,11 @@ pub(crate) async fn change(
 pub(crate) async fn cancel(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
-    PathText(id): PathText,
+    InPath(id): InPath<path::Series>,
     request: JsonOrNothing<SeriesCancelRequest>,
 ) -> Result<JsonResponse<SeriesBody>, Problem> {
     let JsonOrNothing(request) = request;
-    let (id, (from, until)) = (id_in_path(&id, "series")?, request.value.parse()?);
+    let (id, (from, until)) = (id?, request.value.parse()?);
     let result = app.service.cancel_series(&caller, &request.write, id, from, until).await?;
     Ok(JsonResponse::ok(result, |shown| SeriesBody::show(&shown)))
 }
@@ -143,7 +140,7 @@ pub(crate) async fn cancel(
 /// Undoes the last cancellation of several dates: they return with their replies, approval and charges, and a rolling series goes on.
 /// For the member who cancelled them, and for staff. Restoring again changes nothing. The body is optional.
 #[utoipa::path(post, path = "/api/v1/bookings/series/{id}/restore", tag = "bookings", operation_id = "restore_series", request_body = Option<SeriesRestoreRequest>,
-    params(("id" = String, Path, description = "Its id")),
+    params(path::Series),
     responses(
         (status = 200, description = "The series as it is now", body = SeriesBody),
         (status = 403, description = "`forbidden`: somebody else has cancelled it"),
@@ -152,10 +149,10 @@ pub(crate) async fn cancel(
 pub(crate) async fn restore(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
-    PathText(id): PathText,
+    InPath(id): InPath<path::Series>,
     JsonOrNothing(request): JsonOrNothing<SeriesRestoreRequest>,
 ) -> Result<JsonResponse<SeriesBody>, Problem> {
-    let id = id_in_path(&id, "series")?;
+    let id = id?;
     let skips = request.value.skip_conflicts;
     let result =
         app.service.restore_series(&caller, &request.write, Channel::Api, id, skips).await?;
