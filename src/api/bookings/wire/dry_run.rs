@@ -13,7 +13,7 @@ use utoipa::ToSchema;
 
 use super::booking::optional;
 use crate::{
-    memberships::wire::allowance::UseBody,
+    memberships::wire::allowance::AllowanceUseBody,
     refusal,
     wire::{Fields, show_instant},
 };
@@ -70,7 +70,7 @@ pub struct CheckBody {
     pub intervals: Vec<CheckedBody>,
     /// The allowances that the allowed intervals would use, if all of them were booked; absent if there are none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub uses: Vec<UseBody>,
+    pub uses: Vec<AllowanceUseBody>,
 }
 
 /// The result for one interval.
@@ -181,7 +181,7 @@ impl CheckBody {
             desk: checked.desk.to_string(),
             time_zone: time_zone.to_string(),
             intervals,
-            uses: checked.uses.iter().map(UseBody::show).collect(),
+            uses: checked.uses.iter().map(AllowanceUseBody::show).collect(),
         }
     }
 }

@@ -79,7 +79,7 @@ pub struct BalanceBody {
 
 /// The share of one allowance that bookings would take.
 #[derive(Debug, Serialize, ToSchema)]
-pub struct UseBody {
+pub struct AllowanceUseBody {
     /// The local month.
     #[schema(example = "2026-03")]
     pub month: String,
@@ -235,7 +235,7 @@ impl BalanceBody {
     }
 }
 
-impl UseBody {
+impl AllowanceUseBody {
     #[must_use]
     pub fn show(used: &AllowanceUse) -> Self {
         Self {
