@@ -152,6 +152,7 @@ fn complete_operation(path: &str, method: &str, operation: &mut Map<String, Valu
     let method = Method::from_bytes(method.to_uppercase().as_bytes()).unwrap_or(Method::GET);
     let codes = common_codes(path, &method, operation);
     let has_etag = takes(operation, "If-Match") || takes(operation, "If-None-Match");
+    let has_review = may_return_review(path, operation);
 
     if let Some(body) = operation.get_mut("requestBody") {
         remove_null_body(body);
@@ -175,8 +176,29 @@ fn complete_operation(path: &str, method: &str, operation: &mut Map<String, Valu
         }
         for (status, response) in responses {
             complete_response(status, response, has_etag);
+
+            // This comes second, because the headers follow from the usual schema.
+            if has_review && status == "200" {
+                add_review(response);
+            }
         }
     }
+}
+
+/// Whether a dry run gets a review in place of the usual response. An import has the review inside
+/// its usual one.
+fn may_return_review(path: &str, operation: &Map<String, Value>) -> bool {
+    takes(operation, "dry_run") && !path.starts_with("/api/v1/admin/imports")
+}
+
+/// Declares the review of a dry run as the second body of a response. A generated client tries them
+/// in order, so a call without `dry_run` gets its usual type.
+fn add_review(response: &mut Value) {
+    let schema = &mut response["content"]["application/json"]["schema"];
+    *schema = json!({"oneOf": [schema.take(), {"$ref": "#/components/schemas/ReviewBody"}]});
+
+    let usual = response["description"].as_str().unwrap_or("");
+    response["description"] = format!("{usual}, or the review of a dry run").into();
 }
 
 /// Corrects the schema of a handler's own parameter, and adds the values that the code lists.
