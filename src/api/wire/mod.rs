@@ -7,6 +7,7 @@
 //! into parsed values. Each invalid field is reported with its JSON pointer.
 
 mod cursor;
+mod problem;
 
 use std::{fmt::Display, ops::RangeInclusive, str::FromStr};
 
@@ -22,6 +23,7 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 pub use self::cursor::{Cursor, CursorError};
+pub use self::problem::{FieldErrorBody, ProblemBody};
 
 /// Collects the field errors of a request body.
 ///
@@ -202,46 +204,6 @@ impl<T> ListBody<T> {
             next_cursor: next.map(|next| next.to_string()),
         }
     }
-}
-
-/// An error (RFC 9457 problem details). Some codes add members of their own.
-#[derive(Debug, Serialize, ToSchema)]
-pub struct ProblemBody {
-    /// A link to the explanation of the code.
-    #[schema(example = "/api/docs/problems#slot_taken")]
-    pub r#type: String,
-    /// One sentence, the same for every occurrence.
-    pub title: String,
-    /// The HTTP status.
-    #[schema(minimum = 400, maximum = 599)]
-    pub status: u16,
-    /// An explanation of this occurrence of the problem.
-    pub detail: String,
-    /// Stable, snake case.
-    #[schema(example = "slot_taken")]
-    pub code: String,
-    /// The id under which the request is in the log.
-    pub request_id: String,
-    /// Whether the same request may succeed later.
-    pub retryable: bool,
-    /// `not_applied`: certainly nothing happened. `unknown`: retry with the same `Idempotency-Key`.
-    #[schema(example = "not_applied")]
-    pub outcome: String,
-    /// The errors of individual fields.
-    pub errors: Vec<FieldErrorBody>,
-}
-
-/// An invalid field.
-#[derive(Debug, Serialize, ToSchema)]
-pub struct FieldErrorBody {
-    /// A JSON pointer into the body.
-    #[schema(example = "/starts_at")]
-    pub pointer: String,
-    /// Stable, snake case.
-    #[schema(example = "malformed")]
-    pub code: String,
-    /// A human-readable message.
-    pub detail: String,
 }
 
 #[cfg(test)]
