@@ -10,8 +10,9 @@ use axum::{
     routing::get,
 };
 use mesto_service::shared::replica::ReadError;
-use serde_json::json;
+use serde::Serialize;
 use tokio::sync::watch;
+use utoipa::ToSchema;
 
 use crate::{
     App,
@@ -20,6 +21,24 @@ use crate::{
 
 /// How long a probe waits for the cluster.
 const PROBE_TIMEOUT: Duration = Duration::from_millis(1_000);
+
+/// A process that is alive.
+#[derive(Debug, Serialize, ToSchema)]
+struct LivenessBody {
+    /// Always `live`.
+    status: &'static str,
+}
+
+/// A node that is ready.
+#[derive(Debug, Serialize, ToSchema)]
+struct ReadinessBody {
+    /// The log index of the read that went through.
+    index: u64,
+    /// The kinds of problems that the node has nevertheless.
+    problems: Vec<&'static str>,
+    /// Always `ready`.
+    status: &'static str,
+}
 
 /// The probes again under `/api/v1`, for clients that know only that prefix. The OpenAPI document
 /// lists each probe once.
@@ -55,10 +74,10 @@ pub(crate) fn is_probe(path: &str) -> bool {
     tag = "health",
     operation_id = "check_alive",
     security(()),
-    responses((status = 200, description = "The process is alive")),
+    responses((status = 200, description = "The process is alive", body = LivenessBody)),
 )]
 pub(crate) async fn livez() -> Response {
-    axum::Json(json!({"status": "live"})).into_response()
+    axum::Json(LivenessBody { status: "live" }).into_response()
 }
 
 /// Readiness
@@ -71,7 +90,7 @@ pub(crate) async fn livez() -> Response {
     tag = "health",
     operation_id = "check_ready",
     security(()),
-    responses((status = 200, description = "The node is ready")),
+    responses((status = 200, description = "The node is ready", body = ReadinessBody)),
 )]
 pub(crate) async fn readyz(State(app): State<Arc<App>>) -> Result<Response, Problem> {
     let replica = app.service.replica();
@@ -98,7 +117,7 @@ pub(crate) async fn readyz(State(app): State<Arc<App>>) -> Result<Response, Prob
             Problem::new(Code::Unavailable, causes)
         }
         Ok(index) => {
-            let ready = json!({"status": "ready", "index": index, "problems": kinds});
+            let ready = ReadinessBody { index, problems: kinds, status: "ready" };
             return Ok(axum::Json(ready).into_response());
         }
         Err(error @ (ReadError::NoLeader | ReadError::Timeout | ReadError::NotInitialized))
