@@ -30,6 +30,7 @@ use crate::{
             description = "An email is on its way, if somebody has that address",
             body = AcceptedBody,
         ),
+        (status = 403, description = "`passwords_off`"),
         (status = 409, description = "`mail_off`: the cluster sends no email"),
         (
             status = 429,
@@ -61,6 +62,7 @@ pub(crate) async fn request_password_reset(
     request_body = PasswordResetBody,
     responses(
         (status = 204, description = "The password is set"),
+        (status = 403, description = "`passwords_off`"),
         (
             status = 422,
             description = "`token_invalid`: it was used, has expired, or a newer one has taken its \

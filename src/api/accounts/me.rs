@@ -40,6 +40,7 @@ pub(crate) async fn show(
     params(IfMatch),
     responses(
         (status = 200, description = "The account as it is now", body = UserBody),
+        (status = 409, description = "`upgrade_pending`"),
         (status = 412, description = "`version_mismatch`"),
     ),
 )]

@@ -50,6 +50,7 @@ pub(crate) async fn show(
     params(IfMatch, ReviewQuery),
     responses(
         (status = 200, description = "The settings as they are now", body = SettingsBody),
+        (status = 409, description = "`upgrade_pending`"),
         (status = 412, description = "`version_mismatch`"),
     ),
 )]

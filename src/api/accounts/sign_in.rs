@@ -72,6 +72,7 @@ pub(crate) async fn register(
             description = "`bad_credentials`, whichever of the two is wrong; \
                 `second_factor_required`; `code_rejected`",
         ),
+        (status = 403, description = "`passwords_off`"),
         (
             status = 429,
             description = "`too_many_attempts`: too many failed sign-ins of this account or from \

@@ -191,6 +191,7 @@ fn approval_in_query(text: &str) -> Result<Approval, Problem> {
             status = 404,
             description = "`not_found`: there is no such space, hall, zone or desk in it",
         ),
+        (status = 409, description = "`full`: a desk has no room for another block"),
         (status = 422, description = "`in_the_past`: all of the interval has passed"),
     ),
 )]

@@ -109,6 +109,7 @@ pub(crate) async fn create(
                 that space",
         ),
         (status = 404, description = "`not_found`: there is no such desk, booking or user"),
+        (status = 409, description = "`not_in_plan`, `teams_only`"),
     ),
 )]
 pub(crate) async fn check(

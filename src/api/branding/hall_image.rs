@@ -47,6 +47,7 @@ use crate::{
             content((ImageFile = "image/png"), (ImageFile = "image/jpeg")),
         ),
         (status = 304, description = "The client has it"),
+        (status = 422, description = "`invalid_fields`: the name fits several halls"),
     ),
 )]
 pub(crate) async fn show(

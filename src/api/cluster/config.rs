@@ -112,7 +112,10 @@ impl From<ConfigView> for ConfigBody {
     path = "/api/v1/cluster/config",
     tag = "cluster",
     operation_id = "show_config",
-    responses((status = 200, description = "The configuration", body = ConfigBody)),
+    responses(
+        (status = 200, description = "The configuration", body = ConfigBody),
+        (status = 409, description = "`cluster_refused`: this node is not part of a cluster"),
+    ),
 )]
 pub(crate) async fn show(
     State(app): State<Arc<App>>,

@@ -51,7 +51,10 @@ pub(super) async fn preferences(
     tag = "me",
     operation_id = "set_notifications",
     request_body = NotificationsBody,
-    responses((status = 200, description = "As it is now", body = NotificationsBody)),
+    responses(
+        (status = 200, description = "As it is now", body = NotificationsBody),
+        (status = 409, description = "`upgrade_pending`"),
+    ),
 )]
 pub(super) async fn set_preferences(
     State(app): State<Arc<App>>,

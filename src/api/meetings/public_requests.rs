@@ -65,6 +65,7 @@ pub(crate) async fn create(
     request_body = RequestToken,
     responses(
         (status = 201, description = "The booking", body = BookingBody),
+        (status = 404, description = "`not_found`: the room is gone, or takes no requests"),
         (
             status = 409,
             description = "As for a booking, without alternatives; `full`: too many requests are \

@@ -45,7 +45,10 @@ impl Parameters for LeavingQuery {
     tag = "admin",
     operation_id = "preview_membership_end",
     params(path::User, LeavingQuery),
-    responses((status = 200, description = "What the end would affect", body = LeavingBody)),
+    responses(
+        (status = 200, description = "What the end would affect", body = LeavingBody),
+        (status = 422, description = "`invalid_fields`: the last day is out of range"),
+    ),
 )]
 pub(crate) async fn preview(
     State(app): State<Arc<App>>,

@@ -190,7 +190,10 @@ pub(crate) async fn create_hall(
     path = "/api/v1/admin/spaces/{slug}/halls/{hall}",
     tag = "admin",
     params(path::Slug, path::Hall),
-    responses((status = 200, description = "The hall", body = HallBody)),
+    responses(
+        (status = 200, description = "The hall", body = HallBody),
+        (status = 422, description = "`invalid_fields`: the name fits several halls"),
+    ),
 )]
 pub(crate) async fn show_hall(
     State(app): State<Arc<App>>,
