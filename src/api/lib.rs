@@ -56,7 +56,7 @@ pub use self::{
     cluster::metrics::MetricsToken,
     extract::{IDEMPOTENCY_KEY, host_of},
     middleware::{MESTO_INDEX, MESTO_MIN_INDEX, X_REQUEST_ID},
-    routes::openapi_document,
+    routes::{declared_schemas, openapi_document},
     server::serve,
 };
 use mesto_service::Service;

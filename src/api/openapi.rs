@@ -11,21 +11,16 @@ use mesto_booking::model::ledger::EventKind;
 use mesto_service::use_cases::imports::file::FileKind;
 use serde_json::{Map, Value, json};
 use utoipa::{
-    OpenApi,
+    OpenApi, ToSchema,
     openapi::{
-        OpenApi as Document,
+        OpenApi as Document, RefOr, Schema,
         security::{HttpAuthScheme, HttpBuilder, SecurityScheme},
     },
 };
 
 use self::{components::share_repeated_parts, error_codes::common_codes};
 use crate::memberships::wire::review::ReviewBody;
-use crate::{
-    READS_BY_POST,
-    problem::Code,
-    webhooks::message::WebhookMessage,
-    wire::{FieldErrorBody, ProblemBody},
-};
+use crate::{READS_BY_POST, problem::Code, webhooks::message::WebhookMessage, wire::ProblemBody};
 
 /// The document without its operations.
 #[derive(OpenApi)]
@@ -37,7 +32,6 @@ use crate::{
         license(name = "MIT OR Apache-2.0"),
     ),
     servers((url = "/", description = "This node")),
-    components(schemas(ProblemBody, FieldErrorBody, WebhookMessage, ReviewBody)),
     security(("bearer" = [])),
     tags(
         (name = "accounts", description = "Registering, signing in and out"),
@@ -71,6 +65,20 @@ pub(super) fn base() -> Document {
     let components = document.components.get_or_insert_default();
     components.add_security_scheme("bearer", SecurityScheme::Http(scheme));
     document
+}
+
+/// The schemas that [`complete`] refers to, and those that they use.
+pub(super) fn common_schemas() -> Vec<(String, RefOr<Schema>)> {
+    fn add<T: ToSchema>(schemas: &mut Vec<(String, RefOr<Schema>)>) {
+        schemas.push((T::name().into_owned(), T::schema()));
+        T::schemas(schemas);
+    }
+
+    let mut schemas = Vec::new();
+    add::<ProblemBody>(&mut schemas);
+    add::<ReviewBody>(&mut schemas);
+    add::<WebhookMessage>(&mut schemas);
+    schemas
 }
 
 /// Completes the document with the parts that all operations share, and returns it as JSON.

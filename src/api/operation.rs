@@ -64,16 +64,16 @@ impl Operation {
         router.route(&(self.path)(), axum::routing::on(filter, self.handler))
     }
 
-    /// Adds the description, and the schemas that it names, to a document.
+    /// Adds the description to a document.
     pub(crate) fn describe(&self, document: &mut OpenApi) {
         let mut description = (self.description)();
         description.tags = Some((self.tags)().into_iter().map(str::to_owned).collect());
         document.paths.add_path_operation((self.path)(), (self.methods)(), description);
+    }
 
-        let mut schemas = Vec::new();
-        (self.schemas)(&mut schemas);
-        let components = document.components.get_or_insert_default();
-        components.schemas.extend(schemas);
+    /// Adds the schemas that the description names to a list.
+    pub(crate) fn add_schemas(&self, schemas: &mut Vec<(String, RefOr<Schema>)>) {
+        (self.schemas)(schemas);
     }
 }
 

@@ -7,6 +7,7 @@
 use std::sync::{Arc, LazyLock};
 
 use axum::Router;
+use utoipa::openapi::{RefOr, Schema};
 
 use crate::{
     App, openapi,
@@ -34,9 +35,20 @@ pub fn openapi_document() -> &'static str {
         for operation in table() {
             operation.describe(&mut document);
         }
+        document.components.get_or_insert_default().schemas.extend(declared_schemas());
         openapi::complete(document)
     });
     &DOCUMENT
+}
+
+/// Every schema with its name, once for each use. The document keeps one schema for each name, so
+/// only this list can show that two types have the same name.
+pub fn declared_schemas() -> Vec<(String, RefOr<Schema>)> {
+    let mut schemas = openapi::common_schemas();
+    for operation in table() {
+        operation.add_schemas(&mut schemas);
+    }
+    schemas
 }
 
 /// Every operation of the API.

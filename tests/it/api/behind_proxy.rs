@@ -1,10 +1,11 @@
 //! Tests of the headers that proxies, password gates and sibling sites add or change.
 //! `scripts/steps/proxies` runs real proxies.
 
-use axum::http::StatusCode;
+use axum::http::{Method, StatusCode};
 use serde_json::json;
 
 use super::fixture::{Fixture, OPERATOR, PASSWORD, Response, TOMORROW, get, patch, post};
+use super::openapi;
 use crate::pages::browser::Browser;
 
 const SPACE: &str = "/api/v1/spaces/nevsky";
@@ -77,7 +78,8 @@ async fn an_event_stream_passes_a_gate_and_asks_not_to_be_buffered() {
     use tower::ServiceExt;
 
     let app = Fixture::with_space().await;
-    let request = axum::http::Request::get(format!("{SPACE}/events"))
+    let uri = format!("{SPACE}/events");
+    let request = axum::http::Request::get(&uri)
         .header("authorization", BASIC)
         .body(axum::body::Body::empty())
         .expect("a request");
@@ -85,6 +87,9 @@ async fn an_event_stream_passes_a_gate_and_asks_not_to_be_buffered() {
     let response = response.expect("a response");
     assert_eq!(response.status(), StatusCode::OK);
     assert_eq!(response.headers()["x-accel-buffering"], "no");
+
+    let head = Response::new(response.status(), response.headers().clone(), b"");
+    openapi::assert_declared(&Method::GET, &uri, &head);
 }
 
 #[tokio::test]

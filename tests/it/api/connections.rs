@@ -2,6 +2,7 @@
 
 use std::{net::SocketAddr, sync::Arc, time::Duration};
 
+use axum::http::{HeaderMap, Method};
 use mesto_service::shared::limits::Limits;
 use tokio::{
     io::{AsyncReadExt, AsyncWriteExt},
@@ -11,7 +12,8 @@ use tokio::{
     time::timeout,
 };
 
-use super::fixture::{Fixture, PASSWORD};
+use super::fixture::{Fixture, PASSWORD, Response};
+use super::openapi;
 
 /// Longer than anything here may take.
 const TIMEOUT: Duration = Duration::from_secs(10);
@@ -42,34 +44,79 @@ impl Server {
         TcpStream::connect(self.address).await.expect("the server listens")
     }
 
-    async fn send(&self, text: &str) -> TcpStream {
-        let mut stream = self.connect().await;
-        stream.write_all(text.as_bytes()).await.expect("the server reads");
-        stream
+    async fn send(&self, text: &str) -> Connection {
+        Connection::send(self.connect().await, text).await
     }
 }
 
-/// Everything that comes until the other side closes.
-async fn rest(mut stream: TcpStream) -> String {
-    let mut bytes = Vec::new();
-    // A reset after the answer is an end like any other.
-    let _ =
-        timeout(TIMEOUT, stream.read_to_end(&mut bytes)).await.expect("the server closes in time");
-    String::from_utf8_lossy(&bytes).into_owned()
+/// A connection on which one request was sent.
+struct Connection {
+    stream: TcpStream,
+    method: Method,
+    uri: String,
 }
 
-/// Reads from the stream until `text` appears, and returns everything read.
-async fn until(stream: &mut TcpStream, text: &str) -> String {
+impl Connection {
+    fn new(stream: TcpStream, request: &str) -> Self {
+        let mut words = request.split(' ');
+        let method = words.next().and_then(|word| word.parse().ok()).expect("a method");
+        let uri = words.next().expect("a path").to_owned();
+        Self { stream, method, uri }
+    }
+
+    async fn send(mut stream: TcpStream, request: &str) -> Self {
+        stream.write_all(request.as_bytes()).await.expect("the server reads");
+        Self::new(stream, request)
+    }
+
+    /// If the text is a response of the API, asserts that it fits the OpenAPI document.
+    fn assert_declared(&self, text: &str) {
+        if let Some(response) = parse_response(text) {
+            openapi::assert_declared(&self.method, &self.uri, &response);
+        }
+    }
+}
+
+/// Returns `None` for a part of a response, and for a refusal of the HTTP library itself, whose
+/// request never reached the API. Of an event stream, the head is enough.
+fn parse_response(text: &str) -> Option<Response> {
+    let (head, body) = text.strip_prefix("HTTP/1.1 ")?.split_once("\r\n\r\n")?;
+    let status = head[..3].parse().expect("a status");
+    let lines = head.lines().skip(1).filter_map(|line| line.split_once(": "));
+    let headers =
+        lines.map(|(name, value)| (name.parse().expect("a name"), value.parse().expect("a value")));
+    let response = Response::new(status, headers.collect::<HeaderMap>(), body.as_bytes());
+
+    let is_whole = body.len() >= response.header("content-length").parse().unwrap_or(0);
+    (is_whole && response.headers.contains_key("x-request-id")).then_some(response)
+}
+
+/// Everything that comes until the other side closes.
+async fn rest(mut connection: Connection) -> String {
+    let mut bytes = Vec::new();
+    // A reset after the answer is an end like any other.
+    let read = connection.stream.read_to_end(&mut bytes);
+    let _ = timeout(TIMEOUT, read).await.expect("the server closes in time");
+
+    let text = String::from_utf8_lossy(&bytes).into_owned();
+    connection.assert_declared(&text);
+    text
+}
+
+/// Reads from the connection until `text` appears, and returns everything read.
+async fn until(connection: &mut Connection, text: &str) -> String {
     let mut seen = String::new();
     let mut buffer = [0; 1024];
     while !seen.contains(text) {
-        let count = timeout(TIMEOUT, stream.read(&mut buffer))
+        let count = timeout(TIMEOUT, connection.stream.read(&mut buffer))
             .await
             .expect("it comes in time")
             .expect("it can be read");
         assert!(count > 0, "the stream ended before {text:?}: {seen}");
         seen.push_str(&String::from_utf8_lossy(&buffer[..count]));
     }
+
+    connection.assert_declared(&seen);
     seen
 }
 
@@ -89,8 +136,9 @@ async fn a_header_that_trickles_or_swells_ends_its_connection() {
     let response = rest(server.send(&long(33_000)).await).await;
     assert!(response.starts_with("HTTP/1.1 431"), "{response}");
     let mut stream = server.connect().await;
-    let _ = stream.write_all(long(4_000_000).as_bytes()).await;
-    let response = rest(stream).await;
+    let request = long(4_000_000);
+    let _ = stream.write_all(request.as_bytes()).await;
+    let response = rest(Connection::new(stream, &request)).await;
     // Unread request data may reset the connection before the response arrives.
     assert!(response.is_empty() || response.starts_with("HTTP/1.1 431"), "{response}");
     let good = server.send("GET /livez HTTP/1.1\r\nhost: a\r\nconnection: close\r\n\r\n").await;
@@ -180,14 +228,12 @@ async fn half_sent_requests_leave_permits_for_the_rest() {
 }
 
 /// From another address of this machine.
-async fn send_from(host: u8, server: &Server, text: &str) -> TcpStream {
+async fn send_from(host: u8, server: &Server, text: &str) -> Connection {
     let socket = TcpSocket::new_v4().expect("a socket");
     let from = SocketAddr::from(([127, 0, 0, host], 0));
     socket.bind(from).expect("all of 127.0.0.0/8 is here");
-    let mut stream = socket.connect(server.address).await.expect("it listens");
-    let sent = stream.write_all(text.as_bytes()).await;
-    sent.expect("the server reads");
-    stream
+    let stream = socket.connect(server.address).await.expect("it listens");
+    Connection::send(stream, text).await
 }
 
 #[tokio::test]

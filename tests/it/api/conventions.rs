@@ -386,7 +386,7 @@ async fn the_documents_explain_everything_and_load_nothing_from_elsewhere() {
 }
 
 /// A part of the document, or what it refers to.
-fn resolve<'a>(document: &'a Value, part: &'a Value) -> &'a Value {
+pub(super) fn resolve<'a>(document: &'a Value, part: &'a Value) -> &'a Value {
     let pointer = part["$ref"].as_str().and_then(|at| at.strip_prefix('#'));
     pointer.map_or(part, |at| document.pointer(at).expect("it is there"))
 }

@@ -18,6 +18,8 @@ use mesto_service::{Service, ServiceParts};
 use serde_json::{Value, json};
 use tower::ServiceExt;
 
+use super::openapi;
+
 /// Monday, 2 March 2026, 09:30 in Moscow.
 pub(crate) const START_MS: u64 = 1_772_433_000_000;
 pub(crate) const OPERATOR: &str = "operator-token-of-the-tests";
@@ -119,6 +121,8 @@ impl Fixture {
         limits: Limits,
         password_cost: PasswordCost,
     ) -> Self {
+        openapi::prepare();
+
         let mail_queue = Arc::new(MailQueue::new(MAIL_QUEUE_CAPACITY));
         let service = Service::new(ServiceParts {
             replica: wrapped,
@@ -160,20 +164,23 @@ impl Fixture {
         assert_eq!(response.status, StatusCode::CREATED, "{response:?}");
     }
 
+    /// Sends a request. A response of the API must fit the OpenAPI document.
     pub(crate) async fn send(&self, call: Call) -> Response {
-        let mut request = Request::builder().method(call.method).uri(&call.uri);
+        let mut request = Request::builder().method(&call.method).uri(&call.uri);
         if let Some(headers) = request.headers_mut() {
             *headers = call.headers;
         }
         let request =
             request.body(Body::from(call.body)).expect("the tests make requests that can be sent");
+
         let response =
             self.router.clone().oneshot(request).await.expect("the router answers everything");
         let (parts, body) = response.into_parts();
         let bytes = to_bytes(body, 16 * 1024 * 1024).await.expect("the body ends");
-        let text = String::from_utf8_lossy(&bytes).into_owned();
-        let body = serde_json::from_str(&text).unwrap_or(Value::Null);
-        Response { status: parts.status, headers: parts.headers, body, text }
+
+        let response = Response::new(parts.status, parts.headers, &bytes);
+        openapi::assert_declared(&call.method, &call.uri, &response);
+        response
     }
 
     pub(crate) async fn register(&self, email: &str) {
@@ -287,6 +294,12 @@ impl Fixture {
 }
 
 impl Response {
+    pub(crate) fn new(status: StatusCode, headers: HeaderMap, bytes: &[u8]) -> Self {
+        let text = String::from_utf8_lossy(bytes).into_owned();
+        let body = serde_json::from_str(&text).unwrap_or(Value::Null);
+        Self { status, headers, body, text }
+    }
+
     pub(crate) fn header(&self, name: &str) -> &str {
         self.headers.get(name).and_then(|value| value.to_str().ok()).unwrap_or("")
     }

@@ -20,6 +20,7 @@ mod lagging_node;
 pub(crate) mod mail;
 pub(crate) mod meetings;
 mod memberships;
+mod openapi;
 mod permissions;
 mod reports;
 mod rotation;
