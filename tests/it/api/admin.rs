@@ -1,5 +1,4 @@
-//! Tests of the administrators' endpoints: the user list, the booking list, bulk cancel, halls and
-//! export.
+//! Tests of the administrators' endpoints: user and booking lists, bulk cancel, halls and export.
 
 use axum::http::StatusCode;
 use serde_json::{Value, json};

@@ -1,5 +1,6 @@
-//! A space in Berlin with a desk and a room, and short calls for the tests of allowances and
-//! meetings. It is Monday, 2 March 2026.
+//! A space in Berlin with a desk and a room, and short calls for tests of allowances and meetings.
+//!
+//! It is Monday, 2 March 2026.
 
 use serde_json::{Value, json};
 

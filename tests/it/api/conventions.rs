@@ -1,5 +1,4 @@
-//! Tests of what all calls share: consistency, event streams, headers, load shedding and the
-//! OpenAPI document.
+//! Tests of what all calls share: consistency, event streams, headers, load shedding and OpenAPI.
 
 use std::{collections::BTreeSet, time::Duration};
 

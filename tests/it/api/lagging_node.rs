@@ -1,6 +1,7 @@
-//! A node that is behind: it proposes through a leader, and applies only when something makes it
-//! catch up. It can stall, so that it never gets as far as it waits for, and lose its leader after
-//! some writes.
+//! A node that is behind: it proposes through a leader, and applies only when made to catch up.
+//!
+//! It can stall, so that it never gets as far as it waits for, and lose its leader after some
+//! writes.
 
 use std::{
     sync::{

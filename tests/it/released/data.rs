@@ -1,5 +1,6 @@
-//! The disks, backups and archives of the releases open whole, and a real process answers from them
-//! as the release did.
+//! The disks, backups and archives of the releases open whole.
+//!
+//! A real process answers from them as the release did.
 //!
 //! The data is stamped in 2090. Cluster time never runs backwards, so it stands still here: no
 //! token expires and no timer fires, whatever today's date is.

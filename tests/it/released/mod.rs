@@ -1,5 +1,4 @@
-//! Compatibility with releases: their data opens, their interfaces remain, and their nodes can be
-//! upgraded while serving.
+//! Compatibility with releases: data opens, interfaces remain, and nodes upgrade while serving.
 //!
 //! The files in `tests/released/` were recorded from the released binaries and are never updated.
 //! If a test here fails, change the code.

@@ -1,5 +1,6 @@
-//! Moves the clocks of running nodes, through the files that `src/service/shared/clock.rs` reads in
-//! a build with debug assertions.
+//! Moves the clocks of running nodes.
+//!
+//! It writes the files that `src/service/shared/clock.rs` reads in a build with debug assertions.
 //!
 //! Only continuous backup follows the monotonic clock that is moved here. Consensus and timeouts
 //! keep to real time.

@@ -1,5 +1,4 @@
-//! The arguments that `cargo test` passes to every test binary, for those without the standard
-//! harness.
+//! The arguments that `cargo test` passes to test binaries, for those without the standard harness.
 
 /// Flattened into the arguments of such a binary.
 #[derive(Debug, clap::Args)]

@@ -1,5 +1,4 @@
-//! Support for tests and benchmarks: real nodes and their client, seeded random numbers, and the
-//! history checker.
+//! Support for tests and benchmarks: real nodes, their client, seeded randomness and the checker.
 //!
 //! This package depends on no other package of the workspace, so the tests of each can use it.
 

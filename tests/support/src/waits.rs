@@ -1,5 +1,6 @@
-//! Waits until the nodes of a cluster reach a state. A wait that fails shows the ends of their
-//! logs.
+//! Waits until the nodes of a cluster reach a state.
+//!
+//! A wait that fails shows the ends of their logs.
 
 use std::process::ExitStatus;
 use std::time::{Duration, Instant};

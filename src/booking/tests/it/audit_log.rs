@@ -1,5 +1,6 @@
-//! The ledger's hash chain: it verifies in pieces, and breaks wherever a record was altered,
-//! removed, added or moved.
+//! The ledger's hash chain verifies in pieces, and breaks where a record was tampered with.
+//!
+//! Records are altered, removed, added and moved.
 
 use mesto_booking::model::bookings::waitlist::HOLD_MS;
 use mesto_booking::model::command::Command;

@@ -1,5 +1,4 @@
-//! A bulk cancel that takes several entries: each is bounded, and no booking is skipped or
-//! cancelled twice.
+//! A bulk cancel over several entries: each is bounded, and every booking is cancelled once.
 
 use mesto_booking::model::bookings::bulk_cancel::{BulkCancel, MAX_BULK_CANCEL_BOOKINGS};
 use mesto_booking::model::command::Command;

@@ -1,5 +1,4 @@
-//! Decoding arbitrary bytes: valid values round-trip, invalid ones are refused, and apply never
-//! panics.
+//! Decoding any bytes: valid values round-trip, invalid ones are refused, and apply never panics.
 
 use mesto_booking::model::bookings::booking::{Booking, Hold};
 use mesto_booking::model::bookings::placement::{Grid, GridRefusal};

@@ -1,5 +1,4 @@
-//! Idempotent secrets: every retry gets the draw of the attempt that was decided, until the stored
-//! reply expires.
+//! Every retry gets the secret of the attempt that was decided, until the stored reply expires.
 
 use crate::world::{World, moment};
 use mesto_booking::model::command::{Command, Draw};

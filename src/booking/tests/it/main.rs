@@ -1,5 +1,4 @@
-//! Integration tests of the domain: golden bytes, limits, scenarios, and properties against a naive
-//! model.
+//! Integration tests of the domain: golden bytes, limits, scenarios, and a naive model.
 
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 

@@ -1,5 +1,4 @@
-//! Removals that take several entries: each is bounded, and nothing of a deleted space stays
-//! behind.
+//! Removals over several entries: each is bounded, and nothing of a deleted space stays behind.
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,6 @@
-//! Key rotation: who may rotate, which wrapping is accepted, rewrapping, a restore without the data
+//! Tests of key rotation.
+//!
+//! They cover who may rotate, which wrapping is accepted, rewrapping, a restore without the data
 //! key, and the bytes.
 
 use mesto_booking::model::accounts::access::AccessCommand;

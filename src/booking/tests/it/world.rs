@@ -1,5 +1,4 @@
-//! The test fixture: an in-memory store, a log index, a manual clock, and a proposer for spaces in
-//! UTC.
+//! The test fixture: an in-memory store, a log index, a manual clock, and a proposer in UTC.
 
 use mesto_booking::model::bookings::placement::Grid;
 use mesto_booking::model::command::{Command, ImportRow, MAX_IMPORT_ROWS};

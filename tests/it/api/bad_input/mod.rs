@@ -1,5 +1,4 @@
-//! Bad input of every kind we could think of: each gets its documented problem, nothing changes,
-//! and never a 5xx.
+//! Bad input of every kind gets its documented problem, changes nothing, and never causes a 5xx.
 
 mod extreme_dates;
 mod lists;

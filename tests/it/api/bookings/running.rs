@@ -1,5 +1,6 @@
-//! Tests of booking the running slot, and of changing running bookings. The fixture starts on
-//! Monday at 09:30.
+//! Tests of booking the running slot, and of changing running bookings.
+//!
+//! The fixture starts on Monday at 09:30.
 
 use serde_json::{Value, json};
 

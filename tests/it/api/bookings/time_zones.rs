@@ -1,5 +1,4 @@
-//! Tests of time zones: daylight saving changes of an hour or half an hour, a skipped day, and
-//! spaces in several zones.
+//! Tests of time zones: clock changes of 30 or 60 minutes, a skipped day, and several zones.
 
 use axum::http::StatusCode;
 use jiff::Timestamp;

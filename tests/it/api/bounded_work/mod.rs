@@ -1,5 +1,6 @@
-//! No request makes unbounded work: an extreme date or number is refused, or costs about what an
-//! ordinary one does.
+//! No request makes unbounded work.
+//!
+//! An extreme date or number is refused, or costs about what an ordinary one does.
 //!
 //! `api.txt` must have a valid request for each such field of the OpenAPI document.
 //! `MESTO_WORK_SEED` chooses other extreme values.

@@ -1,5 +1,6 @@
-//! The write budget. Each call signs in anew, so the tests also show that an account's sessions
-//! share it.
+//! Tests of the write budget.
+//!
+//! Each call signs in anew, so the tests also show that an account's sessions share it.
 
 use std::collections::BTreeSet;
 

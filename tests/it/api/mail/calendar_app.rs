@@ -1,5 +1,6 @@
-//! A calendar program: it takes emails by the rules of iTIP (RFC 5546), and expands recurring
-//! events with the `rrule` library.
+//! A calendar program that takes emails by the rules of iTIP (RFC 5546).
+//!
+//! It expands recurring events with the `rrule` library.
 
 use std::collections::{BTreeMap, BTreeSet};
 

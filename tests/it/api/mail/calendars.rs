@@ -1,5 +1,4 @@
-//! Replays members' emails into a calendar by the rules of iTIP (RFC 5546), and compares it with
-//! their bookings.
+//! Replays members' emails into a calendar (iTIP, RFC 5546), and compares it with their bookings.
 
 use std::{collections::BTreeSet, sync::Arc};
 

@@ -1,5 +1,7 @@
-//! Tests of the contents of booking emails: deadlines, reasons, guests, organisers, and whether a
-//! calendar shows the time as busy.
+//! Tests of the contents of booking emails.
+//!
+//! They cover deadlines, reasons, guests, organisers, and whether a calendar shows the time as
+//! busy.
 
 use std::sync::Arc;
 

@@ -1,5 +1,4 @@
-//! Merging emails, and the limits that keep one account from flooding a recipient or holding up
-//! others.
+//! Merging emails, and the limits that keep an account from flooding or holding up others.
 
 use std::{sync::Arc, time::Duration};
 

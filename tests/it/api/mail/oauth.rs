@@ -1,5 +1,4 @@
-//! XOAUTH2 with client credentials, against a token endpoint and a mail server that answer as
-//! Microsoft documents.
+//! XOAUTH2 with client credentials, against mock servers that answer as Microsoft documents.
 
 use std::{collections::BTreeMap, sync::Arc, time::Duration};
 

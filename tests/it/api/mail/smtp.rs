@@ -1,5 +1,4 @@
-//! Tests of the SMTP transport against a mock server: the data that it sends, and how it handles
-//! each reply.
+//! Tests of the SMTP transport against a mock server: what it sends, and how it handles replies.
 
 use std::{sync::Arc, time::Duration};
 

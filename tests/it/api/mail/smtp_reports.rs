@@ -1,5 +1,4 @@
-//! Tests of the mail settings that a person waits for: their reports, their time limit and the
-//! address guard.
+//! Tests of trying out mail settings: the reports, the time limit and the address guard.
 
 use std::time::Duration;
 

@@ -1,5 +1,4 @@
-//! An address that is named as an attendee's, a guest's or a visitor's, when its account changes or
-//! is erased.
+//! An attendee's, a guest's or a visitor's address, when its account changes or is erased.
 
 use serde_json::{Value, json};
 

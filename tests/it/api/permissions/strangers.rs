@@ -1,5 +1,4 @@
-//! Strangers against a private space: every API route and every page answers as it does for a space
-//! that does not exist.
+//! To strangers, every route and page of a private space answers as if it did not exist.
 //!
 //! The API routes come from the table and the pages from their source, so a new route is covered
 //! without being listed. A path parameter that is not known here fails the test.

@@ -1,5 +1,4 @@
-//! Edits of desks and opening hours that affect bookings, and availability that agrees with the
-//! rules.
+//! Edits of desks and opening hours that affect bookings, and availability that obeys the rules.
 
 use serde_json::{Value, json};
 

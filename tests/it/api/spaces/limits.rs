@@ -1,5 +1,4 @@
-//! A space's document that is over a limit: the refusal names the limit, and no part of the
-//! document is stored.
+//! A space's document that is over a limit: the refusal names the limit, and nothing is stored.
 
 use serde_json::{Value, json};
 

@@ -1,5 +1,4 @@
-//! Webhooks that can be relied on: every change is an event, a correction is tried at once, and a
-//! stop is a finding.
+//! Reliable webhooks: every change is an event, a fix is tried at once, and a stop is a finding.
 
 use axum::http::StatusCode;
 use serde_json::{Value, json};

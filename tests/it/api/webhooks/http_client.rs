@@ -1,5 +1,4 @@
-//! Tests of the webhook client's connections: checked addresses, redirects, broken responses and
-//! `Retry-After`.
+//! Tests of the webhook client: checked addresses, redirects, broken responses and `Retry-After`.
 
 use super::*;
 

@@ -1,5 +1,6 @@
-//! Configuration keys and their values. Today's parser is asked, so that an alias keeps an old
-//! name.
+//! Configuration keys and their values.
+//!
+//! Today's parser is asked, so that an alias keeps an old name.
 
 use std::path::Path;
 

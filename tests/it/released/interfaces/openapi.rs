@@ -1,5 +1,4 @@
-//! The OpenAPI document: operations, parameters, bodies, statuses, headers, enumerations and schema
-//! names.
+//! The OpenAPI document: operations, parameters, bodies, statuses, headers, enums and schema names.
 
 use serde_json::{Value, json};
 

@@ -1,5 +1,6 @@
-//! Open-loop load: bookings start on schedule, and each is retried on the next node under its
-//! `Idempotency-Key`.
+//! Open-loop load: bookings start on schedule.
+//!
+//! Each is retried on the next node under its `Idempotency-Key`.
 
 use std::time::Duration;
 

@@ -1,5 +1,6 @@
-//! Upgrades of real nodes from a released binary. `scripts/upgrade` provides the binaries, and runs
-//! these tests for each release.
+//! Upgrades of real nodes from a released binary.
+//!
+//! `scripts/upgrade` provides the binaries, and runs these tests for each release.
 
 mod digests;
 mod killed_cluster;

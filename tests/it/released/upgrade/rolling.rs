@@ -1,5 +1,6 @@
-//! Three released nodes under load go to the new binary one by one, back, and forward again. Then
-//! the format rises.
+//! Three released nodes under load go to the new binary one by one, back, and forward again.
+//!
+//! Then the format rises.
 
 use std::collections::BTreeSet;
 use std::path::Path;

@@ -1,5 +1,6 @@
-//! The search for a linearization of one object's operations: Wing and Gong's algorithm with Lowe's
-//! memoization.
+//! The search for a linearization of one object's operations.
+//!
+//! It is Wing and Gong's algorithm with Lowe's memoization.
 //!
 //! Calls and returns stand in a linked list by time. The search takes an operation whose call comes
 //! before the first return in the list, if it is possible in the present state, lifts it off the

@@ -1,5 +1,7 @@
-//! Histories as text: one record a line, words with `=`, lists with commas. The text can be parsed
-//! again, so that a history that failed is kept as a file and checked again later.
+//! Histories as text: one record a line, words with `=`, lists with commas.
+//!
+//! The text can be parsed again, so that a history that failed is kept as a file and checked again
+//! later.
 //!
 //! ```text
 //! # comment

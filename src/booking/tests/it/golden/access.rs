@@ -1,5 +1,6 @@
-//! The commands and refusals about settings, invitations and identity, for the golden bytes: see
-//! [`crate::golden`].
+//! The commands and refusals about settings, invitations and identity, for the golden bytes.
+//!
+//! See [`crate::golden`].
 
 use mesto_booking::model::accounts::access::AccessCommand;
 use mesto_booking::model::accounts::account::Role;

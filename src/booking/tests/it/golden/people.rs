@@ -1,5 +1,4 @@
-//! Golden bytes of what format 8 adds for the details of accounts, changes of address and the front
-//! desk's Undo.
+//! Golden bytes of format 8's account details, changes of address and the front desk's Undo.
 
 use mesto_booking::model::accounts::access::AccessCommand;
 use mesto_booking::model::accounts::account::{AccountDetailsChange, Role, User, UserStatus};

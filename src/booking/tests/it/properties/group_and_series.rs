@@ -1,5 +1,6 @@
-//! Groups and series in random histories: the model books the parts one by one, and undoes all if
-//! one is refused.
+//! Groups and series in random histories.
+//!
+//! The model books the parts one by one, and undoes all if one is refused.
 
 use mesto_booking::model::bookings::batch::Conflict;
 use mesto_booking::model::bookings::booking::Booking;

@@ -1,5 +1,7 @@
-//! The domain against a naive model: a plain list of bookings and the rules of the contract
-//! written down a second time, without timetables, keys or bytes.
+//! The domain against a naive model.
+//!
+//! The model is a plain list of bookings and the rules of the contract written down a second time,
+//! without timetables, keys or bytes.
 //!
 //! For any sequence of commands, both must give the same replies, the store's timetables must end
 //! up with the same bookings, and a second replica that applies the same bytes must end up with the

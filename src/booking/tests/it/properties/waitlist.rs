@@ -1,6 +1,7 @@
-//! Waitlists and holds against a naive model: whatever is booked, moved, cancelled, waited for,
-//! left, confirmed, and however time passes, the same people win as in plain lists that are gone
-//! through from the beginning each time.
+//! Waitlists and holds against a naive model.
+//!
+//! Whatever is booked, moved, cancelled, waited for, left or confirmed, and however time passes,
+//! the same people win as in plain lists that are searched from the beginning each time.
 //!
 //! The model does not track skipped entries: when a user gives up a booking, it rechecks all their
 //! entries. The test shows that the domain checks fewer entries and still gets the same result.

@@ -1,5 +1,4 @@
-//! Histories for a trace that no scenario script has: bytes that are no command, and texts and
-//! counts at their limits.
+//! Histories that no scenario script has: bytes that are no command, and values at their limits.
 
 use mesto_booking::model::bookings::bulk_cancel::BulkCancel;
 use mesto_booking::model::command::{Command, MAX_COMMAND_BYTES};

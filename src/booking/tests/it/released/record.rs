@@ -1,4 +1,6 @@
-//! Records the trace of a new release. Run it on the released commit:
+//! Records the trace of a new release.
+//!
+//! Run it on the released commit:
 //!
 //! ```sh
 //! cargo test -p mesto-booking --test it released::record -- --nocapture

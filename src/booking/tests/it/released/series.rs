@@ -1,5 +1,7 @@
-//! A history in which a rolling series changes its attendees, skips a date, is restored, gets that
-//! date back, is handed over and stops.
+//! A history of one rolling series.
+//!
+//! It changes its attendees, skips a date, is restored, gets that date back, is handed over and
+//! stops.
 
 use mesto_booking::model::bookings::placement::MoveTo;
 use mesto_booking::model::bookings::series::record::{SeriesChange, SeriesDetails};

@@ -1,5 +1,6 @@
-//! The edges of the booking rules. Each test takes one promise of `docs/guide/rules.md`, and looks
-//! at both sides of its boundary.
+//! The edges of the booking rules.
+//!
+//! Each test takes one promise of `docs/guide/rules.md`, and looks at both sides of its boundary.
 
 mod attendees;
 mod changes;

@@ -1,5 +1,7 @@
-//! The allowance while a change waits for approval. By `docs/api/meetings.md`, a change to another
-//! kind of desk is charged in full, and so is the approved time.
+//! The allowance while a change waits for approval.
+//!
+//! By `docs/api/meetings.md`, a change to another kind of desk is charged in full, and so is the
+//! approved time.
 
 use mesto_booking::Refusal;
 use mesto_booking::model::memberships::allowance::{Allowance, Unit};

@@ -1,4 +1,6 @@
-//! A clerk who makes every change of terms on its page, and holds each review to the law:
+//! A clerk who makes every change of terms on its page.
+//!
+//! Each review is held to the law:
 //!
 //! - nothing is saved before it is confirmed;
 //! - it shows the real difference, over all open months and payers;

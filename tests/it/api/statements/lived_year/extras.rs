@@ -1,5 +1,6 @@
-//! The payers of the year who never book: two members and two teams without customer numbers. They
-//! buy extras, some of which are entered after the closing, and one member pauses twice.
+//! The payers of the year who never book: two members and two teams without customer numbers.
+//!
+//! They buy extras, some of which are entered after the closing, and one member pauses twice.
 
 use jiff::{
     ToSpan,
