@@ -152,7 +152,18 @@ fn surface(document: &Value) -> Surface {
 }
 
 fn released(release: Release) -> Value {
-    serde_json::from_slice(&release.read("openapi.json.gz")).expect("the recorded document")
+    let mut document: Value =
+        serde_json::from_slice(&release.read("openapi.json.gz")).expect("the recorded document");
+
+    // Up to 0.6.0, two types were named `UseBody`. So the document gave the `uses` of a booking's
+    // check the fields of the analytics, which no release has sent there.
+    let uses = "/components/schemas/CheckBody/properties/uses/items";
+    if let Some(items) = document.pointer_mut(uses)
+        && items["$ref"] == "#/components/schemas/UseBody"
+    {
+        *items = json!({"type": "object"});
+    }
+    document
 }
 
 #[test]
