@@ -119,6 +119,7 @@ pub(crate) async fn undo(
 ) -> Result<Response, Problem> {
     let version = if_match.version()?;
 
+    // In a dry run, the target is a service that stores nothing, and it responds with the review.
     let target = review.target(&app, &admin).await?;
     let result =
         target.service().undo_membership_change(&admin, &request.write, &user, version).await?;
