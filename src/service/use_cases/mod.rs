@@ -18,6 +18,7 @@ pub mod mail;
 pub mod meetings;
 pub mod memberships;
 mod read;
+mod read_guard;
 pub mod reports;
 pub mod review;
 pub mod rotation;

@@ -21,6 +21,7 @@ use mesto_booking::model::accounts::account::Role;
 use mesto_booking::model::spaces::layout::Space;
 use mesto_booking::{Instant, query};
 
+use super::read_guard::ReadGuard;
 use crate::shared::replica::{ReadError, ViewPosition};
 use crate::shared::{Admin, Caller, Consistency, Failure, Indexed, ReadView, Staff, Viewer};
 use crate::use_cases::Service;
@@ -192,6 +193,7 @@ impl Service {
     fn view(&self, reader: DynReader<'_>) -> Result<(), Failure> {
         let clock_ms = self.now_ms();
         let format = self.replica.format();
+        let _guard = ReadGuard::begin();
 
         // `Replica::view` is a method of a trait object, so its callback cannot return a value.
         let mut result = Ok(());

@@ -34,6 +34,8 @@ impl Service {
     ) -> Result<Indexed<ShownSeries>, Failure> {
         let write = &self.write_in_turn(caller, write, WorkKind::Large).await?;
 
+        // This reads the state, so it must not be inside `prepare`, which is a read too.
+        let has_mail_server = self.has_mail_server();
         let prepare = |view: &ReadView<'_>| {
             let (record, mut bookings, _) = own_series(view, series)?;
             bookings.retain(|booking| SeriesChange::reaches(booking, Instant::EPOCH, view.now));
@@ -55,10 +57,7 @@ impl Service {
                 mesto_booking::read_after(state, view.index, caller.actor(), trial, |_| ())
                     .is_some()
             };
-            if self.has_mail_server()
-                && blanks_events(view, &record, &bookings, user)
-                && is_allowed()
-            {
+            if has_mail_server && blanks_events(view, &record, &bookings, user) && is_allowed() {
                 let why = "outside attendees would lose the title and the description: the member \
                            needs a verified address, and a plan or a team";
                 return Err(Failure::field("/user", "untrusted_successor", why));
