@@ -208,7 +208,7 @@ impl Applier<'_> {
 
             // Steps of work that is too long for one entry.
             Command::Recount { step, .. } => self.take_recount_step(&step),
-            Command::ReviewBookings { step, .. } => self.take_review_step(&step),
+            Command::RecheckBookings { step, .. } => self.take_recheck_step(&step),
             Command::ShiftBookings { shifts, .. } => self.shift_bookings(&shifts),
             Command::IndexHistory { .. } => {
                 self.require_system()?;

@@ -87,7 +87,7 @@ pub use spaces::{
     BlockCursor, Surroundings, alternatives, block, blocked, blocks, blocks_by_end, desk,
     desk_blocked, desk_code, desk_occupied, desks_of_hall, desks_of_space, former_layouts,
     free_desks_changed_at, hall, halls, is_renamed_since, layouts_changed_at, names_digest,
-    number_of_desks, occupied, occupied_among, questions_at, reason_of_block, review, reviews,
+    number_of_desks, occupied, occupied_among, questions_at, reason_of_block, recheck, rechecks,
     space, space_at_desk, space_by_id_or_slug, space_id, spaces, spaces_in_use, zone_rules,
     zone_rules_of_space,
 };

@@ -3,7 +3,7 @@
 use super::{Blocked, Page, Taken, page};
 use crate::model::bookings::booking::Booking;
 use crate::model::bookings::desk_code::DeskCode;
-use crate::model::bookings::review;
+use crate::model::bookings::recheck;
 use crate::model::meetings::question::Question;
 use crate::model::spaces::block::Block;
 use crate::model::spaces::former::FormerLayout;
@@ -333,16 +333,16 @@ pub fn former_layouts(store: &dyn Store, space: SpaceId) -> Vec<FormerLayout> {
     keys::FORMER_LAYOUT.all_of(store, space)
 }
 
-/// The unfinished review of a space.
+/// The unfinished recheck of a space.
 #[must_use]
-pub fn review(store: &dyn Store, space: SpaceId) -> Option<review::ReviewProgress> {
-    keys::REVIEW.get(store, space)
+pub fn recheck(store: &dyn Store, space: SpaceId) -> Option<recheck::RecheckProgress> {
+    keys::RECHECK.get(store, space)
 }
 
-/// The unfinished reviews, in order of space.
+/// The unfinished rechecks, in order of space.
 #[must_use]
-pub fn reviews(store: &dyn Store, limit: usize) -> Vec<review::ReviewProgress> {
-    keys::REVIEW.list(store, None, limit)
+pub fn rechecks(store: &dyn Store, limit: usize) -> Vec<recheck::RecheckProgress> {
+    keys::RECHECK.list(store, None, limit)
 }
 
 /// Whether a booking's desk has got another label or kind since the booking last changed.

@@ -139,9 +139,9 @@ pub const ENDS_INVITATIONS_ON_SUSPENSION: Gate = Gate(9);
 /// Whether a new password and a suspension end emailed links and a lockout, and invited staff keep
 /// their second factor.
 pub const ENDS_LINKS_AND_LOCKOUTS: Gate = Gate(9);
-/// Whether upcoming bookings are [reviewed](crate::model::bookings::review) after an edit of their
-/// desk or its opening hours.
-pub const REVIEWS_BOOKINGS: Gate = Gate(9);
+/// Whether upcoming bookings are [rechecked](crate::model::bookings::recheck) after an edit of
+/// their desk or its opening hours.
+pub const RECHECKS_BOOKINGS: Gate = Gate(9);
 /// Whether a user's bookings and the groups that they organise are indexed by time.
 pub const INDEXES_HISTORY: Gate = Gate(9);
 /// Whether [former layouts](crate::model::spaces::former) are kept for the statistics.

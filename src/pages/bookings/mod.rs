@@ -24,7 +24,7 @@ use maud::{Markup, html};
 use mesto_booking::Instant;
 use mesto_booking::model::accounts::account::User;
 use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::bookings::review::Unavailable;
+use mesto_booking::model::bookings::recheck::Unavailable;
 use mesto_booking::model::spaces::layout::DeskKind;
 use mesto_booking::values::ids::BookingId;
 use mesto_service::Failure;

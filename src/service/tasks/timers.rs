@@ -37,7 +37,7 @@ impl Service {
                 if poll == 0 {
                     self.follow_time_zone_data(&mut searched).await;
                 }
-                self.review_bookings().await;
+                self.recheck_bookings().await;
                 self.roll_series().await;
                 self.continue_statements().await;
             }

@@ -33,7 +33,7 @@ pub(crate) enum Item {
     Series(SeriesId),
     Waitlist(SpaceId),
     Recount(SpaceId),
-    Review(SpaceId),
+    Recheck(SpaceId),
     Email(EmailId),
     Webhook(WebhookId),
     /// A whole task, by its name.
@@ -46,7 +46,7 @@ impl fmt::Display for Item {
             Self::Series(id) => write!(f, "the series {id}"),
             Self::Waitlist(space) => write!(f, "the waitlist of {space}"),
             Self::Recount(space) => write!(f, "the recount of {space}"),
-            Self::Review(space) => write!(f, "the review of {space}"),
+            Self::Recheck(space) => write!(f, "the review of {space}"),
             Self::Email(id) => write!(f, "the email {id}"),
             Self::Webhook(id) => write!(f, "the webhook {id}"),
             Self::Task(name) => write!(f, "the task \"{name}\""),

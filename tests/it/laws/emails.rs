@@ -51,7 +51,7 @@ fn property<'a>(email: &'a Email, name: &str) -> Option<&'a str> {
 }
 
 async fn run_mailer(world: &World) -> Vec<Email> {
-    world.app.service.review_bookings().await;
+    world.app.service.recheck_bookings().await;
     while world.app.service.roll_series().await {}
 
     let transport = Arc::new(MockTransport::default());

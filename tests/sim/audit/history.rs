@@ -1,9 +1,9 @@
-//! Audits each user's history, and the marks that reviews leave, against the bookings.
+//! Audits each user's history, and the marks that rechecks leave, against the bookings.
 
 use std::collections::BTreeMap;
 
 use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::bookings::review::Unavailable;
+use mesto_booking::model::bookings::recheck::Unavailable;
 use mesto_booking::query::{self, BookingFilter};
 use mesto_booking::values::ids::{BookingId, UserId};
 use mesto_booking::{Instant, MemoryStore, Order};
@@ -40,17 +40,18 @@ pub(super) fn check(
     Ok(())
 }
 
-/// Checks that, once a space is reviewed, exactly its upcoming bookings at desks out of service are
-/// marked so.
+/// Checks that, once a space is rechecked, exactly its upcoming bookings at desks out of service
+/// are marked so.
 pub(super) fn check_marks(
     store: &MemoryStore,
     bookings: &BTreeMap<BookingId, Booking>,
     now: Instant,
 ) -> Result<(), String> {
-    let is_reviewed =
-        |it: &Booking| query::is_history_indexed(store) && query::review(store, it.space).is_none();
+    let is_rechecked = |it: &Booking| {
+        query::is_history_indexed(store) && query::recheck(store, it.space).is_none()
+    };
     let upcoming = bookings.values().filter(|it| it.is_active() && it.interval.starts() > now);
-    for booking in upcoming.filter(|it| is_reviewed(it)) {
+    for booking in upcoming.filter(|it| is_rechecked(it)) {
         let is_marked = booking.unavailable.get() == Some(Unavailable::OutOfService);
         if query::desk(store, booking.desk).is_some_and(|it| it.active == is_marked) {
             return Err(format!("{booking:?} does not say whether its desk is in service"));

@@ -8,7 +8,7 @@ use crate::model::bookings::booking::Booking;
 use crate::model::bookings::info::BookingInfo;
 use crate::model::bookings::overrides::Overrides;
 use crate::model::bookings::placement::{MoveTo, Placement};
-use crate::model::bookings::review::Unavailable;
+use crate::model::bookings::recheck::Unavailable;
 use crate::model::ledger::EventKind;
 use crate::model::mail::Topic;
 use crate::model::meetings::approval::Approval;
@@ -371,7 +371,7 @@ impl Applier<'_> {
     /// Handles an unavailable booking that keeps its desk and some of its time.
     ///
     /// The time that it keeps is excused from the rules that would tell whether it can be used. So
-    /// the mark is an estimate, and a review corrects it.
+    /// the mark is an estimate, and a recheck corrects it.
     fn keep_unavailable_mark(&mut self, old: &Booking, new: &mut Booking) {
         let keeps_some_time = old.desk == new.desk && old.interval.overlaps(new.interval);
         if old.unavailable.is_none() || !keeps_some_time {
@@ -392,7 +392,7 @@ impl Applier<'_> {
             new.is_closed_by_staff = old.is_closed_by_staff;
             new.extend_check_in();
         }
-        self.begin_review(old.space);
+        self.begin_recheck(old.space);
     }
 
     /// Gives a booking that moves its approval, and keeps the approved place if the move must wait.

@@ -4,7 +4,7 @@
 
 use crate::apply::Applier;
 use crate::model::bookings::booking::Booking;
-use crate::model::bookings::review::Unavailable;
+use crate::model::bookings::recheck::Unavailable;
 use crate::model::bookings::waitlist::{MAX_WAITS_PER_SPACE, WantedDesks};
 use crate::model::ledger::{EventKind, WaitNews};
 use crate::model::meetings::approval::Approval;

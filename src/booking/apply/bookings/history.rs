@@ -56,7 +56,7 @@ impl Applier<'_> {
         keys::GROUP.save(self.store, group);
     }
 
-    /// Indexes the next bookings. The last step has all spaces reviewed, because older formats
+    /// Indexes the next bookings. The last step has all spaces rechecked, because older formats
     /// marked no booking.
     pub(in crate::apply) fn index_some_history(&mut self) {
         if query::is_history_indexed(self.store) {
@@ -83,7 +83,7 @@ impl Applier<'_> {
         keys::HISTORY_PROGRESS.put(self.store, &reached);
         if reached.is_none() {
             for space in keys::SPACE.all(self.store) {
-                self.begin_review(space.id);
+                self.begin_recheck(space.id);
             }
         }
     }

@@ -100,7 +100,7 @@ impl Applier<'_> {
 
         // The opening hours may cover it again, or no longer.
         if !keeps_time || place.unavailable.is_some() {
-            self.begin_review(place.space);
+            self.begin_recheck(place.space);
         }
 
         if !keeps_time {

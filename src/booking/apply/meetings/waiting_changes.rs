@@ -114,7 +114,7 @@ impl Applier<'_> {
 
         self.commit(&mut approved);
         // Its desk or the opening hours may have been edited meanwhile.
-        self.begin_review(approved.space);
+        self.begin_recheck(approved.space);
         self.restore_weekdays(&waiting);
         approved
     }

@@ -9,7 +9,7 @@ use crate::values::gate;
 use crate::values::ids::{SpaceId, ZoneId};
 
 impl Applier<'_> {
-    /// Keeps a space's hours if they change, and has its bookings reviewed.
+    /// Keeps a space's hours if they change, and has its bookings rechecked.
     pub(in crate::apply) fn replace_hours(
         &mut self,
         space: SpaceId,
@@ -23,7 +23,7 @@ impl Applier<'_> {
             self.keep_former(space, Former::Space(state.into()));
         }
         if has_new_hours || old.time_zone != new.time_zone {
-            self.begin_review(space);
+            self.begin_recheck(space);
         }
     }
 
@@ -40,7 +40,7 @@ impl Applier<'_> {
             != (&new.opening_hours, &new.closures, new.own_slot_minutes())
         {
             self.keep_former(space, Former::Zone(zone, old.into()));
-            self.begin_review(space);
+            self.begin_recheck(space);
         }
         keys::zone_rules::set(self.store, space, zone, new)
     }

@@ -395,7 +395,7 @@ impl Applier<'_> {
         keys::DESK.save(self.store, desk);
         self.keep_former_desk(old, Some(desk));
         if let Some(old) = old {
-            self.review_desk(old, desk);
+            self.recheck_desk(old, desk);
         }
 
         // Offer the desk to the waitlist if it is new, back in service, or may match other entries.

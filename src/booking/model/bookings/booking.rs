@@ -1,7 +1,7 @@
 //! The booking record and its status.
 
 use super::overrides::Overrides;
-use super::review::Unavailable;
+use super::recheck::Unavailable;
 use crate::model::meetings::approval::{Approval, ApprovedAs};
 use crate::model::spaces::layout::DeskKind;
 use crate::values::calendar::LocalStart;
@@ -69,7 +69,7 @@ pub struct Booking {
     pub is_recurring: AddedFlag<9>,
     /// Set if it starts or ends within a slot. See [`Booking::charged`].
     pub whole_slots: Added<10, Interval>,
-    /// Set if it is unavailable because staff closed its desk while it was running. A review does
+    /// Set if it is unavailable because staff closed its desk while it was running. A recheck does
     /// not take that back.
     pub is_closed_by_staff: AddedFlag<10>,
     /// Set if it was cancelled as an offer or a request, or by an Undo. The statistics leave it out.

@@ -9,7 +9,7 @@ pub mod groups;
 pub mod info;
 pub mod overrides;
 pub mod placement;
-pub mod review;
+pub mod recheck;
 pub mod series;
 pub mod shift;
 pub mod timetable;

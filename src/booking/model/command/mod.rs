@@ -11,7 +11,7 @@ pub use envelope::{DedupKey, Draw, Envelope, Fingerprint, MAX_COMMAND_BYTES};
 use super::accounts::sso::SsoCommand;
 use super::actor::Actor;
 use super::bookings::placement::{MoveTo, Placement};
-use super::bookings::review::ReviewStep;
+use super::bookings::recheck::RecheckStep;
 use super::bookings::series::SeriesCommand;
 use super::bookings::series::record::SeriesDetails;
 use super::bookings::shift::Shift;
@@ -473,8 +473,8 @@ pub enum Command {
     ChangeSeries { since: Since<8>, change: SeriesChange },
     /// Approval, attendees, visitors, requests from the public, and devices.
     Meeting { since: Since<8>, command: MeetingCommand },
-    /// Takes one step of a [review](crate::model::bookings::review). System only.
-    ReviewBookings { since: Since<9>, step: ReviewStep },
+    /// Takes one step of a [recheck](crate::model::bookings::recheck). System only.
+    RecheckBookings { since: Since<9>, step: RecheckStep },
     /// Adds some bookings from before format 9 to their users'
     /// [history](crate::query::history). System only.
     IndexHistory { since: Since<9> },

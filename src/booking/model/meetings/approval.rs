@@ -10,7 +10,7 @@
 
 use crate::model::bookings::booking::Booking;
 use crate::model::bookings::overrides::Overrides;
-use crate::model::bookings::review::Unavailable;
+use crate::model::bookings::recheck::Unavailable;
 use crate::model::memberships::counted_booking::CountedBooking;
 use crate::model::spaces::desk_kind::DeskKind;
 use crate::values::calendar::LocalStart;

@@ -15,7 +15,7 @@ use crate::model::acme::PrivateKey;
 use crate::model::bookings::booking::{Booking, StartCursor};
 use crate::model::bookings::feed::{Feed, RoomFeed};
 use crate::model::bookings::groups::Group;
-use crate::model::bookings::review;
+use crate::model::bookings::recheck;
 use crate::model::bookings::series::record::Series;
 use crate::model::bookings::series::{Intent, NextRoll};
 use crate::model::bookings::undo::{LastMove, SeriesMove};
@@ -131,8 +131,8 @@ pub(crate) const FORMER_LAYOUT: Table<(SpaceId, (Instant, u64)), FormerLayout> =
 pub(crate) const RENAMED_DESK: Table<DeskId, u64> = Table::new(0xd2);
 /// The last assignment of a desk that ended with releases ahead.
 pub(crate) const FORMER_ASSIGNMENT: Table<DeskId, Assignment> = Table::new(0xd7);
-/// The unfinished reviews.
-pub(crate) const REVIEW: Table<SpaceId, review::ReviewProgress> = Table::new(0xd3);
+/// The unfinished rechecks.
+pub(crate) const RECHECK: Table<SpaceId, recheck::RecheckProgress> = Table::new(0xd3);
 /// Images, pending or in use.
 pub(crate) const IMAGE: Table<ImageId, ImageRecord> = Table::new(0x8e);
 

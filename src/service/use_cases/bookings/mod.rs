@@ -23,7 +23,7 @@ pub mod my_bookings;
 pub mod outside_hours;
 pub(crate) mod placement;
 mod proposal;
-pub mod review;
+pub mod recheck;
 mod room_feeds;
 pub mod running;
 pub mod series;

@@ -1,7 +1,7 @@
 //! Counts the bookings that lie outside a space's current opening hours.
 //!
 //! A change of opening hours, closures or the time zone cancels nothing, though it
-//! [tells](super::review) the users. The administrator decides what happens to the bookings that
+//! [tells](super::recheck) the users. The administrator decides what happens to the bookings that
 //! now fall on closed days or outside the hours, and so needs a list of them. The list is
 //! recomputed on each request from the timetables of the coming days, and reads only the bookings
 //! that lie in closed time.

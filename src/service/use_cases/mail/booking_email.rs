@@ -4,7 +4,7 @@
 //! not matter.
 
 use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::bookings::review::Unavailable;
+use mesto_booking::model::bookings::recheck::Unavailable;
 use mesto_booking::model::bookings::series::recurrence::Recurrence;
 use mesto_booking::model::bookings::series::{
     Intent, Interruption, PartNews, SkipReason, StopReason,

@@ -4,7 +4,7 @@
 //! chosen.
 
 use maud::html;
-use mesto_booking::model::bookings::review::Unavailable;
+use mesto_booking::model::bookings::recheck::Unavailable;
 use mesto_booking::model::bookings::series::StopReason;
 use mesto_booking::model::bookings::series::recurrence::Recurrence;
 use mesto_booking::model::mail::Topic;

@@ -134,7 +134,7 @@ impl Service {
 
         // A new time zone or new hours may affect existing bookings.
         self.recount_bookings().await;
-        self.review_bookings().await;
+        self.recheck_bookings().await;
         Ok(changed)
     }
 
@@ -232,7 +232,7 @@ impl Service {
         let saved = self
             .after(&proposed, |view| query::hall(view.store, id).map(|hall| floor(view, hall)))
             .await?;
-        self.review_bookings().await;
+        self.recheck_bookings().await;
         Ok(saved)
     }
 
@@ -265,7 +265,7 @@ impl Service {
 
         let proposed = self.propose(admin.actor(), write, command).await?;
         let switched = self.after(&proposed, |view| query::desk(view.store, desk)).await?;
-        self.review_bookings().await;
+        self.recheck_bookings().await;
         Ok(switched)
     }
 

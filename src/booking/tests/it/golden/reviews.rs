@@ -1,9 +1,9 @@
-//! Golden bytes of what format 9 adds for reviews, history, former layouts and lockouts.
+//! Golden bytes of what format 9 adds for rechecks, history, former layouts and lockouts.
 
 use mesto_booking::model::accounts::access::AccessCommand;
 use mesto_booking::model::accounts::account::Role;
-use mesto_booking::model::bookings::review::{
-    ReviewFinding, ReviewProgress, ReviewStep, Unavailable,
+use mesto_booking::model::bookings::recheck::{
+    RecheckFinding, RecheckProgress, RecheckStep, Unavailable,
 };
 use mesto_booking::model::ledger::EventKind;
 use mesto_booking::values::calendar::{Opening, OpeningHours};
@@ -23,20 +23,20 @@ fn the_commands_and_events_keep_their_bytes() {
     let mut golden = Golden::open("reviews");
     let since = Since;
     let booking = BookingId::from_number(11);
-    let finding = |unavailable| ReviewFinding {
+    let finding = |unavailable| RecheckFinding {
         booking,
         desk: DeskId::from_number(7),
         interval: interval(),
         unavailable,
     };
-    let step = ReviewStep {
-        from: ReviewProgress { space: SpaceId::from_number(3), edit: 5, done: None },
+    let step = RecheckStep {
+        from: RecheckProgress { space: SpaceId::from_number(3), edit: 5, done: None },
         reached: Some((interval().starts(), booking)),
         findings: [None, Some(Unavailable::OutOfService), Some(Unavailable::Closed)]
             .map(finding)
             .into(),
     };
-    golden.pin("review_bookings", Command::ReviewBookings { since, step });
+    golden.pin("review_bookings", Command::RecheckBookings { since, step });
     golden.pin("index_history", Command::IndexHistory { since });
     let invite = AccessCommand::CreateInvite {
         email: "a@b.c".parse().ok(),

@@ -7,7 +7,7 @@ use mesto_booking::model::acme::{
     Account, AcmeRecord, Attempt, Certificate, Challenge, PrivateKey,
 };
 use mesto_booking::model::bookings::placement::MoveTo;
-use mesto_booking::model::bookings::review::{self, ReviewFinding, Unavailable};
+use mesto_booking::model::bookings::recheck::{self, RecheckFinding, Unavailable};
 use mesto_booking::model::bookings::shift::Shift;
 use mesto_booking::model::branding::image::{
     ImageFormat, ImageId, ImageInfo, ImageOwner, ImagePart, PENDING_MS,
@@ -51,7 +51,7 @@ pub(super) fn worlds() -> [(String, World); 21] {
         ("single sign-on", single_sign_on()),
         ("configuration, undo and recount", undo_and_recount()),
         ("the front desk's undo and a new address", front_desk()),
-        ("a review and the index of history", review()),
+        ("a review and the index of history", recheck()),
         ("statements", super::statements::world(NEWEST)),
         ("membership dates", super::dates::world_with_pauses()),
         ("changes of a rolling series", super::series::world()),
@@ -476,7 +476,7 @@ fn front_desk() -> World {
     world
 }
 
-fn review() -> World {
+fn recheck() -> World {
     let (mut world, desks, anna) = office(None);
     let since = Since;
     let desk = desks[0];
@@ -486,17 +486,17 @@ fn review() -> World {
     let active = false;
     world.must(Actor::Operator, Command::SetDeskActive { desk, active });
     let space = query::desk(&world.store, desk).unwrap().space;
-    let step = review::ReviewStep {
-        from: query::review(&world.store, space).unwrap(),
+    let step = recheck::RecheckStep {
+        from: query::recheck(&world.store, space).unwrap(),
         reached: None,
-        findings: vec![ReviewFinding {
+        findings: vec![RecheckFinding {
             booking,
             desk,
             interval,
             unavailable: Some(Unavailable::OutOfService),
         }],
     };
-    world.must(Actor::System, Command::ReviewBookings { since, step });
+    world.must(Actor::System, Command::RecheckBookings { since, step });
     world
 }
 

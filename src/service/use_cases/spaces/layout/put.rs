@@ -209,7 +209,7 @@ impl Service {
             let whole = work.put_halls(space, &plan.halls).await?;
 
             self.recount_bookings().await;
-            self.review_bookings().await;
+            self.recheck_bookings().await;
             Ok((whole, is_new))
         };
         put.await.map_err(|failure| work.failed(failure))

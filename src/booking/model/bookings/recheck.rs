@@ -1,4 +1,4 @@
-//! The review of a space's upcoming bookings after an edit of its desks or opening hours.
+//! The recheck of a space's upcoming bookings after an edit of its desks or opening hours.
 //!
 //! Such an edit cancels nothing, but it can leave a booking at a desk that is out of service, or in
 //! a time that is closed. Opening hours need time-zone data, so the service layer goes through the
@@ -31,26 +31,26 @@ named! { Unavailable:
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct ReviewProgress {
+pub struct RecheckProgress {
     pub space: SpaceId,
-    /// The log index of the last edit. Another one begins the review anew.
+    /// The log index of the last edit. Another one begins the recheck anew.
     pub edit: u64,
     /// The last booking that was examined.
     pub done: Option<StartCursor>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct ReviewStep {
-    /// The progress that the proposer saw. The step does nothing if the review has moved on.
-    pub from: ReviewProgress,
-    /// The last booking that this step examined. `None` ends the review.
+pub struct RecheckStep {
+    /// The progress that the proposer saw. The step does nothing if the recheck has moved on.
+    pub from: RecheckProgress,
+    /// The last booking that this step examined. `None` ends the recheck.
     pub reached: Option<StartCursor>,
-    pub findings: Vec<ReviewFinding>,
+    pub findings: Vec<RecheckFinding>,
 }
 
 /// A booking whose mark is out of date, or whose desk was renamed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct ReviewFinding {
+pub struct RecheckFinding {
     pub booking: BookingId,
     /// The place that was examined. A booking that has left it since was judged by its move.
     pub desk: DeskId,

@@ -1,7 +1,7 @@
 //! Finds the bookings that an edit of desks or opening hours affects.
 //!
 //! This is done before the edit is saved, and for the steps of the
-//! [review](mesto_booking::model::bookings::review) that follows.
+//! [recheck](mesto_booking::model::bookings::recheck) that follows.
 //!
 //! The request that makes the edit takes the first steps, which in most spaces are all. The leader
 //! takes the rest.
@@ -9,8 +9,8 @@
 use std::collections::BTreeMap;
 
 use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::bookings::review::{
-    MAX_STEP_FINDINGS, ReviewFinding, ReviewProgress, ReviewStep, Unavailable,
+use mesto_booking::model::bookings::recheck::{
+    MAX_STEP_FINDINGS, RecheckFinding, RecheckProgress, RecheckStep, Unavailable,
 };
 use mesto_booking::model::spaces::layout::Desk;
 use mesto_booking::query::{self, BookingFilter, MAX_PAGE_ITEMS};
@@ -30,19 +30,19 @@ use crate::use_cases::steps::STEPS_IN_A_ROW;
 
 /// How many bookings one step examines.
 const STEP_BOOKINGS: usize = 1_000;
-/// How many due reviews are tried for a step. This node may not know the time zone of some.
-const REVIEWS_TRIED: usize = 8;
+/// How many due rechecks are tried for a step. This node may not know the time zone of some.
+const RECHECKS_TRIED: usize = 8;
 
 impl Service {
-    /// Takes some steps of the reviews that are due.
+    /// Takes some steps of the rechecks that are due.
     #[boxed]
-    pub async fn review_bookings(&self) {
+    pub async fn recheck_bookings(&self) {
         self.take_steps("review", STEPS_IN_A_ROW, |view| {
-            let mut due = query::reviews(view.store, REVIEWS_TRIED).into_iter();
+            let mut due = query::rechecks(view.store, RECHECKS_TRIED).into_iter();
             due.find_map(|from| {
-                self.step(Item::Review(from.space), || {
+                self.step(Item::Recheck(from.space), || {
                     let step = next_step(view.store, view.now, from)?;
-                    Some(Command::ReviewBookings { since: Since, step })
+                    Some(Command::RecheckBookings { since: Since, step })
                 })
             })
         })
@@ -70,7 +70,7 @@ impl Service {
     }
 }
 
-/// Applies `command` to a scratch copy of the state, and lists the bookings that its review would
+/// Applies `command` to a scratch copy of the state, and lists the bookings that its recheck would
 /// find there.
 fn affected(
     view: &ReadView<'_>,
@@ -82,7 +82,7 @@ fn affected(
     let (findings, has_more) =
         mesto_booking::read_after(view.judged(), view.index, admin.actor(), command, find)??;
 
-    let listed = |finding: &ReviewFinding| {
+    let listed = |finding: &RecheckFinding| {
         let booking = query::booking(view.store, finding.booking)?;
         let user = query::user(view.store, booking.user);
         let shown = view.show(&booking, admin.actor());
@@ -92,18 +92,18 @@ fn affected(
     if bookings.is_empty() { None } else { Some(AffectedBookings { bookings, has_more }) }
 }
 
-/// Reviews the bookings in `edited`, the state that an edit would leave of `view`. Also returns
+/// Rechecks the bookings in `edited`, the state that an edit would leave of `view`. Also returns
 /// whether some were not examined.
 fn findings_of_edit(
     view: &ReadView<'_>,
     edited: &dyn Store,
     space: SpaceId,
-) -> Option<(Vec<ReviewFinding>, bool)> {
-    // A review that was due before is not this edit's.
-    let mut progress = query::review(edited, space).filter(|review| review.edit > view.index)?;
+) -> Option<(Vec<RecheckFinding>, bool)> {
+    // A recheck that was due before is not this edit's.
+    let mut progress = query::recheck(edited, space).filter(|recheck| recheck.edit > view.index)?;
 
     // A finding may also just clear a booking's mark, which needs no warning.
-    let needs_warning = |finding: &ReviewFinding| {
+    let needs_warning = |finding: &RecheckFinding| {
         finding.unavailable.is_some()
             || query::booking(edited, finding.booking)
                 .is_some_and(|booking| query::is_renamed_since(edited, &booking))
@@ -123,9 +123,9 @@ fn findings_of_edit(
     Some((findings, progress.done.is_some()))
 }
 
-/// Examines the next bookings of a review. Returns `None` if this node cannot, as when it does not
+/// Examines the next bookings of a recheck. Returns `None` if this node cannot, as when it does not
 /// know the time zone.
-fn next_step(store: &dyn Store, now: Instant, from: ReviewProgress) -> Option<ReviewStep> {
+fn next_step(store: &dyn Store, now: Instant, from: RecheckProgress) -> Option<RecheckStep> {
     let space = query::space(store, from.space)?;
     let zone_spaces: Vec<_> = query::zone_rules_of_space(store, space.id)
         .into_iter()
@@ -137,7 +137,7 @@ fn next_step(store: &dyn Store, now: Instant, from: ReviewProgress) -> Option<Re
         .map(|(zone, zone_space)| Some((*zone, Schedule::of(zone_space).ok()?)))
         .collect::<Option<_>>()?;
 
-    let mut step = ReviewStep { from, reached: from.done, findings: Vec::new() };
+    let mut step = RecheckStep { from, reached: from.done, findings: Vec::new() };
     for _ in 0..STEP_BOOKINGS / MAX_PAGE_ITEMS {
         let all = BookingFilter::default();
         let page =
@@ -150,7 +150,7 @@ fn next_step(store: &dyn Store, now: Instant, from: ReviewProgress) -> Option<Re
 
             if unavailable != booking.unavailable.get() || query::is_renamed_since(store, &booking)
             {
-                step.findings.push(ReviewFinding {
+                step.findings.push(RecheckFinding {
                     booking: booking.id,
                     desk: desk.id,
                     interval: booking.interval,

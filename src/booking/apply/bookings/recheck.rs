@@ -1,8 +1,10 @@
-//! Begins a [review](crate::model::bookings::review), and takes its steps.
+//! Begins a [recheck](crate::model::bookings::recheck), and takes its steps.
 
 use crate::apply::Applier;
 use crate::model::bookings::booking::Booking;
-use crate::model::bookings::review::{MAX_STEP_FINDINGS, ReviewProgress, ReviewStep, Unavailable};
+use crate::model::bookings::recheck::{
+    MAX_STEP_FINDINGS, RecheckProgress, RecheckStep, Unavailable,
+};
 use crate::model::ledger::EventKind;
 use crate::model::mail::Topic;
 use crate::model::refusal::Refusal;
@@ -16,39 +18,39 @@ use crate::values::gate;
 use crate::values::ids::SpaceId;
 
 impl Applier<'_> {
-    /// Begins a review of a space, from its first booking. Returns whether one is needed, which it
+    /// Begins a recheck of a space, from its first booking. Returns whether one is needed, which it
     /// is not in a space without upcoming bookings.
-    pub(in crate::apply) fn begin_review(&mut self, space: SpaceId) -> bool {
-        let is_needed = self.is_enabled(gate::REVIEWS_BOOKINGS)
+    pub(in crate::apply) fn begin_recheck(&mut self, space: SpaceId) -> bool {
+        let is_needed = self.is_enabled(gate::RECHECKS_BOOKINGS)
             && keys::desk_scan::timetables(self.store, space, None, self.now().day())
                 .next()
                 .is_some();
         if is_needed {
-            let progress = ReviewProgress { space, edit: self.stamp.index, done: None };
-            keys::REVIEW.put(self.store, space, &progress);
+            let progress = RecheckProgress { space, edit: self.stamp.index, done: None };
+            keys::RECHECK.put(self.store, space, &progress);
         }
         is_needed
     }
 
-    /// Begins a review if an edit of a desk can concern its bookings.
-    pub(in crate::apply) fn review_desk(&mut self, old: &Desk, new: &Desk) {
+    /// Begins a recheck if an edit of a desk can concern its bookings.
+    pub(in crate::apply) fn recheck_desk(&mut self, old: &Desk, new: &Desk) {
         let is_renamed = (&old.label, old.kind()) != (&new.label, new.kind());
         let has_new_rules = (old.active, old.zone) != (new.active, new.zone);
-        let has_bookings = (is_renamed || has_new_rules) && self.begin_review(new.space);
+        let has_bookings = (is_renamed || has_new_rules) && self.begin_recheck(new.space);
         if is_renamed && has_bookings {
             keys::RENAMED_DESK.put(self.store, new.id, &self.stamp.index);
         }
 
         // Those who wait for this desk asked for another kind.
-        if old.kind() != new.kind() && self.is_enabled(gate::REVIEWS_BOOKINGS) {
+        if old.kind() != new.kind() && self.is_enabled(gate::RECHECKS_BOOKINGS) {
             self.end_waits(new.space, RemovalTarget::Desk(new.id));
         }
     }
 
-    /// Marks the bookings that the service has found, and stores how far the review has come.
-    pub(in crate::apply) fn take_review_step(
+    /// Marks the bookings that the service has found, and stores how far the recheck has come.
+    pub(in crate::apply) fn take_recheck_step(
         &mut self,
-        step: &ReviewStep,
+        step: &RecheckStep,
     ) -> Result<Outcome, Refusal> {
         self.require_system()?;
         if step.findings.len() > MAX_STEP_FINDINGS {
@@ -57,7 +59,7 @@ impl Applier<'_> {
 
         // The step is out of date if another step or a new edit has come in between.
         let space = step.from.space;
-        if query::review(self.store, space) != Some(step.from) {
+        if query::recheck(self.store, space) != Some(step.from) {
             return Ok(Outcome::Done);
         }
 
@@ -73,8 +75,8 @@ impl Applier<'_> {
         }
 
         match step.reached {
-            None => keys::REVIEW.delete(self.store, space),
-            done => keys::REVIEW.put(self.store, space, &ReviewProgress { done, ..step.from }),
+            None => keys::RECHECK.delete(self.store, space),
+            done => keys::RECHECK.put(self.store, space, &RecheckProgress { done, ..step.from }),
         }
         Ok(Outcome::Done)
     }
