@@ -68,8 +68,8 @@ pub use health::{HealthProblem, MemberFault, ProblemKind, Severity, describe_ms}
 pub use history::{Ancestor, MemberList};
 pub use identity::describe_formats;
 pub use node::{
-    Decided, EntryMark, MAX_COMMAND_BYTES, MemberStatus, Node, NodeParts, Notice, ObservedStatus,
-    ProposeError, ReadError, SNAPSHOT_TIMEOUT, StartError, Status, Tuning, Vitals,
+    ClusterNotice, Decided, EntryMark, MAX_COMMAND_BYTES, MemberStatus, Node, NodeParts,
+    ObservedStatus, ProposeError, ReadError, SNAPSHOT_TIMEOUT, StartError, Status, Tuning, Vitals,
 };
 pub use peer::announcement::serving_cluster;
 pub use peer::dns;

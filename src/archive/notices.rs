@@ -6,7 +6,7 @@
 use std::io::{self, Write as _};
 
 use anyhow::Context as _;
-use mesto_raft::Notice;
+use mesto_raft::ClusterNotice;
 
 use super::deadline::within_timeout;
 use super::{Archive, ArchiveSettings, FolderName};
@@ -18,12 +18,12 @@ const FILE_BYTES: usize = 4_096;
 
 impl Archive {
     /// The notice of the cluster whose folder this is.
-    pub(crate) fn notice(&self) -> anyhow::Result<Option<Notice>> {
+    pub(crate) fn notice(&self) -> anyhow::Result<Option<ClusterNotice>> {
         self.read_notice(FOLDER)
     }
 
     /// A damaged notice is passed over.
-    fn read_notice(&self, folder: &str) -> anyhow::Result<Option<Notice>> {
+    fn read_notice(&self, folder: &str) -> anyhow::Result<Option<ClusterNotice>> {
         let listed = self.store.list(folder, "")?;
         let Some(file) = listed.iter().find(|file| file.name.ends_with(FILE)) else {
             return Ok(None);
@@ -36,7 +36,7 @@ impl Archive {
 
 #[derive(Default)]
 pub(crate) struct Found {
-    pub(crate) notices: Vec<Notice>,
+    pub(crate) notices: Vec<ClusterNotice>,
     /// Why there may be more.
     pub(crate) error: Option<anyhow::Error>,
 }
@@ -70,7 +70,7 @@ fn is_denied(error: &anyhow::Error) -> bool {
 pub(crate) async fn write(
     settings: &ArchiveSettings,
     own: String,
-    notice: &Notice,
+    notice: &ClusterNotice,
 ) -> anyhow::Result<()> {
     let text = format!("{:FILE_BYTES$}", serde_json::to_string(notice)?);
     within_timeout(settings, move |ArchiveSettings { location, s3, .. }| {

@@ -5,7 +5,7 @@
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use mesto_raft::{Node, Notice, ProblemKind};
+use mesto_raft::{ClusterNotice, Node, ProblemKind};
 use mesto_service::shared::clock;
 use mesto_service::shared::ticks::tick;
 
@@ -44,7 +44,7 @@ impl Pace {
     }
 }
 
-pub(super) struct Notices {
+pub(super) struct NoticeExchange {
     node: Node,
     settings: Arc<LiveSettings>,
     backup: BackupMetrics,
@@ -52,10 +52,10 @@ pub(super) struct Notices {
     has_read_failed: bool,
     tried_at: Option<Instant>,
     /// The notice that this node wrote last, and where.
-    written: Option<(Location, Notice)>,
+    written: Option<(Location, ClusterNotice)>,
 }
 
-impl Notices {
+impl NoticeExchange {
     pub(super) fn new(node: Node, settings: Arc<LiveSettings>, backup: BackupMetrics) -> Self {
         Self {
             node,

@@ -17,7 +17,7 @@ use mesto_service::use_cases::mail::MailQueue;
 use tokio::sync::watch;
 use tokio::task::JoinHandle;
 
-use super::notices::Notices;
+use super::notices::NoticeExchange;
 use super::settings::{Drill, LiveSettings};
 use super::{alerts, backup::Backup, mail::Mail, notes::NotesFile, webhooks};
 use crate::archive::BackupMetrics;
@@ -107,8 +107,12 @@ impl Outbound {
         self.settings.current().origin.public_url.clone()
     }
 
-    pub(super) fn notices(&self) -> Notices {
-        Notices::new(self.backup.node.clone(), Arc::clone(&self.settings), self.backup_metrics())
+    pub(super) fn notices(&self) -> NoticeExchange {
+        NoticeExchange::new(
+            self.backup.node.clone(),
+            Arc::clone(&self.settings),
+            self.backup_metrics(),
+        )
     }
 
     /// Starts the tasks that need the service.

@@ -29,7 +29,7 @@ use tokio::time::Instant;
 
 use self::addresses::{AddressToAsk, Addresses, Claim};
 use self::asking::Heard;
-pub use self::relatives::Notice;
+pub use self::relatives::ClusterNotice;
 use self::relatives::{Relatives, Source};
 use self::rivals::Rival;
 pub(super) use self::superseded::load_superseded;

@@ -1,8 +1,8 @@
 //! Related clusters at other addresses, such as a server and its restore on another machine.
 //!
 //! A restore asks its ancestor's addresses, and calls them once it has taken over. Single servers
-//! often cannot reach each other, so each also leaves a [`Notice`] in the backup archive. It is
-//! renewed while the two are in conflict, which shows that its cluster still runs.
+//! often cannot reach each other, so each also leaves a [`ClusterNotice`] in the backup archive. It
+//! is renewed while the two are in conflict, which shows that its cluster still runs.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -19,13 +19,13 @@ const MAX_HEARD: usize = 32;
 
 /// A cluster's announcement in written form, for relatives that cannot call it.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct Notice {
+pub struct ClusterNotice {
     announcement: Announcement,
     /// The writer's wall clock, in milliseconds since the epoch.
     at_ms: u64,
 }
 
-impl Notice {
+impl ClusterNotice {
     /// Whether the operator has decided for the writer, and against the cluster with this id.
     #[must_use]
     pub fn overrules(&self, cluster: &str) -> bool {
@@ -115,7 +115,7 @@ impl Relatives {
 
 impl Node {
     /// The notice to leave in the archive; `None` if this cluster has nothing to tell.
-    pub fn notice(&self) -> Option<Notice> {
+    pub fn notice(&self) -> Option<ClusterNotice> {
         let inner = &self.inner;
         let has_news = self.has_taken_over()
             || !inner.overruled().is_empty()
@@ -125,25 +125,25 @@ impl Node {
         }
 
         let announcement = inner.announcement(&inner.addresses()).filter(|own| !own.is_drill)?;
-        Some(Notice { announcement, at_ms: inner.monitor.now_ms() })
+        Some(ClusterNotice { announcement, at_ms: inner.monitor.now_ms() })
     }
 
     /// Takes all notices in the archive. A cluster whose notice is new counts as running for
     /// `lifetime`.
-    pub fn set_notices(&self, notices: Vec<Notice>, lifetime: Duration) {
+    pub fn set_notices(&self, notices: Vec<ClusterNotice>, lifetime: Duration) {
         let is_listed = |id: &ClusterId| notices.iter().any(|it| it.announcement.cluster == *id);
         self.inner.others.lock().relatives.archived.retain(|id, _| is_listed(id));
         self.add_notices(notices, lifetime);
     }
 
     /// Like [`Node::set_notices`], but keeps the earlier notices of other clusters.
-    pub fn add_notices(&self, notices: Vec<Notice>, lifetime: Duration) {
+    pub fn add_notices(&self, notices: Vec<ClusterNotice>, lifetime: Duration) {
         let now = Instant::now();
         let now_ms = self.inner.monitor.now_ms();
         let restored_at_ms = self.ancestor().map_or(0, |ancestor| ancestor.restored_at_ms);
 
         let archived = &mut self.inner.others.lock().relatives.archived;
-        for Notice { announcement, at_ms } in notices {
+        for ClusterNotice { announcement, at_ms } in notices {
             // Only the first sight of a notice relies on the other cluster's clock.
             let age = Duration::from_millis(now_ms.abs_diff(at_ms));
             let runs_until = match archived.get(&announcement.cluster) {

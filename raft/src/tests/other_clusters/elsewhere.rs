@@ -5,7 +5,7 @@ use std::time::Duration;
 use tokio::time::sleep;
 
 use super::{A_WHILE, Site};
-use crate::{NodeId, Notice, Severity};
+use crate::{ClusterNotice, NodeId, Severity};
 
 const OLD: [NodeId; 3] = [1, 2, 3];
 
@@ -31,13 +31,13 @@ impl Site {
     }
 
     /// Stops a node, and returns the notice that it has left.
-    async fn abandon(&mut self, id: NodeId) -> Notice {
+    async fn abandon(&mut self, id: NodeId) -> ClusterNotice {
         let notice = self.cluster.nodes[&id].notice().expect("it has taken over");
         self.stop(&[id]).await;
         notice
     }
 
-    fn show(&self, id: NodeId, notice: &Notice) {
+    fn show(&self, id: NodeId, notice: &ClusterNotice) {
         self.cluster.nodes[&id].set_notices(vec![notice.clone()], Duration::from_secs(5));
     }
 
@@ -122,7 +122,7 @@ async fn a_booking_after_the_takeover_counts_although_a_crash_leaves_it_only_in_
 }
 
 /// A single server that has just woken, and the notice of a takeover during its suspension.
-async fn woken_server() -> (Site, Notice) {
+async fn woken_server() -> (Site, ClusterNotice) {
     let mut site = Site::new(1, false).await;
     site.cluster.nodes[&1].transfer_leader(Some(1)).await.expect("a voter");
     for id in [2, 3] {
@@ -227,7 +227,7 @@ fn a_notice_and_the_record_of_takeovers_keep_their_bytes() {
         r#""written_at_ms":5,"nodes":1,"has_most_addresses":true,"gives_way":false,"insists":false,"#,
         r#""has_data":true,"is_drill":false,"is_successor":true,"took_over_at_ms":6},"at_ms":7}"#
     );
-    let notice: Notice = serde_json::from_str(stored).expect("a notice");
+    let notice: ClusterNotice = serde_json::from_str(stored).expect("a notice");
     assert_eq!(serde_json::to_string(&notice).expect("plain data"), stored);
 
     let stored = r#"{"at_ms":6,"served_beside":[3]}"#;
