@@ -324,7 +324,7 @@ pub(crate) async fn change(
 
     let service = &app.service;
     let result = match request.value.user()? {
-        Some(user) => service.correct_booking(&caller, &request.write, wanted, Some(user)).await?,
+        Some(user) => service.amend_booking(&caller, &request.write, wanted, Some(user)).await?,
         None => {
             service.change_booking(&caller, &request.write, Channel::Api, wanted, &edit).await?
         }

@@ -279,8 +279,8 @@ pub const SETTLES_BOOKINGS_BESIDE_TERMS: Gate = Gate(10);
 pub const INCLUDES_OWN_DESKS: Gate = Gate(10);
 /// Whether lines have codes, spaces and [itemised rows](crate::rules::statements::itemised).
 pub const ITEMISES_STATEMENTS: Gate = Gate(10);
-/// Whether staff can correct a booking that is over, and record a visit within slots.
-pub const CORRECTS_PAST_BOOKINGS: Gate = Gate(10);
+/// Whether staff can amend a booking that is over, and record a visit within slots.
+pub const AMENDS_PAST_BOOKINGS: Gate = Gate(10);
 /// Whether a member who leaves early pays for the time within the cancellation deadline.
 pub const CHARGES_LATE_LEAVING: Gate = Gate(10);
 /// Whether letter case makes no second outside customer.

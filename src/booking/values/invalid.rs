@@ -190,9 +190,9 @@ pub enum Invalid {
     #[error("the member has no dated change that could be undone")]
     NoMembershipChange,
     #[error("only a booking that is over can be corrected, and only to a time that is over")]
-    CorrectionAhead,
+    AmendmentAhead,
     #[error("a guest's booking cannot be given to another person; waive it and record a visit")]
-    CorrectionOfGuest,
+    AmendmentOfGuest,
     #[error("a room counts 0 to 1000 percent of its hours")]
     ChargePercent,
     #[error("the membership has ended by then; first give the member a plan with a first day")]
@@ -267,7 +267,7 @@ impl Invalid {
             | Invalid::AnonymousMonth => "starts_at",
             Invalid::WaiverOfAnonymous => "reason",
             Invalid::EndBeforeStart | Invalid::NothingToDate | Invalid::DateOutOfRange => "until",
-            Invalid::NoMembershipChange | Invalid::CorrectionOfGuest | Invalid::MembershipEnded => {
+            Invalid::NoMembershipChange | Invalid::AmendmentOfGuest | Invalid::MembershipEnded => {
                 "user"
             }
             Invalid::NotPaused | Invalid::MonthlyExtra => "from",
@@ -277,7 +277,7 @@ impl Invalid {
             Invalid::ExtraQuantity => "quantity",
             Invalid::ExtraWithoutPayer => "booking",
             Invalid::TooLateToUndo => "change",
-            Invalid::CorrectionAhead => "ends_at",
+            Invalid::AmendmentAhead => "ends_at",
             Invalid::ChargePercent => "charge_percent",
             Invalid::Questions | Invalid::QuestionOptions | Invalid::QuestionText => "questions",
             Invalid::Attendees | Invalid::AttendeesOutsideRoom => "attendees",

@@ -68,7 +68,7 @@ pub(super) const ACTIONS: &[(u64, Action)] = actions![
     3 dates::end_membership,
     3 dates::pause_membership,
     3 dates::weigh_room,
-    6 dates::correct_booking,
+    6 dates::amend_booking,
     3 dates::leave_long_booking,
     6 exceptions::waive,
     4 exceptions::book_as_staff,

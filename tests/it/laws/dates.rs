@@ -166,7 +166,7 @@ pub(super) async fn weigh_room(world: &mut World) -> Checked {
     Ok(())
 }
 
-pub(super) async fn correct_booking(world: &mut World) -> Checked {
+pub(super) async fn amend_booking(world: &mut World) -> Checked {
     let now = world.now();
     let Some(booking) =
         world.pick_booking(|booking| booking.is_active() && booking.interval.ends() <= now)

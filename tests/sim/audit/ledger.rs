@@ -94,7 +94,7 @@ impl Ledger {
             let next = self.records.get(at + 1).map(|next| &next.event.kind);
 
             // A correction by staff says so, and stays in the past.
-            let corrected = EventKind::Exception { booking, what: Exception::Corrected(Since) };
+            let corrected = EventKind::Exception { booking, what: Exception::Amended(Since) };
             if next == Some(&corrected) && from.ends().max(to.ends()) <= event.at {
                 continue;
             }

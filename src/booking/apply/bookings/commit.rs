@@ -192,14 +192,14 @@ impl Applier<'_> {
     }
 
     /// Takes a booking off its timetables, so that it can be judged as a new one.
-    /// [`Self::commit_correction`], [`Self::commit_withdrawal`] or [`Self::commit_handover`] must
+    /// [`Self::commit_amendment`], [`Self::commit_withdrawal`] or [`Self::commit_handover`] must
     /// follow.
     pub(in crate::apply) fn lift(&mut self, booking: &Booking) {
         self.vacate(booking);
     }
 
-    /// Stores a lifted booking at its corrected place, or for another user. The caller settles it.
-    pub(in crate::apply) fn commit_correction(&mut self, old: &Booking, new: &mut Booking) {
+    /// Stores a lifted booking at its amended place, or for another user. The caller settles it.
+    pub(in crate::apply) fn commit_amendment(&mut self, old: &Booking, new: &mut Booking) {
         keys::desk_timetable::insert(self.store, new.space, new.desk, taken(new));
         self.add_to_user(new);
         if old.user != new.user {

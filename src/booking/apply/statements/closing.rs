@@ -139,10 +139,10 @@ impl Applier<'_> {
         for month in CountedBooking::from(booking).months() {
             self.forget_rows(Payer::Member(booking.user), month, booking.id);
         }
-        for (payer, month) in keys::CORRECTED_FROM.get(self.store, booking.id).unwrap_or_default() {
+        for (payer, month) in keys::AMENDED_FROM.get(self.store, booking.id).unwrap_or_default() {
             self.forget_rows(payer, month, booking.id);
         }
-        keys::CORRECTED_FROM.delete(self.store, booking.id);
+        keys::AMENDED_FROM.delete(self.store, booking.id);
     }
 
     fn forget_rows(&mut self, payer: Payer, month: Month, booking: BookingId) {
@@ -154,7 +154,7 @@ impl Applier<'_> {
         }
     }
 
-    /// Call this before a booking is corrected, since its stored rows stay with its former payer
+    /// Call this before a booking is amended, since its stored rows stay with its former payer
     /// and months.
     pub(super) fn remember_rows_of(&mut self, booking: &Booking) {
         let payer = Payer::Member(booking.user);
@@ -163,10 +163,10 @@ impl Applier<'_> {
             parts.iter().flatten().any(|row| row.booking == booking.id)
         };
 
-        let mut places = keys::CORRECTED_FROM.get(self.store, booking.id).unwrap_or_default();
+        let mut places = keys::AMENDED_FROM.get(self.store, booking.id).unwrap_or_default();
         let months = CountedBooking::from(booking).months().filter(has_rows);
         places.extend(months.map(|month| (payer, month)));
-        keys::CORRECTED_FROM.put_unless_default(self.store, booking.id, &places);
+        keys::AMENDED_FROM.put_unless_default(self.store, booking.id, &places);
     }
 
     /// Notes that a payer's lines of a month may have changed, if it is closed or being closed.

@@ -1,7 +1,7 @@
 //! Commands about [statements](crate::model::statements), and the upkeep of their facts.
 
+mod amendments;
 mod closing;
-mod corrections;
 mod customers;
 mod exceptions;
 mod extras;
@@ -36,9 +36,9 @@ impl Applier<'_> {
             StatementCommand::Book { is_visit, for_user, desk, placement, info, occupied } => self
                 .book_as_exception(is_visit, for_user, desk, (&placement, occupied.get()), info)
                 .map(Outcome::Booking),
-            StatementCommand::Correct { correction, .. } => self
-                .atomically(|applier| applier.correct_booking(&correction))
-                .map(Outcome::Booking),
+            StatementCommand::Amend { amendment, .. } => {
+                self.atomically(|applier| applier.amend_booking(&amendment)).map(Outcome::Booking)
+            }
             StatementCommand::SetPrice { price } => self.set_price(&price).map(|()| Outcome::Done),
             StatementCommand::RemovePrice { code, from, .. } => {
                 self.remove_price(from, &code).map(|()| Outcome::Done)

@@ -130,9 +130,9 @@ impl Booking {
         longer.and_then(|until| Interval::new(slots.starts(), until).ok()).unwrap_or(slots)
     }
 
-    /// Whether it has taken place and is over, so that a change of it is a correction.
+    /// Whether it has taken place and is over, so that a change of it is an amendment.
     #[must_use]
-    pub fn is_correctable(&self, now: Instant) -> bool {
+    pub fn is_amendable(&self, now: Instant) -> bool {
         self.is_active() && self.interval.ends() <= now && self.hold.is_none() && !self.is_pending()
     }
 

@@ -68,7 +68,7 @@ pub enum StatementCommand {
         passes: Vec<(PassId, LocalDate)>,
     },
     /// Gives a booking that is over another time, desk or user. Staff of both spaces.
-    Correct { since: Since<10>, correction: Correction },
+    Amend { since: Since<10>, amendment: Amendment },
     /// Gives a code a price from a month on. Operator and admins.
     SetPrice { price: Price },
     /// Removes the price that begins in a month, so that the one before it goes on. As
@@ -86,7 +86,7 @@ pub enum StatementCommand {
 
 /// How a booking that is over really was.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Correction {
+pub struct Amendment {
     pub booking: BookingId,
     /// `None` keeps its user.
     pub user: Option<UserId>,
@@ -107,7 +107,7 @@ pub enum Exception {
     WaiverRemoved,
     OverageAllowed,
     VisitRecorded,
-    Corrected(Since<10>),
+    Amended(Since<10>),
     RulesOverridden(Since<11>, Overrides),
 }
 
@@ -116,6 +116,6 @@ named! { Exception:
     Exception::WaiverRemoved => "waiver_removed",
     Exception::OverageAllowed => "overage_allowed",
     Exception::VisitRecorded => "visit_recorded",
-    Exception::Corrected(_) => "corrected",
+    Exception::Amended(_) => "corrected",
     Exception::RulesOverridden(..) => "rules_overridden",
 }

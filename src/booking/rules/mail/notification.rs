@@ -440,9 +440,9 @@ fn is_news_for_user(
         EventKind::Cancelled { .. } if booking.cancelled_at.is_none() => false,
         // A desk change leaves the past part at the old desk, as a booking that has already ended.
         EventKind::Booked { interval, .. } if interval.ends() <= event.at => false,
-        // Staff have corrected a booking that is over.
+        // Staff have amended a booking that is over.
         EventKind::Moved { from, .. } | EventKind::Cancelled { interval: from, .. }
-            if from.ends() <= event.at && is_correction(store, event) =>
+            if from.ends() <= event.at && is_amendment(store, event) =>
         {
             false
         }
@@ -465,10 +465,9 @@ fn is_news_for_user(
     }
 }
 
-fn is_correction(store: &dyn Store, event: &Event) -> bool {
-    lookups::events_of_entry(store, event.index).any(|other| {
-        matches!(other.kind, EventKind::Exception { what: Exception::Corrected(_), .. })
-    })
+fn is_amendment(store: &dyn Store, event: &Event) -> bool {
+    lookups::events_of_entry(store, event.index)
+        .any(|other| matches!(other.kind, EventKind::Exception { what: Exception::Amended(_), .. }))
 }
 
 /// Whether the email of the adjacent record already covers this one: a booking that came from the

@@ -234,8 +234,8 @@ pub(crate) const DELETED_PLAN: Table<MembershipPlanId, MembershipPlan> = Table::
 pub(crate) const DELETED_TEAM: Table<TeamId, Team> = Table::new(0x45);
 /// The itemised rows of a payer's closed month, in parts.
 pub(crate) const CLOSED_ROWS: Table<((Month, Payer), u64), Vec<Row>> = Table::new(0x46);
-/// The closed months that have rows of a booking as it was before its corrections.
-pub(crate) const CORRECTED_FROM: Table<BookingId, BTreeSet<(Payer, Month)>> = Table::new(0x48);
+/// The closed months that have rows of a booking as it was before its amendments.
+pub(crate) const AMENDED_FROM: Table<BookingId, BTreeSet<(Payer, Month)>> = Table::new(0x48);
 /// The earliest month to which a sale was backdated.
 pub(crate) const FIRST_BACKDATED: Single<Month> = Single::new(0x47);
 /// The first month that was closed under [`INVOICES_BY_CODE`](crate::values::gate::INVOICES_BY_CODE).

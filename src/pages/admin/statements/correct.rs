@@ -37,9 +37,9 @@ fn path(details: &BookingDetails) -> String {
 pub(crate) fn link(ctx: &PageContext, details: &BookingDetails) -> Markup {
     let booking = &details.booking;
     let service = ctx.service();
-    let can_correct = service.is_enabled(gate::CORRECTS_PAST_BOOKINGS)
+    let can_correct = service.is_enabled(gate::AMENDS_PAST_BOOKINGS)
         && ctx.caller().is_some_and(|caller| caller.manages(booking.space))
-        && booking.is_correctable(Instant::from_ms(service.now_ms()))
+        && booking.is_amendable(Instant::from_ms(service.now_ms()))
         && (!booking.is_anonymous() || booking.is_guest());
 
     let word = ctx.locale.t("correct");
@@ -187,7 +187,7 @@ async fn correct(
         overrides_rules: form.optional(OVERRIDE_RULES).is_some(),
     };
     let write = form.write();
-    let new = with_retries(|| service.correct_booking(caller, write, wanted, user)).await?.value;
+    let new = with_retries(|| service.amend_booking(caller, write, wanted, user)).await?.value;
 
     let mut undo_fields = vec![
         ("version", new.details.booking.version.to_string()),

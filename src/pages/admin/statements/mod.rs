@@ -23,7 +23,7 @@ fn path_of(month: Month) -> String {
     format!("{PATH}?month={month}")
 }
 
-/// Gives the refusal of a visit, a correction or a waiver its own message, at the form's field.
+/// Gives the refusal of a visit, an amendment or a waiver its own message, at the form's field.
 fn at_field(failure: Failure) -> Failure {
     let Failure::Refused(refused) = &failure else {
         return failure;
@@ -33,7 +33,7 @@ fn at_field(failure: Failure) -> Failure {
         Refusal::Invalid(Invalid::VisitTooOld) => ("/date", "too_old"),
         Refusal::Invalid(Invalid::VisitBeforeAccount) => ("/date", "before_account"),
         Refusal::Invalid(Invalid::AnonymousMonth) => ("/date", "anonymous"),
-        Refusal::Invalid(Invalid::CorrectionAhead) => ("/ends_at", "ahead"),
+        Refusal::Invalid(Invalid::AmendmentAhead) => ("/ends_at", "ahead"),
         Refusal::Invalid(Invalid::WaiverOfAnonymous) => ("/reason", "anonymous"),
         _ => return failure,
     };

@@ -144,9 +144,8 @@ fn prepare_booking(
     let ends_at = wanted.ends_at.unwrap_or_else(|| schedule.slot_end(wanted.starts_at));
     let interval = interval(wanted.starts_at, ends_at, "/ends_at")?;
     let is_visit = details.exception == Some(StaffException::Visit);
-    let (placement, occupied) = if is_visit && gate::CORRECTS_PAST_BOOKINGS.is_enabled(view.format)
-    {
-        super::correction::place_visit(view, &schedule, interval, details.overrides_rules)?
+    let (placement, occupied) = if is_visit && gate::AMENDS_PAST_BOOKINGS.is_enabled(view.format) {
+        super::amendment::place_visit(view, &schedule, interval, details.overrides_rules)?
     } else {
         (place_in(view.format, &schedule, interval)?, None)
     };

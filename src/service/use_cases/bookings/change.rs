@@ -11,9 +11,9 @@ use mesto_booking::values::ids::{BookingId, DeskId, SpaceId};
 use mesto_booking::values::text::{Description, Title};
 use mesto_booking::{Command, Instant, Interval, query};
 
+use super::amendment::is_amendment;
 use super::booking::visible_booking;
 use super::channel::Channel;
-use super::correction::is_correction;
 use super::placement::{for_move, overriding, place_on, space_at};
 use super::proposal::RequestedBooking;
 use super::running::{Running, moved_span};
@@ -129,11 +129,11 @@ impl Service {
         // caller may see the booking.
         let find = |view: &ReadView<'_>| {
             let booking = visible_booking(view, wanted.booking)?;
-            Ok((is_correction(view, &booking, &wanted), booking))
+            Ok((is_amendment(view, &booking, &wanted), booking))
         };
         let booking = match self.read_own(caller, Consistency::Linearizable, find).await?.value {
             Ok((true, _)) if *edit == DetailsEdit::default() => {
-                return self.correct_booking(caller, write, wanted, None).await;
+                return self.amend_booking(caller, write, wanted, None).await;
             }
             Ok((_, booking)) => booking,
             Err(failure) => return self.replay_booking_or(caller, write, failure).await,

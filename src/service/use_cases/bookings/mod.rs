@@ -1,6 +1,7 @@
 //! Use cases of bookings: single, group and recurring bookings, check-in and waitlists.
 
 pub(crate) mod alternatives;
+mod amendment;
 pub(crate) mod batch;
 pub mod booking;
 pub mod booking_list;
@@ -9,7 +10,6 @@ mod change;
 pub mod channel;
 pub mod check_ins;
 mod closing;
-mod correction;
 pub mod dry_run;
 pub mod feeds;
 pub mod groups;

@@ -29,7 +29,7 @@ impl Owner {
             74..85 => self.act_and_undo().await,
             85..86 => self.move_space().await,
             86..89 => drop(self.change_dates().await),
-            89..91 => self.correct_booking().await,
+            89..91 => self.amend_booking().await,
             91..109 => self.review_change().await,
             _ => self.wait().await,
         }
@@ -207,7 +207,7 @@ impl Owner {
     }
 
     /// A booking that is over was only one hour long, or somebody else's.
-    async fn correct_booking(&mut self) {
+    async fn amend_booking(&mut self) {
         let now = self.now();
         let zones = self.zones;
         let is_over = |sale: &Sale| {

@@ -235,7 +235,7 @@ impl<'a> Case<'a> {
         self.admit_by(self.candidate.policy.rules)
     }
 
-    /// As [`Self::admit`], by some rules only, for a trial or a correction.
+    /// As [`Self::admit`], by some rules only, for a trial or an amendment.
     pub(crate) fn admit_by(&self, rules: &[Rule]) -> Result<Admitted, Refusal> {
         let mut overrides = Overrides::NONE;
         for rule in rules {

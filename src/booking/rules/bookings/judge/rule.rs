@@ -113,7 +113,7 @@ impl Rule {
         Rule::UserFree,
     ];
 
-    /// The rules for a correction that stays within the time that a booking has had at its desk.
+    /// The rules for an amendment that stays within the time that a booking has had at its desk.
     pub(crate) const OF_SHORTER_VISITS: &'static [Rule] =
         &[Rule::Schedule, Rule::DeskFree, Rule::UserFree];
 

@@ -1,4 +1,4 @@
-//! A history with the commands and records of membership dates and corrections.
+//! A history with the commands and records of membership dates and amendments.
 
 use mesto_booking::model::accounts::account::AccountDetailsChange;
 use mesto_booking::model::memberships::MembershipCommand;
@@ -8,7 +8,7 @@ use mesto_booking::model::memberships::plan::PlanChange;
 use mesto_booking::model::memberships::terms::MembershipChange;
 use mesto_booking::model::memberships::timeline::{DayStart, PeriodChange};
 use mesto_booking::model::statements::codes::CodesChange;
-use mesto_booking::model::statements::{Correction, StatementCommand};
+use mesto_booking::model::statements::{Amendment, StatementCommand};
 use mesto_booking::values::change::{AddedChange, Change};
 use mesto_booking::values::format::{Added, NEWEST, Since};
 use mesto_booking::values::ids::UserId;
@@ -88,7 +88,7 @@ pub(crate) fn world(format: u32) -> World {
 
     pass_until(&mut world, moment(40, 0));
     world.must(staff, StatementCommand::Close { month: Month::of(today) }.into());
-    let correction = Correction {
+    let amendment = Amendment {
         booking,
         user: Some(boris),
         desk,
@@ -97,7 +97,7 @@ pub(crate) fn world(format: u32) -> World {
         placed_from: 1,
         expected_version: None,
     };
-    world.must(staff, StatementCommand::Correct { since: Since, correction }.into());
+    world.must(staff, StatementCommand::Amend { since: Since, amendment }.into());
 
     let too_early = world.submit(staff, end(anna, day(3))).result;
     assert_eq!(too_early, Err(Refusal::MonthClosed(Since, Month::of(today))));

@@ -1,11 +1,11 @@
-//! Correcting the time, the desk or the person of a booking that is over.
+//! Amending the time, the desk or the person of a booking that is over.
 
 use crate::apply::bookings::Draft;
 use crate::apply::{Applier, check_version};
 use crate::model::bookings::booking::Booking;
 use crate::model::ledger::EventKind;
 use crate::model::refusal::{Invalid, Refusal};
-use crate::model::statements::{Correction, Exception};
+use crate::model::statements::{Amendment, Exception};
 use crate::rules::authorization::{own_booking, user_booked_for};
 use crate::rules::bookings::admission::Admission;
 use crate::rules::bookings::judge::{Admitted, Rule, check_coherent};
@@ -15,19 +15,19 @@ use crate::values::format::{Added, Since};
 use crate::values::ids::index_of;
 
 impl Applier<'_> {
-    /// Corrects a booking. It writes even if it refuses, so it must run atomically.
-    pub(super) fn correct_booking(&mut self, correction: &Correction) -> Result<Booking, Refusal> {
-        let old = self.booking_to_correct(correction)?;
-        let user = correction.user.unwrap_or(old.user);
-        let time = correction.occupied.unwrap_or(correction.placement.interval);
-        if (old.user, old.desk, old.interval) == (user, correction.desk, time) {
+    /// Amends a booking. It writes even if it refuses, so it must run atomically.
+    pub(super) fn amend_booking(&mut self, amendment: &Amendment) -> Result<Booking, Refusal> {
+        let old = self.booking_to_amend(amendment)?;
+        let user = amendment.user.unwrap_or(old.user);
+        let time = amendment.occupied.unwrap_or(amendment.placement.interval);
+        if (old.user, old.desk, old.interval) == (user, amendment.desk, time) {
             return Ok(old);
         }
 
         // Its present place must not stand in its own way.
         self.lift(&old);
         self.remember_rows_of(&old);
-        let admitted = self.admit_correction(&old, correction)?;
+        let admitted = self.admit_amendment(&old, amendment)?;
 
         // A series and a group list their bookings, and must not show another person's.
         let is_listed = old.series.is_some() || old.group.is_some();
@@ -38,68 +38,64 @@ impl Applier<'_> {
             self.replace_with(&old, &admitted)
         };
 
-        let what = Exception::Corrected(Since);
+        let what = Exception::Amended(Since);
         self.record(new.space, EventKind::Exception { booking: new.id, what });
         self.record_overrides(&new, &admitted);
         Ok(new)
     }
 
-    fn booking_to_correct(&self, correction: &Correction) -> Result<Booking, Refusal> {
-        check_coherent(&correction.placement)?;
-        let old = own_booking(self.store, self.actor, correction.booking)?;
+    fn booking_to_amend(&self, amendment: &Amendment) -> Result<Booking, Refusal> {
+        check_coherent(&amendment.placement)?;
+        let old = own_booking(self.store, self.actor, amendment.booking)?;
         self.require_staff_of(old.space)?;
-        self.require_staff_of(correction.placement.space)?;
-        check_version(correction.expected_version, old.version)?;
-        if correction.placed_from != old.version {
+        self.require_staff_of(amendment.placement.space)?;
+        check_version(amendment.expected_version, old.version)?;
+        if amendment.placed_from != old.version {
             return Err(self.stale_schedule(old.space));
         }
 
         if old.cancelled_at.is_some() {
             return Err(Refusal::BookingCancelled);
         }
-        let time = correction.occupied.unwrap_or(correction.placement.interval);
-        if !old.is_correctable(self.now()) || time.ends() > self.now() {
-            return Err(Refusal::Invalid(Invalid::CorrectionAhead));
+        let time = amendment.occupied.unwrap_or(amendment.placement.interval);
+        if !old.is_amendable(self.now()) || time.ends() > self.now() {
+            return Err(Refusal::Invalid(Invalid::AmendmentAhead));
         }
         if old.is_anonymous() && self.customer_of(&old).is_none() {
             return Err(Refusal::Invalid(Invalid::AnonymousMonth));
         }
 
-        let user = correction.user.unwrap_or(old.user);
+        let user = amendment.user.unwrap_or(old.user);
         if user != old.user {
             if old.is_guest() {
-                return Err(Refusal::Invalid(Invalid::CorrectionOfGuest));
+                return Err(Refusal::Invalid(Invalid::AmendmentOfGuest));
             }
-            user_booked_for(self.store, self.actor, Some(user), correction.desk)?;
-            self.check_is_member(Some(user), &correction.placement)?;
+            user_booked_for(self.store, self.actor, Some(user), amendment.desk)?;
+            self.check_is_member(Some(user), &amendment.placement)?;
         }
-        self.check_visit(Some(user), &correction.placement).map_err(Refusal::Invalid)?;
+        self.check_visit(Some(user), &amendment.placement).map_err(Refusal::Invalid)?;
         Ok(old)
     }
 
-    fn admit_correction(
-        &self,
-        old: &Booking,
-        correction: &Correction,
-    ) -> Result<Admitted, Refusal> {
-        let user = correction.user.unwrap_or(old.user);
+    fn admit_amendment(&self, old: &Booking, amendment: &Amendment) -> Result<Admitted, Refusal> {
+        let user = amendment.user.unwrap_or(old.user);
         let admission = Admission::new(self.view(), Origin::Visit, user).for_guest(old.is_guest());
-        let case = admission.case(correction.desk, &correction.placement)?;
-        if !case.is_in(correction.placement.space) {
+        let case = admission.case(amendment.desk, &amendment.placement)?;
+        if !case.is_in(amendment.placement.space) {
             return Err(Refusal::BadCommand);
         }
-        if let Some(occupied) = correction.occupied {
+        if let Some(occupied) = amendment.occupied {
             case.occupy_only(occupied)?;
         }
 
         // The desk's hours and state may have changed since, which says nothing about time that the
         // booking has had.
         let keeps_place =
-            old.desk == correction.desk && old.charged().covers(correction.placement.interval);
+            old.desk == amendment.desk && old.charged().covers(amendment.placement.interval);
         case.admit_by(if keeps_place { Rule::OF_SHORTER_VISITS } else { Rule::OF_VISITS })
     }
 
-    /// Gives a lifted booking its corrected place and person.
+    /// Gives a lifted booking its amended place and person.
     fn replace_with(&mut self, old: &Booking, admitted: &Admitted) -> Booking {
         let mut new = Booking {
             user: admitted.user,
@@ -124,7 +120,7 @@ impl Applier<'_> {
         } else if old.is_waived() {
             new.waived_minutes = Added(Some(super::exceptions::minutes_of(new.charged())));
         }
-        self.commit_correction(old, &mut new);
+        self.commit_amendment(old, &mut new);
 
         // The former payer gives the time back first. A pass that was given after the booking does
         // not pay for it.

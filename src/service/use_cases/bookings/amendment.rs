@@ -1,7 +1,7 @@
-//! Correcting the time, the desk or the person of a booking that is over.
+//! Amending the time, the desk or the person of a booking that is over.
 
 use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::statements::{Correction, StatementCommand};
+use mesto_booking::model::statements::{Amendment, StatementCommand};
 use mesto_booking::values::format::Since;
 use mesto_booking::values::gate;
 use mesto_booking::values::ids::UserId;
@@ -22,14 +22,14 @@ impl Service {
     /// Fails if the caller is not staff, the booking or its new time is not over, or the desk or
     /// the user had another booking then.
     #[boxed]
-    pub async fn correct_booking(
+    pub async fn amend_booking(
         &self,
         caller: &Caller,
         write: &Write,
         wanted: Move,
         user: Option<UserId>,
     ) -> Result<Indexed<ShownBooking>, Failure> {
-        let command = |view: &ReadView<'_>| correction(view, &wanted, user);
+        let command = |view: &ReadView<'_>| amendment(view, &wanted, user);
         let prepare = || async {
             let command = self.read_own(caller, Consistency::Linearizable, &command).await?.value?;
             Ok((command, ()))
@@ -40,10 +40,10 @@ impl Service {
 }
 
 /// Whether staff ask to move a booking from one time that is over to another.
-pub(super) fn is_correction(view: &ReadView<'_>, booking: &Booking, wanted: &Move) -> bool {
-    gate::CORRECTS_PAST_BOOKINGS.is_enabled(view.format)
+pub(super) fn is_amendment(view: &ReadView<'_>, booking: &Booking, wanted: &Move) -> bool {
+    gate::AMENDS_PAST_BOOKINGS.is_enabled(view.format)
         && view.caller.is_some_and(|caller| caller.manages(booking.space))
-        && booking.is_correctable(view.now)
+        && booking.is_amendable(view.now)
         && real_time(booking, wanted).is_ok_and(|time| time.ends() <= view.now)
 }
 
@@ -54,11 +54,7 @@ fn real_time(booking: &Booking, wanted: &Move) -> Result<Interval, Failure> {
     interval(starts, wanted.ends_at.unwrap_or(starts.plus_ms(old.length_ms())), "/ends_at")
 }
 
-fn correction(
-    view: &ReadView<'_>,
-    wanted: &Move,
-    user: Option<UserId>,
-) -> Result<Command, Failure> {
+fn amendment(view: &ReadView<'_>, wanted: &Move, user: Option<UserId>) -> Result<Command, Failure> {
     let booking = visible_booking(view, wanted.booking)?;
     let desk = wanted.desk.unwrap_or(booking.desk);
     let time = real_time(&booking, wanted)?;
@@ -66,7 +62,7 @@ fn correction(
     let space = space_at(view, desk)?;
     let in_closed_time = wanted.overrides_rules || !booking.overrides().of_closed_time().is_empty();
     let (placement, occupied) = place_visit(view, &Schedule::of(&space)?, time, in_closed_time)?;
-    let correction = Correction {
+    let amendment = Amendment {
         booking: booking.id,
         user,
         desk,
@@ -75,7 +71,7 @@ fn correction(
         placed_from: booking.version,
         expected_version: wanted.expected_version,
     };
-    Ok(StatementCommand::Correct { since: Since, correction }.into())
+    Ok(StatementCommand::Amend { since: Since, amendment }.into())
 }
 
 /// Places the whole slots that a visit touches. Also returns its own time, if that is shorter.
