@@ -9,8 +9,8 @@ use mesto_service::use_cases::spaces::day::{Day, WhichDay};
 use mesto_service::{Caller, Consistency, Failure};
 
 use super::{
-    actions, arrival, is_anothers, late_check_in, overrides, picture, running, series, sheet,
-    status_label, terms, title, unavailable_id, undo, waitlist, whose,
+    actions, arrival, deadlines, is_anothers, late_check_in, overrides, picture, running, series,
+    sheet, status_label, title, unavailable_id, undo, waitlist, whose,
 };
 use crate::{
     PageResult,
@@ -128,7 +128,7 @@ impl BookingView<'_> {
         // An offer from the waitlist has its buttons even once its time has begun.
         let is_upcoming =
             is_active && (booking.interval.starts() > day.now || booking.hold.is_some());
-        let can_cancel = is_upcoming && !terms::is_past_deadline(ctx, placed);
+        let can_cancel = is_upcoming && !deadlines::is_past_deadline(ctx, placed);
         let time = TimeRange::from(booking.charged());
 
         html! {
@@ -301,7 +301,7 @@ impl BookingView<'_> {
             @if let Some(hold) = self.booking().hold {
                 p { (waitlist::held_until(ctx, placed, hold.until)) }
             }
-            (terms::deadline(ctx, placed))
+            (deadlines::deadline(ctx, placed))
             div.actions { (self.edit_link()) (actions(ctx, placed)) }
         }
     }
@@ -312,7 +312,7 @@ impl BookingView<'_> {
         let locale = &ctx.locale;
         let booking = self.booking();
         let time = TimeRange::from(booking.charged());
-        let can_cancel = is_upcoming && !terms::is_past_deadline(ctx, placed);
+        let can_cancel = is_upcoming && !deadlines::is_past_deadline(ctx, placed);
 
         html! {
             details #booking-more {

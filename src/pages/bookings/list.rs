@@ -350,8 +350,8 @@ pub(crate) fn row(ctx: &PageContext, placed: &BookingWithPlace, now: Instant) ->
                 }
                 @if booking.is_pending() { p { span.tag.waiting { (locale.t("status-pending")) } } }
                 @if booking.unavailable.is_some() { p { (super::unavailable_tag(ctx, booking)) } }
-                @if open && super::terms::is_past_deadline(ctx, placed) {
-                    (super::terms::deadline(ctx, placed))
+                @if open && super::deadlines::is_past_deadline(ctx, placed) {
+                    (super::deadlines::deadline(ctx, placed))
                 }
                 @if !open { p.fine { (status_label(ctx, placed, now)) } }
             }
@@ -360,7 +360,7 @@ pub(crate) fn row(ctx: &PageContext, placed: &BookingWithPlace, now: Instant) ->
                 div.booking-do { (actions(ctx, placed)) }
             }
             @if super::undo::is_single(booking)
-                && (started || open && super::terms::is_past_deadline(ctx, placed))
+                && (started || open && super::deadlines::is_past_deadline(ctx, placed))
             {
                 (super::undo::button(ctx, booking))
             }

@@ -6,6 +6,7 @@
 pub(crate) mod arrival;
 mod booking_page;
 pub(crate) mod check_in;
+pub(crate) mod deadlines;
 pub(crate) mod groups;
 pub(crate) mod late_check_in;
 mod list;
@@ -15,7 +16,6 @@ mod picture;
 pub(crate) mod running;
 pub(crate) mod series;
 pub(crate) mod sheet;
-pub(crate) mod terms;
 pub(crate) mod title;
 pub(crate) mod undo;
 pub(crate) mod waitlist;
@@ -69,7 +69,7 @@ pub(super) fn whose(user: Option<&User>) -> Markup {
 fn actions(ctx: &PageContext, placed: &BookingWithPlace) -> Markup {
     let locale = &ctx.locale;
     let booking = &placed.shown.details.booking;
-    let is_past_deadline = terms::is_past_deadline(ctx, placed);
+    let is_past_deadline = deadlines::is_past_deadline(ctx, placed);
     let change = locale.t(if is_past_deadline { "extend" } else { "move" });
 
     html! {

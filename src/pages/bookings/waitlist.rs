@@ -109,7 +109,7 @@ fn join_main(ctx: &PageContext, when: &SelectedTime, desk: Option<&Desk>, query:
                 input type="hidden" name="kind" value=(kind.name());
                 (choices(ctx, day, desk, kind, query))
 
-                (super::terms::before_booking(
+                (super::deadlines::before_booking(
                     ctx,
                     day.space.id,
                     &Vec::from_iter(desk.map(|desk| desk.id)),

@@ -23,7 +23,7 @@ use super::{
 };
 use crate::{
     PageError, PageResult,
-    bookings::terms,
+    bookings::deadlines,
     meetings::details::Asked,
     memberships::{allowances, overage},
     shared::{
@@ -126,7 +126,7 @@ async fn plain_seats(home: &Home<'_>, choice: &Choice) -> Result<Option<Vec<Seat
     // A form that is sent again must get to its first result, though a day of it was refused.
     let is_sent_again = open.len() < seats.len();
     let is_binding =
-        |seat: &Seat| terms::is_binding(home.ctx, desk.space, &[desk.id], seat.time.starts());
+        |seat: &Seat| deadlines::is_binding(home.ctx, desk.space, &[desk.id], seat.time.starts());
     let needs_a_look = allowances::has_overage(&forecast.uses)
         || offered.needs_approval(desk)
         || open.iter().any(is_binding)

@@ -15,7 +15,7 @@ use super::{
     seats::NoSeat,
 };
 use crate::{
-    bookings::terms,
+    bookings::deadlines,
     memberships::{allowances, overage},
     shared::{context::PageContext, field::Field, layout::icon, links, locale::Locale},
 };
@@ -30,8 +30,8 @@ impl Planner<'_> {
         let space = self.desk.space;
         let desks = Vec::from_iter(promised.iter().map(|seat| seat.desk).chain([self.desk.id]));
         let starts = promised.first().map(|seat| seat.time.starts());
-        let terms = terms::before_booking(ctx, space, &desks, starts);
-        let is_binding = starts.is_some_and(|at| terms::is_binding(ctx, space, &desks, at));
+        let terms = deadlines::before_booking(ctx, space, &desks, starts);
+        let is_binding = starts.is_some_and(|at| deadlines::is_binding(ctx, space, &desks, at));
 
         html! {
             form #planner .card method="post" action="/" autocomplete="off" data-send

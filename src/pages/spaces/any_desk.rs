@@ -81,7 +81,7 @@ pub(crate) async fn book(ctx: PageContext, Path(space): Path<String>, form: Form
     let asked = Asked::at(&ctx, desk).await;
     if asked.needs_approval
         || asked.questions.iter().any(|question| question.is_required)
-        || crate::bookings::terms::is_binding(&ctx, view.day.space.id, &[desk], time.from)
+        || crate::bookings::deadlines::is_binding(&ctx, view.day.space.id, &[desk], time.from)
     {
         let pairs = [
             ("desk", desk.to_string()),

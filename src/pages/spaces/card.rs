@@ -8,7 +8,7 @@ use mesto_booking::model::spaces::layout::DeskKind;
 
 use super::search::Search;
 use crate::{
-    bookings::terms,
+    bookings::deadlines,
     shared::{layout::icon, links},
 };
 
@@ -85,7 +85,7 @@ impl Search<'_> {
                 }
 
                 @if view.moving.is_none_or(|moving| moving.running.is_none()) {
-                    (terms::for_plan(ctx, view.desks().map(|(desk, _)| desk)))
+                    (deadlines::for_plan(ctx, view.desks().map(|(desk, _)| desk)))
                 }
                 button.main { span { (before) b #desk-when {} (after) } }
             }

@@ -175,7 +175,7 @@ impl<'a> DayView<'a> {
     pub(super) fn may_move_to(&self, desk: &Desk, part: Interval) -> bool {
         self.moving.is_none_or(|moving| {
             moving.running.is_some()
-                || !crate::bookings::terms::is_past_deadline(self.ctx, moving)
+                || !crate::bookings::deadlines::is_past_deadline(self.ctx, moving)
                 || (moving.desk.id == desk.id && part.covers(moving.shown.details.booking.interval))
         })
     }

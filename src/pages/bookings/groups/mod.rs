@@ -292,7 +292,7 @@ fn seats_page(
                     @for (key, value) in answers {
                         input type="hidden" name={ (ANSWER_PREFIX) (key) } value=[value.as_str()];
                     }
-                    (super::terms::before_booking(ctx, day.space.id, &ids, Some(when.time.from)))
+                    (super::deadlines::before_booking(ctx, day.space.id, &ids, Some(when.time.from)))
                     button.main { (icon("check")) (locale.t_with("together-book", &count)) }
                 }
                 p {

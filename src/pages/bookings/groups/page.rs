@@ -10,7 +10,7 @@ use mesto_service::use_cases::bookings::my_bookings::BookingWithPlace;
 use mesto_service::{Caller, Failure};
 
 use crate::bookings::messages::done_to_several;
-use crate::bookings::{status_label, terms};
+use crate::bookings::{deadlines, status_label};
 use crate::shared::calls::read;
 use crate::shared::context::PageContext;
 use crate::shared::flash::Flash;
@@ -71,7 +71,7 @@ pub(crate) async fn group(ctx: PageContext, id: PathId<GroupId>) -> PageResult {
     };
     let seats = Vec::from_iter(placed.iter().filter(|booking| !has_left(booking)));
     let open_seats = seats.iter().filter(|seat| is_open(seat, now));
-    let cancellable = open_seats.filter(|seat| !terms::is_past_deadline(&ctx, seat)).count();
+    let cancellable = open_seats.filter(|seat| !deadlines::is_past_deadline(&ctx, seat)).count();
 
     let locale = &ctx.locale;
     let main = html! {

@@ -102,7 +102,8 @@ async fn page(ctx: &PageContext, id: SeriesId, refused: Option<&Refused<'_>>) ->
 
     let now = Instant::from_ms(service.now_ms());
     let open = Vec::from_iter(placed.iter().filter(|placed| is_open(placed, now)));
-    let is_cancellable = |placed: &&&BookingWithPlace| !super::terms::is_past_deadline(ctx, placed);
+    let is_cancellable =
+        |placed: &&&BookingWithPlace| !super::deadlines::is_past_deadline(ctx, placed);
     let cancellable = open.iter().filter(is_cancellable).count();
 
     let locale = &ctx.locale;

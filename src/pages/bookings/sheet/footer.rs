@@ -1,4 +1,4 @@
-//! The sheet's footer: what the booking uses, its terms, and the button that names the result.
+//! The sheet's footer: what the booking uses, its deadlines, and the button that names the result.
 //!
 //! Words that name a date are true only for the fields as they were shown. They have the class
 //! `exact`, and `assets/sheet.js` shows them for as long as that holds.
@@ -11,7 +11,7 @@ use mesto_booking::values::gate;
 
 use super::{Sheet, view::Shown};
 use crate::{
-    bookings::terms,
+    bookings::deadlines,
     memberships::{allowances, overage},
     shared::{field::Field, layout::icon},
     spaces::TimeRange,
@@ -59,7 +59,7 @@ impl Sheet<'_> {
                     (allowances::uses(&ctx.locale, &shown.preview.uses))
                     (overage::accepted(&shown.preview.uses))
                     @if has_terms {
-                        (terms::before_booking(ctx, day.space.id, &[desk.id], Some(time.from)))
+                        (deadlines::before_booking(ctx, day.space.id, &[desk.id], Some(time.from)))
                     }
                     @if is_request { (shown.asked.approval_note(ctx, approval)) }
                     (self.overage_box(shown))

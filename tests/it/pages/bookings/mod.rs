@@ -2,9 +2,9 @@
 
 mod affected;
 mod assigned;
+mod deadlines;
 mod history;
 mod more;
 mod offers;
 mod series_days;
-mod terms;
 mod undo;

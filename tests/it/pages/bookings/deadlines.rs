@@ -1,4 +1,4 @@
-//! Terms are shown before the button, and a button that would be refused is not.
+//! Deadlines are shown before the button, and a button that would be refused is not.
 
 use serde_json::json;
 

@@ -1,4 +1,4 @@
-//! The terms of a booking: shown before the button that books, and on its own page afterwards.
+//! The deadlines of a booking: shown before the button that books, and on its own page afterwards.
 
 use std::collections::BTreeMap;
 
@@ -10,8 +10,8 @@ use mesto_service::use_cases::bookings::my_bookings::BookingWithPlace;
 
 use crate::shared::{context::PageContext, dates};
 
-/// The terms at these desks, or anywhere in the space. `starts` is the start of the first booking,
-/// if the form knows it.
+/// The deadlines at these desks, or anywhere in the space. `starts` is the start of the first
+/// booking, if the form knows it.
 pub(crate) fn before_booking(
     ctx: &PageContext,
     space: SpaceId,
@@ -19,26 +19,26 @@ pub(crate) fn before_booking(
     starts: Option<Instant>,
 ) -> Markup {
     let locale = &ctx.locale;
-    let terms = ctx.service().terms(space, desks);
+    let deadlines = ctx.service().deadlines(space, desks);
     let say = |id, ms| locale.t_with(id, &[("time", locale.length(ms).into())]);
-    let has_deadline = terms.cancel_notice_ms > 0 && !is_staff(ctx, space);
+    let has_deadline = deadlines.cancel_notice_ms > 0 && !is_staff(ctx, space);
     html! {
         @if has_deadline && starts.is_some_and(|at| is_binding(ctx, space, desks, at)) {
-            p.alert.terms { (say("terms-binding", terms.cancel_notice_ms)) }
+            p.alert.terms { (say("terms-binding", deadlines.cancel_notice_ms)) }
         } @else if has_deadline {
-            p.fine.terms { (say("terms-cancel", terms.cancel_notice_ms)) }
+            p.fine.terms { (say("terms-cancel", deadlines.cancel_notice_ms)) }
         }
-        @if let Some(ms) = terms.check_in_within_ms { p.fine.terms { (say("terms-check-in", ms)) } }
+        @if let Some(ms) = deadlines.check_in_within_ms { p.fine.terms { (say("terms-check-in", ms)) } }
     }
 }
 
-/// The terms of each zone of these desks, hidden. The plan's script shows those of the chosen desk
-/// and time.
+/// The deadlines of each zone of these desks, hidden. The plan's script shows those of the chosen
+/// desk and time.
 pub(crate) fn for_plan<'a>(ctx: &PageContext, desks: impl Iterator<Item = &'a Desk>) -> Markup {
     let zones = BTreeMap::from_iter(desks.map(|desk| (desk.zone, desk)));
     html! {
         @for (zone, desk) in zones {
-            @let notice_ms = ctx.service().terms(desk.space, &[desk.id]).cancel_notice_ms;
+            @let notice_ms = ctx.service().deadlines(desk.space, &[desk.id]).cancel_notice_ms;
             @for (is_binding, starts) in [(true, Some(Instant::EPOCH)), (false, None)] {
                 div hidden data-terms=(zone.map(|id| id.to_string()).unwrap_or_default())
                     data-flash-ms=(notice_ms) data-binding[is_binding]
@@ -57,7 +57,7 @@ pub(crate) fn is_binding(
     desks: &[DeskId],
     starts: Instant,
 ) -> bool {
-    let notice_ms = ctx.service().terms(space, desks).cancel_notice_ms;
+    let notice_ms = ctx.service().deadlines(space, desks).cancel_notice_ms;
     !desks.is_empty() && !is_staff(ctx, space) && starts.ms_since(now(ctx)) < notice_ms
 }
 

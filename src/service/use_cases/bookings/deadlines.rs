@@ -1,4 +1,4 @@
-//! The terms that a member accepts by booking.
+//! The deadlines that a member accepts by booking.
 
 use mesto_booking::{
     Instant, Interval, query,
@@ -11,7 +11,7 @@ use mesto_booking::{
 use crate::use_cases::Service;
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub struct BookingTerms {
+pub struct BookingDeadlines {
     /// How long before its start a booking must be cancelled.
     pub cancel_notice_ms: u64,
     /// How long after its start it is released, unless somebody has checked in.
@@ -19,10 +19,10 @@ pub struct BookingTerms {
 }
 
 impl Service {
-    /// The strictest terms at these desks, or anywhere in the space if none is given, as this node
-    /// knows them.
+    /// The strictest deadlines at these desks, or anywhere in the space if none is given, as this
+    /// node knows them.
     #[must_use]
-    pub fn terms(&self, space: SpaceId, desks: &[DeskId]) -> BookingTerms {
+    pub fn deadlines(&self, space: SpaceId, desks: &[DeskId]) -> BookingDeadlines {
         let found = self.read_local(|view| {
             let whole = self.whole_space(view, space)?;
 
@@ -37,17 +37,17 @@ impl Service {
             let starts = Instant::EPOCH.plus_ms(DAY_MS);
             let day = Interval::new(starts, starts.plus_ms(DAY_MS)).ok()?;
 
-            let mut terms = BookingTerms::default();
+            let mut deadlines = BookingDeadlines::default();
             for rules in limits {
                 let notice_ms = u64::from(rules.cancel_notice_minutes) * MINUTE_MS;
                 let within_ms =
                     rules.check_in.map(|check_in| check_in.window(day).ends().ms_since(starts));
 
-                terms.cancel_notice_ms = terms.cancel_notice_ms.max(notice_ms);
-                terms.check_in_within_ms =
-                    terms.check_in_within_ms.into_iter().chain(within_ms).min();
+                deadlines.cancel_notice_ms = deadlines.cancel_notice_ms.max(notice_ms);
+                deadlines.check_in_within_ms =
+                    deadlines.check_in_within_ms.into_iter().chain(within_ms).min();
             }
-            Some(terms)
+            Some(deadlines)
         });
 
         found.ok().and_then(|indexed| indexed.value).unwrap_or_default()
