@@ -27,7 +27,7 @@ impl Applier<'_> {
     pub(super) fn recount(&mut self, old: &Booking, new: &Booking) {
         // The old desk's counts lose this booking, but a removal must still know that it was
         // booked.
-        let is_forgotten = old.desk != new.desk || new.never_stood.is_some();
+        let is_forgotten = old.desk != new.desk || new.is_void.is_some();
         if is_forgotten && self.is_enabled(gate::REMEMBERS_FORMER_DESKS) {
             keys::FORMER_DESK.insert(self.store, (old.space, old.desk));
         }

@@ -23,7 +23,7 @@ pub const LEADS: usize = LEAD_HOURS.len() + 2;
 pub struct Counts {
     /// Bookings that aren't cancelled.
     pub bookings: u32,
-    /// Cancelled bookings, without those that [never stood](Booking::never_stood).
+    /// Cancelled bookings, without those that are [void](Booking::is_void).
     pub cancelled: u32,
     /// Bookings whose users never came: given back after the start.
     pub no_shows: u32,
@@ -43,7 +43,7 @@ impl Counts {
     pub fn of(booking: &Booking) -> Counts {
         let mut counts = Counts::default();
         if booking.cancelled_at.is_some() {
-            counts.cancelled = u32::from(booking.never_stood.is_none());
+            counts.cancelled = u32::from(booking.is_void.is_none());
             return counts;
         }
 

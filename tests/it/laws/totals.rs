@@ -123,7 +123,7 @@ pub(super) async fn recount(world: &mut World) -> Checked {
         let booked_minutes: u64 = in_statistics.map(|it| it.length_ms() / MINUTE_MS).sum();
         for (name, counted) in [
             ("bookings", count(|it| it.cancelled_at.is_none())),
-            ("cancelled", count(|it| it.cancelled_at.is_some() && it.never_stood.is_none())),
+            ("cancelled", count(|it| it.cancelled_at.is_some() && it.is_void.is_none())),
             ("no_shows", count(|it| it.released_at.is_some())),
             ("minutes", booked_minutes + until_released.sum::<u64>()),
         ] {

@@ -18,7 +18,7 @@ pub(crate) fn check<'a>(
     for booking in bookings {
         let date = booking.local.date;
         let month = u32::from(date.year() - 1970) * 12 + u32::from(date.month()) - 1;
-        if booking.never_stood.is_some() {
+        if booking.is_void.is_some() {
             continue;
         }
         let row = recount.entry((booking.space, month, booking.desk)).or_default();

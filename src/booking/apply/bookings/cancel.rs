@@ -71,7 +71,7 @@ impl Applier<'_> {
     /// As [`Self::cancel`], for the Undo of a new booking.
     pub(in crate::apply) fn take_back(&mut self, mut booking: Booking) -> Booking {
         if self.is_enabled(gate::COUNTS_ONLY_REAL_CANCELLATIONS) {
-            booking.never_stood = Added(Some(()));
+            booking.is_void = Added(Some(()));
         }
         self.cancel(booking)
     }
@@ -106,7 +106,7 @@ impl Applier<'_> {
 
         let was_tentative = old.hold.is_some() || old.approval.get() == Some(Approval::Pending);
         if was_tentative && self.is_enabled(gate::COUNTS_ONLY_REAL_CANCELLATIONS) {
-            booking.never_stood = Added(Some(()));
+            booking.is_void = Added(Some(()));
         }
 
         let hold = booking.hold.take();

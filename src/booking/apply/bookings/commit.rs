@@ -251,7 +251,7 @@ impl Applier<'_> {
         self.add_to_user(old);
 
         let mut new =
-            Booking { cancelled_at: Some(self.now()), never_stood: Added(Some(())), ..old.clone() };
+            Booking { cancelled_at: Some(self.now()), is_void: Added(Some(())), ..old.clone() };
         self.store_version(old, &mut new);
         self.record_cancellation(old);
     }

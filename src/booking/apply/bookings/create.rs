@@ -216,7 +216,7 @@ impl Applier<'_> {
             is_recurring: Added(draft.is_recurring.then_some(())),
             whole_slots: Added(whole_slots),
             is_closed_by_staff: Added(None),
-            never_stood: Added(None),
+            is_void: Added(None),
             charge_percent: desk.charge_percent(),
             is_at_own_desk: Added(admitted.is_at_own_desk.then_some(())),
             charged_until: Added(None),

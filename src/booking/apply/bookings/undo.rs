@@ -149,7 +149,7 @@ impl Applier<'_> {
 
         let mut booking = Booking {
             cancelled_at: None,
-            never_stood: Added(None),
+            is_void: Added(None),
             approval: Added(self.restored_approval(authority, old, admitted.needs_approval)),
             ..admitted.place(old)
         };

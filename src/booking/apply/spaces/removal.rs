@@ -348,7 +348,7 @@ impl Applier<'_> {
     /// says yes: archiving loses nothing.
     fn was_ever_booked(&self, scope: &AffectedDesks) -> bool {
         let AffectedDesks { space, desks } = scope;
-        // The statistics forget a booking that has moved away or never stood, so such desks are
+        // The statistics forget a booking that has moved away or is void, so such desks are
         // listed apart.
         let was_left = match desks {
             None => !keys::FORMER_DESK.newest_of(self.store, *space, None, 1).is_empty(),

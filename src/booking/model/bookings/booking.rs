@@ -73,7 +73,7 @@ pub struct Booking {
     /// not take that back.
     pub is_closed_by_staff: AddedFlag<10>,
     /// Set if it was cancelled as an offer or a request, or by an Undo. The statistics leave it out.
-    pub never_stood: AddedFlag<10>,
+    pub is_void: AddedFlag<10>,
     /// The weight of its hours, as its room had it when it was placed. `None` is 100.
     pub charge_percent: Added<10, u16>,
     /// Set if its user is invoiced for the desk's assignment, so that no allowance is charged.

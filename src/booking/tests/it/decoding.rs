@@ -141,7 +141,7 @@ fn a_booking() -> impl Strategy<Value = Booking> {
             is_recurring: Default::default(),
             whole_slots: Default::default(),
             is_closed_by_staff: Default::default(),
-            never_stood: Default::default(),
+            is_void: Default::default(),
             charge_percent: Added(None),
             charged_until: Added(None),
             overrides: Added(None),

@@ -117,7 +117,7 @@ impl Service {
         match self.undo_own_booking(caller, write, id).await {
             Err(Failure::Refused(refused)) if refused.refusal == Refusal::Forbidden => {
                 // Undoing it again changes nothing.
-                if booking.never_stood.is_some() {
+                if booking.is_void.is_some() {
                     return self.booking(caller, Consistency::LOCAL, id).await;
                 }
                 Err(Failure::refused(Refusal::TooLateToUndo, refused.index))

@@ -128,7 +128,7 @@ async fn declined_undone_and_expired_bookings_are_no_cancellations() {
 }
 
 #[tokio::test]
-async fn a_desk_whose_only_booking_never_stood_is_archived_and_closed_when_it_returns() {
+async fn a_desk_whose_only_booking_is_void_is_archived_and_closed_when_it_returns() {
     let club = club_with(60).await;
     club.add_desks(1).await;
     let mut with_approval = rules();
