@@ -4,20 +4,20 @@
 
 use criterion::{Criterion, criterion_group, criterion_main};
 use mesto_api::reports::wire::analytics::AnalyticsBody;
-use mesto_booking::model::command::{Command, ImportRow, MAX_DESKS_PER_COMMAND, MAX_IMPORT_ROWS};
-use mesto_booking::model::spaces::layout::{
-    DeskDraft, FloorPlan, HallDraft, Point, Rules, SpaceDetails,
+use mesto_booking::model::{
+    Command, DeskDraft, FloorPlan, HallDraft, ImportRow, MAX_DESKS_PER_COMMAND, MAX_IMPORT_ROWS,
+    Point, Rules, SpaceDetails,
 };
-use mesto_booking::values::calendar::{LocalDate, LocalStart, Opening, OpeningHours};
-use mesto_booking::values::format::{Added, NEWEST};
-use mesto_booking::values::ids::{DeskId, HallId, SpaceId, UserId};
-use mesto_booking::values::instant::{DAY_MS, HOUR_MS};
-use mesto_booking::values::secret::PasswordHash;
+use mesto_booking::values::format::NEWEST;
+use mesto_booking::values::{
+    Added, DAY_MS, DeskId, HOUR_MS, HallId, LocalDate, LocalStart, Opening, OpeningHours,
+    PasswordHash, SpaceId, UserId,
+};
 use mesto_booking::{
     Actor, DedupKey, Envelope, Fingerprint, Instant, Interval, MemoryStore, Outcome, Stamp, apply,
     decode_reply,
 };
-use mesto_service::use_cases::reports::analytics::{AnalyticsQuery, analyse};
+use mesto_service::use_cases::{AnalyticsQuery, reports::analytics::analyse};
 use std::hint::black_box;
 
 const DESKS: usize = 1_000;

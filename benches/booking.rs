@@ -4,8 +4,8 @@
 //! some fifty thousand bookings.
 
 use criterion::{BatchSize, Criterion, criterion_group, criterion_main};
-use mesto_booking::model::command::Command;
-use mesto_booking::values::ids::{DeskId, SpaceId, UserId};
+use mesto_booking::model::Command;
+use mesto_booking::values::{DeskId, SpaceId, UserId};
 use mesto_booking::{
     Actor, DedupKey, Envelope, Fingerprint, Interval, Outcome, decode_reply, query,
 };

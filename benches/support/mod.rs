@@ -1,21 +1,15 @@
 //! The benchmarks' fixture: a space with many bookings, without a log, a network or a disk.
 
-use mesto_booking::model::accounts::account::AccountDetailsChange;
-use mesto_booking::model::bookings::placement::Grid;
-use mesto_booking::model::command::{Command, ImportRow, MAX_IMPORT_ROWS};
-use mesto_booking::model::memberships::MembershipCommand;
-use mesto_booking::model::memberships::allowance::{Allowance, DeskKinds, MAX_AMOUNT, Unit};
-use mesto_booking::model::memberships::team::TeamChange;
-use mesto_booking::model::memberships::terms::MembershipChange;
-use mesto_booking::model::spaces::layout::{
-    DeskDraft, FloorPlan, HallDraft, Point, Rules, SpaceDetails,
+use mesto_booking::model::{
+    AccountDetailsChange, Allowance, Command, DeskDraft, DeskKinds, FloorPlan, Grid, HallDraft,
+    ImportRow, MAX_AMOUNT, MAX_IMPORT_ROWS, MembershipChange, MembershipCommand, Point, Rules,
+    SpaceDetails, TeamChange, Unit,
 };
-use mesto_booking::values::calendar::{LocalDate, LocalStart, Opening, OpeningHours};
-use mesto_booking::values::change::{AddedChange, Change};
-use mesto_booking::values::format::{Added, NEWEST, Since};
-use mesto_booking::values::ids::{DeskId, SpaceId, UserId};
-use mesto_booking::values::instant::{DAY_MS, HOUR_MS};
-use mesto_booking::values::secret::PasswordHash;
+use mesto_booking::values::format::NEWEST;
+use mesto_booking::values::{
+    Added, AddedChange, Change, DAY_MS, DeskId, HOUR_MS, LocalDate, LocalStart, Opening,
+    OpeningHours, PasswordHash, Since, SpaceId, UserId,
+};
 use mesto_booking::{
     Actor, DedupKey, Envelope, Fingerprint, Instant, Interval, MemoryStore, Outcome, Placement,
     Stamp, apply, decode_reply,

@@ -22,9 +22,8 @@ use axum::{
     extract::FromRequestParts,
     http::{HeaderMap, HeaderValue, Method, header, request::Parts},
 };
-use mesto_booking::model::accounts::token::Scope;
-use mesto_booking::model::meetings::device::Device;
-use mesto_booking::values::ids::UserId;
+use mesto_booking::model::{Device, Scope};
+use mesto_booking::values::UserId;
 use mesto_service::{Admin, Caller, Staff, Viewer};
 
 use crate::{

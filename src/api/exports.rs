@@ -9,10 +9,9 @@ use axum::{
     response::{IntoResponse, Response},
 };
 use jiff::civil::Date;
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::month::Month;
+use mesto_booking::values::{LocalDate, Month};
 use mesto_service::Indexed;
-use mesto_service::use_cases::exports::{Export, ExportFormat, ExportKind, Selection};
+use mesto_service::use_cases::{Export, ExportFormat, ExportKind, Selection};
 
 use crate::{
     App,

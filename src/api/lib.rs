@@ -60,9 +60,7 @@ pub use self::{
     server::serve,
 };
 use mesto_service::Service;
-use mesto_service::shared::limits;
-use mesto_service::shared::network::IpNetwork;
-use mesto_service::shared::replica::Control;
+use mesto_service::shared::{Control, IpNetwork, limits};
 
 use self::{
     middleware::{admission::RequestLimiter, metrics::Metrics, request_log::RequestLog},

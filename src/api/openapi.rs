@@ -7,8 +7,8 @@ mod components;
 mod error_codes;
 
 use axum::http::Method;
-use mesto_booking::model::ledger::EventKind;
-use mesto_service::use_cases::imports::file::FileKind;
+use mesto_booking::model::EventKind;
+use mesto_service::use_cases::FileKind;
 use serde_json::{Map, Value, json};
 use utoipa::{
     OpenApi, ToSchema,

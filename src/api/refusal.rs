@@ -1,7 +1,6 @@
 //! The mapping of the state machine's refusals to problems.
 
-use mesto_booking::model::refusal::{Limited, Quota};
-use mesto_booking::model::spaces::block::InTheWay;
+use mesto_booking::model::{InTheWay, Limited, Quota};
 use mesto_booking::{Interval, Refusal};
 use mesto_service::{FieldError, Refused, RefusedPart};
 use serde_json::{Map, Value, json};
@@ -267,10 +266,9 @@ fn quota_json(quota: &Quota) -> Value {
 mod tests {
     use super::*;
     use mesto_booking::Instant;
-    use mesto_booking::model::refusal::{Invalid, RecordKind};
-    use mesto_booking::values::format::{NEWEST, Since};
-    use mesto_booking::values::ids::{BookingId, DeskId, WaitId};
-    use mesto_booking::values::month::Month;
+    use mesto_booking::model::{Invalid, RecordKind};
+    use mesto_booking::values::format::NEWEST;
+    use mesto_booking::values::{BookingId, DeskId, Month, Since, WaitId};
 
     #[test]
     fn clients_see_the_code_that_the_state_machine_gave() {

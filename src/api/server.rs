@@ -20,7 +20,7 @@ use hyper_util::{
     service::TowerToHyperService,
 };
 use mesto_service::Service;
-use mesto_service::shared::limits::{HEADER_BYTES, Limits, MAX_HEADERS};
+use mesto_service::shared::{HEADER_BYTES, Limits, MAX_HEADERS};
 use tokio::{
     io::{AsyncRead, AsyncWrite},
     net::{TcpListener, TcpStream},

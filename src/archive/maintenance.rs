@@ -8,7 +8,7 @@ use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, anyhow, ensure};
 use mesto_raft::{BackupInfo, Node, ProblemKind};
-use mesto_service::shared::clock::{self, Clock as _, SystemClock};
+use mesto_service::shared::{Clock as _, SystemClock, clock};
 use mesto_storage::SnapshotReader;
 
 use super::backoff::Backoff;

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use anyhow::Context as _;
 use mesto_raft::{LogSegment, Node};
-use mesto_service::shared::clock::{Clock as _, SystemClock};
+use mesto_service::shared::{Clock as _, SystemClock};
 
 use super::catalog::{SegmentHashes, hour_folder};
 use super::inventory::{Damage, Inventory};

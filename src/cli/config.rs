@@ -5,7 +5,7 @@ use std::process::{Command, ExitStatus};
 
 use anyhow::{Context as _, bail, ensure};
 use clap::Subcommand;
-use mesto_booking::model::cluster_config::ConfigSecret;
+use mesto_booking::model::ConfigSecret;
 use mesto_service::use_cases::doctor::name_nodes;
 use serde_json::{Map, Value, json};
 

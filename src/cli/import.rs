@@ -10,7 +10,8 @@ use anyhow::{Context as _, bail};
 use bytes::Bytes;
 use clap::Args;
 use mesto_service::use_cases::imports::WARNINGS;
-use mesto_service::use_cases::imports::file::{FileError, FileKind, MAX_FILE_BYTES};
+use mesto_service::use_cases::imports::file::MAX_FILE_BYTES;
+use mesto_service::use_cases::{FileError, FileKind};
 use serde_json::Value;
 
 use super::client::{NodeFailure, RequestAttempts};

@@ -56,7 +56,7 @@ pub use client::{
 };
 pub use output::say;
 
-use mesto_service::shared::replica::{FORMATS, VERSION};
+use mesto_service::shared::{FORMATS, VERSION};
 
 use crate::build_info::COMMIT;
 use crate::console;

@@ -7,7 +7,7 @@ use clap::CommandFactory as _;
 
 use super::*;
 use crate::config::{Address, Config};
-use mesto_service::shared::replica::FORMATS;
+use mesto_service::shared::FORMATS;
 
 fn parse(line: &str) -> Result<CommandLine, clap::Error> {
     CommandLine::try_parse_from(line.split(' '))

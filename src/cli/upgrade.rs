@@ -1,7 +1,7 @@
 //! `mesto cluster upgrade`, and what `status` says about versions.
 
 use anyhow::bail;
-use mesto_service::shared::replica::Upgrade;
+use mesto_service::shared::Upgrade;
 use serde_json::{Value, json};
 
 use super::{Client, Method, say, status::VIEW_PATH};

@@ -74,12 +74,8 @@ fn check(directory: &Path) -> anyhow::Result<VerifyReport> {
 
 #[cfg(test)]
 mod tests {
-    use mesto_booking::model::command::Command;
-    use mesto_booking::model::ledger::LedgerRecord;
-    use mesto_booking::model::spaces::layout::{Rules, SpaceDetails};
-    use mesto_booking::values::calendar::OpeningHours;
-    use mesto_booking::values::codec;
-    use mesto_booking::values::format::Added;
+    use mesto_booking::model::{Command, LedgerRecord, Rules, SpaceDetails};
+    use mesto_booking::values::{Added, OpeningHours, codec};
     use mesto_booking::{Actor, DedupKey, Envelope, Fingerprint};
     use mesto_raft::{App as _, Stamp};
     use mesto_storage::{

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use mesto_booking::model::accounts::account::MAX_SESSION_TTL_MS;
-use mesto_service::use_cases::mail::{Sender, SmtpTls, parse_token_url};
+use mesto_booking::model::MAX_SESSION_TTL_MS;
+use mesto_service::use_cases::{Sender, SmtpTls, mail::parse_token_url};
 
 use super::{Address, Config, ConfigProblem, MAX_NODES, NodeSettings, SecureCookies};
 use crate::archive::{AgeRecipient, Location};

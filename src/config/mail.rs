@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 
 use mesto_service::shared::text;
-use mesto_service::use_cases::mail::SmtpTls;
+use mesto_service::use_cases::SmtpTls;
 use serde::{Deserialize, Serialize};
 
 /// Overrides `mail.smtp_password`, the password for the mail server.

@@ -69,8 +69,7 @@ pub use tables::{
 pub use tls::TlsSettings;
 
 use mesto_pages::SecureCookies;
-use mesto_service::shared::limits::Limits;
-use mesto_service::shared::text;
+use mesto_service::shared::{Limits, text};
 
 /// Overrides the data directory of the node that is started.
 pub const DATA_DIR_VARIABLE: &str = "MESTO_DATA_DIR";

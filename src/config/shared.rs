@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use std::env;
 use std::path::{self, Path};
 
-use mesto_booking::model::cluster_config::ConfigSecret;
+use mesto_booking::model::ConfigSecret;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 

@@ -5,7 +5,7 @@
 use std::path::PathBuf;
 
 use mesto_pages::SecureCookies;
-use mesto_service::shared::network::IpNetwork;
+use mesto_service::shared::IpNetwork;
 use serde::{Deserialize, Serialize};
 
 use super::Address;

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::net::IpAddr;
 use std::path::{Path, PathBuf};
 
-use mesto_booking::values::text::Email;
+use mesto_booking::values::Email;
 use serde::Deserialize;
 
 use super::{Address, Config, ConfigProblem};

@@ -7,11 +7,11 @@
 use std::ops::RangeInclusive;
 use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
 
-use mesto_booking::model::data_key::Lost;
+use mesto_booking::model::Lost;
 use mesto_booking::values::format::{NEWEST, OLDEST};
 use mesto_booking::{Instant, Order, Pair, Store, StoreMut, query, remove_unreadable};
 use mesto_raft::{App, Stamp};
-use mesto_service::shared::data_keys::DataKeys;
+use mesto_service::shared::DataKeys;
 use mesto_storage::{ReadSnapshot, StateView, StorageError, Transaction};
 
 /// Booking, as consensus applies it.

@@ -5,10 +5,10 @@ use std::time::Duration;
 
 use futures_util::future::join_all;
 use mesto_raft::Node;
-use mesto_service::shared::replica::report::MailRoute;
+use mesto_service::shared::MailRoute;
 use mesto_service::shared::ticks::tick;
-use mesto_service::use_cases::doctor::alerts::{Alerts, settle_time};
-use mesto_service::use_cases::mail::FolderKind;
+use mesto_service::use_cases::doctor::alerts::settle_time;
+use mesto_service::use_cases::{Alerts, FolderKind};
 use mesto_service::{Admin, Service};
 use tokio::time::Instant;
 

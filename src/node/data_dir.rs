@@ -4,8 +4,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use mesto_raft::Node;
-use mesto_service::shared::clock::{Clock as _, SystemClock};
 use mesto_service::shared::ticks::tick;
+use mesto_service::shared::{Clock as _, SystemClock};
 use mesto_storage::{DataDir, StorageError};
 
 const SEAL_INTERVAL: Duration = Duration::from_secs(5);

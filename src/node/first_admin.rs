@@ -7,8 +7,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use mesto_booking::Fingerprint;
-use mesto_service::use_cases::accounts::directory::UserSearch;
-use mesto_service::use_cases::accounts::invites::{NewInvite, RequestedRole};
+use mesto_service::use_cases::{NewInvite, RequestedRole, UserSearch};
 use mesto_service::{Admin, Consistency, Context, Failure, Service, Staff, Write};
 
 /// A new cluster needs a moment to elect its leader and install its keys.

@@ -7,10 +7,10 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use mesto_booking::model::mail::OutageCause;
+use mesto_booking::model::OutageCause;
 use mesto_raft::Node;
 use mesto_service::Service;
-use mesto_service::shared::replica::ClusterView;
+use mesto_service::shared::ClusterView;
 use mesto_service::shared::ticks::tick;
 use mesto_service::use_cases::doctor::{MAIL_OUTAGE, is_sound};
 use tokio::time::Instant;

@@ -13,16 +13,13 @@ use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use futures_util::{FutureExt as _, future::BoxFuture};
-use mesto_booking::model::mail::OutageCause;
+use mesto_booking::model::OutageCause;
 use mesto_raft::Node;
 use mesto_service::Service;
-use mesto_service::shared::clock::{Clock as _, SystemClock};
-use mesto_service::shared::limits::MAIL_QUEUE_EMAILS;
-use mesto_service::shared::replica::Replica;
-use mesto_service::shared::replica::report::MailRoute;
 use mesto_service::shared::ticks::tick;
+use mesto_service::shared::{Clock as _, MAIL_QUEUE_EMAILS, MailRoute, Replica, SystemClock};
 use mesto_service::tasks::mail::mailer::Mailer;
-use mesto_service::use_cases::mail::{
+use mesto_service::use_cases::{
     Email, FolderKind, MailQueue, QueueHost, SendError, TokenEmail, Transport,
 };
 use tokio::sync::watch;

@@ -6,9 +6,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use mesto_raft::{Node, ProblemKind, Severity};
-use mesto_service::shared::clock::{Clock as _, SystemClock};
-use mesto_service::shared::replica::{FORMATS, VERSION};
-use mesto_service::shared::schedule::TIME_ZONE_DATA;
+use mesto_service::shared::{Clock as _, FORMATS, SystemClock, TIME_ZONE_DATA, VERSION};
 use mesto_storage::{Engine, SYNC_BOUNDS_US, SyncTimes};
 use prometheus_client::collector::Collector;
 use prometheus_client::encoding::{DescriptorEncoder, EncodeMetric, MetricEncoder, NoLabelSet};

@@ -22,7 +22,7 @@ pub(super) struct Notes {
     /// The other members that had a mail server when they last responded, each with whether its own
     /// file configured it.
     pub(super) mail_servers: BTreeMap<u64, bool>,
-    /// The counters of [`Alerts`](mesto_service::use_cases::doctor::alerts::Alerts).
+    /// The counters of [`Alerts`](mesto_service::use_cases::Alerts).
     pub(super) alerts: BTreeMap<String, u32>,
     pub(super) ancestor: AncestorSigns,
     /// The last good addresses of the peers' names, for a start while the resolver is down.

@@ -9,11 +9,8 @@ use futures_util::future::join_all;
 use mesto_api::MetricsToken;
 use mesto_raft::Node;
 use mesto_service::Service;
-use mesto_service::shared::clock::{Clock as _, SystemClock};
-use mesto_service::shared::data_keys::DataKeys;
-use mesto_service::shared::replica::Replica;
-use mesto_service::shared::replica::report::{BackupReport, NodeReport};
-use mesto_service::use_cases::mail::MailQueue;
+use mesto_service::shared::{BackupReport, Clock as _, DataKeys, NodeReport, Replica, SystemClock};
+use mesto_service::use_cases::MailQueue;
 use tokio::sync::watch;
 use tokio::task::JoinHandle;
 

@@ -9,14 +9,13 @@ use bytes::Bytes;
 use futures_util::future::BoxFuture;
 use futures_util::{FutureExt, StreamExt, stream};
 use mesto_booking::Store;
-use mesto_booking::model::data_key::DataKeyId;
+use mesto_booking::model::DataKeyId;
 use mesto_booking::values::gate;
 use mesto_raft::{Address, MemberFault, MemberStatus, Node, Severity};
-use mesto_service::shared::limits::SNAPSHOT_S;
-use mesto_service::shared::replica::report::NodeReport;
-use mesto_service::shared::replica::{
+use mesto_service::shared::{
     BackupStream, ClusterView, Control, ControlError, Decided, FORMATS, NewNode, NodeProblem,
-    NodeView, ProposeError, ReadError, ReadSnapshot, Replica, VERSION, ViewPosition,
+    NodeReport, NodeView, ProposeError, ReadError, ReadSnapshot, Replica, SNAPSHOT_S, VERSION,
+    ViewPosition,
 };
 use mesto_storage::StorageError;
 use tokio::sync::watch;

@@ -3,9 +3,9 @@
 use std::sync::Arc;
 
 use mesto_service::Service;
-use mesto_service::shared::network::IpNetwork;
+use mesto_service::shared::IpNetwork;
 use mesto_service::tasks::webhooks::dispatcher::Dispatcher;
-use mesto_service::use_cases::webhooks::{HttpWebhookClient, SystemResolver};
+use mesto_service::use_cases::{HttpWebhookClient, SystemResolver};
 use tokio::sync::watch;
 
 use super::{settings::LiveSettings, supervisor::supervise};

@@ -10,10 +10,8 @@ use mesto_api::{
     branding::wire::{ImageVersion, image_response},
     problem::Problem,
 };
-use mesto_booking::model::branding::Color;
-use mesto_booking::model::branding::image::ImageId;
-use mesto_booking::model::spaces::layout::Hall;
-use mesto_service::use_cases::branding::palette::Palette;
+use mesto_booking::model::{Color, Hall, ImageId};
+use mesto_service::use_cases::Palette;
 use serde::Deserialize;
 
 use crate::{

@@ -14,11 +14,10 @@ mod today;
 use axum::extract::RawQuery;
 use maud::{Markup, html};
 use mesto_booking::Interval;
-use mesto_booking::model::accounts::account::Role;
-use mesto_booking::model::spaces::layout::Space;
+use mesto_booking::model::{Role, Space};
 use mesto_booking::query::MAX_PAGE_ITEMS;
 use mesto_service::shared::collation::sorted_by_name;
-use mesto_service::use_cases::spaces::day::{Day, WhichDay};
+use mesto_service::use_cases::{Day, WhichDay};
 use mesto_service::{Consistency, Failure};
 
 pub(crate) use self::book::{UNDO_PATH, submit, undo};

@@ -6,8 +6,8 @@ use axum::{
 };
 use maud::{Markup, html};
 use mesto_api::branding::wire::{ImageVersion, image_response};
-use mesto_booking::model::spaces::layout::Desk;
-use mesto_booking::values::ids::DeskId;
+use mesto_booking::model::Desk;
+use mesto_booking::values::DeskId;
 
 use crate::{
     PageResult,

@@ -6,7 +6,7 @@ use mesto_api::bookings::series::wire::{SeriesCancelRequest, SeriesRequest};
 use mesto_api::bookings::wire::{admin, booking, check_in, dry_run, suggestion, waitlist};
 use mesto_api::spaces::wire::{self, block};
 use mesto_api::webhooks::wire as webhook;
-use mesto_booking::values::ids::BookingId;
+use mesto_booking::values::BookingId;
 
 /// Whether these bytes are such a body, and a valid one.
 type Takes = fn(&[u8]) -> bool;

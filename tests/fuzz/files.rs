@@ -1,6 +1,6 @@
 //! The fuzz targets for import files, and their examples.
 
-use mesto_service::use_cases::imports::file::{FileKind, FileTable, Options};
+use mesto_service::use_cases::{FileKind, FileTable, Options};
 
 pub(crate) const TABLES: [&str; 3] = [
     "List;;\r\nE-Mail;Name;Password\r\n a@b.c ;\"Lee; Ann\";x\r\n",

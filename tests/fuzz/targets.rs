@@ -12,20 +12,17 @@ use mesto_api::{
     spaces::wire::{json_of_toml, parse_minute},
     wire::{Cursor, parse_instant, show_instant, show_utc},
 };
-use mesto_booking::model::bookings::desk_code::DeskCode;
-use mesto_booking::model::command::Envelope;
-use mesto_booking::model::ledger::Walked;
-use mesto_booking::model::webhooks::WebhookUrl;
+use mesto_booking::model::{DeskCode, Envelope, Walked, WebhookUrl};
 use mesto_booking::query::{LedgerPosition, UserCursor};
-use mesto_booking::values::calendar::LocalDate;
 use mesto_booking::values::format::NEWEST;
-use mesto_booking::values::ids::{BookingId, DeskId, SpaceId, UserId};
-use mesto_booking::values::month::Month;
-use mesto_booking::values::text::{DisplayName, Email, Label, Name, Slug, TimeZoneName};
+use mesto_booking::values::{
+    BookingId, DeskId, DisplayName, Email, Label, LocalDate, Month, Name, Slug, SpaceId,
+    TimeZoneName, UserId,
+};
 use mesto_booking::{Instant, MemoryStore, Stamp, apply, decode_reply};
-use mesto_service::shared::network::IpNetwork;
-use mesto_service::use_cases::accounts::tokens::{self, Claims, SecretToken};
-use mesto_service::use_cases::bookings::series::recurrence::Pattern;
+use mesto_service::shared::IpNetwork;
+use mesto_service::use_cases::accounts::tokens;
+use mesto_service::use_cases::{Claims, Pattern, SecretToken};
 
 use crate::{bodies, files};
 

@@ -9,9 +9,7 @@ use std::ops::RangeInclusive;
 use std::sync::Arc;
 
 use mesto_booking::decode_reply;
-use mesto_booking::model::command::{Command, DedupKey, Envelope};
-use mesto_booking::model::reply::Reply;
-use mesto_booking::model::rotation::RotationCommand;
+use mesto_booking::model::{Command, DedupKey, Envelope, Reply, RotationCommand};
 use mesto_booking::values::gate;
 use mesto_raft::{App, NodeId, Stamp};
 use mesto_storage::Transaction;

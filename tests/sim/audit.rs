@@ -24,23 +24,13 @@ mod waitlist;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use mesto_booking::model::accounts::account::User;
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::bookings::groups::Group;
-use mesto_booking::model::bookings::series::record::Series;
-use mesto_booking::model::bookings::timetable::Timetable;
-use mesto_booking::model::bookings::waitlist::Wait;
-use mesto_booking::model::ledger::LedgerHead;
-use mesto_booking::model::mail::Preferences;
-use mesto_booking::model::meetings::approval::Approval;
-use mesto_booking::model::memberships::plan::MembershipPlan;
-use mesto_booking::model::spaces::layout::{DeskKind, Hall};
-use mesto_booking::model::statistics::Counts;
-use mesto_booking::query::{self, Blocked, Stay, Taken};
-use mesto_booking::values::codec;
-use mesto_booking::values::ids::{BookingId, DeskId, SpaceId, UserId, WaitId, ZoneId};
-use mesto_booking::values::text::Email;
-use mesto_booking::{Instant, MemoryStore, StoreMut};
+use mesto_booking::model::{
+    Approval, Booking, Counts, DeskKind, Group, Hall, LedgerHead, MembershipPlan, Preferences,
+    Series, Timetable, User, Wait,
+};
+use mesto_booking::query::{Blocked, Stay, Taken};
+use mesto_booking::values::{BookingId, DeskId, Email, SpaceId, UserId, WaitId, ZoneId, codec};
+use mesto_booking::{Instant, MemoryStore, StoreMut, query};
 use mesto_raft::NodeId;
 use mesto_storage::{Order, StorageError};
 

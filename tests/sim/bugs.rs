@@ -11,14 +11,11 @@ use std::time::Duration;
 use bytes::Bytes;
 use futures_util::FutureExt;
 use futures_util::future::BoxFuture;
-use mesto_booking::model::cluster_config::ClusterConfig;
-use mesto_booking::model::command::{Command, DedupKey, Envelope};
+use mesto_booking::model::{ClusterConfig, Command, DedupKey, Envelope};
 use mesto_booking::values::codec;
 use mesto_booking::{Instant, Order, Pair, Store, StoreMut};
 use mesto_raft::{App, Clock, Lane, NodeId, Stamp};
-use mesto_service::shared::replica::{
-    ClusterView, Decided, ProposeError, ReadError, Replica, ViewPosition,
-};
+use mesto_service::shared::{ClusterView, Decided, ProposeError, ReadError, Replica, ViewPosition};
 use mesto_storage::{Engine, EngineLayer, MemoryDisk, StorageError, Transaction, Tree, Value};
 
 use crate::clock::WallClock;

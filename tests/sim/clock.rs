@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicI64, Ordering};
 
 use crate::shared::Shared;
-use mesto_service::shared::clock::Clock;
+use mesto_service::shared::Clock;
 
 /// When every run begins: Monday, 2 March 2026, 06:30 UTC, in milliseconds since the epoch.
 pub(crate) const START_MS: u64 = 1_772_433_000_000;

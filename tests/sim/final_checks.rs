@@ -8,7 +8,7 @@ use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use mesto_raft::NodeId;
-use mesto_service::shared::clock::Clock;
+use mesto_service::shared::Clock;
 use serde_json::json;
 
 use crate::audit;

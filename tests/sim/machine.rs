@@ -26,13 +26,10 @@ use mesto_raft::{
     Address, App, Blocking, ClusterKey, ControlError, Node, NodeId, NodeParts, Receive, Stamp,
     StorageId, TransportError, Tuning, random_u128,
 };
-use mesto_service::shared::entropy::SeededEntropy;
-use mesto_service::shared::limits::Limits;
-use mesto_service::shared::replica::{Control, Replica};
+use mesto_service::shared::{Control, Limits, Replica, SeededEntropy};
 use mesto_service::tasks::mail::mailer::Mailer;
 use mesto_service::tasks::webhooks::dispatcher::Dispatcher;
-use mesto_service::use_cases::accounts::passwords::PasswordCost;
-use mesto_service::use_cases::mail::StatedOrigin;
+use mesto_service::use_cases::{PasswordCost, StatedOrigin};
 use mesto_service::{Service, ServiceParts};
 use mesto_storage::{LogOptions, MemoryDisk, PowerLoss, StateOptions, Transaction};
 use parking_lot::Mutex;

@@ -11,16 +11,14 @@ use std::time::Duration;
 
 use futures_util::FutureExt;
 use futures_util::future::BoxFuture;
-use mesto_booking::model::accounts::account::Role;
-use mesto_booking::model::accounts::identity::AccountEvent;
-use mesto_booking::model::accounts::security::{SecurityEvent, Told};
-use mesto_booking::model::ledger::{Event, EventKind};
-use mesto_booking::model::mail::{self, MailFailure, OutageCause};
-use mesto_booking::model::meetings::approval::Approval;
+use mesto_booking::model::{
+    AccountEvent, Approval, Event, EventKind, MailFailure, OutageCause, Role, SecurityEvent, Told,
+    mail,
+};
 use mesto_booking::rules::mail::notification::{self, Thread};
-use mesto_booking::values::ids::EmailId;
+use mesto_booking::values::EmailId;
 use mesto_booking::{Instant, Store, query};
-use mesto_service::use_cases::mail::{Email, SendError, Transport};
+use mesto_service::use_cases::{Email, SendError, Transport};
 use parking_lot::Mutex;
 
 use crate::audit::store_of;

@@ -3,8 +3,8 @@
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
-use mesto_service::shared::data_keys::DataKeys;
-use mesto_service::use_cases::mail::MailQueue;
+use mesto_service::shared::DataKeys;
+use mesto_service::use_cases::MailQueue;
 use parking_lot::Mutex;
 
 use crate::audit::config::ConfigModel;

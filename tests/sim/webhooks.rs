@@ -11,10 +11,10 @@ use std::time::Duration;
 
 use futures_util::FutureExt;
 use futures_util::future::BoxFuture;
-use mesto_booking::model::webhooks::{DeliveryFailure, WebhookState};
+use mesto_booking::model::{DeliveryFailure, WebhookState};
 use mesto_booking::query;
-use mesto_booking::values::ids::MessageId;
-use mesto_service::use_cases::webhooks::{DeliveryError, Post, WebhookClient};
+use mesto_booking::values::MessageId;
+use mesto_service::use_cases::{DeliveryError, Post, WebhookClient};
 use parking_lot::Mutex;
 
 use crate::audit::store_of;

@@ -6,9 +6,8 @@ use axum::extract::State;
 use axum::response::Response;
 use mesto_booking::query::{UserCursor, UserFilter};
 use mesto_service::Failure;
-use mesto_service::shared::text::PersonSearch;
-use mesto_service::use_cases::accounts::directory::UserSearch;
-use mesto_service::use_cases::accounts::user_list::UserChange;
+use mesto_service::shared::PersonSearch;
+use mesto_service::use_cases::{UserChange, UserSearch};
 
 use super::wire::{
     account::{NewPassword, RoleChange, UserBody},

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use axum::extract::State;
 use axum::response::Response;
-use mesto_booking::values::ids::InviteId;
+use mesto_booking::values::InviteId;
 
 use super::wire::settings::{
     InviteBody, MadeInviteBody, NewInviteBody, SettingsBody, SettingsPatch,

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use axum::extract::State;
-use mesto_booking::values::ids::ProviderId;
+use mesto_booking::values::ProviderId;
 
 use super::wire::sso::{
     IdentityProviderBody, IdentityProviderChange, NewIdentityProvider, PasswordSignInBody,

@@ -5,10 +5,10 @@
 use std::sync::Arc;
 
 use axum::extract::State;
-use mesto_booking::model::meetings::approval::Approval;
+use mesto_booking::model::Approval;
 use mesto_booking::query::StartCursor;
-use mesto_booking::values::ids::BookingId;
-use mesto_service::use_cases::bookings::booking_list::{BookingList, ListOrder};
+use mesto_booking::values::BookingId;
+use mesto_service::use_cases::{BookingList, ListOrder};
 
 use super::{
     booking::status_in_query,

@@ -11,14 +11,11 @@
 use std::sync::Arc;
 
 use axum::extract::State;
-use mesto_booking::model::bookings::booking::BookingStatus;
+use mesto_booking::model::BookingStatus;
 use mesto_booking::query::StartCursor;
-use mesto_booking::values::ids::BookingId;
-use mesto_service::shared::shown_booking::ShownBooking;
-use mesto_service::use_cases::bookings::booking::NewDetails;
-use mesto_service::use_cases::bookings::booking_list::ListOrder;
-use mesto_service::use_cases::bookings::channel::Channel;
-use mesto_service::use_cases::bookings::history::Listing;
+use mesto_booking::values::BookingId;
+use mesto_service::shared::ShownBooking;
+use mesto_service::use_cases::{Channel, ListOrder, Listing, NewDetails};
 use mesto_service::{Failure, Indexed};
 
 use super::wire::{

@@ -8,7 +8,7 @@ use axum::{
     http::{HeaderMap, HeaderValue, Response, header},
     response::IntoResponse,
 };
-use mesto_service::use_cases::bookings::channel::Channel;
+use mesto_service::use_cases::Channel;
 
 use super::wire::{
     booking::BookingBody,

@@ -8,8 +8,7 @@ use axum::{
     http::{HeaderMap, HeaderValue, Response, StatusCode, header},
     response::IntoResponse,
 };
-use mesto_service::use_cases::bookings::feeds::FeedToken;
-use mesto_service::use_cases::bookings::ical::IcalCalendar;
+use mesto_service::use_cases::{FeedToken, IcalCalendar};
 use mesto_service::{Failure, Indexed};
 
 use super::wire::feeds::FeedBody;

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use axum::extract::State;
 use mesto_service::Consistency;
-use mesto_service::use_cases::bookings::channel::Channel;
+use mesto_service::use_cases::Channel;
 
 use super::{booking::shown, wire::booking::BookingBody};
 use crate::{

@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use axum::extract::State;
-use mesto_booking::values::ids::WaitId;
-use mesto_service::use_cases::bookings::channel::Channel;
+use mesto_booking::values::WaitId;
+use mesto_service::use_cases::Channel;
 
 use super::wire::{
     booking::{BookingBody, take_address},

@@ -10,8 +10,8 @@ use axum::{
     extract::State,
     http::{HeaderMap, Response},
 };
-use mesto_booking::model::branding::BrandingChange;
-use mesto_booking::values::change::Change;
+use mesto_booking::model::BrandingChange;
+use mesto_booking::values::Change;
 
 use self::wire::{BrandingBody, BrandingDocument, ImageFile, ImageVersion, image_response};
 use crate::{

@@ -6,12 +6,10 @@ use axum::{
 };
 use base64::{Engine, prelude::BASE64_STANDARD};
 use bytes::Bytes;
-use mesto_booking::model::branding::image::{ImageId, ImageInfo, ImageOwner};
-use mesto_booking::model::branding::{Branding, BrandingChange};
-use mesto_booking::model::spaces::layout::Hall;
-use mesto_booking::values::change::Change;
+use mesto_booking::model::{Branding, BrandingChange, Hall, ImageId, ImageInfo, ImageOwner};
+use mesto_booking::values::Change;
 use mesto_service::shared::text;
-use mesto_service::use_cases::branding::images::Image;
+use mesto_service::use_cases::Image;
 use mesto_service::{Failure, Indexed};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

@@ -12,8 +12,7 @@ use axum::{
     response::{IntoResponse, Response},
 };
 use futures_util::{StreamExt, stream};
-use mesto_service::shared::limits;
-use mesto_service::shared::replica::Control;
+use mesto_service::shared::{Control, limits};
 use tokio::sync::mpsc::{self, Sender, error::SendTimeoutError};
 
 use crate::{

@@ -4,7 +4,8 @@ use std::{collections::BTreeMap, sync::Arc};
 
 use axum::extract::State;
 use mesto_service::shared::text;
-use mesto_service::use_cases::cluster_config::{ConfigView, Setting, SettingChanges, pointer};
+use mesto_service::use_cases::cluster_config::pointer;
+use mesto_service::use_cases::{ConfigView, Setting, SettingChanges};
 use mesto_service::{Admin, Failure};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use axum::extract::State;
-use mesto_service::use_cases::doctor::Diagnosis;
+use mesto_service::use_cases::Diagnosis;
 
 use crate::{
     App,

@@ -9,7 +9,7 @@ use axum::{
     response::{IntoResponse, Response},
     routing::get,
 };
-use mesto_service::shared::replica::ReadError;
+use mesto_service::shared::ReadError;
 use serde::Serialize;
 use tokio::sync::watch;
 use utoipa::ToSchema;

@@ -20,7 +20,7 @@ use axum::{
 };
 use mesto_booking::values::gate;
 use mesto_service::Indexed;
-use mesto_service::shared::replica::{Control, NewNode};
+use mesto_service::shared::{Control, NewNode};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use axum::extract::State;
 use mesto_service::Indexed;
-use mesto_service::use_cases::rotation::RotatedDataKey;
+use mesto_service::use_cases::RotatedDataKey;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

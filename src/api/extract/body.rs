@@ -8,10 +8,8 @@ use axum::{
     http::{HeaderMap, header},
 };
 use http_body_util::{BodyExt, LengthLimitError, Limited};
-use mesto_service::shared::limits::{
-    DISCARDED_BYTES, DISCARDING_MS, Limits, SLOW_BODY_MS, UPLOAD_BODY_S,
-};
 use mesto_service::shared::text::decode_body;
+use mesto_service::shared::{DISCARDED_BYTES, DISCARDING_MS, Limits, SLOW_BODY_MS, UPLOAD_BODY_S};
 
 use crate::{
     middleware::{admission::SlowBodies, upload::UploadSlot},

@@ -11,8 +11,8 @@ use axum::{
     extract::{ConnectInfo, FromRequestParts},
     http::{HeaderMap, header, request::Parts},
 };
-use mesto_booking::values::text::ClientLabel;
-use mesto_service::shared::network::IpNetwork;
+use mesto_booking::values::ClientLabel;
+use mesto_service::shared::IpNetwork;
 
 use crate::{App, problem::Problem};
 

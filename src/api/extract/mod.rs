@@ -42,7 +42,7 @@ pub use crate::auth::{
     Administrator, Anyone, AtDevice, Operator, SignedIn, SigningOut, StaffMember,
 };
 use mesto_booking::Fingerprint;
-use mesto_service::shared::limits::{IMAGE_FILE_BYTES, Limits};
+use mesto_service::shared::{IMAGE_FILE_BYTES, Limits};
 use mesto_service::{Consistency, Context, Failure, FieldError, IdempotencyKey, Write};
 
 use crate::{

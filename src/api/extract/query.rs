@@ -4,7 +4,7 @@ use std::{collections::BTreeMap, fmt::Display, ops::RangeInclusive, sync::Arc};
 
 use axum::{extract::FromRequestParts, http::request::Parts};
 use mesto_service::Consistency;
-use mesto_service::shared::limits::PAGE_ITEMS_DEFAULT;
+use mesto_service::shared::PAGE_ITEMS_DEFAULT;
 use utoipa::IntoParams;
 
 use super::json::bounded;

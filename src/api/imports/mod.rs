@@ -7,8 +7,8 @@ use std::sync::Arc;
 use axum::extract::{FromRequestParts, Request, State};
 use axum::response::Response;
 use mesto_service::Admin;
-use mesto_service::use_cases::imports::file::{FileError, FileKind, MAX_FILE_BYTES, Options};
-use mesto_service::use_cases::imports::{Import, ImportFailure};
+use mesto_service::use_cases::imports::file::MAX_FILE_BYTES;
+use mesto_service::use_cases::{FileError, FileKind, Import, ImportFailure, Options};
 
 use self::wire::{
     ImportFile, ImportParameters, ImportProgressBody, ImportReportBody, InviteMembersRequest,

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use mesto_service::use_cases::imports::file::{DateOrder, Field, MAX_COLUMNS};
-use mesto_service::use_cases::imports::invitations::InvitationReport;
-use mesto_service::use_cases::imports::{self, ImportProgress, ImportReport};
+use mesto_service::use_cases::imports::file::MAX_COLUMNS;
+use mesto_service::use_cases::{
+    DateOrder, Field, ImportProgress, ImportReport, InvitationReport, imports,
+};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

@@ -1,6 +1,6 @@
 //! Prometheus metrics of outgoing email.
 
-use mesto_service::use_cases::mail::outbox::MailStatus;
+use mesto_service::use_cases::MailStatus;
 use prometheus_client::{
     metrics::{family::Family, gauge::Gauge},
     registry::Registry,

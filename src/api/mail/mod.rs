@@ -6,7 +6,7 @@ pub mod wire;
 use std::sync::Arc;
 
 use axum::extract::State;
-use mesto_booking::values::ids::EmailId;
+use mesto_booking::values::EmailId;
 use mesto_service::Indexed;
 
 use self::wire::{NotificationsBody, OutboxBody};

@@ -1,10 +1,10 @@
 //! Request and response bodies of notification preferences and the outbox of failed emails.
 
-use mesto_booking::model::mail::{MailFailure, Outage, Preferences, Topic};
+use mesto_booking::model::{MailFailure, Outage, Preferences, Topic};
 use mesto_booking::rules::mail::notification::{self, Subject};
 use mesto_booking::values::ids::index_of;
-use mesto_service::use_cases::mail::outbox::{MailState, MailStatus, ShownEmail};
 use mesto_service::use_cases::mail::{outage_advice, outage_reply_code};
+use mesto_service::use_cases::{MailState, MailStatus, ShownEmail};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use axum::extract::State;
-use mesto_booking::model::meetings::Decision;
+use mesto_booking::model::Decision;
 
 use crate::App;
 use crate::bookings::booking::shown;

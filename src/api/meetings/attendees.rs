@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use axum::{Extension, extract::State};
-use mesto_booking::model::meetings::invitation::{LinkAction, Meeting};
+use mesto_booking::model::{LinkAction, Meeting};
 use mesto_service::{Consistency, Context};
 
 use super::wire::attendance::{AttendanceBody, AttendanceRequest, AttendanceToken, ReplyRequest};

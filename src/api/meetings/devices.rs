@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use axum::extract::State;
-use mesto_booking::values::ids::DeviceId;
+use mesto_booking::values::DeviceId;
 
 use super::wire::device::{
     DeviceBody, DeviceChangeRequest, DeviceRequest, EntryBody, EntryRequest, PairingBody,

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use axum::{Extension, extract::State};
-use mesto_service::use_cases::bookings::channel::Channel;
+use mesto_service::use_cases::Channel;
 use mesto_service::{Context, Indexed};
 
 use super::wire::request::{RequestToken, RoomRequest};

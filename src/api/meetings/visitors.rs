@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use axum::extract::State;
-use mesto_booking::values::{calendar::LocalDate, ids::VisitorId};
+use mesto_booking::values::{LocalDate, VisitorId};
 
 use super::wire::visitor::{VisitorBody, VisitorRequest};
 use crate::{

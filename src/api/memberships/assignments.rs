@@ -3,9 +3,9 @@
 use std::sync::Arc;
 
 use axum::extract::State;
-use mesto_booking::values::ids::DeskId;
+use mesto_booking::values::DeskId;
 use mesto_service::Caller;
-use mesto_service::use_cases::memberships::assignments::ReleaseAction;
+use mesto_service::use_cases::ReleaseAction;
 
 use super::wire::assignment::{AssignedDeskBody, AssignedDesksBody, ReleaseRequest};
 use crate::{

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use axum::extract::State;
 use axum::response::Response;
-use mesto_booking::values::calendar::LocalDate;
+use mesto_booking::values::LocalDate;
 
 use super::wire::leaving::{LeavingBody, MembershipEndRequest, MembershipUndoBody};
 use crate::memberships::review::ReviewQuery;

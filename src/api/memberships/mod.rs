@@ -10,7 +10,7 @@ pub(crate) mod review;
 pub(crate) mod teams;
 pub mod wire;
 
-use mesto_booking::values::month::Month;
+use mesto_booking::values::Month;
 
 use crate::{
     extract::{Parameters, RawQuery, bad_query},

@@ -3,8 +3,7 @@
 use std::sync::Arc;
 
 use axum::extract::State;
-use mesto_booking::values::ids::{BookingId, TeamInvitationId};
-use mesto_booking::values::month::Month;
+use mesto_booking::values::{BookingId, Month, TeamInvitationId};
 use mesto_service::Failure;
 
 use super::{

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use axum::extract::State;
-use mesto_booking::values::ids::PassId;
+use mesto_booking::values::PassId;
 
 use super::wire::pass::{NewPass, PassBody};
 use crate::{

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use axum::extract::State;
 use axum::response::Response;
-use mesto_booking::values::ids::MembershipPlanId;
+use mesto_booking::values::MembershipPlanId;
 
 use super::{
     MonthQuery,

@@ -8,7 +8,7 @@ use std::sync::Arc;
 use axum::extract::FromRequestParts;
 use axum::http::request::Parts;
 use axum::response::{IntoResponse, Response};
-use mesto_service::use_cases::review::DryRun;
+use mesto_service::use_cases::DryRun;
 use mesto_service::{Admin, Service};
 
 use super::wire::review::ReviewBody;

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use axum::extract::State;
 use axum::response::Response;
-use mesto_booking::values::ids::TeamId;
+use mesto_booking::values::TeamId;
 
 use super::wire::leaving::TeamEndRequest;
 use super::wire::team::{NewTeam, TeamBody, TeamPatch};

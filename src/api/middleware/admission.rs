@@ -5,9 +5,7 @@
 use std::{net::IpAddr, sync::Arc, time::Duration};
 
 use axum::http::{StatusCode, request::Parts};
-use mesto_service::shared::concurrency_quota::ConcurrencyQuota;
-use mesto_service::shared::limits;
-use mesto_service::shared::replica::ReadError;
+use mesto_service::shared::{ConcurrencyQuota, ReadError, limits};
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, SemaphorePermit};
 
 use crate::{

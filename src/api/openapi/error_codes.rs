@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use axum::http::Method;
-use mesto_booking::model::accounts::token::Scope;
+use mesto_booking::model::Scope;
 use serde_json::{Map, Value};
 
 use super::{is_api, only_reads, takes, takes_consistency};

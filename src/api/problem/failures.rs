@@ -3,9 +3,9 @@
 //! These conversions are what `?` calls in a handler. Refusals by the state machine are mapped in
 //! `refusal.rs`.
 
-use mesto_booking::model::command::MAX_COMMAND_BYTES;
+use mesto_booking::model::MAX_COMMAND_BYTES;
 use mesto_booking::values::gate;
-use mesto_service::shared::replica::{ControlError, ProposeError, ReadError};
+use mesto_service::shared::{ControlError, ProposeError, ReadError};
 use mesto_service::{AccountLimit, Failure};
 
 use super::{Code, Problem};

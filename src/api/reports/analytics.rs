@@ -7,9 +7,9 @@ use axum::{
     http::{HeaderMap, header},
     response::{IntoResponse, Response},
 };
-use mesto_booking::values::month::Month;
-use mesto_service::shared::limits::MAX_ANALYTICS_MONTHS;
-use mesto_service::use_cases::reports::analytics::AnalyticsQuery;
+use mesto_booking::values::Month;
+use mesto_service::shared::MAX_ANALYTICS_MONTHS;
+use mesto_service::use_cases::AnalyticsQuery;
 
 use super::wire::{
     analytics::AnalyticsBody,

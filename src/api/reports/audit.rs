@@ -3,9 +3,9 @@
 use std::sync::Arc;
 
 use axum::extract::State;
-use mesto_booking::model::ledger::{EventKind, Walked};
+use mesto_booking::model::{EventKind, Walked};
 use mesto_booking::query::LedgerPosition;
-use mesto_service::use_cases::reports::audit::{ActorFilter, AuditQuery};
+use mesto_service::use_cases::{ActorFilter, AuditQuery};
 
 use super::wire::audit::{AuditRecordBody, ProofBody};
 use crate::{

@@ -4,10 +4,9 @@ use std::sync::Arc;
 
 use axum::extract::State;
 use axum::response::Response;
-use mesto_booking::model::spaces::room::RoomChange;
-use mesto_booking::values::change::Change;
-use mesto_booking::values::ids::SpaceId;
-use mesto_service::use_cases::bookings::channel::Channel;
+use mesto_booking::model::RoomChange;
+use mesto_booking::values::{Change, SpaceId};
+use mesto_service::use_cases::Channel;
 
 use super::wire::{
     AdminSpaceBody, DeskBody, DeskSwitch, FloorDocument, HallBody, SpaceBody, SpaceChange,

@@ -7,13 +7,11 @@ use axum::{
     http::{HeaderMap, HeaderValue, StatusCode, header},
     response::{IntoResponse, Response},
 };
-use mesto_booking::model::spaces::desk_kind::MAX_CAPACITY;
-use mesto_booking::values::calendar::{DAY_MINUTES, LocalDate};
-use mesto_booking::values::text::Amenity;
+use mesto_booking::model::MAX_CAPACITY;
+use mesto_booking::values::{Amenity, DAY_MINUTES, LocalDate};
 use mesto_service::Viewer;
-use mesto_service::shared::limits::MAX_FILTER_FEATURES;
-use mesto_service::shared::text;
-use mesto_service::use_cases::spaces::availability::{Availability, AvailabilityQuery};
+use mesto_service::shared::{MAX_FILTER_FEATURES, text};
+use mesto_service::use_cases::{Availability, AvailabilityQuery};
 
 use super::wire::{AvailabilityBody, parse_minute};
 use crate::{

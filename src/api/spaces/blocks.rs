@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use axum::extract::State;
-use mesto_booking::values::ids::BlockId;
+use mesto_booking::values::BlockId;
 
 use super::wire::block::{BlockBody, BlockMadeBody, BlockRequest};
 use crate::{

@@ -11,10 +11,10 @@ use axum::{
     },
 };
 use futures_util::{Stream, StreamExt};
-use mesto_booking::values::text::TimeZoneName;
+use mesto_booking::values::TimeZoneName;
 use mesto_service::Viewer;
 use mesto_service::shared::json::show_kind;
-use mesto_service::use_cases::spaces::events::{SpaceUpdate, StreamItem};
+use mesto_service::use_cases::{SpaceUpdate, StreamItem};
 use serde_json::{Value, json};
 
 use crate::{

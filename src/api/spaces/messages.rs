@@ -3,8 +3,7 @@
 use std::sync::Arc;
 
 use axum::extract::State;
-use mesto_booking::values::change::Change;
-use mesto_booking::values::text::Description;
+use mesto_booking::values::{Change, Description};
 use mesto_service::shared::text;
 use mesto_service::{Consistency, Failure};
 use serde::{Deserialize, Serialize};

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use axum::extract::State;
-use mesto_booking::values::{calendar::LocalDate, ids::DeskId};
+use mesto_booking::values::{DeskId, LocalDate};
 
 use super::wire::PeopleBody;
 use crate::{

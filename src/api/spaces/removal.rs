@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use axum::extract::State;
 use mesto_service::Admin;
-use mesto_service::use_cases::spaces::removal::TargetName;
+use mesto_service::use_cases::TargetName;
 
 use super::wire::{ArchivedBody, RemovalRequest, RemovedBody};
 use crate::{

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use axum::extract::State;
-use mesto_booking::values::ids::SpaceId;
+use mesto_booking::values::SpaceId;
 
 use super::wire::{SpaceBody, SpaceSummary};
 use crate::{

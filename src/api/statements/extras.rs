@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use axum::extract::State;
-use mesto_booking::values::ids::ExtraId;
-use mesto_service::use_cases::statements::extras::NamedBuyer;
+use mesto_booking::values::ExtraId;
+use mesto_service::use_cases::NamedBuyer;
 
 use super::wire::extra::{NewSale, SaleBody, SalePatch, buyer_of};
 use crate::App;

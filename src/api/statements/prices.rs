@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use axum::extract::State;
 use axum::response::Response;
-use mesto_booking::model::statements::prices::Price;
-use mesto_booking::values::month::{Month, MonthError};
+use mesto_booking::model::Price;
+use mesto_booking::values::{Month, MonthError};
 use mesto_service::Failure;
 use mesto_service::shared::text;
 

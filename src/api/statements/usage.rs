@@ -7,7 +7,7 @@ use axum::{
     http::HeaderMap,
     response::{IntoResponse, Response},
 };
-use mesto_booking::values::month::Month;
+use mesto_booking::values::Month;
 
 use super::wire::usage::{MonthlyUsageBody, download};
 use crate::{

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use mesto_booking::model::webhooks::EventKinds;
+use mesto_booking::model::EventKinds;
 use serde::Deserialize;
 use serde_json::Value;
 use utoipa::{

@@ -6,7 +6,7 @@ pub mod wire;
 use std::sync::Arc;
 
 use axum::extract::State;
-use mesto_booking::values::ids::WebhookId;
+use mesto_booking::values::WebhookId;
 
 use self::wire::{
     MadeWebhookBody, NewWebhookBody, PingBody, ReplayBody, RotateBody, WebhookBody, WebhookPatch,

@@ -1,17 +1,14 @@
 //! Request and response bodies of webhooks.
 
-use mesto_booking::model::webhooks::{
+use mesto_booking::model::{
     DeliveryFailure, EventKinds, Failing, MAX_OVERLAP_MS, SigningSecret, Webhook, WebhookState,
     WebhookUrl,
 };
-use mesto_booking::values::change::Change;
-use mesto_booking::values::ids::MessageId;
-use mesto_booking::values::instant::HOUR_MS;
+use mesto_booking::values::{Change, HOUR_MS, MessageId};
 use mesto_service::Failure;
-use mesto_service::shared::limits::WEBHOOK_OVERLAP_HOURS_DEFAULT;
-use mesto_service::shared::text;
-use mesto_service::use_cases::webhooks::admin::{NewWebhook, WebhookChange};
+use mesto_service::shared::{WEBHOOK_OVERLAP_HOURS_DEFAULT, text};
 use mesto_service::use_cases::webhooks::secret_text;
+use mesto_service::use_cases::{NewWebhook, WebhookChange};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

@@ -3,7 +3,7 @@
 use std::{fmt, str::FromStr};
 
 use mesto_booking::{Instant, query::UserCursor};
-use mesto_service::use_cases::bookings::booking_list::Next;
+use mesto_service::use_cases::Next;
 
 /// A cursor for a list that is ordered by more than a single id.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -72,7 +72,7 @@ impl<T: FromStr> FromStr for Cursor<(Instant, T)> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use mesto_booking::{query::StartCursor, values::ids::BookingId};
+    use mesto_booking::{query::StartCursor, values::BookingId};
 
     #[test]
     fn cursors_round_trip() {

@@ -14,10 +14,10 @@ use std::{fmt::Display, ops::RangeInclusive, str::FromStr};
 use jiff::Timestamp;
 use mesto_booking::{
     Instant,
-    values::text::{Amenity, Slug},
+    values::{Amenity, Slug},
 };
 pub use mesto_service::shared::json::{show_instant, show_utc};
-use mesto_service::shared::text::{self, Expected, Typed};
+use mesto_service::shared::{Expected, Typed, text};
 use mesto_service::{Failure, FieldError};
 use serde::Serialize;
 use utoipa::ToSchema;

@@ -9,12 +9,9 @@ use super::accounts::Opening;
 use super::bookings::waitlist::WaitOptions;
 use super::bookings::{Destination, Patch};
 use super::spaces::blocks::BlockOptions;
-use crate::model::accounts::account::ProfileChange;
-use crate::model::command::Command;
-use crate::model::refusal::{RecordKind, Refusal};
-use crate::model::reply::Outcome;
+use crate::model::{Command, Outcome, ProfileChange, RecordKind, Refusal};
 use crate::store::keys;
-use crate::values::change::Change;
+use crate::values::Change;
 
 impl Applier<'_> {
     /// Decides a command: checks it, and makes its changes. Each handler checks the caller's

@@ -1,10 +1,9 @@
 //! Appending events to the ledger (the audit log).
 
 use super::Applier;
-use crate::model::accounts::identity::AccountEvent;
-use crate::model::ledger::{Event, EventKind, LedgerRecord, Totals};
+use crate::model::{AccountEvent, Event, EventKind, LedgerRecord, Totals};
 use crate::store::keys;
-use crate::values::ids::SpaceId;
+use crate::values::SpaceId;
 
 impl Applier<'_> {
     /// Appends an event, of one space or of none.

@@ -1,11 +1,11 @@
 //! Removing the stored keys that a restore cannot unwrap, because their data key is lost.
 
-use crate::model::data_key::{DataKeyId, KeyPlace, Lost};
+use crate::model::{DataKeyId, KeyPlace, Lost};
 use crate::query;
-use crate::store::StoreMut;
 use crate::store::keys::{
-    self, CLIENT_SECRET, DATA_KEY, PROVIDER, SECOND_FACTOR, SIGNING_KEY, WEBHOOK_KEY,
+    CLIENT_SECRET, DATA_KEY, PROVIDER, SECOND_FACTOR, SIGNING_KEY, WEBHOOK_KEY,
 };
+use crate::store::{StoreMut, keys};
 
 /// Removes the values whose data key is missing, so that the cluster makes new ones. `None` if no
 /// key is missing.

@@ -1,16 +1,13 @@
 //! Mail outbox changes: advancing the cursor, and retrying or dropping failed emails.
 
 use super::Applier;
-use crate::model::mail::{
-    FailedEmail, MAX_ATTEMPTS, MAX_REPORTED, MAX_RETRY_MS, MailCommand, MailOutbox, Outage,
-    OutageReason, Preferences, SendAttempt, max_failed_emails,
+use crate::model::mail::{MAX_ATTEMPTS, MAX_RETRY_MS, max_failed_emails};
+use crate::model::{
+    FailedEmail, Invalid, MAX_REPORTED, MailCommand, MailOutbox, Outage, OutageReason, Outcome,
+    Preferences, RecordKind, Refusal, SendAttempt,
 };
-use crate::model::refusal::{Invalid, RecordKind, Refusal};
-use crate::model::reply::Outcome;
 use crate::store::keys;
-use crate::values::format::Added;
-use crate::values::gate;
-use crate::values::ids::{EmailId, UserId};
+use crate::values::{Added, EmailId, UserId, gate};
 
 impl Applier<'_> {
     pub(super) fn decide_mail(&mut self, command: MailCommand) -> Result<Outcome, Refusal> {

@@ -47,25 +47,17 @@ mod statistics;
 mod timers;
 mod webhooks;
 
-use crate::model::accounts::account::User;
-use crate::model::actor::Actor;
-use crate::model::command::{Command, Envelope};
-use crate::model::ledger::LedgerHead;
-use crate::model::memberships::terms::ProposerCalendar;
-use crate::model::refusal::{Limited, Refusal};
-use crate::model::reply::Reply;
+use crate::model::{
+    Actor, Command, Envelope, LedgerHead, Limited, ProposerCalendar, Refusal, Reply, User,
+};
 use crate::rules::authorization::{self, Authority};
 use crate::rules::memberships::settlement::SettlementCause;
 use crate::store::keys::pending_work::Refund;
 use crate::store::keys::stored_reply::StoredReply;
 use crate::store::scratch_store::ScratchStore;
 use crate::store::{StoreMut, View, keys};
-use crate::values::codec;
-use crate::values::gate::{self, Gate};
-use crate::values::ids::{BookingId, SpaceId, UserId};
-use crate::values::instant::Instant;
-use crate::values::month::Month;
-use crate::values::stamp::Stamp;
+use crate::values::gate::Gate;
+use crate::values::{BookingId, Instant, Month, SpaceId, Stamp, UserId, codec, gate};
 use bookings::series::SeriesNotes;
 use bookings::waitlist::promotion::Promotion;
 pub use lost_keys::remove_unreadable;

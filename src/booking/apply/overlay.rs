@@ -7,7 +7,7 @@ use crate::query::changed::{self, Changed};
 use crate::store::read_cache::ReadCache;
 use crate::store::scratch_store::{ScratchStore, Writes};
 use crate::store::{Store, StoreMut, keys};
-use crate::values::stamp::Stamp;
+use crate::values::Stamp;
 
 /// Every method must be given the same `snapshot`.
 #[derive(Debug)]

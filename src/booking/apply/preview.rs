@@ -1,19 +1,15 @@
 //! Previews: the effects of a command, without deciding it.
 
 use super::Applier;
-use crate::model::actor::Actor;
-use crate::model::bookings::booking::Booking;
-use crate::model::command::Command;
-use crate::model::memberships::charges::{AllowanceSource, quantities};
-use crate::model::memberships::counted_booking::CountedBooking;
-use crate::model::reply::Outcome;
+use crate::model::memberships::charges::quantities;
+use crate::model::{Actor, AllowanceSource, Booking, Command, CountedBooking, Outcome};
 use crate::rules::authorization::managed_team;
 use crate::rules::bookings::dry_run::{self, DryRun};
 use crate::rules::memberships::balance::{self, AllowanceUse};
 use crate::store::scratch_store::ScratchStore;
 use crate::store::{Store, View, keys};
+use crate::values::Stamp;
 use crate::values::ids::index_of;
-use crate::values::stamp::Stamp;
 use std::collections::BTreeSet;
 
 /// The effects of a command that a page warns of before it is sent.

@@ -7,28 +7,19 @@
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-use crate::model::accounts::account::{Session, User, UserStatus};
-use crate::model::accounts::invite::Invite;
-use crate::model::accounts::sso::LinkedIdentity;
-use crate::model::accounts::token::{ApiToken, OneTimeToken};
-use crate::model::mail::FailedEmail;
-use crate::model::memberships::team::{TEAM_INVITATION_TTL_MS, TeamInvitation};
 use crate::model::spaces::former;
-use crate::model::statements::sales::{AssignmentPeriod, SalesPeriod, SoldPass};
-use crate::model::webhooks::{MAX_OVERLAP_MS, Webhook};
+use crate::model::{
+    ApiToken, AssignmentPeriod, FailedEmail, Invite, LinkedIdentity, MAX_OVERLAP_MS, OneTimeToken,
+    SalesPeriod, Session, SoldPass, TEAM_INVITATION_TTL_MS, TeamInvitation, User, UserStatus,
+    Webhook,
+};
 use crate::rules::memberships::month::booked_from;
 use crate::rules::memberships::settlement::{Occasion, SettlementCause, settle};
 use crate::rules::statements::closed;
 use crate::store::keys::anonymization::AnonymizationProgress;
 use crate::store::keys::timer::{Timer, TimerKind};
 use crate::store::{Order, Pair, Store, StoreMut, keys};
-use crate::values::calendar::LocalDate;
-use crate::values::format::Added;
-use crate::values::gate;
-use crate::values::ids::UserId;
-use crate::values::instant::{DAY_MS, Instant};
-use crate::values::month::Month;
-use crate::values::stamp::Stamp;
+use crate::values::{Added, DAY_MS, Instant, LocalDate, Month, Stamp, UserId, gate};
 
 /// Adjusts the state to a cluster whose time is `now`, so that no credential outlasts its lifetime
 /// and no retry waits for the wrong time.

@@ -1,20 +1,13 @@
 //! Changing the cluster's settings, and its stored configuration.
 
 use super::{Applier, accounts::check_wrapped, check_version};
-use crate::model::accounts::identity::AccountEvent;
-use crate::model::actor::Actor;
-use crate::model::cluster_config::{ADMIN_TABLE, ConfigChange};
-use crate::model::legal_links::LegalLinksChange;
-use crate::model::refusal::Refusal;
-use crate::model::reply::Outcome;
-use crate::model::settings::{Language, Registration, RetentionChange, Settings};
+use crate::model::{
+    ADMIN_TABLE, AccountEvent, Actor, ConfigChange, Language, LegalLinksChange, Outcome, Refusal,
+    Registration, RetentionChange, Settings,
+};
 use crate::query;
 use crate::store::keys;
-use crate::values::change::Change;
-use crate::values::codec::{self, MAX_VALUE_BYTES};
-use crate::values::format::Added;
-use crate::values::gate;
-use crate::values::ids::MembershipPlanId;
+use crate::values::{Added, Change, MAX_VALUE_BYTES, MembershipPlanId, codec, gate};
 
 /// A change of the settings. `None` leaves a setting as it is.
 pub(super) struct SettingsChange {

@@ -3,18 +3,13 @@
 //! For a change of time zone, see [`crate::model::spaces::recount`].
 
 use super::Applier;
-use crate::model::actor::Actor;
-use crate::model::bookings::booking::Booking;
-use crate::model::refusal::Refusal;
-use crate::model::reply::Outcome;
-use crate::model::spaces::layout::Space;
-use crate::model::spaces::recount::{MAX_STEP_BOOKINGS, RecountProgress, RecountStep};
-use crate::model::statistics::Counts;
+use crate::model::{
+    Actor, Booking, Counts, MAX_STEP_BOOKINGS, Outcome, RecountProgress, RecountStep, Refusal,
+    Space,
+};
 use crate::rules::spaces;
 use crate::store::keys;
-use crate::values::gate;
-use crate::values::ids::{BookingId, DeskId, SpaceId};
-use crate::values::month::Month;
+use crate::values::{BookingId, DeskId, Month, SpaceId, gate};
 
 impl Applier<'_> {
     /// Counts a booking that is new.

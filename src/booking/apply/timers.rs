@@ -13,12 +13,10 @@
 //! a hold is extended. Everything else happens late, as it would have happened in time.
 
 use super::Applier;
-use crate::model::actor::Actor;
-use crate::model::refusal::Refusal;
+use crate::model::{Actor, Refusal};
 use crate::store::keys;
 use crate::store::keys::timer::{Timer, TimerKind};
-use crate::values::ids::{BookingId, CustomerId, DeskId, SeriesId, TeamInvitationId, UserId};
-use crate::values::instant::Instant;
+use crate::values::{BookingId, CustomerId, DeskId, Instant, SeriesId, TeamInvitationId, UserId};
 
 /// How many timers one entry fires at most.
 const MAX_FIRED_PER_ENTRY: usize = 32;

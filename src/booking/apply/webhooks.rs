@@ -1,21 +1,14 @@
 //! Creating, changing and advancing webhooks.
 
 use super::{Applier, check_version};
-use crate::model::actor::Actor;
-use crate::model::data_key::Wrappable;
-use crate::model::ledger::EventKind;
-use crate::model::refusal::{Invalid, Limited, RecordKind, Refusal};
-use crate::model::reply::Outcome;
-use crate::model::webhooks::{
-    DeliveryProgress, EventKinds, Failing, MAX_ATTEMPTS, MAX_OVERLAP_MS, MAX_REDELIVERIES,
-    MAX_RETRY_MS, MAX_WEBHOOKS, Webhook, WebhookAction, WebhookCommand, WebhookEvent, WebhookState,
-    WebhookUrl, key_from,
+use crate::model::webhooks::{MAX_ATTEMPTS, MAX_RETRY_MS, key_from};
+use crate::model::{
+    Actor, DeliveryProgress, EventKind, EventKinds, Failing, Invalid, Limited, MAX_OVERLAP_MS,
+    MAX_REDELIVERIES, MAX_WEBHOOKS, Outcome, RecordKind, Refusal, Webhook, WebhookAction,
+    WebhookCommand, WebhookEvent, WebhookState, WebhookUrl, Wrappable,
 };
 use crate::store::keys;
-use crate::values::change::Change;
-use crate::values::format::Added;
-use crate::values::gate;
-use crate::values::ids::{MessageId, SpaceId, UserId, WebhookId};
+use crate::values::{Added, Change, MessageId, SpaceId, UserId, WebhookId, gate};
 
 /// How many secrets one webhook may have, one after the other.
 const MAX_ROTATIONS: usize = u16::MAX as usize;

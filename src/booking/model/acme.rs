@@ -7,9 +7,8 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
-use crate::model::data_key::Wrappable;
-use crate::values::codec::{self, MAX_VALUE_BYTES};
-use crate::values::instant::Instant;
+use crate::model::Wrappable;
+use crate::values::{Instant, MAX_VALUE_BYTES, codec};
 
 /// The most certificates in a chain.
 pub const MAX_CHAIN: usize = 8;

@@ -1,6 +1,6 @@
 //! The actor of a command: who sends it.
 
-use crate::values::ids::UserId;
+use crate::values::UserId;
 use serde::{Deserialize, Serialize};
 
 /// The caller. A member's rights are looked up in the state, never taken from the command.

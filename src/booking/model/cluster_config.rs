@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-use crate::model::data_key::Wrapped;
+use crate::model::Wrapped;
 
 /// The table whose keys administrators may change.
 pub const ADMIN_TABLE: &str = "mail.";

@@ -7,12 +7,8 @@ use std::fmt;
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-use crate::model::acme::PrivateKey;
-use crate::model::cluster_config::ConfigSecret;
-use crate::values::format::{self, Since};
-use crate::values::gate;
-use crate::values::ids::{KeyId, ProviderId, UserId};
-use crate::values::secret::{KeySecret, TotpSecret};
+use crate::model::{ConfigSecret, PrivateKey};
+use crate::values::{KeyId, KeySecret, ProviderId, Since, TotpSecret, UserId, format, gate};
 
 /// The longest wrapped value, in bytes.
 pub const MAX_WRAPPED_BYTES: usize = 4 * 1024;

@@ -1,8 +1,7 @@
 //! The things of which there can be only so many, as a refusal names them.
 
-use crate::model::refusal::Refusal;
-use crate::values::format::Added;
-use crate::values::gate;
+use crate::model::Refusal;
+use crate::values::{Added, gate};
 use serde::{Deserialize, Serialize};
 
 macro_rules! limited {

@@ -8,11 +8,7 @@ use super::memberships::allowance::Unit;
 use super::memberships::charges::Left;
 use super::spaces::block::InTheWay;
 use super::spaces::desk_kind::DeskKind;
-use crate::values::format::{Added, Since};
-use crate::values::ids::{BookingId, DeskId, WaitId};
-use crate::values::instant::{Instant, Interval};
-use crate::values::month::Month;
-use crate::values::text::Reason;
+use crate::values::{Added, BookingId, DeskId, Instant, Interval, Month, Reason, Since, WaitId};
 use serde::{Deserialize, Serialize};
 
 /// The reason why a command was refused. Variants are in order of precedence: if several apply, the
@@ -152,7 +148,7 @@ pub enum Refusal {
     /// Bookings conflict with the block.
     #[error("bookings stand where desks are to be blocked")]
     BookingsInTheWay {
-        /// The first of them, at most [`crate::model::spaces::block::MAX_IN_THE_WAY`].
+        /// The first of them, at most [`crate::model::MAX_IN_THE_WAY`].
         bookings: Vec<InTheWay>,
         /// Whether there are more.
         more: bool,
@@ -247,7 +243,7 @@ pub enum Refusal {
         "it has bookings that have not ended; send cancel_bookings: true to cancel those that have not started"
     )]
     BookingsAhead {
-        /// The first of them, at most [`crate::model::spaces::block::MAX_IN_THE_WAY`].
+        /// The first of them, at most [`crate::model::MAX_IN_THE_WAY`].
         bookings: Vec<InTheWay>,
         /// Whether there may be more.
         more: bool,

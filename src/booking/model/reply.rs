@@ -6,28 +6,14 @@
 use super::accounts::sso;
 use super::imports::BatchOutcome;
 use super::refusal::Refusal;
-use crate::model::accounts::account::User;
-use crate::model::accounts::invite::Invite;
-use crate::model::accounts::token::ApiToken;
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::feed::Feed;
-use crate::model::bookings::groups::Group;
-use crate::model::bookings::series::record::Series;
-use crate::model::bookings::waitlist::Wait;
-use crate::model::command::Draw;
-use crate::model::memberships::pass::Pass;
-use crate::model::memberships::plan::MembershipPlan;
-use crate::model::memberships::team::{Team, TeamInvitation};
-use crate::model::settings::Settings;
-use crate::model::spaces::block::Block;
-use crate::model::spaces::removal::RemovalState;
-use crate::model::statements::extras::Extra;
-use crate::model::webhooks::Webhook;
-use crate::values::codec;
-use crate::values::ids::{
-    DeskId, DeviceId, HallId, KeyId, MessageId, SessionId, SpaceId, UserId, VisitorId, ZoneId,
+use crate::model::{
+    ApiToken, Block, Booking, Draw, Extra, Feed, Group, Invite, MembershipPlan, Pass, RemovalState,
+    Series, Settings, Team, TeamInvitation, User, Wait, Webhook,
 };
-use crate::values::instant::Instant;
+use crate::values::{
+    DeskId, DeviceId, HallId, Instant, KeyId, MessageId, SessionId, SpaceId, UserId, VisitorId,
+    ZoneId, codec,
+};
 use serde::{Deserialize, Serialize};
 
 /// The maximum number of refused rows that an import's reply lists.

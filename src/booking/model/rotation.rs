@@ -2,8 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::model::data_key::{KeyPlace, Wrappable, Wrapped};
-use crate::values::secret::KeySecret;
+use crate::model::{KeyPlace, Wrappable, Wrapped};
+use crate::values::KeySecret;
 
 /// The most values in one [`RotationCommand::Rewrap`].
 pub const MAX_REWRAPPED: usize = 200;

@@ -2,14 +2,9 @@
 //!
 //! They are part of the replicated state, since they decide who may register and who may book.
 
-use crate::model::legal_links::LegalLinks;
-use crate::model::refusal::Invalid;
-use crate::values::change::Change;
-use crate::values::format::{Added, AddedFlag};
-use crate::values::ids::MembershipPlanId;
+use crate::model::{Invalid, LegalLinks};
 pub use crate::values::language::Language;
-use crate::values::month::Month;
-use crate::values::text::{Email, MailDomain};
+use crate::values::{Added, AddedFlag, Change, Email, MailDomain, MembershipPlanId, Month};
 use serde::{Deserialize, Serialize};
 use std::ops::RangeInclusive;
 

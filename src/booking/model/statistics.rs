@@ -8,8 +8,8 @@
 //! from its start. Month ends and clock changes need time-zone data, so the service layer splits
 //! bookings there as it reads.
 
-use crate::model::bookings::booking::Booking;
-use crate::values::instant::{HOUR_MS, MINUTE_MS};
+use crate::model::Booking;
+use crate::values::{HOUR_MS, MINUTE_MS};
 use serde::{Deserialize, Serialize};
 
 /// The upper bounds of the buckets of lead time, in hours. See [`LEADS`].

@@ -13,15 +13,12 @@
 //! holds it. It is derived by a keyed hash from a key in the state, the webhook's id and a number
 //! that counts rotations.
 
-use crate::model::actor::Actor;
-use crate::model::ledger::{Event, EventKind};
-use crate::values::change::Change;
-use crate::values::format::{self, Added};
-use crate::values::ids::{MessageId, SpaceId, UserId, WebhookId};
-use crate::values::instant::{DAY_MS, HOUR_MS, Instant};
+use crate::model::{Actor, Event, EventKind};
 use crate::values::named::named;
-use crate::values::secret::KeySecret;
-use crate::values::{codec, gate};
+use crate::values::{
+    Added, Change, DAY_MS, HOUR_MS, Instant, KeySecret, MessageId, SpaceId, UserId, WebhookId,
+    codec, format, gate,
+};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::str::FromStr;

@@ -1,17 +1,15 @@
 //! Queries of accounts, invitations, tokens and sessions.
 
 use super::{Page, page};
-use crate::model::accounts::account::{Credential, Role, Session, SigningKey, User};
-use crate::model::accounts::invite::{Invite, MAX_INVITES};
-use crate::model::accounts::second_factor::SecondFactor;
-use crate::model::accounts::token::{ApiToken, Copier, OneTimeToken, Purpose};
-use crate::model::actor::Actor;
+use crate::model::{
+    Actor, ApiToken, Copier, Credential, Invite, MAX_INVITES, OneTimeToken, Purpose, Role,
+    SecondFactor, Session, SigningKey, User,
+};
 use crate::store::lookups::user;
 use crate::store::{Store, keys};
-use crate::values::ids::{self, ApiTokenId, InviteId, KeyId, SessionId, UserId};
-use crate::values::instant::Instant;
-use crate::values::secret::TokenHash;
-use crate::values::text::Email;
+use crate::values::{
+    ApiTokenId, Email, Instant, InviteId, KeyId, SessionId, TokenHash, UserId, ids,
+};
 
 /// Accounts, oldest first; `after` is the last one of the page before.
 #[must_use]

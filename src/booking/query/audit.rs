@@ -1,10 +1,9 @@
 //! Audit log queries: filtering the ledger, and verifying its hash chain.
 
 use super::{MAX_EXAMINED, MAX_PAGE_ITEMS, Page};
-use crate::model::actor::Actor;
-use crate::model::ledger::{Break, EventKind, LedgerRecord, Walked};
+use crate::model::{Actor, Break, EventKind, LedgerRecord, Walked};
 use crate::store::{Store, keys};
-use crate::values::ids::{BookingId, SpaceId, UserId};
+use crate::values::{BookingId, SpaceId, UserId};
 
 /// The maximum number of records that one call verifies.
 pub const MAX_WALKED: usize = 5_000;
@@ -21,7 +20,7 @@ pub struct AuditFilter {
     /// Only records about this account, its waitlist entries or its bookings.
     pub account: Option<UserId>,
     /// Only records of this kind, as named by
-    /// [`EventKind::name`](crate::model::ledger::EventKind::name).
+    /// [`EventKind::name`](crate::model::EventKind::name).
     pub kind: Option<String>,
     /// From this log index on.
     pub from: Option<u64>,

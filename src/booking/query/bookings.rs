@@ -1,16 +1,13 @@
 //! Queries of bookings, groups and series.
 
 use super::{MAX_EXAMINED, MAX_PAGE_ITEMS, Page, Stay};
-use crate::model::bookings::booking::{Booking, BookingStatus};
-use crate::model::bookings::groups::Group;
-use crate::model::bookings::info::MAX_OPEN_GUESTS;
-use crate::model::bookings::timetable::Taken;
-use crate::model::ledger::EventKind;
-use crate::model::spaces::layout::{DeskKind, MAX_DAYS_AHEAD};
+use crate::model::{
+    Booking, BookingStatus, DeskKind, EventKind, Group, MAX_DAYS_AHEAD, MAX_OPEN_GUESTS, Taken,
+};
 use crate::store::lookups::{booking, read_bookings};
 use crate::store::{Store, keys};
-use crate::values::ids::{BookingId, DeskId, GroupId, UserId, index_of};
-use crate::values::instant::{Instant, Interval};
+use crate::values::ids::index_of;
+use crate::values::{BookingId, DeskId, GroupId, Instant, Interval, UserId};
 use std::collections::BTreeSet;
 
 /// Returns a user's stays within a span of time, in order of start. Stays of different kinds may

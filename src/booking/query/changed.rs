@@ -2,14 +2,11 @@
 //!
 //! A review compares only those.
 
-use crate::model::spaces::layout::Desk;
-use crate::model::statements::line::Payer;
-use crate::model::statements::prices::PriceList;
+use crate::model::{Desk, Payer, PriceList};
 use crate::rules::memberships::terms::default_plan;
 use crate::store::scratch_store::Writes;
 use crate::store::{Store, keys};
-use crate::values::ids::{BookingId, DeskId, MembershipPlanId, SeriesId, TeamId, UserId};
-use crate::values::month::Month;
+use crate::values::{BookingId, DeskId, MembershipPlanId, Month, SeriesId, TeamId, UserId};
 use std::collections::BTreeSet;
 
 /// The position of an id in a key that begins with it.

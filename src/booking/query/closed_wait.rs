@@ -1,8 +1,8 @@
 //! Whether a waitlist entry waits for desks that staff have closed.
 
-use crate::model::bookings::waitlist::Wait;
+use crate::model::Wait;
 use crate::store::{View, keys};
-use crate::values::instant::Interval;
+use crate::values::Interval;
 
 /// Whether each desk that an entry would take is blocked within the time that is left of it.
 #[must_use]

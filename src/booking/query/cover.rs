@@ -2,16 +2,12 @@
 //!
 //! A change of terms cancels none by itself, so a review lists those that it leaves without cover.
 
-use crate::model::accounts::account::User;
-use crate::model::bookings::booking::Booking;
-use crate::model::spaces::layout::Desk;
+use crate::model::{Booking, Desk, User};
 use crate::rules::memberships::access::{PlanAccess, is_own_desk};
 use crate::rules::memberships::month;
 use crate::rules::memberships::team::is_reserved_for_other_teams;
 use crate::store::{View, keys};
-use crate::values::ids::{BookingId, UserId};
-use crate::values::instant::{Instant, Interval};
-use crate::values::month::Month;
+use crate::values::{BookingId, Instant, Interval, Month, UserId};
 use std::collections::BTreeSet;
 
 /// The bookings that a member is charged for, from a month on.

@@ -2,19 +2,14 @@
 //!
 //! Its texts leave the domain only through [`booking_details`] and [`part_details`].
 
-use crate::model::actor::Actor;
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::info::{BookingInfo, StoredGuest};
-use crate::model::meetings::approval::Approval;
-use crate::model::meetings::attendee::{Attendance, Attendee};
-use crate::model::meetings::question::Answer;
-use crate::model::settings::Language;
+use crate::model::{
+    Actor, Answer, Approval, Attendance, Attendee, Booking, BookingInfo, Language, StoredGuest,
+};
 use crate::rules::authorization::authority;
 use crate::store::lookups::is_stranger;
 use crate::store::{Store, keys};
-use crate::values::format::Added;
 use crate::values::ids::index_of;
-use crate::values::text::{Description, Label, Notice, TimeZoneName, Title};
+use crate::values::{Added, Description, Label, Notice, TimeZoneName, Title};
 
 /// The reader of a booking. Together with the booking, it decides which texts are shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

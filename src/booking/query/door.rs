@@ -1,15 +1,10 @@
 //! Door access: the bookings, invitations and assigned desks that admit a person at a door.
 
-use crate::model::bookings::booking::Booking;
-use crate::model::meetings::attendee::Attendee;
-use crate::model::meetings::device::{Device, EARLY_ENTRY_MS};
-use crate::model::spaces::layout::Desk;
+use crate::model::{Attendee, Booking, Desk, Device, EARLY_ENTRY_MS};
 use crate::rules::bookings::undo;
 use crate::store::lookups::is_stranger;
 use crate::store::{Store, View, keys};
-use crate::values::ids::{BookingId, SpaceId, UserId};
-use crate::values::instant::{Instant, Interval};
-use crate::values::text::Email;
+use crate::values::{BookingId, Email, Instant, Interval, SpaceId, UserId};
 use std::collections::BTreeSet;
 
 /// The most bookings that are read to find an address at a door.

@@ -1,11 +1,10 @@
 //! Ledger queries: the event stream of a space, and the events behind emails and webhook messages.
 
-use crate::model::accounts::identity::AccountEvent;
-use crate::model::actor::Actor;
-use crate::model::ledger::{Event, EventKind, LedgerHead, LedgerRecord};
+use crate::model::{AccountEvent, Actor, Event, EventKind, LedgerHead, LedgerRecord};
 use crate::store::lookups::events_of_entry;
 use crate::store::{Store, keys};
-use crate::values::ids::{EmailId, MessageId, SpaceId, WaitId, index_of};
+use crate::values::ids::index_of;
+use crate::values::{EmailId, MessageId, SpaceId, WaitId};
 
 /// The events of a space after a log index, as far as one scan of the ledger reached.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -4,13 +4,10 @@
 //! If the entry says so, and nothing is lost by it, the fallback moves there. Otherwise the user is
 //! told that the desk is free, and decides.
 
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::waitlist::Wait;
-use crate::model::spaces::layout::DeskKind;
+use crate::model::{Booking, DeskKind, Wait};
 use crate::rules::bookings::judge::{cancel_notice_minutes, is_too_late_to_cancel};
 use crate::store::{View, keys};
-use crate::values::gate;
-use crate::values::instant::Interval;
+use crate::values::{Interval, gate};
 
 /// The fate of a fallback when a desk becomes free.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,15 +1,8 @@
 //! Queries for calendar feeds.
 
-use crate::model::bookings::booking::{Booking, BookingStatus};
-use crate::model::bookings::feed::{Feed, RoomFeed};
-use crate::model::ledger::LedgerRecord;
-use crate::model::spaces::block::Block;
-use crate::model::spaces::layout::Desk;
+use crate::model::{Block, Booking, BookingStatus, Desk, Feed, LedgerRecord, RoomFeed};
 use crate::store::{Store, View, keys, lookups};
-use crate::values::gate;
-use crate::values::ids::{BookingId, UserId};
-use crate::values::instant::{Instant, Interval};
-use crate::values::secret::TokenHash;
+use crate::values::{BookingId, Instant, Interval, TokenHash, UserId, gate};
 use std::collections::BTreeSet;
 
 /// A user's feed, if it is open.

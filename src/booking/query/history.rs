@@ -4,13 +4,11 @@
 //! others have an index, and a page merges the two.
 
 use super::{BookingFilter, MAX_EXAMINED, MAX_PAGE_ITEMS, Page, StartCursor, booking};
-use crate::model::bookings::booking::{Booking, BookingStatus};
-use crate::model::spaces::layout::DeskKind;
+use crate::model::{Booking, BookingStatus, DeskKind};
 use crate::rules::bookings::judge::MAX_BOOKING_MS;
 use crate::store::lookups::is_history_indexed;
 use crate::store::{Order, Store, keys};
-use crate::values::ids::{BookingId, UserId};
-use crate::values::instant::Instant;
+use crate::values::{BookingId, Instant, UserId};
 
 /// The fewest positions that are read from each source at once.
 const CHUNK: usize = 32;

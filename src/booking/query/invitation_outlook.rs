@@ -3,14 +3,10 @@
 //! The result is shown to the organiser, so it never depends on whether a typed address has an
 //! account or has opted out. Such an address is judged as an outsider's, also in the daily limit.
 
-use crate::model::bookings::booking::Booking;
-use crate::model::meetings::attendee::{Attendee, Person, find_listed};
-use crate::model::meetings::invitation::Meeting;
-use crate::model::meetings::recipients::Recipients;
+use crate::model::meetings::attendee::find_listed;
+use crate::model::{Attendee, Booking, Meeting, Person, Recipients};
 use crate::store::{Store, View, keys};
-use crate::values::gate;
-use crate::values::ids::UserId;
-use crate::values::text::Email;
+use crate::values::{Email, UserId, gate};
 
 /// The effect of listing one person.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -1,12 +1,9 @@
 //! Queries about invitations: their links, and who may send an outsider free text.
 
-use crate::model::accounts::account::Role;
-use crate::model::bookings::booking::Booking;
-use crate::model::meetings::attendee::Attendee;
-use crate::model::meetings::invitation::{InvitationToken, InvitedDate, Meeting};
+use crate::model::{Attendee, Booking, InvitationToken, InvitedDate, Meeting, Role};
 use crate::store::lookups::dates_with_number;
 use crate::store::{Store, keys};
-use crate::values::ids::UserId;
+use crate::values::UserId;
 
 /// The dates that list the holder of a link, in any state. There are none for a forged link, or for
 /// a suspended member's.

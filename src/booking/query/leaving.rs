@@ -1,17 +1,11 @@
 //! What the end of a membership affects, for its preview and for the command itself.
 
-use crate::model::accounts::account::User;
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::series::record::Series;
-use crate::model::memberships::dates::{CutOff, LastChange, MembershipDates};
-use crate::model::memberships::pass::Pass;
-use crate::model::memberships::timeline::Period;
-use crate::model::spaces::layout::Desk;
+use crate::model::{
+    Booking, CutOff, Desk, LastChange, MembershipDates, Pass, Period, Series, User,
+};
 use crate::rules::memberships::month;
 use crate::store::{Store, View, keys};
-use crate::values::calendar::LocalDate;
-use crate::values::ids::UserId;
-use crate::values::month::Month;
+use crate::values::{LocalDate, Month, UserId};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The most bookings that one ending cancels, apart from those of series.

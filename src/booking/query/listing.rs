@@ -4,14 +4,11 @@
 //! bounded number of records and returns a cursor, even if it found nothing.
 
 use super::{MAX_EXAMINED, MAX_PAGE_ITEMS, Page, booking, user};
-use crate::model::accounts::account::{RoleKind, User, UserStatus};
-use crate::model::bookings::booking::{Booking, BookingStatus, StartCursor};
-use crate::model::bookings::timetable::Taken;
-use crate::model::meetings::approval::Approval;
+use crate::model::{
+    Approval, Booking, BookingStatus, RoleKind, StartCursor, Taken, User, UserStatus,
+};
 use crate::store::{Store, keys};
-use crate::values::ids::{BookingId, DeskId, HallId, SpaceId, UserId};
-use crate::values::instant::{Instant, Interval, UtcDay};
-use crate::values::text::Email;
+use crate::values::{BookingId, DeskId, Email, HallId, Instant, Interval, SpaceId, UserId, UtcDay};
 
 /// How many records are read at once while a page is put together.
 const CHUNK: usize = 100;

@@ -1,9 +1,9 @@
 //! Queries of the mail outbox, failed emails and notification preferences.
 
 use super::{Page, page};
-use crate::model::mail::{FailedEmail, Preferences};
+use crate::model::{FailedEmail, Preferences};
 use crate::store::{Store, keys};
-use crate::values::ids::{EmailId, UserId};
+use crate::values::{EmailId, UserId};
 
 #[must_use]
 pub fn preferences(store: &dyn Store, user: UserId) -> Preferences {

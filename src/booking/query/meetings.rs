@@ -1,26 +1,18 @@
 //! Queries about meetings: attendees, visitors, requests from the public, and devices.
 
-use crate::model::actor::Actor;
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::placement::Placement;
-use crate::model::meetings::approval::{MAX_PUBLIC_REQUESTS, MAX_REQUESTS_PER_ADDRESS};
-use crate::model::meetings::attendee::{Attendance, Attendee};
-use crate::model::meetings::device::Device;
-use crate::model::meetings::visitor::Visitor;
-use crate::model::memberships::charges::{AllowanceSource, Cover};
-use crate::model::refusal::{Limited, RecordKind, Refusal};
-use crate::model::spaces::desk_kind::DeskKind;
-use crate::model::spaces::layout::Desk;
+use crate::model::{
+    Actor, AllowanceSource, Attendance, Attendee, Booking, Cover, Desk, DeskKind, Device, Limited,
+    MAX_PUBLIC_REQUESTS, MAX_REQUESTS_PER_ADDRESS, Placement, RecordKind, Refusal, Visitor,
+};
 use crate::rules::bookings::admission::Admission;
 use crate::rules::bookings::dry_run::{self, DryRun};
 use crate::rules::bookings::judge::{Admitted, Verdict, ZoneContext, check_coherent};
 use crate::rules::bookings::origin::Origin;
 use crate::store::lookups::{attendees, invited};
 use crate::store::{Store, View, keys};
-use crate::values::ids::{BookingId, DeskId, DeviceId, SpaceId, UserId, VisitorId};
-use crate::values::instant::Interval;
-use crate::values::secret::TokenHash;
-use crate::values::text::Email;
+use crate::values::{
+    BookingId, DeskId, DeviceId, Email, Interval, SpaceId, TokenHash, UserId, VisitorId,
+};
 
 use super::Page;
 

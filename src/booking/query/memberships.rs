@@ -1,16 +1,10 @@
 //! Queries of membership plans, teams, passes and assigned desks.
 
-use crate::model::accounts::account::User;
-use crate::model::memberships::pass::Pass;
-use crate::model::memberships::plan::MembershipPlan;
-use crate::model::memberships::team::{FormerMember, Team, TeamInvitation};
-use crate::model::spaces::layout::Desk;
+use crate::model::{Desk, FormerMember, MembershipPlan, Pass, Team, TeamInvitation, User};
 use crate::rules::memberships::month;
 use crate::rules::memberships::terms::{default_plan, plan_in_force};
 use crate::store::{Store, keys};
-use crate::values::ids::{MembershipPlanId, PassId, TeamId, TeamInvitationId, UserId};
-use crate::values::month::Month;
-use crate::values::text::Email;
+use crate::values::{Email, MembershipPlanId, Month, PassId, TeamId, TeamInvitationId, UserId};
 use std::collections::BTreeSet;
 
 #[must_use]

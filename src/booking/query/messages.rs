@@ -1,10 +1,8 @@
 //! A space's arrival instructions, and the bookings that entitle to them.
 
-use crate::model::bookings::booking::Booking;
+use crate::model::Booking;
 use crate::store::{Store, keys};
-use crate::values::ids::SpaceId;
-use crate::values::instant::Instant;
-use crate::values::text::Description;
+use crate::values::{Description, Instant, SpaceId};
 
 /// The instructions as they are stored, for an administrator.
 #[must_use]

@@ -126,23 +126,12 @@ pub use crate::store::lookups::{
     series_attendee, user, user_by_email,
 };
 
-use crate::model::accounts::account::SigningKey;
-use crate::model::bookings::booking::Booking;
-use crate::model::branding::Branding;
-use crate::model::branding::image::{ImageId, ImageRecord};
-use crate::model::command::{DedupKey, Fingerprint};
-use crate::model::data_key::{ActiveDataKey, Wrappable};
-use crate::model::ledger::Totals;
-use crate::model::legal_links::LegalLinks;
-use crate::model::reply::Reply;
-use crate::model::settings::{Settings, USUAL_INVOICE_NAMES_DAYS};
-use crate::model::statistics::Counts;
+use crate::model::{
+    ActiveDataKey, Booking, Branding, Counts, DedupKey, Fingerprint, ImageId, ImageRecord,
+    LegalLinks, Reply, Settings, SigningKey, Totals, USUAL_INVOICE_NAMES_DAYS, Wrappable,
+};
 use crate::store::{Store, keys};
-use crate::values::gate;
-use crate::values::ids::{BookingId, DeskId, SpaceId};
-use crate::values::month::Month;
-use crate::values::secret::KeySecret;
-use crate::values::stamp::Stamp;
+use crate::values::{BookingId, DeskId, KeySecret, Month, SpaceId, Stamp, gate};
 
 /// The most items on one page of a list.
 pub const MAX_PAGE_ITEMS: usize = 100;

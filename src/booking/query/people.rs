@@ -2,9 +2,7 @@
 
 use super::{MAX_EXAMINED, Page, Taken};
 use crate::store::{Store, keys};
-use crate::values::ids::{DeskId, SpaceId};
-use crate::values::instant::Interval;
-use crate::values::text::DisplayName;
+use crate::values::{DeskId, DisplayName, Interval, SpaceId};
 
 /// A user at a desk. It holds no id or address of the user.
 #[derive(Clone, Debug, PartialEq, Eq)]

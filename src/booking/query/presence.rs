@@ -1,8 +1,8 @@
 //! Whether the person of a booking is known to be at its desk already.
 
-use crate::model::bookings::booking::Booking;
+use crate::model::Booking;
 use crate::store::{Store, keys};
-use crate::values::instant::HOUR_MS;
+use crate::values::HOUR_MS;
 
 /// How long a check-in counts for a booking of the next date.
 const OVERNIGHT_MS: u64 = 12 * HOUR_MS;

@@ -4,7 +4,7 @@
 //! exist.
 
 use crate::store::{Order, Pair, Store, keys};
-use crate::values::ids::{SpaceId, UserId};
+use crate::values::{SpaceId, UserId};
 use std::cell::Cell;
 
 /// A store that hides private spaces, with their halls, desks, rules, blocks and bookings.

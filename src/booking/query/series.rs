@@ -1,12 +1,9 @@
 //! Queries about the intent of a series: its details, and which series is due to roll on.
 
-use crate::model::bookings::series::record::Series;
-use crate::model::bookings::series::{PartText, SeriesAttendee};
-use crate::store::Store;
-use crate::store::keys::{self, series_details};
-use crate::values::calendar::LocalDate;
-use crate::values::ids::SeriesId;
-use crate::values::instant::Instant;
+use crate::model::{PartText, Series, SeriesAttendee};
+use crate::store::keys::series_details;
+use crate::store::{Store, keys};
+use crate::values::{Instant, LocalDate, SeriesId};
 
 /// A series without its bookings.
 #[must_use]

@@ -1,17 +1,15 @@
 //! Queries of spaces, halls, zones, desks and their availability.
 
 use super::{Blocked, Page, Taken, page};
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::desk_code::DeskCode;
 use crate::model::bookings::recheck;
-use crate::model::meetings::question::Question;
-use crate::model::spaces::block::Block;
-use crate::model::spaces::former::FormerLayout;
-use crate::model::spaces::layout::{Desk, Hall, Space, ZoneRules, digest_of_names};
+use crate::model::spaces::layout::digest_of_names;
+use crate::model::{
+    Block, Booking, Desk, DeskCode, FormerLayout, Hall, Question, Space, ZoneRules,
+};
 use crate::store::{Store, keys};
-use crate::values::ids::{self, BlockId, DeskId, HallId, SpaceId, ZoneId};
-use crate::values::instant::{Instant, Interval, MINUTE_MS};
-use crate::values::text::Slug;
+use crate::values::{
+    BlockId, DeskId, HallId, Instant, Interval, MINUTE_MS, Slug, SpaceId, ZoneId, ids,
+};
 use std::{collections::BTreeMap, ops::RangeInclusive, sync::Arc};
 
 #[must_use]

@@ -1,14 +1,11 @@
 //! Queries of single sign-on, and the rules that find the account for an assertion.
 
-use crate::model::accounts::account::{Role, User};
-use crate::model::accounts::invite::{Invite, MAX_INVITES};
-use crate::model::accounts::sso::{Assertion, Denial, LinkedIdentity, Provider};
-use crate::model::acme::PrivateKey;
-use crate::model::data_key::Wrappable;
+use crate::model::{
+    Assertion, Denial, Invite, LinkedIdentity, MAX_INVITES, PrivateKey, Provider, Role, User,
+    Wrappable,
+};
 use crate::store::{Store, keys};
-use crate::values::ids::{ProviderId, UserId};
-use crate::values::instant::Instant;
-use crate::values::text::Email;
+use crate::values::{Email, Instant, ProviderId, UserId};
 
 /// The account that an assertion signs in to.
 #[derive(Clone, Debug, PartialEq, Eq)]

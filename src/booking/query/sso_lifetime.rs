@@ -3,11 +3,9 @@
 //! A provider does not report when it removes a user, so access must end unless the person signs in
 //! there again.
 
-use crate::model::accounts::account::Session;
-use crate::model::accounts::sso::ProviderSettings;
+use crate::model::{ProviderSettings, Session};
 use crate::store::{Store, keys};
-use crate::values::ids::UserId;
-use crate::values::instant::Instant;
+use crate::values::{Instant, UserId};
 
 /// The time at which a session ends, however often it is refreshed; `None` if no provider limits
 /// it.

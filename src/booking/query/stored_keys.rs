@@ -1,10 +1,8 @@
 //! Queries of the keys that a data key wraps.
 
-use crate::model::acme::PrivateKey;
-use crate::model::cluster_config::ConfigSecret;
-use crate::model::data_key::{KeyPlace, Wrappable};
+use crate::model::{ConfigSecret, KeyPlace, PrivateKey, Wrappable};
 use crate::store::{Store, keys};
-use crate::values::format::Since;
+use crate::values::Since;
 
 /// The key that is stored at one place.
 pub(crate) fn stored_key(store: &dyn Store, place: KeyPlace) -> Option<Wrappable<PrivateKey>> {

@@ -1,18 +1,13 @@
 //! A member's terms over time, as the pages and a review show them.
 
-use crate::model::accounts::account::User;
-use crate::model::actor::Actor;
-use crate::model::memberships::timeline::{Period, Status, Timeline};
-use crate::model::statements::line::Payer;
+use crate::model::{Actor, Payer, Period, Status, Timeline, User};
 use crate::rules::memberships::implied_dates::dates_of;
 use crate::rules::memberships::month::booked_from;
 use crate::rules::memberships::team::team_period;
 use crate::rules::memberships::terms::{plan_grant, team_grant};
 use crate::rules::statements::extras;
 use crate::store::{Store, View, keys};
-use crate::values::calendar::LocalDate;
-use crate::values::ids::{DeskId, MembershipPlanId, TeamId};
-use crate::values::month::Month;
+use crate::values::{DeskId, LocalDate, MembershipPlanId, Month, TeamId};
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 

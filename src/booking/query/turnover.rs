@@ -1,15 +1,11 @@
 //! Turnover: the days on which a member joins, pauses, returns and leaves.
 
-use crate::model::accounts::account::{Role, User, UserStatus};
-use crate::model::memberships::dates::MembershipDates;
-use crate::model::memberships::timeline::Status;
+use crate::model::{MembershipDates, Role, Status, User, UserStatus};
 use crate::rules::memberships::access::PlanAccess;
 use crate::rules::memberships::team::team_period;
 use crate::rules::memberships::terms::{default_plan_in, plan_grant, team_grant};
 use crate::store::{Store, View};
-use crate::values::calendar::LocalDate;
-use crate::values::month::Month;
-use crate::values::text::Name;
+use crate::values::{LocalDate, Month, Name};
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 

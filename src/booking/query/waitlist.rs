@@ -1,14 +1,10 @@
 //! Waitlist queries: entries with their positions, and lists to re-resolve.
 
-use crate::model::actor::Actor;
-use crate::model::bookings::waitlist::{MAX_RESOLVED, MAX_WAITS_PER_SPACE, Wait, WaitDetails};
-use crate::model::spaces::layout::Space;
+use crate::model::{Actor, MAX_RESOLVED, MAX_WAITS_PER_SPACE, Space, Wait, WaitDetails};
 use crate::rules::authorization::authority;
 use crate::store::keys::wait_of_space::ListedWait;
 use crate::store::{Store, keys};
-use crate::values::ids::{DeskId, SpaceId, UserId, WaitId};
-use crate::values::instant::Interval;
-use crate::values::text::TimeZoneName;
+use crate::values::{DeskId, Interval, SpaceId, TimeZoneName, UserId, WaitId};
 
 /// An entry of a waitlist, and how many come before it.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,9 +1,9 @@
 //! Queries of webhooks.
 
 use super::{Page, page};
-use crate::model::webhooks::{MAX_WEBHOOKS, Webhook};
+use crate::model::{MAX_WEBHOOKS, Webhook};
 use crate::store::{Store, keys};
-use crate::values::ids::WebhookId;
+use crate::values::WebhookId;
 
 /// All webhooks, oldest first.
 #[must_use]

@@ -3,21 +3,15 @@
 //! Roles are read from the state at this log entry, so a revoked right is gone whatever an access
 //! token still says.
 
-use crate::model::accounts::account::{Role, User, UserStatus};
-use crate::model::accounts::invite::Invite;
-use crate::model::actor::Actor;
-use crate::model::bookings::booking::Booking;
-use crate::model::meetings::device::Device;
-use crate::model::refusal::{RecordKind, Refusal};
-use crate::model::settings::Closed;
+use crate::model::{
+    Actor, Booking, Closed, Device, Invite, RecordKind, Refusal, Role, User, UserStatus,
+};
 use crate::rules::bookings::judge::only_shrinks;
-use crate::store::lookups::{self, is_stranger};
-use crate::store::{Store, View, keys};
-use crate::values::gate;
-use crate::values::ids::{BookingId, DeskId, SpaceId, TeamId, UserId};
-use crate::values::instant::{Instant, Interval};
-use crate::values::secret::TokenHash;
-use crate::values::text::Email;
+use crate::store::lookups::is_stranger;
+use crate::store::{Store, View, keys, lookups};
+use crate::values::{
+    BookingId, DeskId, Email, Instant, Interval, SpaceId, TeamId, TokenHash, UserId, gate,
+};
 
 /// On whose behalf the caller may act.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -1,6 +1,6 @@
 //! The rules about a change of a space's time zone.
 
-use crate::model::bookings::booking::Booking;
+use crate::model::Booking;
 use crate::store::View;
 use crate::values::gate;
 

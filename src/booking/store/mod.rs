@@ -11,8 +11,7 @@ pub(crate) mod read_cache;
 pub(crate) mod scratch_store;
 pub mod state_walk;
 
-use crate::values::instant::Instant;
-use crate::values::meter;
+use crate::values::{Instant, meter};
 use std::collections::BTreeMap;
 use std::ops::Bound;
 

@@ -1,8 +1,7 @@
 //! Verifying the audit log in the stored pairs of a whole state, such as a backup.
 
 use super::keys;
-use crate::model::ledger::LedgerHead;
-use crate::model::ledger::walk::{Break, Walked};
+use crate::model::{Break, LedgerHead, Walked};
 use crate::values::codec;
 
 /// The key kinds of the records that a walk reads.

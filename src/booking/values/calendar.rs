@@ -4,11 +4,7 @@
 //! replicas could hold two versions of it.
 
 use super::meter;
-use crate::values::{
-    format::Added,
-    instant::{DAY_MS, Instant, Interval, MINUTE_MS},
-    text::Reason,
-};
+use crate::values::{Added, DAY_MS, Instant, Interval, MINUTE_MS, Reason};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::str::FromStr;

@@ -4,7 +4,7 @@ use std::ops::Deref;
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-use crate::values::format::Added;
+use crate::values::Added;
 
 /// What a request or a command does to an optional field.
 ///

@@ -145,7 +145,10 @@ impl<'de, const FORMAT: u32> Deserialize<'de> for Since<FORMAT> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::values::codec::{DecodeError, decode, encode, format_of};
+    use crate::values::{
+        DecodeError,
+        codec::{decode, encode, format_of},
+    };
 
     #[derive(Debug, PartialEq, Serialize, Deserialize)]
     struct Released {

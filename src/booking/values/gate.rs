@@ -79,7 +79,7 @@ pub const SWEEPS_REPLIES_AFTER_ERASURE: Gate = Gate(8);
 pub const IMPORTS_GUESTS: Gate = Gate(8);
 /// Whether a booking that has ended can be imported at a desk that is out of service.
 pub const IMPORTS_HISTORY_OF_INACTIVE_DESKS: Gate = Gate(8);
-/// Whether [`Command::RestoreBooking`](crate::model::command::Command::RestoreBooking) exists.
+/// Whether [`Command::RestoreBooking`](crate::model::Command::RestoreBooking) exists.
 pub const RESTORES_BOOKINGS: Gate = Gate(8);
 /// Whether a change of a space's time zone begins a [recount](crate::model::spaces::recount).
 pub const RECOUNTS_AFTER_TIME_ZONE_CHANGE: Gate = Gate(8);
@@ -342,7 +342,7 @@ pub const KEEPS_LOCAL_TIMES: Gate = Gate(11);
 pub const SAVES_AGENDAS_SILENTLY: Gate = Gate(11);
 /// Whether staff can [override](crate::model::bookings::overrides) rules for a booking.
 pub const OVERRIDES_RULES: Gate = Gate(11);
-/// Whether a room can have [limits](crate::model::spaces::room::RoomLimits) of its own.
+/// Whether a room can have [limits](crate::model::RoomLimits) of its own.
 pub const HAS_ROOM_LIMITS: Gate = Gate(11);
 /// Whether a change of a series can leave out the dates that have texts of their own.
 pub const KEEPS_TEXTS_OF_DATES: Gate = Gate(11);

@@ -7,7 +7,7 @@ use std::{fmt, str::FromStr};
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de::Error as _};
 
-use crate::values::{format::Since, text::TextError};
+use crate::values::{Since, TextError};
 
 const MAX_TAG_BYTES: usize = 15;
 
@@ -96,7 +96,10 @@ impl<'de> Deserialize<'de> for LanguageTag {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::values::codec::{DecodeError, decode, encode};
+    use crate::values::{
+        DecodeError,
+        codec::{decode, encode},
+    };
 
     #[test]
     fn english_and_russian_keep_their_bytes_and_others_need_format_7() {

@@ -18,3 +18,29 @@ pub(crate) mod named;
 pub mod secret;
 pub mod stamp;
 pub mod text;
+
+pub use calendar::{
+    ClockChange, Closure, DAY_MINUTES, LocalDate, LocalStart, MAX_OPENINGS_PER_DAY, Opening,
+    OpeningHours,
+};
+pub use change::{AddedChange, Change};
+pub use codec::DecodeError;
+pub use format::{Added, AddedFlag, Since};
+pub use ids::{
+    ApiTokenId, BlockId, BookingId, CustomerId, DeskId, DeviceId, EmailId, ExtraId, GroupId,
+    HallId, InviteId, KeyId, MembershipPlanId, MessageId, PassId, ProviderId, SeriesId, SessionId,
+    SpaceId, TeamId, TeamInvitationId, UserId, VisitorId, WaitId, WebhookId, ZoneId,
+};
+pub use instant::{DAY_MS, HOUR_MS, Instant, Interval, MINUTE_MS, UtcDay};
+pub use meter::Meter;
+pub use money::{Amount, Currency, MAX_DECIMALS};
+pub use month::{Month, MonthError};
+pub use secret::{KeySecret, PasswordHash, Seed, TokenHash, TotpSecret};
+pub use stamp::Stamp;
+pub use text::{
+    Amenity, ClientLabel, Code, Description, DisplayName, Email, Label, MailDomain, Name, Notice,
+    Phone, QuestionKey, Reason, RoomDescription, Slug, StaffNote, StreetAddress, TextError,
+    TimeZoneName, Title, WebAddress,
+};
+
+pub(crate) use codec::MAX_VALUE_BYTES;

@@ -1,6 +1,6 @@
 //! Secret values, kept out of logs: their `Debug` shows a placeholder, and they have no `Display`.
 
-use crate::values::text::TextError;
+use crate::values::TextError;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 

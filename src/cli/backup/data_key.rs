@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 use std::path::PathBuf;
 
-use mesto_booking::model::data_key::DataKeyId;
+use mesto_booking::model::DataKeyId;
 use mesto_booking::query;
 use mesto_raft::{App, Stamp};
-use mesto_service::shared::data_keys::DataKeys;
+use mesto_service::shared::DataKeys;
 use mesto_storage::Transaction;
 use parking_lot::Mutex;
 

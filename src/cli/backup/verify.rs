@@ -8,7 +8,7 @@ use std::process::ExitCode;
 use std::sync::Arc;
 
 use anyhow::{Context as _, bail, ensure};
-use mesto_booking::model::data_key::DataKeyId;
+use mesto_booking::model::DataKeyId;
 use mesto_booking::values::gate;
 use mesto_raft::{Address, Blocking, RestoreTarget, Restored, StorageId};
 use mesto_storage::{DataDir, DataDirOptions};

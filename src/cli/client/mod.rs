@@ -32,7 +32,7 @@ pub(super) use transport::NO_TLS;
 pub use transport::{Server, TlsArgs, Transport};
 
 use crate::config::Address;
-use mesto_service::shared::limits::{SNAPSHOT_S, UPLOAD_S};
+use mesto_service::shared::{SNAPSHOT_S, UPLOAD_S};
 
 /// How long one try may take.
 const TRY_TIMEOUT: Duration = Duration::from_secs(10);

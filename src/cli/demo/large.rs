@@ -7,7 +7,7 @@
 
 use anyhow::Context as _;
 use jiff::{Timestamp, ZonedDateTime, civil::Date};
-use mesto_service::shared::clock::{Clock as _, SystemClock};
+use mesto_service::shared::{Clock as _, SystemClock};
 use serde_json::{Value, json};
 
 use super::floor_plan::{label, row, wall, zone};

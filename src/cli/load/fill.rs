@@ -12,7 +12,7 @@ use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, ensure};
 use futures_util::{StreamExt as _, TryStreamExt as _};
-use mesto_booking::model::command::MAX_IMPORT_ROWS;
+use mesto_booking::model::MAX_IMPORT_ROWS;
 use serde_json::{Value, json};
 
 use super::{

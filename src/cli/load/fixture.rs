@@ -10,7 +10,7 @@ use std::time::Duration;
 
 use anyhow::Context as _;
 use futures_util::{StreamExt as _, TryStreamExt as _};
-use mesto_service::shared::clock::{Clock as _, SystemClock};
+use mesto_service::shared::{Clock as _, SystemClock};
 use parking_lot::Mutex;
 use serde_json::{Value, json};
 

@@ -8,7 +8,7 @@ use anyhow::{Context as _, bail};
 use mesto_raft::{
     App as _, ClusterId, ClusterKey, JoinToken, Newcomer, Rejoin, StorageId, Welcome,
 };
-use mesto_service::shared::clock::{Clock as _, SystemClock};
+use mesto_service::shared::{Clock as _, SystemClock};
 
 use super::POLL;
 use super::directory::LockedDirectory;

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
 use mesto_raft::{ClusterId, StartError, describe_ms};
-use mesto_service::shared::clock::{Clock as _, SystemClock};
+use mesto_service::shared::{Clock as _, SystemClock};
 use mesto_service::use_cases::doctor::WAITING_TO_REPAIR;
 use mesto_storage::StorageError;
 use tokio::sync::watch;

@@ -3,9 +3,9 @@
 use std::ops::RangeInclusive;
 use std::path::PathBuf;
 
-use mesto_booking::model::data_key::Lost;
+use mesto_booking::model::Lost;
 use mesto_raft::{App, Stamp};
-use mesto_service::shared::data_keys::DataKeys;
+use mesto_service::shared::DataKeys;
 use mesto_storage::Transaction;
 use parking_lot::Mutex;
 

@@ -17,7 +17,7 @@ use mesto_raft::{
     Address, App as _, Blocking, RestoreOptions, RestoreSource, RestoreTarget, Restored, StorageId,
     SurvivingDisk, SurvivingDiskInfo,
 };
-use mesto_service::shared::clock::{Clock as _, SystemClock};
+use mesto_service::shared::{Clock as _, SystemClock};
 use mesto_storage::{DataDir, DataDirOptions};
 
 use self::data_key::RestoringApp;

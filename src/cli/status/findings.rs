@@ -3,7 +3,7 @@
 //! A node that is wiped, cut off or of another cluster sees little of the members, so its diagnosis
 //! counts only for itself.
 
-use mesto_service::use_cases::doctor::{Finding, OBSERVED_KINDS};
+use mesto_service::use_cases::{Finding, doctor::OBSERVED_KINDS};
 use serde_json::{Value, json};
 
 use super::{NodeStatus, Status};

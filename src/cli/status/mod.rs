@@ -16,7 +16,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use futures_util::future::join_all;
-use mesto_service::use_cases::doctor::Finding;
+use mesto_service::use_cases::Finding;
 use serde_json::Value;
 
 pub(super) use findings::describe_finding;

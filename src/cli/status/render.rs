@@ -1,6 +1,6 @@
 //! The output of `mesto cluster status`: a table for people, and JSON for programs.
 
-use mesto_service::shared::replica::Upgrade;
+use mesto_service::shared::Upgrade;
 use serde_json::{Value, json};
 
 use super::{Agreement, NodeStatus, Status};

@@ -283,7 +283,7 @@ fn a_silent_node_is_known_by_its_address_and_not_by_its_number_in_the_file() {
 
 #[test]
 fn the_last_line_says_healthy_only_if_no_finding_is_a_problem() {
-    use mesto_service::use_cases::doctor::{KINDS, Severity};
+    use mesto_service::use_cases::{Severity, doctor::KINDS};
 
     for (kind, severity, _) in KINDS {
         for about in [None, Some(1)] {

@@ -2,7 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use mesto_service::use_cases::doctor::{Finding, WAITING_TO_JOIN, WAITING_TO_REPAIR};
+use mesto_service::use_cases::{
+    Finding,
+    doctor::{WAITING_TO_JOIN, WAITING_TO_REPAIR},
+};
 
 use super::{
     ASK_TIMEOUT, Client, Method, NodeStatus, READY_PATH, UNKNOWN_ID, best_informed, members_of,

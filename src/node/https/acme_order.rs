@@ -7,7 +7,7 @@ use instant_acme::{
     Account, AuthorizationStatus, CertificateIdentifier, ChallengeStatus, ChallengeType, Error,
     Identifier, NewAccount, NewOrder, Order, OrderStatus, RetryPolicy,
 };
-use mesto_booking::model::acme::{self, AcmeRecord, Challenge, PrivateKey};
+use mesto_booking::model::{AcmeRecord, Challenge, PrivateKey, acme};
 use mesto_booking::query;
 use rustls::pki_types::{CertificateDer, pem::PemObject as _};
 

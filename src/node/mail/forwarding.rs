@@ -4,10 +4,9 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 
 use mesto_raft::Node;
-use mesto_service::shared::replica::Replica;
-use mesto_service::shared::replica::report::{MailRoute, NodeReport};
+use mesto_service::shared::{MailRoute, NodeReport, Replica};
+use mesto_service::use_cases::TokenEmail;
 use mesto_service::use_cases::doctor::MAIL_OUTAGE;
-use mesto_service::use_cases::mail::TokenEmail;
 use parking_lot::Mutex;
 
 /// Twice as many emails as a node can hold.

@@ -7,13 +7,12 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use anyhow::ensure;
-use mesto_booking::model::data_key::DataKeyId;
+use mesto_booking::model::DataKeyId;
 use mesto_booking::query;
 use mesto_raft::{ControlError, Node};
 use mesto_service::Service;
-use mesto_service::shared::data_keys::DataKeys;
-use mesto_service::shared::replica::NodeProblem;
 use mesto_service::shared::ticks::tick;
+use mesto_service::shared::{DataKeys, NodeProblem};
 use parking_lot::Mutex;
 
 use super::{RotationStep, run};

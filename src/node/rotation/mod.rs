@@ -10,7 +10,7 @@ pub(super) mod unfinished;
 use std::sync::{Arc, OnceLock, Weak};
 
 use anyhow::Context as _;
-use mesto_booking::model::data_key::DataKeyId;
+use mesto_booking::model::DataKeyId;
 use mesto_raft::{ClusterKey, ControlError, HttpTransport, Node};
 use mesto_service::Service;
 use parking_lot::Mutex;

@@ -2,10 +2,9 @@
 
 use std::sync::{Arc, Weak};
 
-use mesto_booking::model::data_key::{DataKeyId, KeyPlace};
-use mesto_booking::model::rotation::MAX_REWRAPPED;
+use mesto_booking::model::{DataKeyId, KeyPlace, MAX_REWRAPPED};
 use mesto_booking::query;
-use mesto_service::shared::replica::{NodeProblem, Replica};
+use mesto_service::shared::{NodeProblem, Replica};
 use parking_lot::Mutex;
 
 use super::Secrets;

@@ -8,7 +8,7 @@ use anyhow::Context as _;
 use mesto_raft::{
     Address, Blocking, ClusterKey, HttpTransport, Node, NodeParts, StorageId, Tuning,
 };
-use mesto_service::shared::clock::{Clock as _, SystemClock};
+use mesto_service::shared::{Clock as _, SystemClock};
 use mesto_storage::{DataDir, DataDirOptions, LogOptions, StateOptions};
 use tokio::runtime::Handle;
 

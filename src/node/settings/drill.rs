@@ -9,8 +9,8 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use mesto_raft::{Ancestor, Node, ProblemKind, Severity};
-use mesto_service::shared::clock::{Clock as _, SystemClock};
 use mesto_service::shared::ticks::tick;
+use mesto_service::shared::{Clock as _, SystemClock};
 use serde::{Deserialize, Serialize};
 use tokio::time::Instant;
 

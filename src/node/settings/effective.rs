@@ -6,13 +6,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use mesto_booking::model::cluster_config::{ConfigSecret, ConfigValue};
+use mesto_booking::model::{ConfigSecret, ConfigValue};
 use mesto_service::FieldError;
-use mesto_service::shared::limits::MAIL_FOLDER_EMAILS;
-use mesto_service::use_cases::cluster_config::{Setting, SettingSource, StoredConfig, pointer};
-use mesto_service::use_cases::mail::{
-    FileTransport, FolderKind, Sender, SmtpLogin, SmtpOptions, SmtpTransport, StatedOrigin,
-    helo_name,
+use mesto_service::shared::MAIL_FOLDER_EMAILS;
+use mesto_service::use_cases::cluster_config::pointer;
+use mesto_service::use_cases::mail::helo_name;
+use mesto_service::use_cases::{
+    FileTransport, FolderKind, Sender, Setting, SettingSource, SmtpLogin, SmtpOptions,
+    SmtpTransport, StatedOrigin, StoredConfig,
 };
 use serde_json::Value;
 

@@ -12,15 +12,11 @@ use std::sync::Arc;
 
 use futures_util::{FutureExt as _, future::BoxFuture};
 use mesto_service::FieldError;
-use mesto_service::shared::data_keys::DataKeys;
-use mesto_service::shared::network::IpNetwork;
-use mesto_service::shared::replica::Replica;
-use mesto_service::shared::replica::report::{BackupReport, MailRoute, NodeReport};
-use mesto_service::use_cases::cluster_config::{
-    Configurator, Setting, SettingChanges, StoredConfig,
-};
+use mesto_service::shared::{BackupReport, DataKeys, IpNetwork, MailRoute, NodeReport, Replica};
 use mesto_service::use_cases::doctor::MAIL_OUTAGE;
-use mesto_service::use_cases::mail::{Email, StatedOrigin, Transport as _};
+use mesto_service::use_cases::{
+    Configurator, Email, Setting, SettingChanges, StatedOrigin, StoredConfig, Transport as _,
+};
 use parking_lot::Mutex;
 use serde_json::Value;
 

@@ -10,7 +10,7 @@ use axum::{
     http::{header, request::Parts},
 };
 use mesto_api::App;
-use mesto_booking::values::text::ClientLabel;
+use mesto_booking::values::ClientLabel;
 
 /// A name, and the marks by which a `User-Agent` shows it.
 type Known = (&'static str, &'static [&'static str]);

@@ -2,7 +2,7 @@
 
 use maud::{Markup, html};
 use mesto_api::{accounts::wire::account::NewEmail, problem::Problem};
-use mesto_booking::values::text::Email;
+use mesto_booking::values::Email;
 use mesto_service::{Caller, Failure};
 
 use crate::{

@@ -13,12 +13,11 @@ use mesto_api::{
     problem::{Code, Problem},
 };
 use mesto_booking::Refusal;
-use mesto_booking::model::accounts::account::User;
-use mesto_booking::model::accounts::token::Purpose;
-use mesto_booking::values::text::DisplayName;
+use mesto_booking::model::{Purpose, User};
+use mesto_booking::values::DisplayName;
 use mesto_service::Failure;
-use mesto_service::shared::limits::MIN_PASSWORD_CHARS;
-use mesto_service::use_cases::accounts::sign_in::SignInRequest;
+use mesto_service::shared::MIN_PASSWORD_CHARS;
+use mesto_service::use_cases::SignInRequest;
 use mesto_service::use_cases::mail::{EMAIL_VERIFICATION_PATH, PASSWORD_RESET_PATH};
 
 use super::{browser::Browser, sign_in::opened_session, sso, welcome};

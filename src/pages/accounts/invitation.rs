@@ -2,7 +2,7 @@
 
 use axum::{body::Body, http::Response};
 use maud::html;
-use mesto_booking::model::accounts::account::Role;
+use mesto_booking::model::Role;
 use mesto_service::Failure;
 
 use crate::shared::{

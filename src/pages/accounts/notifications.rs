@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use maud::{Markup, html};
-use mesto_booking::model::mail::{MAX_REMINDER_MINUTES, MIN_REMINDER_MINUTES, Preferences, Topic};
+use mesto_booking::model::{MAX_REMINDER_MINUTES, MIN_REMINDER_MINUTES, Preferences, Topic};
 use mesto_service::Failure;
 use mesto_service::shared::text;
 

@@ -3,8 +3,8 @@
 //! It sets whether other members see the user on the plan, and may book for the user.
 
 use maud::{Markup, html};
-use mesto_booking::model::accounts::account::{ProfileChange, User};
-use mesto_booking::values::change::Change;
+use mesto_booking::model::{ProfileChange, User};
+use mesto_booking::values::Change;
 
 use crate::{
     PageResult,

@@ -12,11 +12,11 @@ use mesto_api::{
     problem::{Code, Problem},
 };
 use mesto_booking::Refusal;
-use mesto_booking::model::accounts::account::User;
-use mesto_booking::values::change::Change;
+use mesto_booking::model::User;
+use mesto_booking::values::Change;
 use mesto_service::Failure;
-use mesto_service::shared::limits::MIN_PASSWORD_CHARS;
-use mesto_service::use_cases::accounts::sso::sign_in::SignInMethods;
+use mesto_service::shared::MIN_PASSWORD_CHARS;
+use mesto_service::use_cases::SignInMethods;
 use mesto_service::use_cases::mail::PASSWORD_RESET_PATH;
 
 use super::{notifications, privacy, sessions, sso};

@@ -10,12 +10,10 @@ use mesto_api::{
     bookings::wire::check_in::qr_svg,
     problem::{Code, Problem},
 };
-use mesto_booking::model::accounts::token::ApiToken;
-use mesto_booking::values::ids::ApiTokenId;
-use mesto_booking::values::text::TimeZoneName;
+use mesto_booking::model::ApiToken;
+use mesto_booking::values::{ApiTokenId, TimeZoneName};
 use mesto_service::Failure;
-use mesto_service::use_cases::accounts::second_factor::NewFactor;
-use mesto_service::use_cases::accounts::sessions::Secret;
+use mesto_service::use_cases::{NewFactor, Secret};
 
 use crate::{
     PageError, PageResult,

@@ -4,11 +4,10 @@ use std::cmp::Reverse;
 
 use maud::{Markup, html};
 use mesto_booking::Instant;
-use mesto_booking::model::accounts::account::Session;
-use mesto_booking::values::ids::SessionId;
-use mesto_booking::values::text::TimeZoneName;
+use mesto_booking::model::Session;
+use mesto_booking::values::{SessionId, TimeZoneName};
 use mesto_service::Failure;
-use mesto_service::use_cases::accounts::sessions::Sessions;
+use mesto_service::use_cases::Sessions;
 
 use super::browser::Browser;
 use crate::{

@@ -9,12 +9,10 @@ use mesto_api::{
     extract::ClientAddress,
     problem::{Code, Problem},
 };
-use mesto_booking::values::{ids::UserId, text::Email};
-use mesto_service::shared::limits::MIN_PASSWORD_CHARS;
-use mesto_service::use_cases::accounts::passwords::Password;
-use mesto_service::use_cases::accounts::sessions::SignedIn;
-use mesto_service::use_cases::accounts::sign_in::SignInRequest;
+use mesto_booking::values::{Email, UserId};
+use mesto_service::shared::MIN_PASSWORD_CHARS;
 use mesto_service::use_cases::mail::PASSWORD_RESET_PATH;
+use mesto_service::use_cases::{Password, SignInRequest, SignedIn};
 use mesto_service::{Context, Failure, Write};
 
 use super::{browser::Browser, security::code_field, sso, welcome};

@@ -16,12 +16,12 @@ use mesto_api::{
     extract::ClientAddress,
     problem::{Code, Problem},
 };
-use mesto_booking::model::accounts::sso::Denial;
-use mesto_service::use_cases::accounts::sso::sign_in::{
-    Callback, SIGN_IN_TTL_S, SignInAttempt, SignInMethods, Started, Stopped,
-};
+use mesto_booking::model::Denial;
+use mesto_service::use_cases::accounts::sso::sign_in::SIGN_IN_TTL_S;
 use mesto_service::use_cases::accounts::sso::sign_in_path;
-use mesto_service::use_cases::accounts::tokens::SecretToken;
+use mesto_service::use_cases::{
+    Callback, SecretToken, SignInAttempt, SignInMethods, Started, Stopped,
+};
 use mesto_service::{Consistency, Failure};
 
 use super::{browser::Browser, security::code_field, sign_in::next_of};

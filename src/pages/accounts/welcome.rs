@@ -3,8 +3,8 @@
 //! It has the greeting, the question about their name, and the choices that are stored at sign-in.
 
 use maud::Markup;
-use mesto_booking::model::accounts::account::ProfileChange;
-use mesto_service::use_cases::accounts::sessions::SignedIn;
+use mesto_booking::model::ProfileChange;
+use mesto_service::use_cases::SignedIn;
 use mesto_service::{Failure, Write};
 
 use crate::shared::{calls::with_retries, context::PageContext, field::Field, form::Form};

@@ -2,8 +2,7 @@
 
 use axum::{body::Body, http::Response};
 use maud::{Markup, html};
-use mesto_service::shared::confirmation::AffectedBookings;
-use mesto_service::shared::shown_booking::ListedBooking;
+use mesto_service::shared::{AffectedBookings, ListedBooking};
 
 use super::{
     bookings::occupant_name,

@@ -6,11 +6,11 @@ mod terms;
 use axum::extract::RawQuery;
 use maud::{Markup, html};
 use mesto_api::wire::Cursor;
-use mesto_booking::model::ledger::{EventKind, Walked};
+use mesto_booking::model::{EventKind, Walked};
 use mesto_booking::query::LedgerPosition;
-use mesto_booking::values::ids::BookingId;
+use mesto_booking::values::BookingId;
 use mesto_service::Failure;
-use mesto_service::use_cases::reports::audit::{ActorFilter, AuditQuery, Proof};
+use mesto_service::use_cases::{ActorFilter, AuditQuery, Proof};
 
 use self::sentences::kind;
 pub(super) use self::sentences::table;

@@ -14,11 +14,10 @@ use axum::{
 };
 use maud::{Markup, html};
 use mesto_api::{spaces::wire::block::BlockRequest, wire::Cursor};
-use mesto_booking::model::accounts::account::Role;
-use mesto_booking::model::spaces::layout::SpaceDetails;
+use mesto_booking::model::{Role, SpaceDetails};
 use mesto_booking::query::BlockCursor;
-use mesto_booking::values::ids::BlockId;
-use mesto_service::use_cases::spaces::layout::WholeSpace;
+use mesto_booking::values::BlockId;
+use mesto_service::use_cases::WholeSpace;
 use mesto_service::{Consistency, Failure};
 
 pub(super) use self::period::{moment, moment_of, period, period_of};

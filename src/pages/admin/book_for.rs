@@ -6,7 +6,7 @@ use axum::{
     http::Response,
 };
 use maud::Markup;
-use mesto_service::shared::shown_booking::ShownBooking;
+use mesto_service::shared::ShownBooking;
 use mesto_service::{Caller, Failure, Staff};
 
 use super::{

@@ -2,9 +2,8 @@
 
 use mesto_booking::query::MAX_PAGE_ITEMS;
 use mesto_service::Failure;
-use mesto_service::shared::shown_booking::ListedBooking;
-use mesto_service::shared::text::Search;
-use mesto_service::use_cases::bookings::booking_list::{BookingList, Next};
+use mesto_service::shared::{ListedBooking, Search};
+use mesto_service::use_cases::{BookingList, Next};
 
 use super::context::StaffContext;
 use crate::shared::{

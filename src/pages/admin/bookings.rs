@@ -6,17 +6,13 @@ use axum::extract::RawQuery;
 use maud::{Markup, html};
 use mesto_api::{bookings::wire::booking::parse_status, wire::Cursor};
 use mesto_booking::Instant;
-use mesto_booking::model::accounts::account::Role;
-use mesto_booking::model::bookings::booking::BookingStatus;
-use mesto_booking::model::spaces::layout::Space;
+use mesto_booking::model::{BookingStatus, Role, Space};
 use mesto_booking::query::StartCursor;
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::text::TimeZoneName;
+use mesto_booking::values::{LocalDate, TimeZoneName};
 use mesto_service::Failure;
+use mesto_service::shared::ListedBooking;
 use mesto_service::shared::schedule::at_clock;
-use mesto_service::shared::shown_booking::ListedBooking;
-use mesto_service::use_cases::bookings::booking_list::{BookingList, ListOrder};
-use mesto_service::use_cases::exports::ExportKind;
+use mesto_service::use_cases::{BookingList, ExportKind, ListOrder};
 
 use super::{
     cancel,

@@ -6,16 +6,11 @@ use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
 use mesto_api::{bookings::wire::admin::BulkCancelRequest, problem::Problem, wire::show_instant};
 use mesto_booking::Instant;
-use mesto_booking::model::bookings::booking::BookingStatus;
+use mesto_booking::model::BookingStatus;
 use mesto_booking::query::MAX_PAGE_ITEMS;
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::gate;
-use mesto_booking::values::instant::DAY_MS;
-use mesto_booking::values::text::{Slug, TimeZoneName};
-use mesto_service::shared::shown_booking::ListedBooking;
-use mesto_service::use_cases::bookings::booking_list::{
-    BookingList, BulkCancelled, ListOrder, NewBulkCancel, Next,
-};
+use mesto_booking::values::{DAY_MS, LocalDate, Slug, TimeZoneName, gate};
+use mesto_service::shared::ListedBooking;
+use mesto_service::use_cases::{BookingList, BulkCancelled, ListOrder, NewBulkCancel, Next};
 use mesto_service::{Consistency, Failure};
 
 use super::{

@@ -3,9 +3,9 @@
 use axum::extract::RawQuery;
 use maud::{Markup, html};
 use mesto_api::{bookings::wire::info::CancelRequest, problem::Problem};
-use mesto_booking::model::bookings::booking::BookingStatus;
-use mesto_booking::values::ids::BookingId;
-use mesto_service::shared::shown_booking::ListedBooking;
+use mesto_booking::model::BookingStatus;
+use mesto_booking::values::BookingId;
+use mesto_service::shared::ListedBooking;
 
 use super::{
     bookings::occupant_name,

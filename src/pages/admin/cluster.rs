@@ -15,8 +15,8 @@ use mesto_api::{
     cluster::{control, metrics::exposition},
 };
 use mesto_service::Failure;
-use mesto_service::shared::replica::{ClusterView, NodeView, Upgrade};
-use mesto_service::use_cases::doctor::{Diagnosis, Severity};
+use mesto_service::shared::{ClusterView, NodeView, Upgrade};
+use mesto_service::use_cases::{Diagnosis, Severity};
 
 use super::{
     context::AdminContext,

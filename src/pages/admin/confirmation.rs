@@ -3,9 +3,9 @@
 use axum::response::Response;
 use maud::{Markup, html};
 use mesto_api::problem::Problem;
-use mesto_booking::values::ids::BookingId;
+use mesto_booking::values::BookingId;
 use mesto_service::Failure;
-use mesto_service::shared::shown_booking::ListedBooking;
+use mesto_service::shared::ListedBooking;
 
 use super::{
     bookings::who,

@@ -9,8 +9,7 @@ use axum::{
     response::Response,
 };
 use mesto_api::{App, extract::has_media_type};
-use mesto_booking::model::accounts::account::Role;
-use mesto_booking::model::spaces::layout::Space;
+use mesto_booking::model::{Role, Space};
 use mesto_service::{Admin, Caller, Failure, Staff};
 
 use crate::{

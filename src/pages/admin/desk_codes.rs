@@ -3,7 +3,7 @@
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, PreEscaped, html};
 use mesto_api::bookings::wire::check_in::{DeskCodeBody, qr_svg};
-use mesto_booking::model::spaces::layout::Desk;
+use mesto_booking::model::Desk;
 use mesto_service::Consistency;
 
 use super::{

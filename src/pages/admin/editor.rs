@@ -22,12 +22,10 @@ use mesto_api::{
     problem::Problem,
     spaces::wire::{FloorDocument, HallBody},
 };
-use mesto_booking::model::spaces::layout::Desk;
-use mesto_booking::values::ids::DeskId;
+use mesto_booking::model::Desk;
+use mesto_booking::values::DeskId;
 use mesto_service::shared::collation::sorted_by_name;
-use mesto_service::use_cases::bookings::channel::Channel;
-use mesto_service::use_cases::spaces::floors::Floor;
-use mesto_service::use_cases::spaces::layout::WholeSpace;
+use mesto_service::use_cases::{Channel, Floor, WholeSpace};
 use mesto_service::{Failure, Indexed};
 use serde_json::json;
 

@@ -6,11 +6,12 @@
 use std::{collections::BTreeSet, ops::RangeInclusive};
 
 use maud::{Markup, html};
-use mesto_booking::model::spaces::desk_kind::{MAX_CAPACITY, MIN_DESK_SIDE};
-use mesto_booking::model::spaces::layout::{DeskKind, MAX_PLAN_SIDE, MAX_SLOT_MINUTES, ZoneRules};
-use mesto_booking::values::text::Amenity;
-use mesto_service::shared::limits::IMAGE_FILE_BYTES;
-use mesto_service::use_cases::spaces::floors::Floor;
+use mesto_booking::model::{
+    DeskKind, MAX_CAPACITY, MAX_PLAN_SIDE, MAX_SLOT_MINUTES, MIN_DESK_SIDE, ZoneRules,
+};
+use mesto_booking::values::Amenity;
+use mesto_service::shared::IMAGE_FILE_BYTES;
+use mesto_service::use_cases::Floor;
 
 use super::branding::image_field;
 use crate::{

@@ -9,16 +9,12 @@ use axum::extract::RawQuery;
 use maud::{Markup, html};
 use mesto_api::problem::{Code, Problem};
 use mesto_booking::Instant;
-use mesto_booking::model::accounts::invite::Invite;
-use mesto_booking::model::memberships::plan::MembershipPlan;
-use mesto_booking::model::spaces::layout::Space;
-use mesto_booking::values::gate;
-use mesto_booking::values::ids::InviteId;
-use mesto_booking::values::text::TimeZoneName;
+use mesto_booking::model::{Invite, MembershipPlan, Space};
+use mesto_booking::values::{InviteId, TimeZoneName, gate};
 use mesto_service::Consistency;
+use mesto_service::shared::INVITE_DAYS_DEFAULT;
 use mesto_service::shared::collation::sort_by_name;
-use mesto_service::shared::limits::INVITE_DAYS_DEFAULT;
-use mesto_service::use_cases::accounts::sessions::Secret;
+use mesto_service::use_cases::Secret;
 
 use self::addresses::Invited;
 use super::{

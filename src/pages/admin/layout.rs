@@ -1,10 +1,8 @@
 //! The layout of the admin pages: the menu, the tabs of its entries, and the search for members.
 
 use maud::{Markup, html};
-use mesto_booking::model::accounts::account::Role;
-use mesto_booking::model::spaces::layout::Space;
-use mesto_booking::values::gate;
-use mesto_booking::values::ids::SpaceId;
+use mesto_booking::model::{Role, Space};
+use mesto_booking::values::{SpaceId, gate};
 
 use super::{settings, spaces::first::ANY_SPACE};
 use crate::shared::{

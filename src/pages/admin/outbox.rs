@@ -3,12 +3,11 @@
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
 use mesto_api::mail::wire::OutboxBody;
-use mesto_booking::model::mail::{MailFailure, NO_REPLY, Outage};
+use mesto_booking::model::{MailFailure, NO_REPLY, Outage};
 use mesto_booking::rules::mail::notification::{Subject, subject};
-use mesto_booking::values::ids::EmailId;
-use mesto_booking::values::text::TimeZoneName;
+use mesto_booking::values::{EmailId, TimeZoneName};
 use mesto_service::Failure;
-use mesto_service::use_cases::mail::outbox::ShownEmail;
+use mesto_service::use_cases::ShownEmail;
 use mesto_service::use_cases::mail::{outage_advice, outage_reply_code};
 
 use super::{

@@ -6,13 +6,11 @@ use axum::extract::Path;
 use maud::{Markup, html};
 use mesto_api::{problem::Problem, spaces::wire::RemovalRequest};
 use mesto_booking::Refusal;
-use mesto_booking::model::spaces::block::InTheWay;
-use mesto_booking::model::spaces::layout::Desk;
-use mesto_booking::values::text::TimeZoneName;
+use mesto_booking::model::{Desk, InTheWay};
+use mesto_booking::values::TimeZoneName;
 use mesto_service::Failure;
-use mesto_service::shared::shown_booking::ListedBooking;
-use mesto_service::use_cases::spaces::layout::WholeSpace;
-use mesto_service::use_cases::spaces::removal::{ArchivedParts, Located, TargetName};
+use mesto_service::shared::ListedBooking;
+use mesto_service::use_cases::{ArchivedParts, Located, TargetName, WholeSpace};
 use serde::Deserialize;
 
 use super::{

@@ -20,9 +20,9 @@ pub(super) mod zone;
 use axum::extract::RawQuery;
 use maud::{Markup, html};
 use mesto_api::problem::Problem;
-use mesto_booking::values::ids::SpaceId;
+use mesto_booking::values::SpaceId;
 use mesto_service::shared::collation::sorted_by_name;
-use mesto_service::use_cases::spaces::floors::SpaceCounts;
+use mesto_service::use_cases::SpaceCounts;
 
 use super::{
     context::AdminContext,

@@ -10,13 +10,11 @@ use axum::{
 use maud::{Markup, html};
 use mesto_api::reports::wire::csv::{Dialect, Table, csv};
 use mesto_booking::Instant;
-use mesto_booking::model::spaces::desk_kind::DeskKind;
-use mesto_booking::model::statistics::LEAD_HOURS;
-use mesto_booking::values::month::Month;
-use mesto_service::shared::limits::MAX_ANALYTICS_MONTHS;
-use mesto_service::use_cases::reports::analytics::{
-    Analytics, AnalyticsQuery, Utilisation, permille,
-};
+use mesto_booking::model::{DeskKind, LEAD_HOURS};
+use mesto_booking::values::Month;
+use mesto_service::shared::MAX_ANALYTICS_MONTHS;
+use mesto_service::use_cases::reports::analytics::permille;
+use mesto_service::use_cases::{Analytics, AnalyticsQuery, Utilisation};
 use mesto_service::{Consistency, Failure};
 
 use super::{

@@ -5,10 +5,9 @@
 use std::collections::BTreeSet;
 
 use maud::{Markup, html};
-use mesto_booking::model::memberships::timeline::Period;
+use mesto_booking::model::Period;
 use mesto_booking::query::terms::{MemberTimeline, Term};
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::month::Month;
+use mesto_booking::values::{LocalDate, Month};
 
 use super::memberships::dates;
 use crate::memberships::month_alone;

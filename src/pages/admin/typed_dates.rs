@@ -1,9 +1,8 @@
 //! Dates and months that people type as text.
 
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::month::Month;
+use mesto_booking::values::{LocalDate, Month};
 use mesto_service::shared::text;
-use mesto_service::use_cases::imports::file::TypedDate;
+use mesto_service::use_cases::TypedDate;
 
 use crate::shared::{field::Field, locale::Locale};
 

@@ -1,8 +1,8 @@
 //! The messages after staff have acted on a booking, and the Undo that they offer.
 
-use mesto_booking::values::ids::BookingId;
+use mesto_booking::values::BookingId;
 use mesto_service::Failure;
-use mesto_service::shared::shown_booking::{ListedBooking, ShownBooking};
+use mesto_service::shared::{ListedBooking, ShownBooking};
 
 use super::{bookings::occupant_name, context::StaffContext};
 use crate::{

@@ -9,17 +9,14 @@ use mesto_api::{
     webhooks::wire::{MadeWebhookBody, NewWebhookBody, ReplayBody, RotateBody, WebhookPatch},
 };
 use mesto_booking::Instant;
-use mesto_booking::model::webhooks::{
+use mesto_booking::model::{
     DeliveryFailure, EventKinds, MAX_OVERLAP_MS, MAX_URL_BYTES, SigningSecret, Webhook,
     WebhookState,
 };
-use mesto_booking::values::change::Change;
-use mesto_booking::values::ids::{MessageId, SpaceId, WebhookId};
-use mesto_booking::values::instant::HOUR_MS;
-use mesto_booking::values::text::TimeZoneName;
+use mesto_booking::values::{Change, HOUR_MS, MessageId, SpaceId, TimeZoneName, WebhookId};
 use mesto_service::Failure;
-use mesto_service::shared::limits::WEBHOOK_OVERLAP_HOURS_DEFAULT;
-use mesto_service::use_cases::webhooks::admin::WebhookChange;
+use mesto_service::shared::WEBHOOK_OVERLAP_HOURS_DEFAULT;
+use mesto_service::use_cases::WebhookChange;
 
 use super::{
     blocks::moment,

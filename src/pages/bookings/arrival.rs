@@ -1,7 +1,7 @@
 //! A space's arrival instructions, among the facts of a booking.
 
 use maud::{Markup, html};
-use mesto_booking::values::text::Description;
+use mesto_booking::values::Description;
 
 use crate::{meetings::linked_text, shared::context::PageContext};
 

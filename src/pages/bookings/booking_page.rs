@@ -1,11 +1,9 @@
 //! The page of one booking.
 
 use maud::{Markup, html};
-use mesto_booking::model::accounts::account::User;
-use mesto_booking::model::bookings::booking::{Booking, BookingStatus};
-use mesto_booking::values::ids::BookingId;
-use mesto_service::use_cases::bookings::my_bookings::BookingWithPlace;
-use mesto_service::use_cases::spaces::day::{Day, WhichDay};
+use mesto_booking::model::{Booking, BookingStatus, User};
+use mesto_booking::values::BookingId;
+use mesto_service::use_cases::{BookingWithPlace, Day, WhichDay};
 use mesto_service::{Caller, Consistency, Failure};
 
 use super::{

@@ -6,13 +6,10 @@ use mesto_api::{
     bookings::wire::check_in::DeskCheckInRequest,
     problem::{Code, Problem},
 };
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::spaces::layout::{Desk, Space};
-use mesto_booking::values::ids::{BookingId, DeskId};
-use mesto_booking::values::instant::HOUR_MS;
-use mesto_booking::values::text::TimeZoneName;
+use mesto_booking::model::{Booking, Desk, Space};
+use mesto_booking::values::{BookingId, DeskId, HOUR_MS, TimeZoneName};
 use mesto_booking::{Instant, Interval};
-use mesto_service::use_cases::bookings::my_bookings::BookingWithPlace;
+use mesto_service::use_cases::BookingWithPlace;
 use mesto_service::{Caller, Failure};
 
 use super::{

@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use maud::{Markup, html};
 use mesto_booking::Instant;
-use mesto_booking::model::spaces::layout::Desk;
-use mesto_booking::values::ids::{DeskId, SpaceId};
-use mesto_service::use_cases::bookings::my_bookings::BookingWithPlace;
+use mesto_booking::model::Desk;
+use mesto_booking::values::{DeskId, SpaceId};
+use mesto_service::use_cases::BookingWithPlace;
 
 use crate::shared::{context::PageContext, dates};
 

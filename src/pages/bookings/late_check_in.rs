@@ -1,14 +1,11 @@
 //! Checking in after the deadline: one press gives a latecomer their booking back.
 
 use maud::{Markup, html};
-use mesto_booking::model::bookings::booking::BookingStatus;
-use mesto_booking::values::gate;
-use mesto_booking::values::ids::BookingId;
+use mesto_booking::model::BookingStatus;
+use mesto_booking::values::{BookingId, gate};
 use mesto_booking::{Instant, Refusal};
-use mesto_service::shared::shown_booking::ShownBooking;
-use mesto_service::use_cases::bookings::booking_list::ListOrder;
-use mesto_service::use_cases::bookings::history::Listing;
-use mesto_service::use_cases::bookings::my_bookings::BookingWithPlace;
+use mesto_service::shared::ShownBooking;
+use mesto_service::use_cases::{BookingWithPlace, ListOrder, Listing};
 use mesto_service::{Caller, Consistency, Failure};
 
 use crate::{

@@ -6,15 +6,10 @@ use axum::extract::RawQuery;
 use maud::{Markup, html};
 use mesto_api::{bookings::wire::booking::parse_status, wire::Cursor};
 use mesto_booking::Instant;
-use mesto_booking::model::bookings::booking::BookingStatus;
-use mesto_booking::model::bookings::series::record::Series;
+use mesto_booking::model::{BookingStatus, Series};
 use mesto_booking::query::{MAX_PAGE_ITEMS, StartCursor};
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::ids::SeriesId;
-use mesto_booking::values::instant::{DAY_MS, HOUR_MS};
-use mesto_service::use_cases::bookings::booking_list::{ListOrder, Next};
-use mesto_service::use_cases::bookings::history::Listing;
-use mesto_service::use_cases::bookings::my_bookings::BookingWithPlace;
+use mesto_booking::values::{DAY_MS, HOUR_MS, LocalDate, SeriesId};
+use mesto_service::use_cases::{BookingWithPlace, ListOrder, Listing, Next};
 use mesto_service::{Caller, Consistency, Failure, Indexed};
 
 use super::groups::page;

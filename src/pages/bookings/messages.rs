@@ -2,7 +2,7 @@
 
 use axum::response::Response;
 use mesto_booking::Instant;
-use mesto_booking::model::bookings::booking::Booking;
+use mesto_booking::model::Booking;
 
 use super::undo;
 use crate::shared::{context::PageContext, flash::Flash, layout::redirect, links};

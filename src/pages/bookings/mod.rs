@@ -22,13 +22,10 @@ pub(crate) mod waitlist;
 
 use maud::{Markup, html};
 use mesto_booking::Instant;
-use mesto_booking::model::accounts::account::User;
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::bookings::recheck::Unavailable;
-use mesto_booking::model::spaces::layout::DeskKind;
-use mesto_booking::values::ids::BookingId;
+use mesto_booking::model::{Booking, DeskKind, Unavailable, User};
+use mesto_booking::values::BookingId;
 use mesto_service::Failure;
-use mesto_service::use_cases::bookings::my_bookings::BookingWithPlace;
+use mesto_service::use_cases::BookingWithPlace;
 
 pub(crate) use self::messages::done;
 pub(super) use self::{

@@ -1,7 +1,7 @@
 //! "Book anyway": the box by which staff override rules, and the names of those rules.
 
 use maud::{Markup, html};
-use mesto_booking::model::bookings::overrides::Overrides;
+use mesto_booking::model::Overrides;
 use mesto_booking::rules::bookings::judge::Rule;
 use mesto_booking::values::gate;
 

@@ -1,9 +1,9 @@
 //! A picture of a hall that marks some desks.
 
 use maud::{Markup, html};
-use mesto_booking::model::spaces::layout::Hall;
-use mesto_booking::values::ids::DeskId;
-use mesto_service::use_cases::spaces::day::Day;
+use mesto_booking::model::Hall;
+use mesto_booking::values::DeskId;
+use mesto_service::use_cases::Day;
 
 use crate::{
     shared::context::PageContext,

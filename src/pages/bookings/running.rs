@@ -1,13 +1,11 @@
 //! Actions on a running booking: check in, extend it, leave early or change desks.
 
 use maud::{Markup, html};
-use mesto_booking::model::bookings::booking::Booking;
+use mesto_booking::model::Booking;
 use mesto_booking::query::BookingDetails;
-use mesto_booking::values::gate;
-use mesto_booking::values::ids::{BookingId, DeskId};
+use mesto_booking::values::{BookingId, DeskId, gate};
 use mesto_booking::{Instant, Refusal};
-use mesto_service::use_cases::bookings::my_bookings::BookingWithPlace;
-use mesto_service::use_cases::bookings::running::EarlyEnd;
+use mesto_service::use_cases::{BookingWithPlace, EarlyEnd};
 
 use super::{is_anothers, messages::with_promotions};
 use crate::{

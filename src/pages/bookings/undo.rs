@@ -1,8 +1,9 @@
 //! The Undo of a booking that the visitor has just made, moved or cancelled.
 
 use maud::{Markup, html};
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::values::ids::{BookingId, index_of};
+use mesto_booking::model::Booking;
+use mesto_booking::values::BookingId;
+use mesto_booking::values::ids::index_of;
 use mesto_booking::{Instant, Refusal};
 use mesto_service::Failure;
 

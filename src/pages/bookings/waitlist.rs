@@ -8,17 +8,12 @@ use mesto_api::{
     bookings::wire::waitlist::WaitRequest,
     problem::{Code, Problem},
 };
-use mesto_booking::model::bookings::info::NewInfo;
-use mesto_booking::model::meetings::attendee::Person;
-use mesto_booking::model::spaces::layout::{Desk, DeskKind, Hall};
+use mesto_booking::model::{Desk, DeskKind, Hall, NewInfo, Person};
 use mesto_booking::query::Fallback;
-use mesto_booking::values::gate;
-use mesto_booking::values::ids::{DeskId, WaitId};
-use mesto_booking::values::text::{Amenity, Slug};
+use mesto_booking::values::{Amenity, DeskId, Slug, WaitId, gate};
 use mesto_booking::{Instant, Interval, Refusal};
 use mesto_service::shared::collation::sorted_by_name;
-use mesto_service::use_cases::bookings::my_bookings::{BookingWithPlace, WaitWithPlace};
-use mesto_service::use_cases::spaces::day::Day;
+use mesto_service::use_cases::{BookingWithPlace, Day, WaitWithPlace};
 use mesto_service::{Failure, Write};
 
 use super::{conflict_page, is_anothers, tabs};

@@ -2,9 +2,9 @@
 
 use maud::{Markup, html};
 use mesto_booking::Interval;
-use mesto_booking::model::spaces::layout::Desk;
-use mesto_booking::values::calendar::LocalDate;
-use mesto_service::use_cases::spaces::calendar::{Calendar, CalendarItem, What};
+use mesto_booking::model::Desk;
+use mesto_booking::values::LocalDate;
+use mesto_service::use_cases::{Calendar, CalendarItem, What};
 
 use super::{CalendarMode, RequestedCalendar, days::Unbookable};
 use crate::shared::{context::PageContext, dates};

@@ -2,10 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use mesto_booking::model::spaces::layout::Desk;
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::ids::ZoneId;
-use mesto_service::use_cases::spaces::calendar::Calendar;
+use mesto_booking::model::Desk;
+use mesto_booking::values::{LocalDate, ZoneId};
+use mesto_service::use_cases::Calendar;
 use mesto_service::{Consistency, Failure};
 
 use crate::shared::{context::PageContext, dates};

@@ -2,14 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use mesto_booking::model::spaces::layout::Desk;
-use mesto_booking::values::calendar::{DAY_MINUTES, LocalDate};
-use mesto_booking::values::instant::MINUTE_MS;
-use mesto_booking::values::text::TimeZoneName;
+use mesto_booking::model::Desk;
+use mesto_booking::values::{DAY_MINUTES, LocalDate, MINUTE_MS, TimeZoneName};
 use mesto_booking::{Instant, Interval};
-use mesto_service::shared::local_time::LocalTime;
-use mesto_service::shared::schedule::Slot;
-use mesto_service::use_cases::spaces::calendar::{CalendarItem, What};
+use mesto_service::shared::{LocalTime, Slot};
+use mesto_service::use_cases::{CalendarItem, What};
 use serde_json::{Value, json};
 
 use super::{CalendarMode, RequestedCalendar, agenda::label, days::Unbookable};

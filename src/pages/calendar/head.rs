@@ -1,8 +1,8 @@
 //! The controls above the calendar: the date as its heading, the views, and what is shown.
 
 use maud::{Markup, html};
-use mesto_booking::model::spaces::layout::{DeskKind, Space};
-use mesto_booking::values::month::Month;
+use mesto_booking::model::{DeskKind, Space};
+use mesto_booking::values::Month;
 
 use super::{CalendarMode, RequestedCalendar};
 use crate::{

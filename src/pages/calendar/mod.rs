@@ -16,12 +16,9 @@ use axum::{
     response::IntoResponse,
 };
 use maud::{Markup, html};
-use mesto_booking::model::spaces::layout::{DeskKind, Space};
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::ids::DeskId;
-use mesto_service::use_cases::spaces::calendar::{
-    Calendar, CalendarFilter, CalendarPeriod, CalendarSubject,
-};
+use mesto_booking::model::{DeskKind, Space};
+use mesto_booking::values::{DeskId, LocalDate};
+use mesto_service::use_cases::{Calendar, CalendarFilter, CalendarPeriod, CalendarSubject};
 
 use self::days::{Days, Unbookable};
 use crate::{

@@ -8,10 +8,10 @@ use std::collections::BTreeMap;
 
 use axum::http::StatusCode;
 use mesto_booking::Refusal;
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::values::calendar::LocalDate;
-use mesto_service::shared::shown_booking::ShownBooking;
-use mesto_service::use_cases::bookings::booking::{NewBooking, NewDetails};
+use mesto_booking::model::Booking;
+use mesto_booking::values::LocalDate;
+use mesto_service::shared::ShownBooking;
+use mesto_service::use_cases::{NewBooking, NewDetails};
 use mesto_service::{Caller, Consistency, Failure, Write};
 
 use super::{

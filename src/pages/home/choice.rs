@@ -5,13 +5,9 @@ use std::{collections::BTreeSet, fmt};
 use mesto_api::spaces::wire::parse_minute;
 use mesto_booking::{
     Instant, Interval,
-    values::{
-        calendar::{DAY_MINUTES, LocalDate},
-        ids::DeskId,
-        text::TimeZoneName,
-    },
+    values::{DAY_MINUTES, DeskId, LocalDate, TimeZoneName},
 };
-use mesto_service::shared::local_time::LocalTime;
+use mesto_service::shared::LocalTime;
 use mesto_service::shared::schedule::at_clock;
 
 use crate::shared::{form::Form, links, locale::Locale};

@@ -1,7 +1,6 @@
 //! Several dates in few words: "3, 4 and 9 March".
 
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::month::Month;
+use mesto_booking::values::{LocalDate, Month};
 
 use crate::shared::locale::Locale;
 

@@ -1,11 +1,8 @@
 //! What a member usually books. Home starts with it, and so do the desk search and the sheet.
 
 use mesto_booking::Interval;
-use mesto_booking::model::spaces::layout::{Desk, DeskKind, Space};
-use mesto_service::use_cases::bookings::history::Listing;
-use mesto_service::use_cases::bookings::my_bookings::BookingWithPlace;
-use mesto_service::use_cases::memberships::assignments::AssignedDesk;
-use mesto_service::use_cases::spaces::day::Day;
+use mesto_booking::model::{Desk, DeskKind, Space};
+use mesto_service::use_cases::{AssignedDesk, BookingWithPlace, Day, Listing};
 use mesto_service::{Caller, Consistency, Failure};
 
 use super::seats::Seats;

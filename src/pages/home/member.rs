@@ -4,11 +4,9 @@ use std::cmp::Reverse;
 
 use maud::{Markup, html};
 use mesto_booking::Instant;
-use mesto_booking::model::spaces::layout::{DeskKind, Space};
+use mesto_booking::model::{DeskKind, Space};
 use mesto_service::shared::collation::sorted_by_name;
-use mesto_service::use_cases::bookings::my_bookings::BookingWithPlace;
-use mesto_service::use_cases::memberships::assignments::AssignedDesk;
-use mesto_service::use_cases::spaces::day::Day;
+use mesto_service::use_cases::{AssignedDesk, BookingWithPlace, Day};
 use mesto_service::{Consistency, Failure};
 
 use super::{

@@ -3,10 +3,9 @@
 use std::collections::BTreeMap;
 
 use mesto_api::problem::Problem;
-use mesto_booking::model::spaces::layout::Desk;
+use mesto_booking::model::Desk;
 use mesto_booking::rules::memberships::balance::AllowanceUse;
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::ids::BookingId;
+use mesto_booking::values::{BookingId, LocalDate};
 use mesto_service::Failure;
 
 use super::{

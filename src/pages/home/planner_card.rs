@@ -5,8 +5,8 @@
 use std::collections::BTreeMap;
 
 use maud::{Markup, html};
-use mesto_booking::model::spaces::layout::Desk;
-use mesto_booking::values::calendar::LocalDate;
+use mesto_booking::model::Desk;
+use mesto_booking::values::LocalDate;
 
 use super::{
     choice::{DAY, FIRST, SEAT, SHOWN, Seat, TURN_TO},

@@ -9,15 +9,11 @@ use std::{
     sync::Arc,
 };
 
-use mesto_booking::model::spaces::layout::{Desk, DeskKind, Space};
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::ids::{DeskId, ZoneId};
-use mesto_booking::values::instant::MINUTE_MS;
-use mesto_booking::values::text::TimeZoneName;
+use mesto_booking::model::{Desk, DeskKind, Space};
+use mesto_booking::values::{DeskId, LocalDate, MINUTE_MS, TimeZoneName, ZoneId};
 use mesto_booking::{Interval, Refusal};
-use mesto_service::shared::schedule::Schedule;
-use mesto_service::use_cases::bookings::my_bookings::BookingWithPlace;
-use mesto_service::use_cases::spaces::day::{Cell, Day, WhichDay};
+use mesto_service::shared::Schedule;
+use mesto_service::use_cases::{BookingWithPlace, Cell, Day, WhichDay};
 use mesto_service::{Caller, Consistency, Failure};
 
 use super::choice::{Hours, Seat};

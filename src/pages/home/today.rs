@@ -1,10 +1,10 @@
 //! The cards that Home starts with: today's bookings, or the assigned desk, or one offer.
 
 use maud::{Markup, html};
-use mesto_booking::model::spaces::layout::{Desk, DeskKind};
+use mesto_booking::model::{Desk, DeskKind};
 use mesto_booking::{Instant, Interval};
 use mesto_service::Failure;
-use mesto_service::use_cases::bookings::my_bookings::BookingWithPlace;
+use mesto_service::use_cases::BookingWithPlace;
 
 use super::{
     choice::{Hours, Seat},

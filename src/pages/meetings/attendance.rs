@@ -5,12 +5,12 @@
 use axum::{extract::RawQuery, http::StatusCode};
 use maud::{Markup, html};
 use mesto_api::meetings::wire::attendance::AttendanceRequest;
-use mesto_booking::model::meetings::attendee::Response;
-use mesto_booking::model::meetings::invitation::LinkAction;
+use mesto_booking::model::{LinkAction, Response};
 use mesto_booking::query::{BookingDetails, InvitedDate};
-use mesto_booking::values::ids::BookingId;
+use mesto_booking::values::BookingId;
 use mesto_service::Failure;
-use mesto_service::use_cases::meetings::invitation_link::{Ending, PATH, ShownInvitation};
+use mesto_service::use_cases::meetings::invitation_link::PATH;
+use mesto_service::use_cases::{Ending, ShownInvitation};
 
 use crate::{
     PageError, PageResult,

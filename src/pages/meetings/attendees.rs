@@ -2,15 +2,11 @@
 
 use maud::{Markup, html};
 use mesto_booking::Instant;
-use mesto_booking::model::bookings::booking::{Booking, BookingStatus};
-use mesto_booking::model::meetings::attendee::{Attendee, Response};
-use mesto_booking::model::meetings::invitation::Meeting;
+use mesto_booking::model::{Attendee, Booking, BookingStatus, Meeting, Response};
 use mesto_booking::query::{BookingDetails, MAX_ATTENDED};
-use mesto_booking::values::gate;
-use mesto_booking::values::ids::{BookingId, DeskId, SeriesId};
+use mesto_booking::values::{BookingId, DeskId, SeriesId, gate};
 use mesto_service::Failure;
-use mesto_service::use_cases::bookings::history::Listing;
-use mesto_service::use_cases::meetings::attendees::Invitation;
+use mesto_service::use_cases::{Invitation, Listing};
 
 use super::people_list::Chip;
 use crate::{

@@ -4,12 +4,10 @@
 
 use axum::{http::header, response::IntoResponse};
 use maud::{Markup, html};
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::meetings::question::{Answer, Question};
-use mesto_booking::model::spaces::layout::DeskKind;
+use mesto_booking::model::{Answer, Booking, DeskKind, Question};
 use mesto_booking::query::BookingDetails;
-use mesto_booking::values::ids::{BookingId, DeskId};
-use mesto_service::shared::confirmation::GivenAnswers;
+use mesto_booking::values::{BookingId, DeskId};
+use mesto_service::shared::GivenAnswers;
 
 use super::{attendees, linked_text, questions};
 use crate::{

@@ -8,12 +8,10 @@ use axum::{
 use maud::{Markup, html};
 use mesto_api::{extract::ClientAddress, problem::Problem};
 use mesto_booking::Instant;
-use mesto_booking::model::meetings::device::Device;
-use mesto_booking::values::instant::MINUTE_MS;
+use mesto_booking::model::Device;
+use mesto_booking::values::MINUTE_MS;
 use mesto_service::Failure;
-use mesto_service::use_cases::meetings::display::{
-    DisplayAction, DisplayedMeeting, RoomNow, RoomState, Screen,
-};
+use mesto_service::use_cases::{DisplayAction, DisplayedMeeting, RoomNow, RoomState, Screen};
 
 use crate::{
     PageError, PageResult,

@@ -1,11 +1,9 @@
 //! The page of a meeting, for a member who is invited to it.
 
 use maud::{Markup, html};
-use mesto_booking::model::bookings::booking::{Booking, BookingStatus};
-use mesto_booking::model::meetings::attendee::Response;
-use mesto_booking::values::gate;
-use mesto_booking::values::ids::BookingId;
-use mesto_service::use_cases::meetings::attendees::{Invitation, MeetingOfAttendee};
+use mesto_booking::model::{Booking, BookingStatus, Response};
+use mesto_booking::values::{BookingId, gate};
+use mesto_service::use_cases::{Invitation, MeetingOfAttendee};
 
 use super::{attendees::reply_button, details};
 use crate::PageResult;

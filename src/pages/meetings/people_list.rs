@@ -4,11 +4,9 @@
 //! nobody clearly does not become a chip: it stays in the text field, with its error.
 
 use mesto_api::meetings::wire::attendee::{AttendeeRequest, parse_attendees};
-use mesto_booking::model::meetings::attendee::{MAX_ATTENDEES, Person};
-use mesto_booking::values::format::Added;
-use mesto_booking::values::gate;
-use mesto_booking::values::ids::UserId;
-use mesto_service::shared::text::Expected;
+use mesto_booking::model::{MAX_ATTENDEES, Person};
+use mesto_booking::values::{Added, UserId, gate};
+use mesto_service::shared::Expected;
 use mesto_service::{Failure, FieldError};
 
 use super::pasted_people::requests;

@@ -10,19 +10,12 @@ use mesto_api::{
     meetings::wire::request::RoomRequest,
     problem::{Code, Problem},
 };
-use mesto_booking::model::bookings::booking::BookingStatus;
-use mesto_booking::model::meetings::approval::Approval;
-use mesto_booking::model::spaces::layout::Space;
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::ids::DeskId;
-use mesto_booking::values::instant::HOUR_MS;
-use mesto_booking::values::text::TimeZoneName;
+use mesto_booking::model::{Approval, BookingStatus, Space};
+use mesto_booking::values::{DeskId, HOUR_MS, LocalDate, TimeZoneName};
 use mesto_booking::{Instant, Interval};
 use mesto_service::Failure;
 use mesto_service::shared::schedule::at_clock;
-use mesto_service::use_cases::meetings::public_requests::{
-    NewRequest, PublicRoom, PublicRooms, RequestState,
-};
+use mesto_service::use_cases::{NewRequest, PublicRoom, PublicRooms, RequestState};
 
 use super::{details, questions};
 use crate::{

@@ -3,9 +3,9 @@
 use axum::{body::Body, http::Response};
 use maud::{Markup, html};
 use mesto_api::problem::Problem;
-use mesto_booking::model::meetings::question::{Answer, AnswerValue, Question, QuestionKind};
+use mesto_booking::model::{Answer, AnswerValue, Question, QuestionKind};
 use mesto_service::Failure;
-use mesto_service::shared::confirmation::{GivenAnswers, OpenQuestions};
+use mesto_service::shared::{GivenAnswers, OpenQuestions};
 use mesto_service::use_cases::meetings::questions::as_given;
 use serde_json::Value;
 

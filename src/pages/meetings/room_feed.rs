@@ -2,7 +2,7 @@
 
 use maud::{Markup, html};
 use mesto_api::bookings::wire::feeds::FeedBody;
-use mesto_booking::values::{gate, ids::DeskId};
+use mesto_booking::values::{DeskId, gate};
 use mesto_service::Failure;
 
 use crate::{

@@ -6,10 +6,10 @@ use std::{cmp::Reverse, collections::BTreeSet};
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
-use mesto_booking::model::spaces::layout::{Desk, DeskKind};
-use mesto_booking::values::instant::HOUR_MS;
+use mesto_booking::model::{Desk, DeskKind};
+use mesto_booking::values::HOUR_MS;
 use mesto_booking::{Instant, Interval};
-use mesto_service::use_cases::spaces::day::{Cell, Day, WhichDay};
+use mesto_service::use_cases::{Cell, Day, WhichDay};
 
 use crate::{
     PageResult,

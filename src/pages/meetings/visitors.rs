@@ -6,12 +6,8 @@ use mesto_api::{
     meetings::wire::visitor::VisitorRequest, problem::Problem, spaces::wire::parse_minute,
 };
 use mesto_booking::Instant;
-use mesto_booking::model::meetings::visitor::Visitor;
-use mesto_booking::model::spaces::layout::Space;
-use mesto_booking::model::spaces::rules::MAX_DAYS_AHEAD;
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::ids::VisitorId;
-use mesto_booking::values::text::TimeZoneName;
+use mesto_booking::model::{MAX_DAYS_AHEAD, Space, Visitor};
+use mesto_booking::values::{LocalDate, TimeZoneName, VisitorId};
 use mesto_service::Failure;
 use mesto_service::shared::schedule::at_clock;
 

@@ -1,10 +1,9 @@
 //! Allowances in words: their terms, their balances, and how much a booking would use.
 
 use maud::{Markup, html};
-use mesto_booking::model::memberships::allowance::{Allowance, DeskKinds, Unit};
-use mesto_booking::model::memberships::charges::Cover;
+use mesto_booking::model::{Allowance, Cover, DeskKinds, Unit};
 use mesto_booking::rules::memberships::balance::{AllowanceUse, Balance};
-use mesto_booking::values::instant::MINUTE_MS;
+use mesto_booking::values::MINUTE_MS;
 
 use super::{kind_name, month_name};
 use crate::shared::locale::Locale;

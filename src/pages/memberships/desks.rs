@@ -5,11 +5,11 @@ use mesto_api::{
     memberships::wire::assignment::ReleaseRequest,
     problem::{Code, Problem},
 };
-use mesto_booking::{Instant, Interval, Refusal, values::ids::DeskId};
+use mesto_booking::{Instant, Interval, Refusal, values::DeskId};
 use mesto_service::Failure;
+use mesto_service::shared::LocalTime;
 use mesto_service::shared::json::show_utc;
-use mesto_service::shared::local_time::LocalTime;
-use mesto_service::use_cases::memberships::assignments::{AssignedDesk, ReleaseAction};
+use mesto_service::use_cases::{AssignedDesk, ReleaseAction};
 
 use crate::{
     PageError, PageResult,

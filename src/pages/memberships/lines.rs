@@ -1,12 +1,9 @@
 //! The lines of a statement in words, for the owner, a team's manager and a member.
 
 use maud::{Markup, html};
-use mesto_booking::model::memberships::allowance::Unit;
-use mesto_booking::model::statements::itemised::Row;
-use mesto_booking::model::statements::line::{Item, Line, Overage};
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::month::Month;
-use mesto_service::use_cases::statements::read::{PayerStatement, Statement};
+use mesto_booking::model::{Item, Line, Overage, Row, Unit};
+use mesto_booking::values::{LocalDate, Month};
+use mesto_service::use_cases::{PayerStatement, Statement};
 
 use super::{
     allowances::{kinds, quantity},

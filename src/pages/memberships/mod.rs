@@ -9,20 +9,9 @@ pub(crate) mod team;
 
 use axum::extract::RawQuery;
 use maud::{Markup, html};
-use mesto_booking::model::memberships::allowance::Unit;
-use mesto_booking::model::memberships::charges::AllowanceSource;
-use mesto_booking::model::memberships::plan::MembershipPlan;
-use mesto_booking::model::spaces::desk_kind::DeskKind;
-use mesto_booking::model::statements::line::Payer;
-use mesto_booking::model::statements::used::Used;
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::ids::ZoneId;
-use mesto_booking::values::instant::HOUR_MS;
-use mesto_booking::values::month::Month;
-use mesto_service::use_cases::memberships::assignments::AssignedDesk;
-use mesto_service::use_cases::memberships::balances::MemberMonth;
-use mesto_service::use_cases::memberships::plans::SpaceWithHalls;
-use mesto_service::use_cases::spaces::day::{Cell, WhichDay};
+use mesto_booking::model::{AllowanceSource, DeskKind, MembershipPlan, Payer, Unit, Used};
+use mesto_booking::values::{HOUR_MS, LocalDate, Month, ZoneId};
+use mesto_service::use_cases::{AssignedDesk, Cell, MemberMonth, SpaceWithHalls, WhichDay};
 use mesto_service::{Consistency, Failure, Indexed};
 
 use self::desks::RefusedForm;

@@ -2,7 +2,7 @@
 
 use axum::{body::Body, http::Response};
 use maud::{Markup, html};
-use mesto_booking::model::memberships::charges::Cover;
+use mesto_booking::model::Cover;
 use mesto_booking::rules::memberships::balance::AllowanceUse;
 
 use super::allowances;

@@ -6,16 +6,10 @@
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
 use mesto_api::problem::{Code, Problem};
-use mesto_booking::model::accounts::account::User;
-use mesto_booking::model::memberships::allowance::Unit;
-use mesto_booking::model::memberships::team::TeamInvitation;
-use mesto_booking::values::ids::TeamInvitationId;
-use mesto_booking::values::month::Month;
-use mesto_booking::values::text::{Email, Name};
-use mesto_service::shared::shown_booking::ShownBooking;
-use mesto_service::shared::text;
-use mesto_service::shared::write::TermsStart;
-use mesto_service::use_cases::memberships::my_team::{MyTeam, TeamMember};
+use mesto_booking::model::{TeamInvitation, Unit, User};
+use mesto_booking::values::{Email, Month, Name, TeamInvitationId};
+use mesto_service::shared::{ShownBooking, TermsStart, text};
+use mesto_service::use_cases::{MyTeam, TeamMember};
 use mesto_service::{Consistency, Failure};
 
 use super::{allowances, booked_kinds, lines, month_links, new_terms};

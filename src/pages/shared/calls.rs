@@ -2,11 +2,10 @@
 //!
 //! Reads fall back to local state, and writes are retried.
 
-use mesto_booking::model::accounts::account::Role;
-use mesto_booking::model::spaces::layout::Space;
+use mesto_booking::model::{Role, Space};
 use mesto_booking::query::MAX_PAGE_ITEMS;
 use mesto_service::shared::collation::sorted_by_name;
-use mesto_service::shared::replica::{ProposeError, ReadError};
+use mesto_service::shared::{ProposeError, ReadError};
 use mesto_service::{Admin, Consistency, Failure, Indexed};
 
 use super::context::PageContext;

@@ -9,8 +9,8 @@ use axum::{
 use base64::{Engine, prelude::BASE64_URL_SAFE_NO_PAD};
 use maud::{Markup, html};
 use mesto_api::{App, problem::Problem};
-use mesto_booking::model::accounts::account::Role;
-use mesto_booking::values::text::TimeZoneName;
+use mesto_booking::model::Role;
+use mesto_booking::values::TimeZoneName;
 use mesto_booking::{Instant, Interval};
 use mesto_service::shared::entropy::random;
 use mesto_service::{Caller, Context, Failure, Viewer};

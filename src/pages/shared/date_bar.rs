@@ -6,9 +6,9 @@
 use maud::{Markup, html};
 use mesto_booking::{
     Instant,
-    values::{calendar::LocalDate, text::TimeZoneName},
+    values::{LocalDate, TimeZoneName},
 };
-use mesto_service::shared::local_time::LocalTime;
+use mesto_service::shared::LocalTime;
 use mesto_service::shared::schedule::at_clock;
 
 use super::{context::PageContext, dates, field::Field};

@@ -6,14 +6,10 @@
 use jiff::{Span, Timestamp, civil::Date, tz::TimeZone};
 use mesto_booking::{
     Instant, Interval,
-    values::{
-        calendar::{DAY_MINUTES, LocalDate},
-        instant::MINUTE_MS,
-        text::TimeZoneName,
-    },
+    values::{DAY_MINUTES, LocalDate, MINUTE_MS, TimeZoneName},
 };
-use mesto_service::shared::local_time::{IntervalFormat, LocalTime};
-use mesto_service::use_cases::spaces::day::SlotEnd;
+use mesto_service::shared::{IntervalFormat, LocalTime};
+use mesto_service::use_cases::SlotEnd;
 
 use super::{
     i18n::{FluentValue, translate_if_known},

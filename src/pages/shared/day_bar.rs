@@ -3,9 +3,9 @@
 use maud::{Markup, html};
 use mesto_booking::{
     Instant, Interval,
-    values::{instant::HOUR_MS, text::TimeZoneName},
+    values::{HOUR_MS, TimeZoneName},
 };
-use mesto_service::shared::local_time::LocalTime;
+use mesto_service::shared::LocalTime;
 
 use super::locale::Locale;
 

@@ -16,8 +16,7 @@ use mesto_api::{
     problem::{Code, Outcome, Problem},
 };
 use mesto_booking::Refusal;
-use mesto_booking::model::legal_links::LegalLinks;
-use mesto_booking::model::refusal::RecordKind;
+use mesto_booking::model::{LegalLinks, RecordKind};
 use mesto_service::{Failure, FieldError, RefusedPart};
 
 use super::{
@@ -391,7 +390,7 @@ fn wait(locale: &Locale, problem: &Problem) -> String {
 /// Explains a refusal by an allowance, with how much would still fit.
 fn allowance_refusal(locale: &Locale, quota: &serde_json::Value) -> String {
     use crate::memberships::{allowances::quantity, kind_name, month_name};
-    use mesto_booking::model::memberships::allowance::Unit;
+    use mesto_booking::model::Unit;
 
     let units = [(Unit::Days, "left_days"), (Unit::Hours, "left_minutes")];
     let amounts = units.into_iter().filter_map(|(unit, name)| {
@@ -439,8 +438,8 @@ pub fn field(locale: &Locale, error: &FieldError) -> String {
 }
 
 /// Says what a field's value must look like.
-fn expected_format(locale: &Locale, expected: mesto_service::shared::text::Expected) -> String {
-    use mesto_service::shared::text::Expected;
+fn expected_format(locale: &Locale, expected: mesto_service::shared::Expected) -> String {
+    use mesto_service::shared::Expected;
     match expected {
         Expected::Address => locale.t("field-email-malformed"),
         Expected::Domain => locale.t("field-expected-domain"),

@@ -11,7 +11,7 @@ use std::fmt::{Display, Write};
 use maud::{Markup, PreEscaped, html};
 use mesto_api::problem::{Code, Problem};
 use mesto_service::FieldError;
-use mesto_service::shared::limits::MAX_PASSWORD_CHARS;
+use mesto_service::shared::MAX_PASSWORD_CHARS;
 
 use super::{
     context::PageContext,

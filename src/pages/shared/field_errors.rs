@@ -11,7 +11,7 @@ use std::{
 };
 
 use maud::{Markup, PreEscaped, html};
-use mesto_booking::model::refusal::Invalid;
+use mesto_booking::model::Invalid;
 use mesto_service::FieldError;
 
 use super::{errors, i18n, locale::Locale};

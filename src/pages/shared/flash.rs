@@ -11,7 +11,7 @@ use axum::{
 use base64::{Engine, prelude::BASE64_URL_SAFE_NO_PAD};
 use maud::{Markup, html};
 use mesto_booking::Instant;
-use mesto_booking::model::bookings::booking::Booking;
+use mesto_booking::model::Booking;
 use mesto_service::shared::entropy::random;
 use serde::{Deserialize, Serialize};
 

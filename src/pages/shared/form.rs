@@ -23,11 +23,9 @@ use mesto_api::{
     problem::{Code, Problem},
 };
 use mesto_booking::Fingerprint;
-use mesto_booking::values::change::Change;
-use mesto_service::shared::confirmation::GivenAnswers;
-use mesto_service::shared::text;
-use mesto_service::shared::write::TermsStart;
-use mesto_service::use_cases::bookings::channel::Channel;
+use mesto_booking::values::Change;
+use mesto_service::shared::{GivenAnswers, TermsStart, text};
+use mesto_service::use_cases::Channel;
 use mesto_service::{Context, IdempotencyKey, Write};
 
 use super::{

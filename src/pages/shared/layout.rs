@@ -8,9 +8,7 @@ use axum::{
 use maud::{DOCTYPE, Markup, html};
 use mesto_api::middleware::{Rendered, ResponseIndex};
 use mesto_api::problem::Problem;
-use mesto_booking::model::accounts::account::Role;
-use mesto_booking::model::branding::Branding;
-use mesto_booking::model::legal_links::LegalLinks;
+use mesto_booking::model::{Branding, LegalLinks, Role};
 
 pub use super::icons::{icon, mark};
 use super::{

@@ -1,7 +1,7 @@
 //! The links to the owner's privacy notice, imprint and house rules.
 
 use maud::{Markup, html};
-use mesto_booking::model::legal_links::{LegalLinks, LegalPage};
+use mesto_booking::model::{LegalLinks, LegalPage};
 
 use super::{context::PageContext, locale::Locale};
 

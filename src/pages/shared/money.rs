@@ -1,7 +1,7 @@
 //! Amounts and quantities in the reader's language.
 
-use mesto_booking::model::statements::prices::Cost;
-use mesto_booking::values::money::{Amount, Currency};
+use mesto_booking::model::Cost;
+use mesto_booking::values::{Amount, Currency};
 use mesto_service::shared::money;
 use mesto_service::use_cases::exports::csv::decimal_text;
 

@@ -6,9 +6,9 @@
 use axum::{Json, extract::RawQuery, http::header, response::IntoResponse};
 use maud::{Markup, html};
 use mesto_api::problem::Problem;
-use mesto_booking::values::ids::UserId;
-use mesto_service::shared::text::{self, PersonSearch};
-use mesto_service::use_cases::accounts::directory::SuggestedPerson;
+use mesto_booking::values::UserId;
+use mesto_service::shared::{PersonSearch, text};
+use mesto_service::use_cases::SuggestedPerson;
 use mesto_service::{Failure, Staff};
 use serde_json::json;
 

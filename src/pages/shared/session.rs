@@ -23,7 +23,7 @@ use mesto_api::{
     middleware::{Principal, is_read},
 };
 use mesto_booking::{Instant, Refusal};
-use mesto_service::use_cases::accounts::sessions::SignedIn;
+use mesto_service::use_cases::SignedIn;
 use mesto_service::{Caller, Consistency, Context, Failure, IdempotencyKey};
 
 use super::{

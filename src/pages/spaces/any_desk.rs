@@ -2,10 +2,10 @@
 
 use axum::extract::Path;
 use maud::{Markup, html};
-use mesto_booking::model::spaces::layout::{DeskKind, Space};
+use mesto_booking::model::{DeskKind, Space};
 use mesto_service::Failure;
 use mesto_service::shared::entropy::random;
-use mesto_service::use_cases::bookings::booking::{NewBooking, NewDetails};
+use mesto_service::use_cases::{NewBooking, NewDetails};
 
 use super::{DayParams, DeskState, offers::Offers, search::Search};
 use crate::{

@@ -4,7 +4,7 @@
 //! booking sheet.
 
 use maud::{Markup, html};
-use mesto_booking::model::spaces::layout::DeskKind;
+use mesto_booking::model::DeskKind;
 
 use super::search::Search;
 use crate::{

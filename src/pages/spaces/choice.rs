@@ -1,16 +1,13 @@
 //! The query of the desk search: its parameters, and fitting them to a day and a hall.
 
 use mesto_api::spaces::wire::parse_minute;
-use mesto_booking::model::spaces::layout::{Desk, DeskKind, Hall};
-use mesto_booking::values::calendar::{DAY_MINUTES, LocalDate};
-use mesto_booking::values::ids::{BookingId, HallId};
-use mesto_booking::values::instant::MINUTE_MS;
-use mesto_booking::values::text::{Amenity, TimeZoneName};
-use mesto_service::shared::limits::MAX_FILTER_FEATURES;
-use mesto_service::shared::local_time::LocalTime;
-use mesto_service::shared::schedule::MAX_NIGHTS;
-use mesto_service::shared::text::{self, stored_amenity};
-use mesto_service::use_cases::spaces::day::{Day, SlotEnd};
+use mesto_booking::model::{Desk, DeskKind, Hall};
+use mesto_booking::values::{
+    Amenity, BookingId, DAY_MINUTES, HallId, LocalDate, MINUTE_MS, TimeZoneName,
+};
+use mesto_service::shared::text::stored_amenity;
+use mesto_service::shared::{LocalTime, MAX_FILTER_FEATURES, MAX_NIGHTS, text};
+use mesto_service::use_cases::{Day, SlotEnd};
 
 use super::TimeRange;
 use crate::shared::{dates, ignored_parameters::IgnoredParams, links};

@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 
 use maud::{Markup, html};
-use mesto_booking::model::spaces::layout::Space;
-use mesto_booking::values::calendar::LocalDate;
-use mesto_service::shared::schedule::Schedule;
-use mesto_service::use_cases::spaces::day::Day;
+use mesto_booking::model::Space;
+use mesto_booking::values::LocalDate;
+use mesto_service::shared::Schedule;
+use mesto_service::use_cases::Day;
 
 use super::{DayParams, filter::hidden_fields, search::Search};
 use crate::shared::{field::Field, layout::icon};

@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use maud::{Markup, html};
-use mesto_booking::model::spaces::layout::{DeskKind, Zone};
-use mesto_booking::values::text::Amenity;
+use mesto_booking::model::{DeskKind, Zone};
+use mesto_booking::values::Amenity;
 use mesto_service::shared::collation::sorted_by_name;
 
 use super::{DayParams, DayView, ViewMode, choice::clock, feature_name, search::Search};

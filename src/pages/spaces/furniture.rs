@@ -5,7 +5,7 @@
 //! `assets/furniture.js` draw the same.
 
 use maud::{Markup, Render, html};
-use mesto_booking::model::spaces::layout::{Desk, DeskKind, Size};
+use mesto_booking::model::{Desk, DeskKind, Size};
 
 use super::DeskState;
 
@@ -231,8 +231,8 @@ fn width_in_ems(letter: char) -> f64 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use mesto_booking::model::spaces::layout::{DeskDraft, Point};
-    use mesto_booking::values::ids::{DeskId, HallId, SpaceId};
+    use mesto_booking::model::{DeskDraft, Point};
+    use mesto_booking::values::{DeskId, HallId, SpaceId};
 
     fn desk(x: u16, y: u16, rotation_degrees: u16) -> Desk {
         let mut draft = DeskDraft::new("A-1".parse().expect("a label"), Point { x, y });

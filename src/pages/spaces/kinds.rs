@@ -3,7 +3,7 @@
 use fluent_bundle::FluentValue;
 use maud::{Markup, html};
 use mesto_api::problem::{Code, Problem};
-use mesto_booking::model::spaces::layout::{Desk, DeskKind};
+use mesto_booking::model::{Desk, DeskKind};
 
 use super::{DayView, features};
 use crate::shared::{context::PageContext, errors::title, locale::Locale};

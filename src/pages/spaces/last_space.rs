@@ -6,7 +6,7 @@ use axum::{
     http::{HeaderMap, header},
     response::Response,
 };
-use mesto_booking::model::spaces::layout::Space;
+use mesto_booking::model::Space;
 use mesto_service::Failure;
 
 use crate::{

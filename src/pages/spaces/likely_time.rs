@@ -4,10 +4,10 @@
 //! the next one at which the visitor has no desk yet.
 
 use mesto_booking::Interval;
-use mesto_booking::model::spaces::layout::{Desk, DeskKind};
+use mesto_booking::model::{Desk, DeskKind};
 use mesto_service::Failure;
-use mesto_service::shared::schedule::Slot;
-use mesto_service::use_cases::spaces::day::Cell;
+use mesto_service::shared::Slot;
+use mesto_service::use_cases::Cell;
 
 use super::{DayParams, DayView, TimeRange};
 use crate::home::habits;

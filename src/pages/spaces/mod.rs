@@ -44,13 +44,12 @@ use self::search::Search;
 pub(super) use self::time_range::{DeskState, TimeRange, cell_code, free_runs};
 pub(super) use self::view::DayView;
 pub(super) use self::when::{SelectedTime, another_desk, when};
-use mesto_booking::model::spaces::layout::Hall;
+use mesto_booking::model::Hall;
 use mesto_booking::query::MAX_PAGE_ITEMS;
-use mesto_booking::values::text::Amenity;
+use mesto_booking::values::Amenity;
 use mesto_service::Consistency;
 use mesto_service::shared::collation::sorted_by_name;
-use mesto_service::use_cases::bookings::my_bookings::BookingWithPlace;
-use mesto_service::use_cases::spaces::day::Day;
+use mesto_service::use_cases::{BookingWithPlace, Day};
 
 use crate::{
     PageResult,

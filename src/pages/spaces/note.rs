@@ -1,7 +1,7 @@
 //! The one line above the desks that says why they cannot be booked, or that the visitor has one.
 
 use maud::{Markup, html};
-use mesto_service::use_cases::bookings::my_bookings::BookingWithPlace;
+use mesto_service::use_cases::BookingWithPlace;
 
 use super::{
     DayParams, DeskState, TimeRange,

@@ -7,16 +7,12 @@
 use std::{collections::BTreeMap, sync::Arc};
 
 use mesto_api::problem::Problem;
-use mesto_booking::model::memberships::charges::Cover;
-use mesto_booking::model::spaces::desk::RulesKey;
-use mesto_booking::model::spaces::layout::{Desk, DeskKind};
+use mesto_booking::model::{Cover, Desk, DeskKind, RulesKey};
 use mesto_booking::rules::bookings::judge::Verdict;
 use mesto_booking::rules::memberships::balance::AllowanceUse;
-use mesto_booking::values::ids::DeskId;
-use mesto_booking::values::instant::MINUTE_MS;
+use mesto_booking::values::{DeskId, MINUTE_MS};
 use mesto_booking::{Interval, Refusal};
-use mesto_service::use_cases::bookings::dry_run::DryRunQuery;
-use mesto_service::use_cases::spaces::day::Cell;
+use mesto_service::use_cases::{Cell, DryRunQuery};
 use mesto_service::{Consistency, Failure};
 
 use super::{DayView, DeskState};

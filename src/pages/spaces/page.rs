@@ -1,8 +1,8 @@
 //! The frame of the desk search: its head line, the desks, and the links to other ways of booking.
 
 use maud::{Markup, html};
-use mesto_booking::model::spaces::layout::{DeskKind, Hall, Space};
-use mesto_service::use_cases::bookings::my_bookings::BookingWithPlace;
+use mesto_booking::model::{DeskKind, Hall, Space};
+use mesto_service::use_cases::BookingWithPlace;
 
 use super::{DayParams, ViewMode, any_desk, plan, search::Search, table, update};
 use crate::shared::{empty, layout::icon, links};

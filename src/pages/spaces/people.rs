@@ -5,12 +5,12 @@
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
 use mesto_booking::Instant;
-use mesto_booking::model::spaces::layout::{Desk, DeskKind, Space};
-use mesto_booking::values::ids::DeskId;
+use mesto_booking::model::{Desk, DeskKind, Space};
+use mesto_booking::values::DeskId;
 use mesto_service::Failure;
 use mesto_service::shared::collation::sorted_by_name;
 use mesto_service::shared::text;
-use mesto_service::use_cases::spaces::people::Colleague;
+use mesto_service::use_cases::Colleague;
 
 use super::{DayParams, SelectedTime, another_desk, when};
 use crate::{

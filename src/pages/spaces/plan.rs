@@ -9,8 +9,8 @@
 //! "Zoom in" it is fitted to the screen.
 
 use maud::{Markup, html};
-use mesto_booking::model::spaces::layout::{Desk, DeskKind, Hall, Wall};
-use mesto_booking::values::text::Amenity;
+use mesto_booking::model::{Desk, DeskKind, Hall, Wall};
+use mesto_booking::values::Amenity;
 
 use super::{
     DayView, DeskState,

@@ -6,15 +6,11 @@
 use std::collections::BTreeSet;
 
 use mesto_booking::Interval;
-use mesto_booking::model::bookings::booking::BookingStatus;
-use mesto_booking::model::spaces::layout::DeskKind;
+use mesto_booking::model::{BookingStatus, DeskKind};
 use mesto_booking::query::MAX_PAGE_ITEMS;
-use mesto_booking::values::calendar::LocalDate;
-use mesto_service::shared::schedule::Schedule;
-use mesto_service::use_cases::bookings::booking_list::ListOrder;
-use mesto_service::use_cases::bookings::history::Listing;
-use mesto_service::use_cases::bookings::my_bookings::BookingWithPlace;
-use mesto_service::use_cases::spaces::day::{Day, WhichDay};
+use mesto_booking::values::LocalDate;
+use mesto_service::shared::Schedule;
+use mesto_service::use_cases::{BookingWithPlace, Day, ListOrder, Listing, WhichDay};
 use mesto_service::{Consistency, Failure};
 
 use super::{

@@ -3,8 +3,8 @@
 //! The `data-*` attributes are for `assets/plan.js`.
 
 use maud::{Markup, html};
-use mesto_booking::model::spaces::layout::Desk;
-use mesto_service::use_cases::spaces::day::Cell;
+use mesto_booking::model::Desk;
+use mesto_service::use_cases::Cell;
 
 use super::{DeskState, TimeRange, search::Search, traits};
 use crate::{bookings::waitlist::wait_link, shared::links};

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use mesto_booking::model::spaces::layout::{Desk, DeskKind};
+use mesto_booking::model::{Desk, DeskKind};
 use mesto_booking::{Instant, Interval};
-use mesto_service::shared::schedule::Slot;
-use mesto_service::use_cases::spaces::day::{Cell, Day};
+use mesto_service::shared::Slot;
+use mesto_service::use_cases::{Cell, Day};
 
 use super::DayParams;
 use crate::shared::locale::Locale;

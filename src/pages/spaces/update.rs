@@ -1,7 +1,7 @@
 //! The JSON with which `assets/plan.js` keeps the plan and the list live.
 
-use mesto_booking::model::spaces::layout::Desk;
-use mesto_service::use_cases::spaces::day::Cell;
+use mesto_booking::model::Desk;
+use mesto_service::use_cases::Cell;
 use serde_json::{Map, Value, json};
 
 use super::{DayView, ViewMode, choice::clock, search::Search, table};

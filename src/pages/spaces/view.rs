@@ -3,10 +3,9 @@
 //! Each desk has a state, a description and the link that books it.
 
 use mesto_booking::Interval;
-use mesto_booking::model::spaces::layout::{Desk, Hall};
-use mesto_booking::values::ids::ZoneId;
-use mesto_service::use_cases::bookings::my_bookings::BookingWithPlace;
-use mesto_service::use_cases::spaces::day::{Cell, Day};
+use mesto_booking::model::{Desk, Hall};
+use mesto_booking::values::ZoneId;
+use mesto_service::use_cases::{BookingWithPlace, Cell, Day};
 
 use super::{
     DayParams, DeskState, TimeRange, cell_code, free_runs, hall_of, shortened,

@@ -3,9 +3,9 @@
 //! It is a date with local times, as the plan gives it, or two instants.
 
 use mesto_booking::Instant;
-use mesto_booking::model::spaces::layout::Space;
-use mesto_booking::values::ids::{BookingId, HallId};
-use mesto_service::use_cases::spaces::day::{Day, WhichDay};
+use mesto_booking::model::Space;
+use mesto_booking::values::{BookingId, HallId};
+use mesto_service::use_cases::{Day, WhichDay};
 
 use super::{DayParams, TimeRange};
 use crate::{

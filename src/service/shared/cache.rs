@@ -9,7 +9,7 @@
 use std::sync::Arc;
 
 use bytes::Bytes;
-use mesto_booking::{Instant, Interval, query, values::ids::SpaceId};
+use mesto_booking::{Instant, Interval, query, values::SpaceId};
 
 use crate::shared::ReadView;
 

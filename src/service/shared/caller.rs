@@ -1,9 +1,8 @@
 //! The authenticated caller of a use case, and the roles (staff, admin) that use cases require.
 
 use mesto_booking::Actor;
-use mesto_booking::model::accounts::account::Role;
-use mesto_booking::model::accounts::token::Scopes;
-use mesto_booking::values::ids::{ApiTokenId, KeyId, SessionId, SpaceId, UserId};
+use mesto_booking::model::{Role, Scopes};
+use mesto_booking::values::{ApiTokenId, KeyId, SessionId, SpaceId, UserId};
 
 /// A signed-in user, as one state had it: this node's when the request came in, or the one that a
 /// read sees.
@@ -18,7 +17,7 @@ pub struct Caller {
     /// address](mesto_booking::query::is_stranger).
     pub is_stranger: bool,
     /// Whether they [have left for
-    /// good](mesto_booking::model::accounts::account::User::is_former_member).
+    /// good](mesto_booking::model::User::is_former_member).
     pub is_former_member: bool,
 }
 

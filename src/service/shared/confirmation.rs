@@ -2,8 +2,7 @@
 
 use super::shown_booking::ListedBooking;
 use crate::shared::FieldError;
-use mesto_booking::model::bookings::recheck::Unavailable;
-use mesto_booking::model::meetings::question::Question;
+use mesto_booking::model::{Question, Unavailable};
 use serde_json::Value;
 use std::collections::BTreeMap;
 

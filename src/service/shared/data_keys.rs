@@ -2,12 +2,12 @@
 
 use std::fmt;
 
-use mesto_booking::model::data_key::{DataKeyId, KeyBytes, Wrappable, Wrapped};
+use mesto_booking::model::{DataKeyId, KeyBytes, Wrappable, Wrapped};
 use parking_lot::RwLock;
 use ring::aead::{Aad, CHACHA20_POLY1305, LessSafeKey, NONCE_LEN, Nonce, UnboundKey};
 
-use crate::shared::Failure;
-use crate::shared::entropy::{Entropy, random};
+use crate::shared::entropy::random;
+use crate::shared::{Entropy, Failure};
 
 /// The data keys of one node, oldest first. The state says which one is active.
 #[derive(Default)]

@@ -1,15 +1,14 @@
 //! The error type of use cases.
 
-use mesto_booking::model::data_key::DataKeyId;
+use mesto_booking::model::DataKeyId;
 use mesto_booking::rules::memberships::balance::AllowanceUse;
-use mesto_booking::values::ids::{BookingId, DeskId};
-use mesto_booking::values::text::TimeZoneName;
+use mesto_booking::values::{BookingId, DeskId, TimeZoneName};
 use mesto_booking::{Interval, Refusal};
 use serde_json::{Value, json};
 
-use crate::shared::confirmation::{AffectedBookings, OpenQuestions};
-use crate::shared::replica::{ControlError, ProposeError, ReadError};
-use crate::shared::text::Expected;
+use crate::shared::{
+    AffectedBookings, ControlError, Expected, OpenQuestions, ProposeError, ReadError,
+};
 
 /// The reason why a use case failed. The meaning of each variant for a client is defined in one
 /// place, beside its HTTP code.

@@ -1,16 +1,11 @@
 //! The JSON form of events and times, which the API and webhook bodies share.
 
 use jiff::{Timestamp, tz::TimeZone};
-use mesto_booking::model::accounts::account::Role;
-use mesto_booking::model::accounts::identity::{AccountEvent, NewTerm};
-use mesto_booking::model::ledger::EventKind;
-use mesto_booking::model::memberships::timeline::Period;
-use mesto_booking::model::spaces::removal::RemovalTarget;
-use mesto_booking::model::statements::Exception;
+use mesto_booking::model::{
+    AccountEvent, EventKind, Exception, NewTerm, Period, RemovalTarget, Role,
+};
 use mesto_booking::rules::bookings::judge::Rule;
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::ids::{BookingId, DeskId, WaitId};
-use mesto_booking::values::text::TimeZoneName;
+use mesto_booking::values::{BookingId, DeskId, LocalDate, TimeZoneName, WaitId};
 use mesto_booking::{Instant, Interval};
 use serde_json::{Value, json};
 

@@ -6,10 +6,7 @@ use jiff::{
 };
 use mesto_booking::{
     Instant, Interval,
-    values::{
-        calendar::{DAY_MINUTES, LocalDate},
-        text::TimeZoneName,
-    },
+    values::{DAY_MINUTES, LocalDate, TimeZoneName},
 };
 
 /// The local date and time of an instant.

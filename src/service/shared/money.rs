@@ -1,7 +1,7 @@
 //! Reading amounts and quantities as people type them: `1.234,50`, `1,234.50` or `€ 20`.
 
-use mesto_booking::model::statements::extras::MAX_QUANTITY;
-use mesto_booking::values::money::{Amount, Currency, MAX_DECIMALS};
+use mesto_booking::model::MAX_QUANTITY;
+use mesto_booking::values::{Amount, Currency, MAX_DECIMALS};
 
 use super::{FieldError, text};
 

@@ -1,7 +1,6 @@
 //! A booking as a reader gets it.
 
-use mesto_booking::model::accounts::account::User;
-use mesto_booking::model::bookings::booking::BookingStatus;
+use mesto_booking::model::{BookingStatus, User};
 use mesto_booking::query::BookingDetails;
 
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -8,14 +8,14 @@ use std::{
     time::Duration,
 };
 
-use mesto_booking::values::ids::UserId;
+use mesto_booking::values::UserId;
 use parking_lot::Mutex;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 
-use crate::shared::limits::{
-    Limits, QUEUED_PER_ACCOUNT, QUEUED_PER_NODE, SMALL_WRITES_PER_ACCOUNT,
+use crate::shared::{
+    AccountLimit, Context, Failure, Limits, QUEUED_PER_ACCOUNT, QUEUED_PER_NODE,
+    SMALL_WRITES_PER_ACCOUNT,
 };
-use crate::shared::{AccountLimit, Context, Failure};
 
 /// The kinds of costly work.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -3,16 +3,14 @@
 //! Only the proposer has the time-zone data that places a date, so no timer of the state machine
 //! can do this.
 
-use mesto_booking::model::bookings::series::{Intent, NextRoll, RollStep, SeriesCommand};
-use mesto_booking::values::gate;
-use mesto_booking::values::ids::SeriesId;
+use mesto_booking::model::{Intent, NextRoll, RollStep, SeriesCommand};
+use mesto_booking::values::{SeriesId, gate};
 use mesto_booking::{Command, query};
 
 use crate::shared::{ReadView, boxed};
-use crate::use_cases::Service;
 use crate::use_cases::bookings::series::dates::place_date;
-use crate::use_cases::set_aside::Item;
 use crate::use_cases::steps::STEPS_IN_A_ROW;
+use crate::use_cases::{Item, Service};
 
 const TASK: &str = "series";
 /// The most dates that one step books, so that other writes wait only briefly.

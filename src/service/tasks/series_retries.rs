@@ -6,25 +6,18 @@
 //! every event, and at least every few minutes. The pause after it grows with its work, which
 //! bounds the processor time.
 
-use mesto_booking::model::bookings::series::record::MAX_OCCURRENCES;
-use mesto_booking::model::bookings::series::{
-    Intent, Interruption, NewDate, RetryStep, SeriesCommand,
+use mesto_booking::model::{
+    EventKind, Intent, Interruption, MAKER_UNDO_WITHIN_MS, MAX_OCCURRENCES, NewDate, RetryStep,
+    SeriesCommand,
 };
-use mesto_booking::model::bookings::undo::MAKER_UNDO_WITHIN_MS;
-use mesto_booking::model::ledger::EventKind;
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::format::Since;
-use mesto_booking::values::gate;
-use mesto_booking::values::ids::{DeskId, SeriesId};
-use mesto_booking::values::instant::{DAY_MS, MINUTE_MS};
+use mesto_booking::values::{DAY_MS, DeskId, LocalDate, MINUTE_MS, SeriesId, Since, gate};
 use mesto_booking::{Actor, Command, Instant, Interval, query, read_after};
 
 use crate::shared::{Failure, ReadView};
-use crate::use_cases::Service;
 use crate::use_cases::bookings::placement::place_own_time;
 use crate::use_cases::bookings::series::dates::place_date;
 use crate::use_cases::bookings::series::retries::RetryPass;
-use crate::use_cases::set_aside::Item;
+use crate::use_cases::{Item, Service};
 
 const TASK: &str = "series retries";
 /// How many dates one poll tries, so that the leader gets back to its timers.

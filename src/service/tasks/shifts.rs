@@ -7,23 +7,18 @@
 
 use std::collections::BTreeSet;
 
-use mesto_booking::model::bookings::booking::{Booking, StartCursor};
-use mesto_booking::model::bookings::shift::{MAX_SHIFTS, Shift};
-use mesto_booking::model::bookings::waitlist::{MAX_RESOLVED, Wait, ZonePlacements};
-use mesto_booking::model::spaces::layout::Space;
-use mesto_booking::query::{self, BookingFilter, MAX_PAGE_ITEMS};
-use mesto_booking::values::format::Since;
-use mesto_booking::values::gate;
-use mesto_booking::values::ids::{BookingId, SeriesId, SpaceId, WaitId};
-use mesto_booking::{Command, Instant, Interval};
+use mesto_booking::model::{
+    Booking, MAX_RESOLVED, MAX_SHIFTS, Shift, Space, StartCursor, Wait, ZonePlacements,
+};
+use mesto_booking::query::{BookingFilter, MAX_PAGE_ITEMS};
+use mesto_booking::values::{BookingId, SeriesId, Since, SpaceId, WaitId, gate};
+use mesto_booking::{Command, Instant, Interval, query};
 
-use crate::shared::schedule::{Schedule, TIME_ZONE_DATA};
-use crate::shared::{Failure, ReadView, boxed};
-use crate::use_cases::Service;
+use crate::shared::{Failure, ReadView, Schedule, TIME_ZONE_DATA, boxed};
 use crate::use_cases::bookings::placement::place_on;
 use crate::use_cases::bookings::series::retries::RetryPass;
 use crate::use_cases::bookings::waitlist::place;
-use crate::use_cases::set_aside::Item;
+use crate::use_cases::{Item, Service};
 
 const TASK: &str = "time zone rules";
 /// How often one command is prepared and proposed, before the search is left for the next poll.

@@ -11,9 +11,8 @@ use std::{sync::Arc, time::Duration};
 
 use mesto_booking::{Actor, Command, Instant, query};
 
-use crate::shared::limits::{CATCH_UP_TRIES, TIMER_POLL_MS};
 use crate::shared::ticks::tick;
-use crate::shared::{Context, ReadView, Write, boxed};
+use crate::shared::{CATCH_UP_TRIES, Context, ReadView, TIMER_POLL_MS, Write, boxed};
 use crate::use_cases::Service;
 
 /// Every so many polls, a node reads the others' reports.

@@ -1,16 +1,10 @@
 //! Places waitlist entries again after a change of their space's schedule.
 
-use crate::shared::limits::CATCH_UP_TRIES;
-use crate::shared::schedule::Schedule;
-use crate::shared::{Failure, ReadView, boxed};
-use crate::use_cases::Service;
+use crate::shared::{CATCH_UP_TRIES, Failure, ReadView, Schedule, boxed};
 use crate::use_cases::bookings::waitlist::place;
-use crate::use_cases::set_aside::Item;
-use mesto_booking::model::bookings::waitlist::{Wait, ZonePlacements};
-use mesto_booking::model::spaces::layout::Space;
-use mesto_booking::values::calendar::DAY_MINUTES;
-use mesto_booking::values::gate;
-use mesto_booking::values::ids::SpaceId;
+use crate::use_cases::{Item, Service};
+use mesto_booking::model::{Space, Wait, ZonePlacements};
+use mesto_booking::values::{DAY_MINUTES, SpaceId, gate};
 use mesto_booking::{Command, Interval, query};
 
 impl Service {

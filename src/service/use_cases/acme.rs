@@ -1,7 +1,7 @@
 //! Sharing ACME records through the cluster.
 
-use mesto_booking::model::acme::AcmeRecord;
-use mesto_booking::values::format::Since;
+use mesto_booking::model::AcmeRecord;
+use mesto_booking::values::Since;
 use mesto_booking::{Actor, Command};
 
 use crate::shared::{Context, Failure, Write, boxed};

@@ -1,6 +1,6 @@
 //! Reading the owner's legal links for pages and emails.
 
-use mesto_booking::model::legal_links::LegalLinks;
+use mesto_booking::model::LegalLinks;
 use mesto_booking::query;
 
 use crate::use_cases::Service;

@@ -32,38 +32,153 @@ pub(crate) mod steps;
 pub mod webhooks;
 pub(crate) mod write;
 
+pub use accounts::account::{AccountExport, NewAccount};
+pub use accounts::api_tokens::NewApiToken;
+pub use accounts::directory::{
+    DirectoryRange, MemberDetails, MemberDirectory, SortKey, SuggestedPerson, UserSearch,
+};
+pub use accounts::invites::{NewInvite, RequestedPlan, RequestedRole};
+pub use accounts::passwords::{Password, PasswordCost, PasswordShape};
+pub use accounts::second_factor::NewFactor;
+pub use accounts::sessions::{Secret, Sessions, SignedIn};
+pub use accounts::sign_in::SignInRequest;
+pub use accounts::sso::providers::ProviderRequest;
+pub use accounts::sso::sign_in::{Callback, SignInAttempt, SignInMethods, Started, Stopped};
+pub use accounts::tokens::{Claims, SecretToken};
+pub use accounts::user_list::UserChange;
+pub use bookings::booking::{DetailsEdit, Move, NewBooking, NewDetails, StaffException};
+pub use bookings::booking_list::{BookingList, BulkCancelled, ListOrder, NewBulkCancel, Next};
+pub use bookings::channel::Channel;
+pub use bookings::check_ins::ScannedCode;
+pub use bookings::dry_run::{DryRunQuery, DryRunResult};
+pub use bookings::feeds::{FeedToken, OpenFeed};
+pub use bookings::groups::suggestions::{Suggested, Suggestion, SuggestionQuery};
+pub use bookings::groups::{NewGroup, NewSeat, OrganisedGroup, ShownGroup};
+pub use bookings::history::Listing;
+pub use bookings::ical::{EventStatus, IcalCalendar, IcalEvent, Method, Parties};
+pub use bookings::import::{ImportLine, Imported};
+pub use bookings::my_bookings::{BookingWithPlace, WaitWithPlace};
+pub use bookings::outside_hours::OutsideHours;
+pub use bookings::running::{EarlyEnd, Running};
+pub use bookings::series::change::{Bound, DateInSeries, Rhythm, SeriesEdit};
+pub use bookings::series::recurrence::{Ends, Pattern, RuleError};
+pub use bookings::series::{Adoption, NewSeries, ShownSeries};
+pub use bookings::staff_waitlist::ListedWait;
+pub use bookings::today::{Arrival, Today, TodayDesk};
+pub use bookings::waitlist::{NewWait, WaitTarget};
+pub use branding::images::Image;
+pub use branding::palette::Palette;
+pub use cluster_config::{
+    ConfigView, Configurator, Setting, SettingChanges, SettingSource, StoredConfig,
+};
+pub use doctor::alerts::Alerts;
+pub use doctor::{Diagnosis, Finding, Severity};
+pub use exports::csv::{Csv, Dialect};
+pub use exports::{Export, ExportFormat, ExportKind, Selection};
+pub use imports::file::{
+    Column, DateOrder, DeskRow, Field, FileError, FileKind, FileTable, ListedPeriod, Options,
+    RowValues, TypedDate,
+};
+pub use imports::invitations::InvitationReport;
+pub use imports::{Import, ImportFailure, ImportProgress, ImportReport, PreviewValue, StoredRow};
+pub use mail::outbox::{MailState, MailStatus, ShownEmail};
+pub use mail::{
+    Email, EmailKind, FileTransport, FolderKind, MailQueue, QueueHost, SendError, Sender,
+    SmtpLogin, SmtpOptions, SmtpProblem, SmtpTls, SmtpTransport, StatedOrigin, TokenEmail,
+    Transport,
+};
+pub use meetings::attendees::{Invitation, MeetingOfAttendee};
+pub use meetings::devices::{DeviceChange, NewDevice, ShownDevice};
+pub use meetings::display::{DisplayAction, DisplayedMeeting, RoomNow, RoomState, Screen};
+pub use meetings::invitation_link::{Ending, ShownInvitation};
+pub use meetings::invitation_preview::{
+    InvitationDraft, InvitationPreview, InvitationPreviews, WithheldBecause,
+};
+pub use meetings::public_requests::{NewRequest, PublicRoom, PublicRooms, RequestState};
+pub use meetings::visitors::{NewVisitor, ShownVisitor};
+pub use memberships::assignments::{Absence, AssignedDesk, AssignmentRequest, Edge, ReleaseAction};
+pub use memberships::balances::MemberMonth;
+pub use memberships::dates::RequestedDates;
+pub use memberships::leaving::{Leaving, MembershipEnd, Undone};
+pub use memberships::my_team::{MyTeam, TeamMember};
+pub use memberships::new_terms::Owner;
+pub use memberships::pauses::Pause;
+pub use memberships::periods::DeskMove;
+pub use memberships::planned::Planned;
+pub use memberships::plans::{PlanRequest, SpaceWithHalls};
+pub use memberships::restore::Restored;
+pub use memberships::team_ending::TeamEnd;
+pub use memberships::team_members::TeamMembers;
+pub use memberships::teams::{MembershipRequest, TeamRequest};
+pub use reports::analytics::{Analytics, AnalyticsQuery, DeskUsage, Utilisation, ZoneUsage};
+pub use reports::audit::{ActorFilter, AuditQuery, Proof, ShownRecord};
+pub use review::{
+    AffectedBooking, AffectedSeries, BookingEffect, DryRun, MonthChange, PayerChange, Review,
+    Reviewed, TimelineChange, UndoToken, Warning,
+};
+pub use rotation::RotatedDataKey;
+pub use settings::SettingsChange;
+pub use spaces::availability::{Availability, AvailabilityQuery};
+pub use spaces::blocks::{NewBlock, ShownBlock};
+pub use spaces::calendar::{
+    Calendar, CalendarFilter, CalendarItem, CalendarPeriod, CalendarSubject, What,
+};
+pub use spaces::day::{Cell, Day, SlotEnd, WhichDay};
+pub use spaces::events::{SpaceUpdate, StreamItem};
+pub use spaces::floors::{Floor, SpaceCounts};
+pub use spaces::layout::{DeskPlan, HallPlan, OptionalSetting, SpacePlan, WholeSpace, ZonePlan};
+pub use spaces::people::{Colleague, People};
+pub use spaces::removal::{ArchivedParts, Located, RemovalOptions, Removed, TargetName};
+pub use spaces::rooms::ShownRoom;
+pub use statements::extras::{ExtraRequest, Extras, NamedBuyer};
+pub use statements::invoices::Invoice;
+pub use statements::itemised::ChargeRow;
+pub use statements::member::MemberBookings;
+pub use statements::prices::{PriceRequest, Prices};
+pub use statements::read::{PayerStatement, Statement};
+pub use statements::row::StatementRow;
+pub use statements::turnover::{MemberTurn, Turnover};
+pub use statements::usage::{MemberUsage, TeamUsage, Usage};
+pub use webhooks::admin::{NewWebhook, WebhookChange};
+pub use webhooks::{
+    DeliveryError, HttpWebhookClient, Post, Resolve, Signed, SystemResolver, WebhookClient,
+};
+
+pub(crate) use bookings::series::event::{Example, PartDates};
+pub(crate) use mail::health::MailHealth;
+pub(crate) use mail::plan::{Content, Recipient};
+pub(crate) use mail::throttle::Throttled;
+pub(crate) use meetings::questions::Asking;
+pub(crate) use secrets::{SecretRequest, WithSecret};
+pub(crate) use set_aside::Item;
+pub(crate) use spaces::occupancy::{DeskOccupancy, Obstacle, Occupancy};
+pub(crate) use write::Scheduled;
+
 use std::{
     fmt,
     sync::{Arc, OnceLock},
 };
 
-use mesto_booking::model::mail::Outage;
-use mesto_booking::values::instant::DAY_MS;
+use mesto_booking::model::Outage;
+use mesto_booking::values::DAY_MS;
 use parking_lot::{Mutex, RwLock};
 use subtle::ConstantTimeEq;
 
-use crate::shared::clock::Clock;
-use crate::shared::concurrency_quota::ConcurrencyQuota;
-use crate::shared::data_keys::DataKeys;
-use crate::shared::entropy::{Entropy, random};
-use crate::shared::limits::{
-    AVAILABILITY_CACHE_BYTES, FAILURES_FROM_ANYWHERE, KNOWN_TOKENS, Limits,
-    PASSWORDS_OF_ONE_ACCOUNT, RATE_LIMITER_ENTRIES, TEAM_INVITATIONS_PER_DAY,
+use crate::shared::entropy::random;
+use crate::shared::{
+    AVAILABILITY_CACHE_BYTES, Clock, ConcurrencyQuota, DataKeys, Entropy, FAILURES_FROM_ANYWHERE,
+    IpNetwork, KNOWN_TOKENS, Limits, PASSWORDS_OF_ONE_ACCOUNT, RATE_LIMITER_ENTRIES, RateLimiter,
+    Replica, TEAM_INVITATIONS_PER_DAY, Turns,
 };
-use crate::shared::network::IpNetwork;
-use crate::shared::rate_limiter::RateLimiter;
-use crate::shared::replica::Replica;
-use crate::shared::turns::Turns;
 use crate::use_cases::bookings::series::retries::RetryPass;
-use accounts::passwords::{PasswordCost, Passwords};
+use accounts::passwords::Passwords;
 use accounts::sso::ProviderClient;
 use accounts::tokens::TokenCache;
 use branding::images::Images;
-use cluster_config::Configurator;
 use exports::CONCURRENT_EXPORTS;
 use fairness::WriteBudget;
 use imports::Imports;
-use mail::{MailQueue, Throttle};
+use mail::Throttle;
 use meetings::invitation_link;
 use meetings::public_requests::RequestLimits;
 use set_aside::FailedItems;

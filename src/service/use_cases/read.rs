@@ -17,13 +17,13 @@
 
 use std::time::Duration;
 
-use mesto_booking::model::accounts::account::Role;
-use mesto_booking::model::spaces::layout::Space;
+use mesto_booking::model::{Role, Space};
 use mesto_booking::{Instant, query};
 
 use super::read_guard::ReadGuard;
-use crate::shared::replica::{ReadError, ViewPosition};
-use crate::shared::{Admin, Caller, Consistency, Failure, Indexed, ReadView, Staff, Viewer};
+use crate::shared::{
+    Admin, Caller, Consistency, Failure, Indexed, ReadError, ReadView, Staff, ViewPosition, Viewer,
+};
 use crate::use_cases::Service;
 
 impl ReadView<'_> {

@@ -4,20 +4,16 @@
 
 use std::time::Duration;
 
-use mesto_booking::model::data_key::{ActiveDataKey, DataKeyId};
-use mesto_booking::model::rotation::{MAX_REWRAPPED, Rewrapped, RotationCommand};
-use mesto_booking::values::gate;
-use mesto_booking::values::ids::KeyId;
-use mesto_booking::values::secret::KeySecret;
+use mesto_booking::model::{ActiveDataKey, DataKeyId, MAX_REWRAPPED, Rewrapped, RotationCommand};
+use mesto_booking::values::{KeyId, KeySecret, gate};
 use mesto_booking::{Actor, Command, Refusal, query};
 use tokio::time::Instant;
 
 use super::write;
 use crate::shared::entropy::random;
 use crate::shared::failure::unexpected;
-use crate::shared::replica::Control;
 use crate::shared::{
-    Consistency, Context, Failure, Indexed, Proposed, ReadView, Viewer, Write, boxed,
+    Consistency, Context, Control, Failure, Indexed, Proposed, ReadView, Viewer, Write, boxed,
 };
 use crate::use_cases::Service;
 use crate::use_cases::write::outcome;

@@ -16,8 +16,8 @@
 //!
 //! Without a key there can be no retry, so the secret is random.
 
-use mesto_booking::model::command::Draw;
-use mesto_booking::values::secret::{KeySecret, Seed};
+use mesto_booking::model::Draw;
+use mesto_booking::values::{KeySecret, Seed};
 use mesto_booking::{Actor, Command, DedupKey, Envelope, Fingerprint, Reply, query};
 
 use crate::shared::entropy::random;

@@ -10,14 +10,10 @@ use std::{
     panic::{AssertUnwindSafe, catch_unwind, resume_unwind},
 };
 
-use mesto_booking::values::{
-    ids::{EmailId, SeriesId, SpaceId, WebhookId},
-    instant::MINUTE_MS,
-};
+use mesto_booking::values::{EmailId, MINUTE_MS, SeriesId, SpaceId, WebhookId};
 use parking_lot::Mutex;
 
-use crate::use_cases::Service;
-use crate::use_cases::doctor::Finding;
+use crate::use_cases::{Finding, Service};
 
 /// How long an item is left alone.
 const RETRY_MS: u64 = 5 * MINUTE_MS;

@@ -3,20 +3,17 @@
 //! These are the registration policy, email verification, language, common passwords, retention and
 //! legal links.
 
-use mesto_booking::model::accounts::access::AccessCommand;
-use mesto_booking::model::legal_links::LegalLinksChange;
-use mesto_booking::model::settings::{
-    DEFAULT_GUEST_RETENTION_DAYS, Language, Registration, RetentionChange, Settings,
+use mesto_booking::model::{
+    AccessCommand, DEFAULT_GUEST_RETENTION_DAYS, Language, LegalLinksChange, Registration,
+    RetentionChange, Settings,
 };
 use mesto_booking::query;
-use mesto_booking::values::change::{AddedChange, Change};
-use mesto_booking::values::format::Added;
-use mesto_booking::values::gate::{self, Gate};
+use mesto_booking::values::gate::Gate;
+use mesto_booking::values::{Added, AddedChange, Change, gate};
 
 use crate::shared::{Admin, Consistency, Failure, Indexed, ReadView, Write, boxed};
-use crate::use_cases::Service;
-use crate::use_cases::accounts::passwords::Password;
 use crate::use_cases::write::outcome;
+use crate::use_cases::{Password, Service};
 
 /// A change of settings. Omitted fields keep their values.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]

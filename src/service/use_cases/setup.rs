@@ -2,8 +2,7 @@
 //!
 //! It is derived from the state, so nothing is stored and nothing can be out of date.
 
-use mesto_booking::model::accounts::account::RoleKind;
-use mesto_booking::model::ledger::Totals;
+use mesto_booking::model::{RoleKind, Totals};
 use mesto_booking::query::{self, UserFilter};
 
 use crate::shared::{Admin, Consistency, Failure, Indexed, boxed};

@@ -28,18 +28,17 @@ use std::{sync::Arc, time::Duration};
 
 use bytes::Bytes;
 use mesto_booking::values::gate::Gate;
-use mesto_booking::values::ids::UserId;
-use mesto_booking::values::{codec, format};
+use mesto_booking::values::{UserId, codec, format};
 use mesto_booking::{
     Actor, Command, DedupKey, Envelope, Fingerprint, Refusal, Reply, decode_reply, query,
 };
 use tokio::time::Instant;
 
 use crate::shared::entropy::random;
-use crate::shared::limits::{CATCH_UP_TRIES, SCHEDULE_RETRIES};
-use crate::shared::replica::{OverlayReplica, ProposeError, Replica};
-use crate::shared::write::TermsStart;
-use crate::shared::{Consistency, Context, Failure, Proposed, ReadView, Write, boxed};
+use crate::shared::{
+    CATCH_UP_TRIES, Consistency, Context, Failure, OverlayReplica, ProposeError, Proposed,
+    ReadView, Replica, SCHEDULE_RETRIES, TermsStart, Write, boxed,
+};
 use crate::use_cases::Service;
 use crate::use_cases::review::entries;
 

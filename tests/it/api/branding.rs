@@ -5,7 +5,7 @@ use std::io::Cursor;
 use axum::http::StatusCode;
 use base64::{Engine, prelude::BASE64_STANDARD};
 use image::{ImageFormat, RgbImage};
-use mesto_service::shared::limits::IMAGE_FILE_BYTES;
+use mesto_service::shared::IMAGE_FILE_BYTES;
 use serde_json::{Value, json};
 
 use super::fixture::{Call, Fixture, OPERATOR, delete, get, nevsky, patch, put};

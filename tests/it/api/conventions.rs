@@ -5,9 +5,8 @@ use std::{collections::BTreeSet, time::Duration};
 use axum::http::StatusCode;
 use futures_util::{FutureExt, StreamExt, future::join_all, pin_mut};
 use mesto_service::Consistency;
-use mesto_service::shared::limits::{EVENT_PAGE_ITEMS, Limits, MAX_INDEX_WAITS};
-use mesto_service::shared::replica::Fault;
-use mesto_service::use_cases::spaces::events::StreamItem;
+use mesto_service::shared::{EVENT_PAGE_ITEMS, Fault, Limits, MAX_INDEX_WAITS};
+use mesto_service::use_cases::StreamItem;
 use serde_json::{Value, json};
 
 use super::fixture::{Fixture, OPERATOR, PASSWORD, Response, at, get, other, patch, post};

@@ -1,7 +1,7 @@
 //! Tests of exports.
 
 use mesto_service::Admin;
-use mesto_service::use_cases::exports::{ExportFormat, ExportKind, Selection};
+use mesto_service::use_cases::{ExportFormat, ExportKind, Selection};
 use serde_json::{Value, json};
 
 use super::fixture::{Fixture, OPERATOR, get, nevsky, patch, post, put};

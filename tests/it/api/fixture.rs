@@ -8,12 +8,8 @@ use axum::{
     http::{HeaderMap, HeaderName, HeaderValue, Method, Request, StatusCode},
 };
 use mesto_booking::{Instant, Store, query};
-use mesto_service::shared::clock::ManualClock;
-use mesto_service::shared::entropy::SeededEntropy;
-use mesto_service::shared::limits::Limits;
-use mesto_service::shared::replica::{Fault, LocalReplica, Replica};
-use mesto_service::use_cases::accounts::passwords::PasswordCost;
-use mesto_service::use_cases::mail::MailQueue;
+use mesto_service::shared::{Fault, Limits, LocalReplica, ManualClock, Replica, SeededEntropy};
+use mesto_service::use_cases::{MailQueue, PasswordCost};
 use mesto_service::{Service, ServiceParts};
 use serde_json::{Value, json};
 use tower::ServiceExt;

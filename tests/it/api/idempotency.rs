@@ -1,7 +1,7 @@
 //! Tests of idempotency keys: a retry gets the first response, whatever has changed since.
 
 use axum::http::StatusCode;
-use mesto_service::shared::replica::Fault;
+use mesto_service::shared::Fault;
 use serde_json::json;
 
 use super::fixture::{Fixture, OPERATOR, at, booking, delete, get, patch, post, put};

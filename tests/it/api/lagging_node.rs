@@ -14,18 +14,14 @@ use std::{
 use axum::http::StatusCode;
 use bytes::Bytes;
 use futures_util::{FutureExt, future::BoxFuture};
-use mesto_booking::model::accounts::account::{Role, User};
-use mesto_booking::model::spaces::layout::{DeskDraft, FloorPlan, HallDraft, Point, SpaceDetails};
-use mesto_booking::values::secret::PasswordHash;
+use mesto_booking::model::{DeskDraft, FloorPlan, HallDraft, Point, Role, SpaceDetails, User};
+use mesto_booking::values::PasswordHash;
 use mesto_booking::{Actor, Command, DedupKey, Envelope, Fingerprint, Store, decode_reply, query};
-use mesto_service::shared::clock::ManualClock;
-use mesto_service::shared::entropy::SeededEntropy;
-use mesto_service::shared::limits::Limits;
-use mesto_service::shared::replica::{
-    ClusterView, Decided, LocalReplica, ProposeError, ReadError, Replica, ViewPosition,
+use mesto_service::shared::{
+    ClusterView, Decided, Limits, LocalReplica, ManualClock, ProposeError, ReadError, Replica,
+    SeededEntropy, ViewPosition,
 };
-use mesto_service::use_cases::accounts::passwords::PasswordCost;
-use mesto_service::use_cases::mail::MailQueue;
+use mesto_service::use_cases::{MailQueue, PasswordCost};
 use mesto_service::{Service, ServiceParts};
 use parking_lot::Mutex;
 use serde_json::{Value, json};

@@ -1,9 +1,9 @@
 //! Rotation of the keys in the state through the API, and a node with and without the data key.
 
-use mesto_booking::model::data_key::Wrappable;
+use mesto_booking::model::Wrappable;
 use mesto_booking::query;
-use mesto_booking::values::instant::MINUTE_MS;
-use mesto_service::use_cases::accounts::tokens::{self, Claims};
+use mesto_booking::values::MINUTE_MS;
+use mesto_service::use_cases::{Claims, accounts::tokens};
 use serde_json::{Value, json};
 
 use super::accounts::credentials::{code, turn_on};

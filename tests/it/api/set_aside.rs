@@ -8,18 +8,16 @@ use std::{
 
 use bytes::Bytes;
 use futures_util::{FutureExt, future::BoxFuture};
-use mesto_booking::model::bookings::series::SeriesCommand;
-use mesto_booking::values::ids::{BookingId, SeriesId};
-use mesto_booking::values::instant::MINUTE_MS;
+use mesto_booking::model::SeriesCommand;
+use mesto_booking::values::{BookingId, MINUTE_MS, SeriesId};
 use mesto_booking::{Command, Envelope, Order, Pair, Store};
 use mesto_service::Admin;
-use mesto_service::shared::limits::Limits;
-use mesto_service::shared::replica::report::NodeReport;
-use mesto_service::shared::replica::{
-    ClusterView, Decided, LocalReplica, ProposeError, ReadError, Replica, ViewPosition,
+use mesto_service::shared::{
+    ClusterView, Decided, Limits, LocalReplica, NodeReport, ProposeError, ReadError, Replica,
+    ViewPosition,
 };
 use mesto_service::tasks::webhooks::dispatcher::Dispatcher;
-use mesto_service::use_cases::webhooks::{DeliveryError, Post, WebhookClient};
+use mesto_service::use_cases::{DeliveryError, Post, WebhookClient};
 use parking_lot::Mutex;
 use serde_json::json;
 use tokio::{sync::watch, time::sleep};

@@ -22,11 +22,12 @@ use axum::{
 use base64::{Engine, engine::general_purpose::STANDARD};
 use futures_util::{FutureExt, future::BoxFuture};
 use hmac::{Hmac, KeyInit, Mac};
-use mesto_booking::model::webhooks::{DeliveryFailure, MAX_ATTEMPTS, MAX_RETRY_MS};
-use mesto_booking::values::ids::MessageId;
+use mesto_booking::model::DeliveryFailure;
+use mesto_booking::model::webhooks::{MAX_ATTEMPTS, MAX_RETRY_MS};
+use mesto_booking::values::MessageId;
 use mesto_service::tasks::webhooks::dispatcher::Dispatcher;
 use mesto_service::use_cases::webhooks::ssrf::could_ever_call;
-use mesto_service::use_cases::webhooks::{
+use mesto_service::use_cases::{
     HttpWebhookClient, Post, Resolve, Signed, SystemResolver, WebhookClient,
 };
 use parking_lot::Mutex;

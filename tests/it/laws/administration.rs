@@ -1,9 +1,8 @@
 //! Administrators' changes to the spaces while members book.
 
 use mesto_booking::Interval;
-use mesto_booking::model::spaces::layout::Desk;
-use mesto_booking::model::webhooks::EventKinds;
-use mesto_booking::values::instant::MINUTE_MS;
+use mesto_booking::model::{Desk, EventKinds};
+use mesto_booking::values::MINUTE_MS;
 use serde_json::{Value, json};
 
 use super::{

@@ -1,7 +1,7 @@
 //! Calls for groups, series, check-in, waitlists, assigned desks and imports.
 
 use jiff::ToSpan;
-use mesto_booking::values::instant::{DAY_MS, HOUR_MS, MINUTE_MS};
+use mesto_booking::values::{DAY_MS, HOUR_MS, MINUTE_MS};
 use serde_json::{Value, json};
 
 use super::{

@@ -2,10 +2,10 @@
 //!
 //! A change leaves the rest of the booking as it is.
 
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::values::instant::{HOUR_MS, MINUTE_MS};
+use mesto_booking::model::Booking;
+use mesto_booking::values::{HOUR_MS, MINUTE_MS};
 use mesto_booking::{Interval, query};
-use mesto_service::use_cases::bookings::channel::Channel;
+use mesto_service::use_cases::Channel;
 use mesto_service::{Context, Write};
 use serde_json::{Value, json};
 

@@ -5,17 +5,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::{ToSpan, civil::Date};
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::memberships::allowance::{Allowance, Unit};
-use mesto_booking::model::memberships::charges::{
-    AllowanceKey, AllowanceSource, Cover, DayCharges,
+use mesto_booking::model::{
+    Allowance, AllowanceKey, AllowanceSource, Booking, Cover, DayCharges, DeskKind, Terms, Unit,
 };
-use mesto_booking::model::memberships::terms::Terms;
-use mesto_booking::model::spaces::desk_kind::DeskKind;
 use mesto_booking::rules::memberships::balance;
-use mesto_booking::values::ids::{UserId, index_of};
-use mesto_booking::values::instant::MINUTE_MS;
-use mesto_booking::values::month::Month;
+use mesto_booking::values::ids::index_of;
+use mesto_booking::values::{MINUTE_MS, Month, UserId};
 use mesto_booking::{Interval, query};
 
 use super::{

@@ -9,7 +9,7 @@ use bytes::Bytes;
 use futures_util::{FutureExt, future::BoxFuture};
 use mesto_booking::rules::bookings::judge::Rule;
 use mesto_booking::{Envelope, Store, decode_reply};
-use mesto_service::shared::replica::{
+use mesto_service::shared::{
     ClusterView, Decided, LocalReplica, ProposeError, ReadError, Replica, ViewPosition,
 };
 use parking_lot::Mutex;

@@ -4,9 +4,8 @@
 
 use jiff::{ToSpan, civil::Date};
 use mesto_booking::Interval;
-use mesto_booking::model::accounts::account::Role;
-use mesto_booking::model::spaces::desk_kind::DeskKind;
-use mesto_booking::values::instant::{HOUR_MS, MINUTE_MS};
+use mesto_booking::model::{DeskKind, Role};
+use mesto_booking::values::{HOUR_MS, MINUTE_MS};
 use mesto_service::{Admin, Context, Write};
 use serde_json::{Value, json};
 

@@ -1,9 +1,8 @@
 //! Displays and doors, held to laws 2 and 6.
 
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::meetings::attendee::Attendee;
+use mesto_booking::model::{Attendee, Booking};
 use mesto_booking::query;
-use mesto_booking::values::instant::{HOUR_MS, MINUTE_MS};
+use mesto_booking::values::{HOUR_MS, MINUTE_MS};
 use mesto_service::{Context, Failure, Write};
 use serde_json::{Value, json};
 

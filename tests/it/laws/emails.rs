@@ -7,16 +7,11 @@ use std::{
 };
 
 use jiff::Timestamp;
-use mesto_booking::model::accounts::account::UserStatus;
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::bookings::series::record::Series;
-use mesto_booking::model::meetings::attendee::Attendee;
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::ids::SeriesId;
-use mesto_booking::values::instant::MINUTE_MS;
+use mesto_booking::model::{Attendee, Booking, Series, UserStatus};
+use mesto_booking::values::{LocalDate, MINUTE_MS, SeriesId};
 use mesto_booking::{Instant, query};
-use mesto_service::shared::schedule::Schedule;
-use mesto_service::use_cases::mail::Email;
+use mesto_service::shared::Schedule;
+use mesto_service::use_cases::Email;
 
 use super::{
     Checked, Law,

@@ -1,8 +1,8 @@
 //! Waivers, recorded visits, bookings beyond allowances or rules, and closing, among all features.
 
 use mesto_booking::Interval;
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::values::instant::{DAY_MS, HOUR_MS};
+use mesto_booking::model::Booking;
+use mesto_booking::values::{DAY_MS, HOUR_MS};
 use serde_json::{Value, json};
 
 use super::{

@@ -2,8 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::spaces::layout::Desk;
+use mesto_booking::model::{Booking, Desk};
 use mesto_booking::query;
 
 use super::{

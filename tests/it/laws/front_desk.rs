@@ -1,8 +1,7 @@
 //! The front desk's own actions: walk-ins, Undo, and changes of address.
 
-use mesto_booking::model::bookings::info::{Guest, NewInfo};
-use mesto_service::use_cases::bookings::booking::{NewBooking, NewDetails};
-use mesto_service::use_cases::bookings::channel::Channel;
+use mesto_booking::model::{Guest, NewInfo};
+use mesto_service::use_cases::{Channel, NewBooking, NewDetails};
 use mesto_service::{Context, Write};
 use serde_json::json;
 

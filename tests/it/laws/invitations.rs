@@ -5,9 +5,7 @@
 use std::collections::BTreeSet;
 
 use jiff::ToSpan;
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::meetings::attendee::Attendee;
-use mesto_booking::model::spaces::layout::{Desk, DeskKind};
+use mesto_booking::model::{Attendee, Booking, Desk, DeskKind};
 use mesto_booking::query;
 use serde_json::{Value, json};
 

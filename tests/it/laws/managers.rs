@@ -2,7 +2,7 @@
 //!
 //! An invitation ends with that right.
 
-use mesto_booking::{query, values::ids::TeamId};
+use mesto_booking::{query, values::TeamId};
 use serde_json::{Value, json};
 
 use super::{

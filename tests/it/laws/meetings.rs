@@ -1,10 +1,8 @@
 //! Approval, attendees, visitors, public requests and changes of a series, held to laws 1 and 6.
 
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::meetings::approval::Approval;
-use mesto_booking::model::spaces::layout::{Desk, DeskKind};
+use mesto_booking::model::{Approval, Booking, Desk, DeskKind};
 use mesto_booking::query;
-use mesto_booking::values::instant::HOUR_MS;
+use mesto_booking::values::HOUR_MS;
 use serde_json::{Value, json};
 
 use super::{

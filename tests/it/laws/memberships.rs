@@ -3,7 +3,7 @@
 use jiff::{ToSpan, civil::Date};
 use mesto_booking::{
     Instant, Interval, query,
-    values::instant::{DAY_MS, HOUR_MS, MINUTE_MS},
+    values::{DAY_MS, HOUR_MS, MINUTE_MS},
 };
 use serde_json::{Value, json};
 

@@ -5,8 +5,8 @@
 use std::collections::BTreeSet;
 
 use mesto_booking::Interval;
-use mesto_booking::model::spaces::layout::Desk;
-use mesto_booking::values::instant::MINUTE_MS;
+use mesto_booking::model::Desk;
+use mesto_booking::values::MINUTE_MS;
 use serde_json::{Value, json};
 
 use super::{

@@ -5,16 +5,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::tz::TimeZone;
-use mesto_booking::model::accounts::account::UserStatus;
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::memberships::dates::MembershipDates;
-use mesto_booking::model::memberships::terms::{TeamTerms, Terms};
-use mesto_booking::model::memberships::timeline::{Period, Status};
+use mesto_booking::model::{
+    Booking, MembershipDates, Period, Status, TeamTerms, Terms, UserStatus,
+};
 use mesto_booking::rules::memberships::settlement;
 use mesto_booking::rules::memberships::terms::team_grant;
-use mesto_booking::values::format::Added;
-use mesto_booking::values::ids::{BookingId, UserId};
-use mesto_booking::values::month::Month;
+use mesto_booking::values::{Added, BookingId, Month, UserId};
 use mesto_booking::{Instant, Store, query};
 
 use super::{

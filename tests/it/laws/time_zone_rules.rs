@@ -3,11 +3,9 @@
 use std::collections::BTreeSet;
 
 use jiff::tz::TimeZone;
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::ledger::EventKind;
+use mesto_booking::model::{Booking, EventKind};
 use mesto_booking::query;
-use mesto_booking::values::ids::BookingId;
-use mesto_booking::values::instant::HOUR_MS;
+use mesto_booking::values::{BookingId, HOUR_MS};
 
 use super::{
     Checked, Law,

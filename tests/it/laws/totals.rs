@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use jiff::{ToSpan, civil::Date, tz::TimeZone};
 use mesto_booking::Interval;
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::values::instant::MINUTE_MS;
+use mesto_booking::model::Booking;
+use mesto_booking::values::MINUTE_MS;
 use serde_json::Value;
 
 use super::{

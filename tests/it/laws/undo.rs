@@ -1,6 +1,6 @@
 //! Law 1 for a new booking: only its maker can take it back, for two minutes and at no charge.
 
-use mesto_booking::model::bookings::booking::Booking;
+use mesto_booking::model::Booking;
 use mesto_booking::query;
 use mesto_service::{Context, Write};
 use serde_json::json;

@@ -2,8 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use mesto_booking::model::memberships::charges::{AllowanceSource, Cover};
-use mesto_booking::model::spaces::desk_kind::DeskKind;
+use mesto_booking::model::{AllowanceSource, Cover, DeskKind};
 use serde_json::json;
 
 use super::{

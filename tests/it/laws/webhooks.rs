@@ -5,7 +5,7 @@ use std::{sync::Arc, time::Duration};
 use futures_util::{FutureExt, future::BoxFuture};
 use mesto_api::webhooks::message::WebhookMessage;
 use mesto_service::tasks::webhooks::dispatcher::Dispatcher;
-use mesto_service::use_cases::webhooks::{DeliveryError, Post, WebhookClient};
+use mesto_service::use_cases::{DeliveryError, Post, WebhookClient};
 use parking_lot::Mutex;
 use serde_json::Value;
 

@@ -7,16 +7,12 @@ use std::{
 };
 
 use jiff::{Timestamp, ToSpan, civil::Date, tz::TimeZone};
-use mesto_booking::model::accounts::account::{Role, User};
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::spaces::layout::{Desk, Space};
-use mesto_booking::query::{self, BookingFilter, MAX_PAGE_ITEMS};
-use mesto_booking::values::ids::{SpaceId, UserId, index_of};
-use mesto_booking::values::instant::HOUR_MS;
-use mesto_booking::{Instant, Interval};
-use mesto_service::shared::clock::Clock;
-use mesto_service::shared::limits::Limits;
-use mesto_service::shared::replica::Replica;
+use mesto_booking::model::{Booking, Desk, Role, Space, User};
+use mesto_booking::query::{BookingFilter, MAX_PAGE_ITEMS};
+use mesto_booking::values::ids::index_of;
+use mesto_booking::values::{HOUR_MS, SpaceId, UserId};
+use mesto_booking::{Instant, Interval, query};
+use mesto_service::shared::{Clock, Limits, Replica};
 use serde_json::{Value, json};
 
 use super::{

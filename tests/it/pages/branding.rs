@@ -1,8 +1,7 @@
 //! Tests of branding and the pictures of halls on the pages, and of forms with files.
 
 use axum::http::StatusCode;
-use mesto_service::shared::limits::IMAGE_FILE_BYTES;
-use mesto_service::shared::replica::Fault;
+use mesto_service::shared::{Fault, IMAGE_FILE_BYTES};
 
 use super::browser::{Browser, Form, HOST};
 use crate::api::{

@@ -1,6 +1,6 @@
 //! The review and the Undo of an import of members, and the page that invites them.
 
-use mesto_service::shared::replica::report::MailRoute;
+use mesto_service::shared::MailRoute;
 use serde_json::json;
 
 use super::{admin::admin, browser::Browser, mail::configure, setup::upload};

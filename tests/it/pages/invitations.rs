@@ -1,6 +1,6 @@
 //! Sending invitations to the members that are selected in the directory.
 
-use mesto_booking::values::instant::DAY_MS;
+use mesto_booking::values::DAY_MS;
 use serde_json::json;
 
 use super::{admin::admin, browser::Browser};

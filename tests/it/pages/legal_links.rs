@@ -1,7 +1,7 @@
 //! The owner's privacy notice, imprint and house rules, in the settings, on pages and in emails.
 
 use axum::http::StatusCode;
-use mesto_service::shared::replica::Fault;
+use mesto_service::shared::Fault;
 use serde_json::{Value, json};
 
 use super::{admin::admin, browser::Browser};

@@ -7,15 +7,12 @@ use std::{collections::BTreeSet, path::Path, sync::Arc};
 use axum::http::StatusCode;
 use futures_util::{FutureExt, future::BoxFuture};
 use mesto::{config::Config, node::LiveSettings};
-use mesto_booking::model::cluster_config::ConfigSecret;
+use mesto_booking::model::ConfigSecret;
 use mesto_service::FieldError;
-use mesto_service::shared::data_keys::DataKeys;
-use mesto_service::shared::network::IpNetwork;
-use mesto_service::shared::replica::report::{BackupReport, NodeReport};
-use mesto_service::use_cases::cluster_config::{
-    Configurator, Setting, SettingChanges, StoredConfig,
+use mesto_service::shared::{BackupReport, DataKeys, IpNetwork, NodeReport};
+use mesto_service::use_cases::{
+    Configurator, Email, Setting, SettingChanges, SmtpProblem, StatedOrigin, StoredConfig,
 };
-use mesto_service::use_cases::mail::{Email, SmtpProblem, StatedOrigin};
 use serde_json::Value;
 use tempfile::TempDir;
 

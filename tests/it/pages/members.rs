@@ -6,7 +6,7 @@ use axum::{
     body::{Body, to_bytes},
     http::{HeaderMap, Request, StatusCode},
 };
-use mesto_service::shared::replica::Fault;
+use mesto_service::shared::Fault;
 use tower::ServiceExt;
 
 use super::{

@@ -2,8 +2,7 @@
 
 use std::sync::Arc;
 
-use mesto_service::use_cases::memberships::leaving::MembershipEnd;
-use mesto_service::use_cases::review::Reviewed;
+use mesto_service::use_cases::{MembershipEnd, Reviewed};
 use mesto_service::{Admin, Context, Service, Write};
 use serde_json::json;
 

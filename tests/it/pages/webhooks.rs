@@ -7,7 +7,7 @@ use std::sync::{
 
 use axum::{Router, http::StatusCode};
 use mesto_service::tasks::webhooks::dispatcher::Dispatcher;
-use mesto_service::use_cases::webhooks::{HttpWebhookClient, SystemResolver};
+use mesto_service::use_cases::{HttpWebhookClient, SystemResolver};
 use tokio::{net::TcpListener, sync::watch};
 
 use super::{admin::admin, browser::Browser};

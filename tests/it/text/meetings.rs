@@ -2,8 +2,8 @@
 
 use mesto_api::bookings::series::wire::SeriesRequest;
 use mesto_api::bookings::wire::booking::BookingRequest;
-use mesto_service::shared::text::Expected;
-use mesto_service::use_cases::bookings::channel::Channel;
+use mesto_service::shared::Expected;
+use mesto_service::use_cases::Channel;
 use mesto_service::{Context, Failure, Write};
 use serde_json::{Value, json};
 

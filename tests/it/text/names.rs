@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
-use mesto_booking::model::spaces::layout::{FloorDesk, FloorDraft, FloorPlan, HallDraft, Point};
+use mesto_booking::model::{FloorDesk, FloorDraft, FloorPlan, HallDraft, Point};
 use mesto_booking::{Actor, Command, DedupKey, Envelope, Fingerprint, query};
-use mesto_service::shared::replica::Replica;
+use mesto_service::shared::Replica;
 use serde_json::{Value, json};
 
 use super::{SPACE, refused_at, send, succeeded};

@@ -1,6 +1,6 @@
 //! Passwords in different Unicode forms, common passwords, and typed codes.
 
-use mesto_service::shared::limits::Limits;
+use mesto_service::shared::Limits;
 use serde_json::json;
 
 use super::{SETTINGS, refused_at, send, succeeded};

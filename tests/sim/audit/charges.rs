@@ -6,18 +6,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use mesto_booking::Instant;
-use mesto_booking::model::accounts::account::User;
-use mesto_booking::model::memberships::allowance::Unit;
-use mesto_booking::model::memberships::charges::{
-    AllowanceKey, AllowanceSource, Cover, DayCharges, Quantities,
+use mesto_booking::model::{
+    AllowanceKey, AllowanceSource, Cover, DayCharges, Desk, Pass, Quantities, Team, TeamInvitation,
+    Timeline, Unit, User,
 };
-use mesto_booking::model::memberships::pass::Pass;
-use mesto_booking::model::memberships::team::{Team, TeamInvitation};
-use mesto_booking::model::memberships::timeline::Timeline;
-use mesto_booking::model::spaces::layout::Desk;
-use mesto_booking::values::codec;
-use mesto_booking::values::ids::{TeamId, UserId};
-use mesto_booking::values::month::Month;
+use mesto_booking::values::{Month, TeamId, UserId, codec};
 
 /// The kinds of keys, as their first byte says.
 const TEAM: u8 = 0xb0;

@@ -5,7 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use mesto_booking::model::cluster_config::ConfigChange;
+use mesto_booking::model::ConfigChange;
 use mesto_booking::{Outcome, Refusal, Store, query};
 
 /// The name of the check.

@@ -2,10 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::bookings::groups::Group;
-use mesto_booking::model::bookings::series::record::Series;
-use mesto_booking::values::ids::{BookingId, GroupId, SeriesId};
+use mesto_booking::model::{Booking, Group, Series};
+use mesto_booking::values::{BookingId, GroupId, SeriesId};
 
 use crate::clients::state::GroupOrSeries;
 

@@ -2,11 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::bookings::info::BookingInfo;
-use mesto_booking::model::settings::DEFAULT_GUEST_RETENTION_DAYS;
-use mesto_booking::values::ids::BookingId;
-use mesto_booking::values::instant::DAY_MS;
+use mesto_booking::model::{Booking, BookingInfo, DEFAULT_GUEST_RETENTION_DAYS};
+use mesto_booking::values::{BookingId, DAY_MS};
 
 pub(crate) const BOOKING_INFO: u8 = 0x78;
 pub(crate) const GUEST_OF_HOST: u8 = 0x79;

@@ -2,11 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::bookings::recheck::Unavailable;
-use mesto_booking::query::{self, BookingFilter};
-use mesto_booking::values::ids::{BookingId, UserId};
-use mesto_booking::{Instant, MemoryStore, Order};
+use mesto_booking::model::{Booking, Unavailable};
+use mesto_booking::query::BookingFilter;
+use mesto_booking::values::{BookingId, UserId};
+use mesto_booking::{Instant, MemoryStore, Order, query};
 
 const PAGE_BOOKINGS: usize = 7;
 

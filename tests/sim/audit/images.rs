@@ -5,7 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use mesto_booking::model::branding::image::{ImageId, ImageRecord};
+use mesto_booking::model::{ImageId, ImageRecord};
 
 use super::timers::Timers;
 

@@ -3,7 +3,7 @@
 //! Each can be unwrapped, and an acknowledged rotation has left none under an older data key.
 
 use mesto_booking::{Store, query};
-use mesto_service::shared::data_keys::DataKeys;
+use mesto_service::shared::DataKeys;
 
 /// `rotated` is the data key of the last rotation that was acknowledged.
 pub(super) fn check(

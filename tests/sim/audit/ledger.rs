@@ -6,12 +6,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::ledger::{ChainHash, Event, EventKind, LedgerHead, LedgerRecord};
-use mesto_booking::model::statements::Exception;
-use mesto_booking::values::format::Since;
-use mesto_booking::values::ids::{BookingId, DeskId};
-use mesto_booking::values::instant::MINUTE_MS;
+use mesto_booking::model::{
+    Booking, ChainHash, Event, EventKind, Exception, LedgerHead, LedgerRecord,
+};
+use mesto_booking::values::{BookingId, DeskId, MINUTE_MS, Since};
 use mesto_booking::{Actor, Instant, Interval};
 
 /// The ledger's records in key order, and its stored head, which says where it ends.

@@ -5,16 +5,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use mesto_booking::model::accounts::account::Role;
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::ledger::{EventKind, LedgerRecord};
-use mesto_booking::model::meetings::approval::Approval;
-use mesto_booking::model::meetings::attendee::Attendee;
-use mesto_booking::model::meetings::device::Device;
-use mesto_booking::model::meetings::visitor::Visitor;
-use mesto_booking::values::codec;
-use mesto_booking::values::ids::{BookingId, UserId};
-use mesto_booking::values::instant::DAY_MS;
+use mesto_booking::model::{
+    Approval, Attendee, Booking, Device, EventKind, LedgerRecord, Role, Visitor,
+};
+use mesto_booking::values::{BookingId, DAY_MS, UserId, codec};
 use mesto_booking::{Actor, Instant};
 
 use super::Stored;

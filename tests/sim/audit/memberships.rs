@@ -7,13 +7,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use mesto_booking::Interval;
-use mesto_booking::model::accounts::account::User;
-use mesto_booking::model::accounts::identity::AccountEvent;
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::ledger::{EventKind, LedgerRecord};
-use mesto_booking::model::memberships::plan::MembershipPlan;
-use mesto_booking::values::ids::{BookingId, DeskId, UserId};
-use mesto_booking::values::instant::HOUR_MS;
+use mesto_booking::model::{AccountEvent, Booking, EventKind, LedgerRecord, MembershipPlan, User};
+use mesto_booking::values::{BookingId, DeskId, HOUR_MS, UserId};
 
 use crate::clients::memberships::HOURS_PER_MONTH;
 

@@ -9,9 +9,8 @@
 
 use std::collections::BTreeMap;
 
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::ledger::{Event, EventKind, LedgerRecord};
-use mesto_booking::values::ids::{BookingId, UserId};
+use mesto_booking::model::{Booking, Event, EventKind, LedgerRecord};
+use mesto_booking::values::{BookingId, UserId};
 use mesto_booking::{Instant, Interval};
 
 use crate::clients::check_in::OPENS_MINUTES;

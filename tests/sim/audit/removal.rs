@@ -2,7 +2,7 @@
 //!
 //! No booking or waitlist entry loses its desk's record, and nothing archived is booked afterwards.
 
-use mesto_booking::model::bookings::booking::Booking;
+use mesto_booking::model::Booking;
 
 use super::waitlist::Waits;
 

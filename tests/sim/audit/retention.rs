@@ -3,10 +3,8 @@
 use std::collections::BTreeMap;
 
 use mesto_booking::Actor;
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::ledger::{EventKind, LedgerRecord};
-use mesto_booking::values::ids::{BookingId, UserId};
-use mesto_booking::values::instant::DAY_MS;
+use mesto_booking::model::{Booking, EventKind, LedgerRecord};
+use mesto_booking::values::{BookingId, DAY_MS, UserId};
 
 use super::groups::GroupsAndSeries;
 use super::timers::Timers;

@@ -6,9 +6,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::spaces::block::Block;
-use mesto_booking::values::ids::{BlockId, DeskId, UserId};
+use mesto_booking::model::{Block, Booking};
+use mesto_booking::values::{BlockId, DeskId, UserId};
 
 use crate::clients::rules::{BUFFER_MINUTES, HOURS_PER_WEEK, OPEN_BOOKINGS};
 

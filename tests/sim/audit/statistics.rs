@@ -2,9 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::statistics::Counts;
-use mesto_booking::values::ids::{DeskId, SpaceId};
+use mesto_booking::model::{Booking, Counts};
+use mesto_booking::values::{DeskId, SpaceId};
 
 /// Space, month, desk: what a record is about.
 pub(crate) type Place = (SpaceId, u32, DeskId);

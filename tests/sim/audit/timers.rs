@@ -6,11 +6,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::bookings::waitlist::Wait;
-use mesto_booking::model::ledger::{EventKind, LedgerHead, LedgerRecord};
-use mesto_booking::model::meetings::device::EARLY_ENTRY_MS;
-use mesto_booking::values::ids::{BookingId, WaitId};
+use mesto_booking::model::{Booking, EARLY_ENTRY_MS, EventKind, LedgerHead, LedgerRecord, Wait};
+use mesto_booking::values::{BookingId, WaitId};
 use mesto_booking::{Actor, Instant};
 
 use crate::audit::{

@@ -4,9 +4,8 @@
 
 use std::collections::BTreeSet;
 
-use mesto_booking::model::meetings::attendee::Person;
-use mesto_booking::values::codec;
-use mesto_booking::values::ids::{UserId, WaitId};
+use mesto_booking::model::Person;
+use mesto_booking::values::{UserId, WaitId, codec};
 
 use super::Stored;
 

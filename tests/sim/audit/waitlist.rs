@@ -15,12 +15,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::bookings::waitlist::Wait;
-use mesto_booking::model::ledger::{EventKind, LedgerRecord};
-use mesto_booking::model::spaces::layout::{Desk, Space};
-use mesto_booking::values::ids::{BookingId, DeskId, UserId, WaitId};
-use mesto_booking::values::instant::HOUR_MS;
+use mesto_booking::model::{Booking, Desk, EventKind, LedgerRecord, Space, Wait};
+use mesto_booking::values::{BookingId, DeskId, HOUR_MS, UserId, WaitId};
 use mesto_booking::{Instant, Interval};
 
 /// The stored waitlist entries and their indexes, with the spaces and desks.

@@ -4,7 +4,7 @@
 
 use mesto_booking::{
     Actor, Command, Instant, Interval, Placement,
-    values::{format::Since, instant::HOUR_MS},
+    values::{HOUR_MS, Since},
 };
 use serde_json::{Value, json};
 

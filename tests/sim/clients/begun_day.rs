@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use mesto_booking::{
     Command, Instant, Interval,
-    values::{format::Since, instant::HOUR_MS},
+    values::{HOUR_MS, Since},
 };
 use serde_json::{Value, json};
 

@@ -11,7 +11,7 @@ use crate::clients::state::Received;
 use crate::clock::START_MS;
 use crate::coverage::Event;
 use crate::http::Request;
-use mesto_service::use_cases::mail::EmailKind;
+use mesto_service::use_cases::EmailKind;
 
 const STEP_MS: u64 = 30_000;
 /// How long a client waits for the leader's background tasks, and how often it looks.

@@ -4,7 +4,7 @@
 use std::io::Cursor;
 
 use image::{ImageFormat, RgbaImage};
-use mesto_booking::model::branding::image::PART_BYTES;
+use mesto_booking::model::PART_BYTES;
 use serde_json::json;
 
 use super::Client;

@@ -1,8 +1,8 @@
 //! A membership with dates, from its first day to its end, in an annex.
 
 use mesto_booking::Command;
-use mesto_booking::model::memberships::MembershipCommand;
-use mesto_booking::values::format::Since;
+use mesto_booking::model::MembershipCommand;
+use mesto_booking::values::Since;
 use serde_json::json;
 
 use super::annex::{Annex, SLOT, call, post};

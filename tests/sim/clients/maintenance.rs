@@ -4,7 +4,7 @@
 //!
 //! Each story ends at its first unacknowledged request, and then returns `None`.
 
-use mesto_booking::values::ids::MessageId;
+use mesto_booking::values::MessageId;
 use mesto_booking::{Actor, Command, DedupKey, Envelope, Fingerprint};
 use serde_json::{Value, json};
 
@@ -14,7 +14,7 @@ use crate::clients::state::Received;
 use crate::http::{Request, Response};
 use crate::machine::{OPERATOR, routes};
 use crate::webhooks::TENDED_URL;
-use mesto_service::use_cases::mail::EmailKind;
+use mesto_service::use_cases::EmailKind;
 
 /// How many stories [`Client::maintenance`] has.
 pub(super) const STORIES: u64 = 10;

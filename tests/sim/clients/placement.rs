@@ -1,9 +1,7 @@
 //! Placements for the commands that only the pages make, so that a client must make them itself.
 
-use mesto_booking::model::bookings::placement::Grid;
-use mesto_booking::values::calendar::{LocalDate, LocalStart};
-use mesto_booking::values::format::Added;
-use mesto_booking::values::instant::{DAY_MS, HOUR_MS, MINUTE_MS};
+use mesto_booking::model::Grid;
+use mesto_booking::values::{Added, DAY_MS, HOUR_MS, LocalDate, LocalStart, MINUTE_MS};
 use mesto_booking::{Instant, Interval, Placement};
 use serde_json::Value;
 

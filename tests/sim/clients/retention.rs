@@ -4,7 +4,7 @@
 
 use std::ops::RangeInclusive;
 
-use mesto_booking::values::instant::{DAY_MS, HOUR_MS};
+use mesto_booking::values::{DAY_MS, HOUR_MS};
 use serde_json::json;
 
 use super::{Client, FIRST_SLOT, instant};

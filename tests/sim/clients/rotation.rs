@@ -1,9 +1,7 @@
 //! Key rotation, and the ACME records whose keys it wraps. `audit/keys.rs` checks what is stored.
 
 use mesto_booking::Instant;
-use mesto_booking::model::acme::{
-    Account, AcmeRecord, Attempt, Certificate, Challenge, PrivateKey,
-};
+use mesto_booking::model::{Account, AcmeRecord, Attempt, Certificate, Challenge, PrivateKey};
 use mesto_booking::values::codec;
 use serde_json::json;
 

@@ -3,10 +3,8 @@
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 
-use mesto_booking::model::accounts::sso::{Assertion, ProviderSettings, SsoCommand};
-use mesto_booking::values::change::Change;
-use mesto_booking::values::format::Added;
-use mesto_booking::values::ids::ProviderId;
+use mesto_booking::model::{Assertion, ProviderSettings, SsoCommand};
+use mesto_booking::values::{Added, Change, ProviderId};
 use serde_json::{Value, json};
 
 use super::identity::text;

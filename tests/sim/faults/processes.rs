@@ -1,7 +1,7 @@
 //! Process faults: kills, pauses, power cuts and clock jumps.
 
 use mesto_raft::NodeId;
-use mesto_service::shared::clock::Clock;
+use mesto_service::shared::Clock;
 
 use super::{JUMPS_MS, Later};
 use crate::audit;

@@ -1,7 +1,7 @@
 //! One clock at a time that is far off, and the check that the cluster's time does not follow it.
 
 use mesto_raft::NodeId;
-use mesto_service::shared::clock::Clock;
+use mesto_service::shared::Clock;
 
 use super::Later;
 use crate::coverage::Event;

@@ -10,13 +10,10 @@ use futures_util::FutureExt;
 use futures_util::future::BoxFuture;
 use mesto_booking::query;
 use mesto_raft::Node;
-use mesto_service::shared::network::IpNetwork;
-use mesto_service::shared::replica::Replica;
-use mesto_service::shared::replica::report::NodeReport;
-use mesto_service::use_cases::cluster_config::{
-    Configurator, Setting, SettingChanges, SettingSource, StoredConfig,
+use mesto_service::shared::{IpNetwork, NodeReport, Replica};
+use mesto_service::use_cases::{
+    Configurator, Email, Setting, SettingChanges, SettingSource, StatedOrigin, StoredConfig,
 };
-use mesto_service::use_cases::mail::{Email, StatedOrigin};
 use mesto_service::{FieldError, Service};
 use serde_json::Value;
 

@@ -8,8 +8,8 @@ use std::time::Duration;
 use futures_util::FutureExt;
 use futures_util::future::BoxFuture;
 use mesto::node::ClusterReplica;
-use mesto_booking::model::data_key::DataKeyId;
-use mesto_service::shared::replica::{BackupStream, Control, ControlError, NewNode};
+use mesto_booking::model::DataKeyId;
+use mesto_service::shared::{BackupStream, Control, ControlError, NewNode};
 
 use crate::shared::Shared;
 

@@ -12,13 +12,11 @@ use axum::routing::post;
 use axum::{Json, Router};
 use base64::{Engine, prelude::BASE64_URL_SAFE_NO_PAD};
 use bytes::Bytes;
-use mesto_booking::model::meetings::attendee::Response;
-use mesto_booking::model::meetings::invitation::Meeting;
+use mesto_booking::model::{Meeting, Response};
 use mesto_booking::values::codec;
 use mesto_booking::{decode_reply, query};
 use mesto_raft::{Node, Receive};
-use mesto_service::use_cases::accounts::sso::sign_in::{SignInAttempt, Started};
-use mesto_service::use_cases::accounts::tokens::SecretToken;
+use mesto_service::use_cases::{SecretToken, SignInAttempt, Started};
 use mesto_service::{Consistency, Context, Failure, Service, Viewer, Write};
 use serde_json::{Value, json};
 

@@ -1,14 +1,11 @@
 //! Request and response bodies of accounts and sign-in.
 
-use mesto_booking::model::accounts::account::{ProfileChange, Role, User, UserStatus};
-use mesto_booking::values::change::Change;
-use mesto_booking::values::text::{ClientLabel, Email};
+use mesto_booking::model::{ProfileChange, Role, User, UserStatus};
+use mesto_booking::values::{Change, ClientLabel, Email};
 use mesto_service::Failure;
-use mesto_service::use_cases::accounts::account::{AccountExport, NewAccount};
-use mesto_service::use_cases::accounts::invites::RequestedRole;
-use mesto_service::use_cases::accounts::passwords::{Password, PasswordShape};
-use mesto_service::use_cases::accounts::sessions::SignedIn;
-use mesto_service::use_cases::accounts::sign_in::SignInRequest;
+use mesto_service::use_cases::{
+    AccountExport, NewAccount, Password, PasswordShape, RequestedRole, SignInRequest, SignedIn,
+};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

@@ -1,11 +1,9 @@
 //! Request bodies and filters of the administrators' user list.
 
-use mesto_booking::model::accounts::account::{AccountDetailsChange, RoleKind, UserStatus};
-use mesto_booking::values::change::{AddedChange, Change};
-use mesto_booking::values::month::Month;
+use mesto_booking::model::{AccountDetailsChange, RoleKind, UserStatus};
+use mesto_booking::values::{AddedChange, Change, Month};
 use mesto_service::Failure;
-use mesto_service::use_cases::accounts::user_list::UserChange;
-use mesto_service::use_cases::memberships::teams::MembershipRequest;
+use mesto_service::use_cases::{MembershipRequest, UserChange};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

@@ -1,19 +1,12 @@
 //! Request and response bodies of sessions, API tokens, second factors and email tokens.
 
-use mesto_booking::model::accounts::account::Session;
-use mesto_booking::model::accounts::second_factor::SecondFactor;
-use mesto_booking::model::accounts::token::{
-    ApiToken, MAX_API_TOKEN_TTL_MS, OneTimeToken, Purpose, Scope,
+use mesto_booking::model::{
+    ApiToken, MAX_API_TOKEN_TTL_MS, OneTimeToken, Purpose, Scope, SecondFactor, Session,
 };
-use mesto_booking::values::ids::SessionId;
-use mesto_booking::values::instant::DAY_MS;
-use mesto_booking::values::text::Email;
+use mesto_booking::values::{DAY_MS, Email, SessionId};
 use mesto_service::Failure;
-use mesto_service::shared::limits::API_TOKEN_DAYS_DEFAULT;
-use mesto_service::use_cases::accounts::api_tokens::NewApiToken;
-use mesto_service::use_cases::accounts::passwords::Password;
-use mesto_service::use_cases::accounts::second_factor::NewFactor;
-use mesto_service::use_cases::accounts::sessions::{Secret, Sessions};
+use mesto_service::shared::API_TOKEN_DAYS_DEFAULT;
+use mesto_service::use_cases::{NewApiToken, NewFactor, Password, Secret, Sessions};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

@@ -2,7 +2,7 @@
 
 use std::sync::LazyLock;
 
-use mesto_booking::model::settings::Language;
+use mesto_booking::model::Language;
 use mesto_service::shared::i18n::Texts;
 use mesto_service::use_cases::mail;
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de::Error as _};

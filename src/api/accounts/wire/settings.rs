@@ -1,18 +1,13 @@
 //! Request and response bodies of cluster-wide settings and invitations.
 
-use mesto_booking::model::accounts::invite::{Invite, MAX_INVITE_TTL_MS};
-use mesto_booking::model::legal_links::{LegalLinksChange, LegalPage};
-use mesto_booking::model::settings::{Registration, RetentionChange, Settings};
-use mesto_booking::values::change::Change;
-use mesto_booking::values::format::Added;
-use mesto_booking::values::instant::DAY_MS;
-use mesto_booking::values::text::MailDomain;
+use mesto_booking::model::{
+    Invite, LegalLinksChange, LegalPage, MAX_INVITE_TTL_MS, Registration, RetentionChange, Settings,
+};
+use mesto_booking::values::{Added, Change, DAY_MS, MailDomain};
 use mesto_service::Failure;
-use mesto_service::shared::limits::INVITE_DAYS_DEFAULT;
+use mesto_service::shared::INVITE_DAYS_DEFAULT;
 use mesto_service::shared::text::parse_link;
-use mesto_service::use_cases::accounts::invites::{NewInvite, RequestedPlan};
-use mesto_service::use_cases::accounts::sessions::Secret;
-use mesto_service::use_cases::settings::SettingsChange;
+use mesto_service::use_cases::{NewInvite, RequestedPlan, Secret, SettingsChange};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

@@ -2,15 +2,11 @@
 //!
 //! The requests hold a client secret, so they have no `Debug`.
 
-use mesto_booking::model::accounts::sso::{
-    LinkedIdentity, MAX_CLIENT_SECRET_BYTES, Provider, SESSION_HOURS,
-};
-use mesto_booking::values::change::Change;
+use mesto_booking::model::{LinkedIdentity, MAX_CLIENT_SECRET_BYTES, Provider, SESSION_HOURS};
+use mesto_booking::values::Change;
 use mesto_service::Failure;
-use mesto_service::use_cases::accounts::invites::RequestedRole;
-use mesto_service::use_cases::accounts::sessions::Secret;
-use mesto_service::use_cases::accounts::sso::providers::ProviderRequest;
 use mesto_service::use_cases::accounts::sso::{callback_path, check_issuer, sign_in_path};
+use mesto_service::use_cases::{ProviderRequest, RequestedRole, Secret};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

@@ -5,7 +5,7 @@ pub mod wire;
 use std::sync::Arc;
 
 use axum::extract::State;
-use mesto_service::use_cases::bookings::channel::Channel;
+use mesto_service::use_cases::Channel;
 
 use super::wire::suggestion::{SuggestBody, SuggestRequest};
 use crate::{

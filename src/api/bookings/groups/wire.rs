@@ -1,9 +1,9 @@
 //! Request and response bodies of group bookings.
 
-use mesto_booking::model::bookings::groups::MAX_SEATS;
+use mesto_booking::model::MAX_SEATS;
 use mesto_service::Failure;
-use mesto_service::shared::confirmation::GivenAnswers;
-use mesto_service::use_cases::bookings::groups::{NewGroup, NewSeat, ShownGroup};
+use mesto_service::shared::GivenAnswers;
+use mesto_service::use_cases::{NewGroup, NewSeat, ShownGroup};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

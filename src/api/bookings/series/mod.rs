@@ -5,9 +5,9 @@ pub mod wire;
 use std::sync::Arc;
 
 use axum::extract::State;
-use mesto_booking::values::ids::SeriesId;
+use mesto_booking::values::SeriesId;
 use mesto_service::Consistency;
-use mesto_service::use_cases::bookings::channel::Channel;
+use mesto_service::use_cases::Channel;
 
 use super::wire::booking::take_address;
 use crate::{

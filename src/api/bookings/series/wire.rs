@@ -1,24 +1,18 @@
 //! Request and response bodies of recurring bookings (series).
 
 use mesto_service::Failure;
-use mesto_service::shared::confirmation::GivenAnswers;
-use mesto_service::use_cases::bookings::series::change::{Bound, Rhythm, SeriesEdit};
-use mesto_service::use_cases::bookings::series::recurrence::{
-    AS_FIRST_DATE, Ends, MAX_INTERVAL, Pattern, RuleError,
+use mesto_service::shared::GivenAnswers;
+use mesto_service::use_cases::bookings::series::recurrence::{AS_FIRST_DATE, MAX_INTERVAL};
+use mesto_service::use_cases::{
+    Adoption, Bound, Ends, NewSeries, Pattern, Rhythm, RuleError, SeriesEdit, ShownSeries,
 };
-use mesto_service::use_cases::bookings::series::{Adoption, NewSeries, ShownSeries};
 use std::collections::BTreeSet;
 
-use mesto_booking::model::bookings::info::NewInfo;
-use mesto_booking::model::bookings::series::record::MAX_OCCURRENCES;
-use mesto_booking::model::bookings::series::recurrence::{Frequency, MonthDay, Weekdays};
-use mesto_booking::model::bookings::series::{Gap, Intent};
-use mesto_booking::model::meetings::Decision;
+use mesto_booking::model::{
+    Decision, Frequency, Gap, Intent, MAX_OCCURRENCES, MonthDay, NewInfo, Weekdays,
+};
 use mesto_booking::query::BookingDetails;
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::change::Change;
-use mesto_booking::values::format::{Added, Since};
-use mesto_booking::values::ids::BookingId;
+use mesto_booking::values::{Added, BookingId, Change, LocalDate, Since};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

@@ -3,13 +3,11 @@
 use std::collections::BTreeSet;
 
 use mesto_booking::Interval;
-use mesto_booking::model::bookings::bulk_cancel::MAX_BULK_CANCEL_DESKS;
-use mesto_booking::model::command::MAX_IMPORT_ROWS;
-use mesto_booking::values::ids::DeskId;
+use mesto_booking::model::{MAX_BULK_CANCEL_DESKS, MAX_IMPORT_ROWS};
+use mesto_booking::values::DeskId;
 use mesto_service::Failure;
-use mesto_service::shared::shown_booking::ListedBooking;
-use mesto_service::use_cases::bookings::booking_list::{BulkCancelled, NewBulkCancel};
-use mesto_service::use_cases::bookings::import::{ImportLine, Imported};
+use mesto_service::shared::ListedBooking;
+use mesto_service::use_cases::{BulkCancelled, ImportLine, Imported, NewBulkCancel};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

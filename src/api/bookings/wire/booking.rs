@@ -1,17 +1,11 @@
 //! Request and response bodies of single bookings.
 
-use mesto_booking::model::bookings::booking::BookingStatus;
-use mesto_booking::model::bookings::info::NewInfo;
-use mesto_booking::model::meetings::approval::Approval;
-use mesto_booking::model::meetings::question::Answer;
-use mesto_booking::values::change::Change;
-use mesto_booking::values::ids::{BookingId, UserId};
-use mesto_booking::values::text::Email;
+use mesto_booking::model::{Answer, Approval, BookingStatus, NewInfo};
+use mesto_booking::values::{BookingId, Change, Email, UserId};
 use mesto_service::Failure;
-use mesto_service::shared::confirmation::GivenAnswers;
-use mesto_service::shared::shown_booking::ShownBooking;
-use mesto_service::use_cases::bookings::booking::{DetailsEdit, Move, NewBooking, StaffException};
+use mesto_service::shared::{GivenAnswers, ShownBooking};
 use mesto_service::use_cases::meetings::questions::to_json;
+use mesto_service::use_cases::{DetailsEdit, Move, NewBooking, StaffException};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

@@ -2,12 +2,10 @@
 
 use std::fmt::Write as _;
 
-use mesto_booking::model::bookings::desk_code::DeskCode;
-use mesto_booking::model::spaces::layout::Desk;
+use mesto_booking::model::{Desk, DeskCode};
 use mesto_service::Failure;
-use mesto_service::shared::confirmation::GivenAnswers;
-use mesto_service::shared::text;
-use mesto_service::use_cases::bookings::check_ins::ScannedCode;
+use mesto_service::shared::{GivenAnswers, text};
+use mesto_service::use_cases::ScannedCode;
 use qrcodegen::{QrCode, QrCodeEcc};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

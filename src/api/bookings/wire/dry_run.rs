@@ -2,11 +2,11 @@
 
 use mesto_booking::rules::bookings::dry_run::RuleResult;
 use mesto_booking::rules::bookings::judge::Verdict;
-use mesto_booking::values::text::TimeZoneName;
+use mesto_booking::values::TimeZoneName;
 use mesto_booking::{Instant, Interval, Refusal};
 use mesto_service::Failure;
-use mesto_service::shared::limits::MAX_CHECKED_INTERVALS;
-use mesto_service::use_cases::bookings::dry_run::{DryRunQuery, DryRunResult};
+use mesto_service::shared::MAX_CHECKED_INTERVALS;
+use mesto_service::use_cases::{DryRunQuery, DryRunResult};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 use utoipa::ToSchema;

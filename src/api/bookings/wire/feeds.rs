@@ -1,11 +1,11 @@
 //! The response body of a new calendar feed.
 
-use mesto_service::use_cases::bookings::feeds::OpenFeed;
+use mesto_service::use_cases::OpenFeed;
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::wire::show_utc;
-use mesto_booking::values::ids::DeskId;
+use mesto_booking::values::DeskId;
 
 /// An open calendar feed.
 #[derive(Serialize, ToSchema)]

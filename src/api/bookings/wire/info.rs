@@ -1,9 +1,8 @@
 //! The guest, the title and the reason for cancelling a booking, in requests and responses.
 
-use mesto_booking::model::bookings::info::{Guest, NewInfo, StoredGuest};
+use mesto_booking::model::{Guest, NewInfo, StoredGuest};
 use mesto_booking::query::BookingDetails;
-use mesto_booking::values::format::Added;
-use mesto_booking::values::text::{Description, Notice, Title};
+use mesto_booking::values::{Added, Description, Notice, Title};
 use mesto_service::Failure;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

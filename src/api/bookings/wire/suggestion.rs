@@ -2,14 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use mesto_booking::model::bookings::groups::MAX_SEATS;
-use mesto_booking::model::spaces::layout::Desk;
-use mesto_booking::values::text::Amenity;
+use mesto_booking::model::{Desk, MAX_SEATS};
+use mesto_booking::values::Amenity;
 use mesto_service::Failure;
-use mesto_service::shared::limits::MAX_FILTER_FEATURES;
-use mesto_service::use_cases::bookings::groups::suggestions::{
-    Suggested, Suggestion, SuggestionQuery,
-};
+use mesto_service::shared::MAX_FILTER_FEATURES;
+use mesto_service::use_cases::{Suggested, Suggestion, SuggestionQuery};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

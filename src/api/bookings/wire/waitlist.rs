@@ -2,13 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use mesto_booking::model::bookings::info::NewInfo;
-use mesto_booking::model::meetings::attendee::Person;
-use mesto_booking::model::spaces::layout::MAX_FEATURES;
+use mesto_booking::model::{MAX_FEATURES, NewInfo, Person};
 use mesto_booking::query::WaitlistPosition;
 use mesto_service::Failure;
-use mesto_service::shared::confirmation::GivenAnswers;
-use mesto_service::use_cases::bookings::waitlist::{NewWait, WaitTarget};
+use mesto_service::shared::GivenAnswers;
+use mesto_service::use_cases::{NewWait, WaitTarget};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

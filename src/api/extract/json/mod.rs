@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 
 use axum::{body::Bytes, extract::Request, http::HeaderMap};
-use mesto_service::shared::limits::Limits;
+use mesto_service::shared::Limits;
 use mesto_service::shared::text::syntax_hint;
 use serde::de::DeserializeOwned;
 use serde_json::Value;

@@ -1,10 +1,8 @@
 //! Replies to invitations, in requests and responses.
 
-use mesto_booking::model::meetings::attendee::Response;
-use mesto_booking::model::meetings::invitation::LinkAction;
+use mesto_booking::model::{LinkAction, Response};
 use mesto_service::Failure;
-use mesto_service::use_cases::meetings::attendees::{Invitation, MeetingOfAttendee};
-use mesto_service::use_cases::meetings::invitation_link::ShownInvitation;
+use mesto_service::use_cases::{Invitation, MeetingOfAttendee, ShownInvitation};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

@@ -1,9 +1,8 @@
 //! The attendees of a booking, in requests and responses.
 
-use mesto_booking::model::meetings::attendee::{Attendee, MAX_ATTENDEES, Person};
-use mesto_booking::values::format::Added;
-use mesto_booking::values::text::TimeZoneName;
-use mesto_service::shared::text::Expected;
+use mesto_booking::model::{Attendee, MAX_ATTENDEES, Person};
+use mesto_booking::values::{Added, TimeZoneName};
+use mesto_service::shared::Expected;
 use mesto_service::{Failure, FieldError};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

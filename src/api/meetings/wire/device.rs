@@ -2,11 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use mesto_booking::model::meetings::device::{DeviceKind, MAX_DESKS_PER_DEVICE};
-use mesto_booking::values::ids::DeskId;
-use mesto_booking::values::text::Email;
+use mesto_booking::model::{DeviceKind, MAX_DESKS_PER_DEVICE};
+use mesto_booking::values::{DeskId, Email};
 use mesto_service::Failure;
-use mesto_service::use_cases::meetings::devices::{DeviceChange, NewDevice, ShownDevice};
+use mesto_service::use_cases::{DeviceChange, NewDevice, ShownDevice};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

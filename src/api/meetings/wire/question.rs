@@ -1,8 +1,6 @@
 //! The rule `questions`, in requests and responses.
 
-use mesto_booking::model::meetings::question::{
-    MAX_OPTIONS, MAX_QUESTIONS, Question, QuestionKind,
-};
+use mesto_booking::model::{MAX_OPTIONS, MAX_QUESTIONS, Question, QuestionKind};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

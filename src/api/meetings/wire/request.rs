@@ -1,8 +1,8 @@
 //! Request bodies of requests from the public.
 
 use mesto_service::Failure;
-use mesto_service::shared::confirmation::GivenAnswers;
-use mesto_service::use_cases::meetings::public_requests::NewRequest;
+use mesto_service::shared::GivenAnswers;
+use mesto_service::use_cases::NewRequest;
 use serde::Deserialize;
 use utoipa::ToSchema;
 

@@ -1,8 +1,8 @@
 //! Request and response bodies of visitors.
 
-use mesto_booking::model::bookings::info::Guest;
+use mesto_booking::model::Guest;
 use mesto_service::Failure;
-use mesto_service::use_cases::meetings::visitors::{NewVisitor, ShownVisitor};
+use mesto_service::use_cases::{NewVisitor, ShownVisitor};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

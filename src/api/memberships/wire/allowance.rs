@@ -1,12 +1,11 @@
 //! Allowances and their balances, as plans, teams and passes share them.
 
-use mesto_booking::model::memberships::allowance::{Allowance, DeskKinds, MAX_AMOUNT, Unit};
-use mesto_booking::model::memberships::charges::{AllowanceSource, Cover};
-use mesto_booking::model::spaces::desk_kind::DeskKind;
-use mesto_booking::model::statements::codes::{Codes, CodesChange};
-use mesto_booking::model::statements::line::Overage;
+use mesto_booking::model::{
+    Allowance, AllowanceSource, Codes, CodesChange, Cover, DeskKind, DeskKinds, MAX_AMOUNT,
+    Overage, Unit,
+};
 use mesto_booking::rules::memberships::balance::{AllowanceUse, Balance};
-use mesto_booking::values::change::Change;
+use mesto_booking::values::Change;
 use serde::{Deserialize, Serialize};
 use serde_json::Number;
 use utoipa::ToSchema;

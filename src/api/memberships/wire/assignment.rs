@@ -2,7 +2,7 @@
 
 use mesto_booking::Interval;
 use mesto_service::Failure;
-use mesto_service::use_cases::memberships::assignments::{Absence, AssignedDesk, Edge};
+use mesto_service::use_cases::{Absence, AssignedDesk, Edge};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

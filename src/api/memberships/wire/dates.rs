@@ -1,9 +1,8 @@
 //! The fields that plans, teams, passes and desks share: first and last days, and codes.
 
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::change::Change;
-use mesto_service::shared::text::{self, Typed};
-use mesto_service::use_cases::memberships::dates::RequestedDates;
+use mesto_booking::values::{Change, LocalDate};
+use mesto_service::shared::{Typed, text};
+use mesto_service::use_cases::RequestedDates;
 
 use crate::wire::Fields;
 

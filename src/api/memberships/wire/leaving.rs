@@ -1,8 +1,7 @@
 //! Request and response bodies of the end of a membership or a team.
 
 use mesto_service::Failure;
-use mesto_service::use_cases::memberships::leaving::{Leaving, MembershipEnd, Undone};
-use mesto_service::use_cases::memberships::team_ending::TeamEnd;
+use mesto_service::use_cases::{Leaving, MembershipEnd, TeamEnd, Undone};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

@@ -1,8 +1,7 @@
 //! Request and response bodies of passes.
 
-use mesto_booking::model::memberships::allowance::Allowance;
-use mesto_booking::model::memberships::pass::Pass;
-use mesto_booking::values::change::Change;
+use mesto_booking::model::{Allowance, Pass};
+use mesto_booking::values::Change;
 use mesto_service::Failure;
 use mesto_service::use_cases::memberships::passes;
 use serde::{Deserialize, Serialize};

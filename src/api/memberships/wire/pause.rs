@@ -1,8 +1,8 @@
 //! Request bodies that pause a membership, and resume it.
 
-use mesto_booking::values::calendar::LocalDate;
+use mesto_booking::values::LocalDate;
 use mesto_service::Failure;
-use mesto_service::use_cases::memberships::pauses::Pause;
+use mesto_service::use_cases::Pause;
 use serde::Deserialize;
 use utoipa::ToSchema;
 

@@ -1,14 +1,9 @@
 //! Request and response bodies of membership plans.
 
-use mesto_booking::model::memberships::plan::{
-    MAX_HOURS_PER_MONTH, MAX_PLAN_PLACES, MembershipPlan, PlanChange,
-};
-use mesto_booking::values::change::Change;
-use mesto_booking::values::format::Added;
-use mesto_booking::values::instant::MINUTE_MS;
+use mesto_booking::model::{MAX_HOURS_PER_MONTH, MAX_PLAN_PLACES, MembershipPlan, PlanChange};
+use mesto_booking::values::{Added, Change, MINUTE_MS};
 use mesto_service::Failure;
-use mesto_service::use_cases::memberships::balances::MemberMonth;
-use mesto_service::use_cases::memberships::plans::PlanRequest;
+use mesto_service::use_cases::{MemberMonth, PlanRequest};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

@@ -1,12 +1,9 @@
 //! The response to a dry run of a change of terms.
 
-use mesto_booking::model::memberships::timeline::Period;
+use mesto_booking::model::Period;
 use mesto_booking::query::terms::MemberTimeline;
-use mesto_booking::values::ids::DeskId;
-use mesto_booking::values::month::Month;
-use mesto_service::use_cases::review::{
-    AffectedBooking, AffectedSeries, PayerChange, Review, Warning,
-};
+use mesto_booking::values::{DeskId, Month};
+use mesto_service::use_cases::{AffectedBooking, AffectedSeries, PayerChange, Review, Warning};
 use serde::Serialize;
 use std::collections::BTreeMap;
 use utoipa::ToSchema;

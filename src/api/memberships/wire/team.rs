@@ -1,16 +1,11 @@
 //! Request and response bodies of teams, and of the invitations to them.
 
-use mesto_booking::model::memberships::allowance::Unit;
-use mesto_booking::model::memberships::paying::PayingChange;
-use mesto_booking::model::memberships::team::{MAX_TEAM_ZONES, Team, TeamChange, TeamInvitation};
-use mesto_booking::model::statements::line::Overage;
-use mesto_booking::values::change::{AddedChange, Change};
-use mesto_booking::values::format::Added;
-use mesto_booking::values::month::Month;
-use mesto_booking::values::text::Name;
+use mesto_booking::model::{
+    MAX_TEAM_ZONES, Overage, PayingChange, Team, TeamChange, TeamInvitation, Unit,
+};
+use mesto_booking::values::{Added, AddedChange, Change, Month, Name};
 use mesto_service::Failure;
-use mesto_service::use_cases::memberships::my_team::{MyTeam, TeamMember};
-use mesto_service::use_cases::memberships::teams::TeamRequest;
+use mesto_service::use_cases::{MyTeam, TeamMember, TeamRequest};
 use serde::{Deserialize, Serialize};
 use serde_json::Number;
 use utoipa::ToSchema;

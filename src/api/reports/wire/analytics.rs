@@ -1,10 +1,9 @@
 //! Response bodies of usage statistics.
 
-use mesto_booking::model::statistics::LEAD_HOURS;
-use mesto_service::shared::limits::MAX_ANALYTICS_DESKS;
-use mesto_service::use_cases::reports::analytics::{
-    Analytics, DeskUsage, Utilisation, ZoneUsage, permille,
-};
+use mesto_booking::model::LEAD_HOURS;
+use mesto_service::shared::MAX_ANALYTICS_DESKS;
+use mesto_service::use_cases::reports::analytics::permille;
+use mesto_service::use_cases::{Analytics, DeskUsage, Utilisation, ZoneUsage};
 use serde::Serialize;
 use utoipa::ToSchema;
 

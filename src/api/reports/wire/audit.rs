@@ -3,12 +3,11 @@
 use std::{fmt, str::FromStr};
 
 use mesto_booking::Actor;
-use mesto_booking::model::ledger::{Break, ChainHash, Walked};
+use mesto_booking::model::{Break, ChainHash, Walked};
 use mesto_booking::query::LedgerPosition;
-use mesto_booking::values::codec;
-use mesto_booking::values::text::TimeZoneName;
+use mesto_booking::values::{TimeZoneName, codec};
 use mesto_service::shared::json::show_kind;
-use mesto_service::use_cases::reports::audit::{Proof, ShownRecord};
+use mesto_service::use_cases::{Proof, ShownRecord};
 use serde::Serialize;
 use serde_json::Value;
 use utoipa::ToSchema;

@@ -2,9 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use mesto_service::use_cases::exports::csv::Csv;
 pub use mesto_service::use_cases::exports::csv::Dialect;
-use mesto_service::use_cases::reports::analytics::Analytics;
+use mesto_service::use_cases::{Analytics, Csv};
 
 use super::analytics::{DeskUseBody, UseBody, ZoneUseBody, hours, lead_times, weekdays};
 

@@ -1,11 +1,9 @@
 //! Request and response bodies of the administrators' space list and desk switch.
 
-use mesto_booking::model::spaces::room::RoomChange;
-use mesto_booking::values::change::Change;
-use mesto_booking::values::format::Added;
+use mesto_booking::model::RoomChange;
+use mesto_booking::values::{Added, Change};
 use mesto_service::Failure;
-use mesto_service::use_cases::memberships::assignments::AssignmentRequest;
-use mesto_service::use_cases::spaces::floors::SpaceCounts;
+use mesto_service::use_cases::{AssignmentRequest, SpaceCounts};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

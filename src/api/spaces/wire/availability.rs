@@ -1,8 +1,8 @@
 //! The response body of availability: the free slots of each desk on one day.
 
-use mesto_booking::model::spaces::layout::Desk;
-use mesto_service::shared::schedule::Slot;
-use mesto_service::use_cases::spaces::availability::Availability;
+use mesto_booking::model::Desk;
+use mesto_service::shared::Slot;
+use mesto_service::use_cases::Availability;
 use serde::Serialize;
 use utoipa::ToSchema;
 

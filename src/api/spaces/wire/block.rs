@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 
 use mesto_booking::Interval;
-use mesto_booking::model::spaces::block::{BlockDraft, MAX_DESKS_PER_BLOCK};
-use mesto_booking::values::ids::DeskId;
+use mesto_booking::model::{BlockDraft, MAX_DESKS_PER_BLOCK};
+use mesto_booking::values::DeskId;
 use mesto_service::Failure;
-use mesto_service::use_cases::spaces::blocks::{NewBlock, ShownBlock};
+use mesto_service::use_cases::{NewBlock, ShownBlock};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

@@ -1,13 +1,11 @@
 //! The request body of a partial update of a space.
 
-use mesto_booking::model::meetings::question::Question;
-use mesto_booking::model::spaces::layout::{Rules, SpaceDetails};
-use mesto_booking::values::calendar::{Closure, OpeningHours};
-use mesto_booking::values::change::Change;
-use mesto_booking::values::format::Added;
-use mesto_booking::values::text::{Name, Slug, StreetAddress, TimeZoneName};
+use mesto_booking::model::{Question, Rules, SpaceDetails};
+use mesto_booking::values::{
+    Added, Change, Closure, Name, OpeningHours, Slug, StreetAddress, TimeZoneName,
+};
 use mesto_service::Failure;
-use mesto_service::use_cases::spaces::layout::OptionalSetting;
+use mesto_service::use_cases::OptionalSetting;
 use serde::Deserialize;
 use utoipa::ToSchema;
 

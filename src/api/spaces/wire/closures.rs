@@ -1,7 +1,7 @@
 //! The dates on which a space or zone is closed, in requests and responses.
 
-use mesto_booking::model::spaces::layout::MAX_CLOSURES;
-use mesto_booking::values::calendar::{Closure, LocalDate};
+use mesto_booking::model::MAX_CLOSURES;
+use mesto_booking::values::{Closure, LocalDate};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

@@ -2,15 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use mesto_booking::model::spaces::layout::{
-    Desk, DeskDraft, DeskSpec, FloorDesk, Hall, Point, Size,
-};
-use mesto_booking::model::spaces::room::RoomChange;
-use mesto_booking::values::change::{AddedChange, Change};
-use mesto_booking::values::format::Added;
-use mesto_booking::values::text::Amenity;
+use mesto_booking::model::{Desk, DeskDraft, DeskSpec, FloorDesk, Hall, Point, RoomChange, Size};
+use mesto_booking::values::{Added, AddedChange, Amenity, Change};
 use mesto_service::shared::text;
-use mesto_service::use_cases::spaces::layout::{DeskPlan, ZonePlan};
+use mesto_service::use_cases::{DeskPlan, ZonePlan};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

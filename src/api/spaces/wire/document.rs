@@ -2,14 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use mesto_booking::model::spaces::layout::{DEFAULT_SLOT_MINUTES, SpaceDetails};
-use mesto_booking::values::change::Change;
-use mesto_booking::values::format::Added;
-use mesto_booking::values::text::Name;
+use mesto_booking::model::{DEFAULT_SLOT_MINUTES, SpaceDetails};
+use mesto_booking::values::{Added, Change, Name};
 use mesto_service::Failure;
-use mesto_service::use_cases::spaces::layout::{
-    DeskPlan, HallPlan, OptionalSetting, SpacePlan, ZonePlan,
-};
+use mesto_service::use_cases::{DeskPlan, HallPlan, OptionalSetting, SpacePlan, ZonePlan};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -267,7 +263,7 @@ impl ZoneDocument {
 mod tests {
     use super::*;
     use crate::spaces::wire::hours::show_hours;
-    use mesto_booking::model::spaces::layout::Rules;
+    use mesto_booking::model::Rules;
 
     fn document() -> serde_json::Value {
         serde_json::json!({

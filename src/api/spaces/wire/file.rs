@@ -3,10 +3,10 @@
 //! An exported document can be put again: it has names, not ids. TOML has no `null`, which in a
 //! zone's rules lifts the space's limit; there it is written `"unlimited"`.
 
-use mesto_booking::model::spaces::layout::{Desk, Hall, Zone};
-use mesto_booking::values::change::Change;
+use mesto_booking::model::{Desk, Hall, Zone};
+use mesto_booking::values::Change;
 use mesto_service::shared::text::{line_and_column, syntax_hint};
-use mesto_service::use_cases::spaces::layout::WholeSpace;
+use mesto_service::use_cases::WholeSpace;
 use serde_json::Value;
 use toml::de::{DeTable, DeValue};
 

@@ -2,10 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use mesto_booking::model::refusal::Invalid;
-use mesto_booking::model::spaces::layout::{
-    FloorDesk, FloorDraft, HallDraft, MAX_ZONES, ZoneDraft,
-};
+use mesto_booking::model::{FloorDesk, FloorDraft, HallDraft, Invalid, MAX_ZONES, ZoneDraft};
 use mesto_service::Failure;
 use serde::Deserialize;
 use utoipa::ToSchema;

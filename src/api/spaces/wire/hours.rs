@@ -2,7 +2,7 @@
 
 use std::{collections::BTreeMap, fmt};
 
-use mesto_booking::values::calendar::{DAY_MINUTES, MAX_OPENINGS_PER_DAY, Opening, OpeningHours};
+use mesto_booking::values::{DAY_MINUTES, MAX_OPENINGS_PER_DAY, Opening, OpeningHours};
 use serde::{
     Deserialize, Deserializer, Serialize,
     de::{Error as _, IgnoredAny, SeqAccess, Visitor, value::SeqAccessDeserializer},

@@ -1,7 +1,7 @@
 //! Bodies about privacy: who may see a space, and the people in it.
 
-use mesto_booking::model::spaces::layout::{SpaceDetails, Visibility};
-use mesto_service::use_cases::spaces::people::People;
+use mesto_booking::model::{SpaceDetails, Visibility};
+use mesto_service::use_cases::People;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

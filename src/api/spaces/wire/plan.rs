@@ -1,6 +1,6 @@
 //! Floor plans in requests and responses.
 
-use mesto_booking::model::spaces::layout::{FloorPlan, PlanLabel, Point, Wall};
+use mesto_booking::model::{FloorPlan, PlanLabel, Point, Wall};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

@@ -1,7 +1,7 @@
 //! Bodies for removing a space, hall or desk, and for the list of archived ones.
 
 use mesto_service::Failure;
-use mesto_service::use_cases::spaces::removal::{ArchivedParts, RemovalOptions, Removed};
+use mesto_service::use_cases::{ArchivedParts, RemovalOptions, Removed};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

@@ -1,8 +1,6 @@
 //! The limits that a room has of its own, in requests and responses.
 
-use mesto_booking::model::spaces::layout::Desk;
-use mesto_booking::model::spaces::room::RoomLimits;
-use mesto_booking::model::spaces::rules::Rules;
+use mesto_booking::model::{Desk, RoomLimits, Rules};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

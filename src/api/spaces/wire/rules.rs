@@ -1,11 +1,9 @@
 //! The booking rules and the time zone of a space, in requests and responses.
 
-use mesto_booking::model::meetings::question::Question;
-use mesto_booking::model::spaces::layout::{CheckIn, Rules};
-use mesto_booking::values::format::Added;
-use mesto_booking::values::text::TimeZoneName;
+use mesto_booking::model::{CheckIn, Question, Rules};
+use mesto_booking::values::{Added, TimeZoneName};
 use mesto_service::shared::schedule::known_zone;
-use mesto_service::use_cases::spaces::layout::OptionalSetting;
+use mesto_service::use_cases::OptionalSetting;
 use serde::{Deserialize, Deserializer, Serialize};
 use utoipa::ToSchema;
 

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use mesto_booking::model::spaces::layout::{Desk, Hall, Space, Zone, ZoneRules};
-use mesto_booking::values::ids::ZoneId;
-use mesto_service::use_cases::spaces::layout::WholeSpace;
+use mesto_booking::model::{Desk, Hall, Space, Zone, ZoneRules};
+use mesto_booking::values::ZoneId;
+use mesto_service::use_cases::WholeSpace;
 use serde::Serialize;
 use utoipa::ToSchema;
 

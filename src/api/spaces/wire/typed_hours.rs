@@ -1,6 +1,6 @@
 //! Parses opening hours as people type them: `9-18`, `9am to 6pm`, `9.00–18.00`, `22:00-06:00`.
 
-use mesto_booking::values::calendar::DAY_MINUTES;
+use mesto_booking::values::DAY_MINUTES;
 use mesto_service::shared::text::clean;
 
 const NOON: u16 = DAY_MINUTES / 2;

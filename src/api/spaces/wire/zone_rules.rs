@@ -1,7 +1,7 @@
 //! The rules that a zone has instead of its space's, in requests and responses.
 
-use mesto_booking::model::spaces::layout::ZoneRules;
-use mesto_booking::values::format::Added;
+use mesto_booking::model::ZoneRules;
+use mesto_booking::values::Added;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

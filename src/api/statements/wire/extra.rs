@@ -1,11 +1,10 @@
 //! Request and response bodies of extras.
 
-use mesto_booking::model::statements::extras::{Extra, ExtraDates};
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::change::Change;
+use mesto_booking::model::{Extra, ExtraDates};
+use mesto_booking::values::{Change, LocalDate};
 use mesto_service::Failure;
 use mesto_service::shared::money;
-use mesto_service::use_cases::statements::extras::{ExtraRequest, NamedBuyer};
+use mesto_service::use_cases::{ExtraRequest, NamedBuyer};
 use serde::{Deserialize, Serialize};
 use serde_json::Number;
 use utoipa::ToSchema;

@@ -1,11 +1,9 @@
 //! Request and response bodies of prices, and of the settings of invoices.
 
-use mesto_booking::model::statements::prices::{InvoicingChange, MAX_DUE_DAYS, Price, PricePeriod};
-use mesto_booking::values::change::Change;
-use mesto_booking::values::money::Currency;
-use mesto_booking::values::month::Month;
+use mesto_booking::model::{InvoicingChange, MAX_DUE_DAYS, Price, PricePeriod};
+use mesto_booking::values::{Change, Currency, Month};
 use mesto_service::Failure;
-use mesto_service::use_cases::statements::prices::{PriceRequest, Prices};
+use mesto_service::use_cases::{PriceRequest, Prices};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

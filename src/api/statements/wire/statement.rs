@@ -1,9 +1,8 @@
 //! The statement of a month, and the reason for a waiver.
 
-use mesto_booking::values::text::Notice;
+use mesto_booking::values::Notice;
 use mesto_service::Failure;
-use mesto_service::use_cases::statements::read::Statement;
-use mesto_service::use_cases::statements::row::StatementRow;
+use mesto_service::use_cases::{Statement, StatementRow};
 use serde::{Deserialize, Serialize};
 use serde_json::Number;
 use utoipa::ToSchema;

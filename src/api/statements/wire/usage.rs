@@ -1,11 +1,8 @@
 //! Usage by member and month, as JSON and as CSV.
 
-use mesto_booking::model::spaces::desk_kind::DeskKind;
-use mesto_booking::model::statements::line::Overage;
-use mesto_booking::model::statements::used::Used;
+use mesto_booking::model::{DeskKind, Overage, Used};
 use mesto_service::Indexed;
-use mesto_service::use_cases::exports::csv::Csv;
-use mesto_service::use_cases::statements::usage::{MemberUsage, TeamUsage, Usage};
+use mesto_service::use_cases::{Csv, MemberUsage, TeamUsage, Usage};
 use serde::Serialize;
 use utoipa::ToSchema;
 

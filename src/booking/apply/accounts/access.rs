@@ -3,9 +3,7 @@
 use super::api_tokens::NewToken;
 use crate::apply::Applier;
 use crate::apply::settings::SettingsChange;
-use crate::model::accounts::access::AccessCommand;
-use crate::model::refusal::Refusal;
-use crate::model::reply::Outcome;
+use crate::model::{AccessCommand, Outcome, Refusal};
 
 impl Applier<'_> {
     pub(in crate::apply) fn decide_access(

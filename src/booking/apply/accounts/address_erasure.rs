@@ -5,14 +5,11 @@
 //! to remove its owner's visits.
 
 use crate::apply::Applier;
-use crate::model::accounts::account::{AddressSearch, User};
-use crate::model::bookings::info::Guest;
-use crate::model::ledger::EventKind;
+use crate::model::{AddressSearch, EventKind, Guest, User};
 use crate::store::keys;
 use crate::store::keys::timer::{Timer, TimerKind};
-use crate::values::gate;
-use crate::values::ids::{BookingId, UserId, index_of};
-use crate::values::text::Email;
+use crate::values::ids::index_of;
+use crate::values::{BookingId, Email, UserId, gate};
 
 /// How many bookings' texts, and how many visitors, one step looks at.
 const STEP_RECORDS: usize = 1_000;

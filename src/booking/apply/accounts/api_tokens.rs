@@ -1,16 +1,12 @@
 //! Creating and revoking API tokens.
 
 use crate::apply::Applier;
-use crate::model::accounts::identity::AccountEvent;
-use crate::model::accounts::token::{
-    ApiToken, LastFour, MAX_API_TOKEN_TTL_MS, MAX_API_TOKENS, Scopes,
+use crate::model::{
+    AccountEvent, ApiToken, Invalid, LastFour, Limited, MAX_API_TOKEN_TTL_MS, MAX_API_TOKENS,
+    Outcome, RecordKind, Refusal, Scopes,
 };
-use crate::model::refusal::{Invalid, Limited, RecordKind, Refusal};
-use crate::model::reply::Outcome;
 use crate::store::keys;
-use crate::values::ids::{ApiTokenId, UserId};
-use crate::values::secret::TokenHash;
-use crate::values::text::Name;
+use crate::values::{ApiTokenId, Name, TokenHash, UserId};
 
 /// The fields of a new API token that its command gives.
 pub(in crate::apply) struct NewToken {

@@ -4,17 +4,12 @@
 //! can end with its maker's right.
 
 use crate::apply::{Applier, check_unknown};
-use crate::model::accounts::identity::AccountEvent;
-use crate::model::accounts::token::{Copier, MAX_COPIED_INVITATIONS, OneTimeToken, Purpose};
-use crate::model::actor::Actor;
-use crate::model::refusal::Refusal;
-use crate::model::reply::Outcome;
+use crate::model::{
+    AccountEvent, Actor, Copier, MAX_COPIED_INVITATIONS, OneTimeToken, Outcome, Purpose, Refusal,
+};
 use crate::query;
 use crate::store::keys;
-use crate::values::format::Added;
-use crate::values::ids::UserId;
-use crate::values::instant::Instant;
-use crate::values::secret::TokenHash;
+use crate::values::{Added, Instant, TokenHash, UserId};
 
 impl Applier<'_> {
     /// Stores a link, or only records that a stored one was copied again. The caller has checked

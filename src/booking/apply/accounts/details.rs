@@ -3,13 +3,9 @@
 //! These are the name, address, phone number, staff note, team and next plan.
 
 use crate::apply::{Applier, check_version};
-use crate::model::accounts::account::{AccountDetailsChange, Role, User, UserStatus};
-use crate::model::accounts::identity::AccountEvent;
-use crate::model::actor::Actor;
-use crate::model::refusal::Refusal;
+use crate::model::{AccountDetailsChange, AccountEvent, Actor, Refusal, Role, User, UserStatus};
 use crate::store::keys;
-use crate::values::format::{Added, Since};
-use crate::values::ids::UserId;
+use crate::values::{Added, Since, UserId};
 
 impl Applier<'_> {
     /// Checks a change of an account's details. `role` is the role that the same command gives.

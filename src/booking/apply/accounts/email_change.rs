@@ -3,17 +3,10 @@
 //! A member's request takes effect when a token that was sent to the new address comes back.
 
 use crate::apply::Applier;
-use crate::model::accounts::account::User;
-use crate::model::accounts::identity::AccountEvent;
-use crate::model::accounts::token::Purpose;
-use crate::model::refusal::Refusal;
-use crate::model::reply::Outcome;
-use crate::model::settings::Registration;
+use crate::model::{AccountEvent, Outcome, Purpose, Refusal, Registration, User};
 use crate::rules::imports;
 use crate::store::keys;
-use crate::values::ids::UserId;
-use crate::values::secret::TokenHash;
-use crate::values::text::Email;
+use crate::values::{Email, TokenHash, UserId};
 
 impl Applier<'_> {
     pub(super) fn request_email_change(

@@ -3,22 +3,12 @@
 //! Their tokens are single-use and expire, and a new one replaces the previous one.
 
 use crate::apply::{Applier, check_unknown};
-use crate::model::accounts::account::User;
-use crate::model::accounts::identity::AccountEvent;
-use crate::model::accounts::token::{OneTimeToken, Purpose};
-use crate::model::actor::Actor;
-use crate::model::refusal::Refusal;
-use crate::model::reply::Outcome;
+use crate::model::{AccountEvent, Actor, OneTimeToken, Outcome, Purpose, Refusal, User};
 use crate::query;
 use crate::rules::authorization::Authority;
 use crate::rules::imports::needs_invitation;
 use crate::store::keys;
-use crate::values::format::Added;
-use crate::values::gate;
-use crate::values::ids::UserId;
-use crate::values::instant::Instant;
-use crate::values::secret::{PasswordHash, TokenHash};
-use crate::values::text::Email;
+use crate::values::{Added, Email, Instant, PasswordHash, TokenHash, UserId, gate};
 
 impl Applier<'_> {
     /// Does nothing if no active account has the address. Only the reply shows that, and it goes no

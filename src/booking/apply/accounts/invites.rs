@@ -1,22 +1,15 @@
 //! Creating, revoking and redeeming invitations.
 
 use crate::apply::{Applier, check_unknown};
-use crate::model::accounts::account::Role;
-use crate::model::accounts::identity::AccountEvent;
-use crate::model::accounts::invite::{
-    Invite, InviteUse, InvitedPlan, MAX_INVITE_TTL_MS, MAX_INVITES,
+use crate::model::{
+    AccountEvent, Actor, Invalid, Invite, InviteUse, InvitedPlan, Limited, MAX_INVITE_TTL_MS,
+    MAX_INVITES, Outcome, RecordKind, Refusal, Role,
 };
-use crate::model::actor::Actor;
-use crate::model::refusal::{Invalid, Limited, RecordKind, Refusal};
-use crate::model::reply::Outcome;
 use crate::rules::authorization::admission;
 use crate::store::keys;
-use crate::values::format::{Added, AddedFlag};
-use crate::values::gate;
-use crate::values::ids::{InviteId, MembershipPlanId, UserId};
-use crate::values::instant::DAY_MS;
-use crate::values::secret::TokenHash;
-use crate::values::text::Email;
+use crate::values::{
+    Added, AddedFlag, DAY_MS, Email, InviteId, MembershipPlanId, TokenHash, UserId, gate,
+};
 
 /// How long an invitation is kept that was used or has expired, in milliseconds. It stays longer
 /// where no new ones come.

@@ -4,22 +4,13 @@
 
 use super::sessions::check_new_session;
 use crate::apply::Applier;
-use crate::model::accounts::account::{Role, User};
-use crate::model::accounts::identity::AccountEvent;
-use crate::model::accounts::invite::Invite;
-use crate::model::accounts::security::SecurityEvent;
-use crate::model::accounts::sso::{
-    Assertion, LinkedIdentity, MAX_IDENTITIES, MAX_SUBJECT_BYTES, Provider, ProviderSignIn,
+use crate::model::{
+    AccountEvent, Assertion, Invite, LinkedIdentity, MAX_IDENTITIES, MAX_SUBJECT_BYTES, Outcome,
+    Provider, ProviderSignIn, Purpose, Refusal, Role, SecurityEvent, User,
 };
-use crate::model::accounts::token::Purpose;
-use crate::model::refusal::Refusal;
-use crate::model::reply::Outcome;
 use crate::query::{self, SsoAccount};
 use crate::store::keys;
-use crate::values::format::Added;
-use crate::values::gate;
-use crate::values::ids::UserId;
-use crate::values::text::Email;
+use crate::values::{Added, Email, UserId, gate};
 
 impl Applier<'_> {
     pub(super) fn sign_in_through_provider(

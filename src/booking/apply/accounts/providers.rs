@@ -2,20 +2,15 @@
 
 use super::rotation::check_wrapping;
 use crate::apply::{Applier, check_version};
-use crate::model::accounts::identity::AccountEvent;
-use crate::model::accounts::sso::{
-    MAX_CLIENT_SECRET_BYTES, MAX_ISSUER_BYTES, MAX_PROVIDERS, MAX_SETTINGS_BYTES, Provider,
-    ProviderSettings, SESSION_HOURS, SsoCommand, free_number,
+use crate::model::accounts::sso::free_number;
+use crate::model::{
+    AccountEvent, Invalid, Limited, MAX_CLIENT_SECRET_BYTES, MAX_ISSUER_BYTES, MAX_PROVIDERS,
+    MAX_SETTINGS_BYTES, Outcome, PrivateKey, Provider, ProviderSettings, RecordKind, Refusal,
+    SESSION_HOURS, SsoCommand, Wrappable,
 };
-use crate::model::acme::PrivateKey;
-use crate::model::data_key::Wrappable;
-use crate::model::refusal::{Invalid, Limited, RecordKind, Refusal};
-use crate::model::reply::Outcome;
 use crate::query;
 use crate::store::keys;
-use crate::values::change::Change;
-use crate::values::codec;
-use crate::values::ids::{ProviderId, UserId};
+use crate::values::{Change, ProviderId, UserId, codec};
 
 impl Applier<'_> {
     pub(in crate::apply) fn decide_sso(&mut self, command: SsoCommand) -> Result<Outcome, Refusal> {

@@ -7,8 +7,7 @@
 use crate::apply::Applier;
 use crate::store::keys;
 use crate::store::keys::timer::{Timer, TimerKind};
-use crate::values::gate;
-use crate::values::instant::Instant;
+use crate::values::{Instant, gate};
 
 /// How many replies of each kind one step removes.
 const STEP_REPLIES: usize = 256;

@@ -3,20 +3,14 @@
 //! These are the signing keys, the secret of desk codes, the webhook key and the data key.
 
 use crate::apply::Applier;
-use crate::model::accounts::account::SigningKey;
-use crate::model::accounts::identity::AccountEvent;
-use crate::model::acme::AcmeRecord;
-use crate::model::actor::Actor;
 use crate::model::bookings::desk_code;
-use crate::model::data_key::{ActiveDataKey, KeyPlace, MAX_WRAPPED_BYTES, Wrappable, Wrapped};
-use crate::model::refusal::Refusal;
-use crate::model::reply::Outcome;
-use crate::model::rotation::{MAX_REWRAPPED, Rewrapped, RotationCommand};
+use crate::model::{
+    AccountEvent, AcmeRecord, ActiveDataKey, Actor, KeyPlace, MAX_REWRAPPED, MAX_WRAPPED_BYTES,
+    Outcome, Refusal, Rewrapped, RotationCommand, SigningKey, Wrappable, Wrapped,
+};
 use crate::query;
 use crate::store::{Store, keys};
-use crate::values::format::Added;
-use crate::values::ids::KeyId;
-use crate::values::secret::KeySecret;
+use crate::values::{Added, KeyId, KeySecret};
 
 /// The most signing keys; a rotation beyond that drops the oldest. A retired key still verifies
 /// recent tokens, and derives the secrets of retried requests.

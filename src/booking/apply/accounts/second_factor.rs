@@ -2,19 +2,12 @@
 
 use super::rotation::check_wrapping;
 use crate::apply::Applier;
-use crate::model::accounts::account::Session;
-use crate::model::accounts::identity::AccountEvent;
-use crate::model::accounts::second_factor::{
-    FRESH_SIGN_IN_MS, FactorProof, MAX_RECOVERY_CODES, SecondFactor,
+use crate::model::{
+    AccountEvent, Actor, FRESH_SIGN_IN_MS, FactorProof, Invalid, MAX_RECOVERY_CODES, Outcome,
+    RecordKind, Refusal, SecondFactor, Session, Wrappable,
 };
-use crate::model::actor::Actor;
-use crate::model::data_key::Wrappable;
-use crate::model::refusal::{Invalid, RecordKind, Refusal};
-use crate::model::reply::Outcome;
 use crate::store::keys;
-use crate::values::format::Added;
-use crate::values::ids::{SessionId, UserId};
-use crate::values::secret::{TokenHash, TotpSecret};
+use crate::values::{Added, SessionId, TokenHash, TotpSecret, UserId};
 
 impl Applier<'_> {
     /// Stores a new secret. It protects nothing until it is confirmed.

@@ -1,15 +1,11 @@
 //! Carries out the [table](crate::model::accounts::security) of an account's security.
 
 use crate::apply::Applier;
-use crate::model::accounts::account::Role;
-use crate::model::accounts::identity::AccountEvent;
-use crate::model::accounts::security::{Revocation, SecurityEvent};
-use crate::model::ledger::EventKind;
+use crate::model::{AccountEvent, EventKind, Revocation, Role, SecurityEvent};
 use crate::query;
 use crate::store::keys;
-use crate::values::gate;
-use crate::values::ids::{SessionId, UserId, index_of};
-use crate::values::instant::Instant;
+use crate::values::ids::index_of;
+use crate::values::{Instant, SessionId, UserId, gate};
 
 impl Applier<'_> {
     /// Records a change of an account's security, and ends what the table says. The session `keep`

@@ -1,27 +1,20 @@
 //! Opening, refreshing and closing sessions.
 
 use crate::apply::{Applier, check_unknown, check_version};
-use crate::model::accounts::account::{MAX_SESSION_TTL_MS, Session};
-use crate::model::accounts::identity::AccountEvent;
-use crate::model::accounts::second_factor::FactorProof;
-use crate::model::accounts::token::Purpose;
-use crate::model::refusal::{Invalid, RecordKind, Refusal};
-use crate::model::reply::Outcome;
+use crate::model::{
+    AccountEvent, FactorProof, Invalid, MAX_SESSION_TTL_MS, Outcome, Purpose, RecordKind, Refusal,
+    Session,
+};
 use crate::query;
 use crate::store::{Store, keys};
-use crate::values::format::Added;
-use crate::values::gate;
-use crate::values::ids::{ProviderId, SessionId, UserId};
-use crate::values::instant::Instant;
-use crate::values::secret::TokenHash;
-use crate::values::text::ClientLabel;
+use crate::values::{Added, ClientLabel, Instant, ProviderId, SessionId, TokenHash, UserId, gate};
 
 /// The most sessions of one user; opening one more closes the oldest.
 const MAX_SESSIONS_PER_USER: usize = 200;
 /// How many of a user's oldest sessions are looked at for having expired when one is opened.
 const SWEPT_SESSIONS: usize = 4;
 
-/// The fields of [`Command::OpenSession`](crate::model::command::Command::OpenSession) other than
+/// The fields of [`Command::OpenSession`](crate::model::Command::OpenSession) other than
 /// the user.
 pub(in crate::apply) struct Opening {
     pub(in crate::apply) credential_version: u32,

@@ -1,23 +1,16 @@
 //! Account changes: registration, passwords, roles, suspension and erasure.
 
 use crate::apply::{Applier, check_version};
-use crate::model::accounts::account::{Credential, Privacy, ProfileChange, Role, User, UserStatus};
-use crate::model::accounts::identity::AccountEvent;
-use crate::model::accounts::invite::Invite;
-use crate::model::accounts::token::Purpose;
-use crate::model::actor::Actor;
-use crate::model::mail::Preferences;
-use crate::model::refusal::{RecordKind, Refusal};
-use crate::model::reply::Outcome;
-use crate::model::statements::line::{Contact, Payer};
+use crate::model::{
+    AccountEvent, Actor, Contact, Credential, Invite, Outcome, Payer, Preferences, Privacy,
+    ProfileChange, Purpose, RecordKind, Refusal, Role, User, UserStatus,
+};
 use crate::rules::authorization::{self, Authority};
 use crate::store::keys;
-use crate::values::change::Change;
-use crate::values::format::Added;
-use crate::values::gate;
-use crate::values::ids::{MembershipPlanId, SessionId, UserId};
-use crate::values::secret::{PasswordHash, TokenHash};
-use crate::values::text::{DisplayName, Email};
+use crate::values::{
+    Added, Change, DisplayName, Email, MembershipPlanId, PasswordHash, SessionId, TokenHash,
+    UserId, gate,
+};
 
 /// The most upcoming bookings that erasing or suspending an account cancels in one entry.
 const MAX_CANCELLED: usize = 500;

@@ -7,14 +7,12 @@
 //! which account made or cancelled a booking.
 
 use crate::apply::Applier;
-use crate::model::bookings::booking::Booking;
+use crate::model::Booking;
 use crate::query;
 use crate::store::keys;
 use crate::store::keys::anonymization::AnonymizationProgress;
 use crate::store::keys::timer::{Timer, TimerKind};
-use crate::values::gate;
-use crate::values::ids::{BookingId, UserId};
-use crate::values::instant::DAY_MS;
+use crate::values::{BookingId, DAY_MS, UserId, gate};
 
 /// The number of bookings that one step examines.
 const STEP_BOOKINGS: usize = 100;

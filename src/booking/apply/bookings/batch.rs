@@ -5,16 +5,11 @@
 
 use super::Draft;
 use crate::apply::Applier;
-use crate::model::bookings::batch::Conflict;
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::placement::Placement;
-use crate::model::refusal::Refusal;
-use crate::model::spaces::rules::MAX_REASONS_BYTES;
+use crate::model::{Booking, Conflict, MAX_REASONS_BYTES, Placement, Refusal};
 use crate::rules::bookings::admission::Admission;
 use crate::rules::bookings::judge::{Admitted, Rule, check_coherent};
 use crate::store::keys;
-use crate::values::gate;
-use crate::values::ids::{BookingId, DeskId, SpaceId, UserId};
+use crate::values::{BookingId, DeskId, SpaceId, UserId, gate};
 
 /// A part of a group or series: one booking that is still to be judged.
 pub(super) struct PlannedBooking<'a> {

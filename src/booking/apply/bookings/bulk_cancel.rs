@@ -6,18 +6,12 @@
 //! apply, since it is not the users who cancel.
 
 use crate::apply::Applier;
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::bulk_cancel::{
-    BulkCancel, MAX_BULK_CANCEL_BOOKINGS, MAX_BULK_CANCEL_DESKS, MAX_TIMETABLES_READ,
+use crate::model::{
+    Booking, BulkCancel, Desk, MAX_BULK_CANCEL_BOOKINGS, MAX_BULK_CANCEL_DESKS,
+    MAX_TIMETABLES_READ, Outcome, RecordKind, Refusal, Taken,
 };
-use crate::model::bookings::timetable::Taken;
-use crate::model::refusal::{RecordKind, Refusal};
-use crate::model::reply::Outcome;
-use crate::model::spaces::layout::Desk;
 use crate::store::keys;
-use crate::values::gate;
-use crate::values::ids::{BookingId, DeskId, SpaceId};
-use crate::values::instant::{Instant, Interval, UtcDay};
+use crate::values::{BookingId, DeskId, Instant, Interval, SpaceId, UtcDay, gate};
 use std::collections::BTreeSet;
 
 impl Applier<'_> {

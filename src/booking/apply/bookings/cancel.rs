@@ -1,19 +1,12 @@
 //! Cancelling a booking.
 
 use crate::apply::{Applier, check_version};
-use crate::model::bookings::booking::Booking;
-use crate::model::meetings::approval::Approval;
-use crate::model::memberships::saved::SavedAction;
-use crate::model::refusal::Refusal;
-use crate::model::reply::Outcome;
+use crate::model::{Approval, Booking, Outcome, Refusal, SavedAction};
 use crate::rules::authorization::Authority;
 use crate::rules::bookings::judge::{MAX_DAYS_TOUCHED, may_change, may_decline, may_give_up};
 use crate::rules::bookings::origin::Origin;
 use crate::store::keys;
-use crate::values::format::Added;
-use crate::values::gate;
-use crate::values::ids::{BookingId, UserId};
-use crate::values::text::Notice;
+use crate::values::{Added, BookingId, Notice, UserId, gate};
 
 impl Applier<'_> {
     /// Cancels a booking at a caller's request. Cancelling it again changes nothing.

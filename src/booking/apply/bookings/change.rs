@@ -3,30 +3,18 @@
 //! Every command that does so becomes a [`Patch`] for [`Applier::change_booking`].
 
 use crate::apply::{Applier, check_version};
-use crate::model::actor::Actor;
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::info::BookingInfo;
-use crate::model::bookings::overrides::Overrides;
-use crate::model::bookings::placement::{MoveTo, Placement};
-use crate::model::bookings::recheck::Unavailable;
-use crate::model::ledger::EventKind;
-use crate::model::mail::Topic;
-use crate::model::meetings::approval::Approval;
-use crate::model::meetings::attendee::{Attendee, Person, check_people};
-use crate::model::meetings::question::{Answer, check_answers};
-use crate::model::refusal::Refusal;
-use crate::model::reply::Outcome;
+use crate::model::meetings::attendee::check_people;
+use crate::model::meetings::question::check_answers;
+use crate::model::{
+    Actor, Answer, Approval, Attendee, Booking, BookingInfo, EventKind, MoveTo, Outcome, Overrides,
+    Person, Placement, Refusal, Topic, Unavailable,
+};
 use crate::query;
 use crate::rules::authorization::own_booking;
 use crate::rules::bookings::admission::Admission;
 use crate::rules::bookings::judge::{Admitted, charge_percent_after, check_coherent, only_shrinks};
 use crate::store::keys;
-use crate::values::change::Change;
-use crate::values::format::{Added, Since};
-use crate::values::gate;
-use crate::values::ids::{BookingId, DeskId};
-use crate::values::instant::HOUR_MS;
-use crate::values::text::{Description, Title};
+use crate::values::{Added, BookingId, Change, Description, DeskId, HOUR_MS, Since, Title, gate};
 
 /// How long after its check-in a booking may come to start, and keep that check-in.
 pub(in crate::apply) const SAME_VISIT_MS: u64 = 12 * HOUR_MS;

@@ -1,7 +1,7 @@
 //! Check-in, and the release of no-shows.
 //!
 //! When a booking is made or moved, the rules of its desk fix its check-in window
-//! ([`crate::model::bookings::booking::Booking::check_in`]), and a timer is set for the end of the
+//! ([`crate::model::Booking::check_in`]), and a timer is set for the end of the
 //! window. If nobody has checked in by then, the booking is released: its desk and its user are
 //! free for the rest of the interval, and its hours count towards no quota. It stays in the history
 //! as a no-show, which is neither cancelled nor active. If the space has switched check-in off
@@ -9,17 +9,11 @@
 
 use super::Draft;
 use crate::apply::Applier;
-use crate::model::actor::Actor;
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::desk_code::DeskCode;
-use crate::model::bookings::info::MAX_OPEN_GUESTS;
-use crate::model::bookings::placement::Placement;
-use crate::model::ledger::EventKind;
-use crate::model::meetings::attendee::Attendee;
-use crate::model::meetings::question::{Answer, check_answers};
-use crate::model::refusal::{RecordKind, Refusal};
-use crate::model::reply::Outcome;
-use crate::model::spaces::layout::{Desk, DeskKind, Rules};
+use crate::model::meetings::question::check_answers;
+use crate::model::{
+    Actor, Answer, Attendee, Booking, Desk, DeskCode, DeskKind, EventKind, MAX_OPEN_GUESTS,
+    Outcome, Placement, RecordKind, Refusal, Rules,
+};
 use crate::query;
 use crate::rules::authorization::{authority, own_booking};
 use crate::rules::bookings::admission::{Admission, Seated};
@@ -27,9 +21,7 @@ use crate::rules::bookings::judge::check_coherent;
 use crate::store::keys;
 use crate::store::keys::timer::{Timer, TimerKind};
 use crate::store::lookups::is_stranger;
-use crate::values::gate;
-use crate::values::ids::{BookingId, DeskId, UserId};
-use crate::values::instant::{DAY_MS, Instant, Interval};
+use crate::values::{BookingId, DAY_MS, DeskId, Instant, Interval, UserId, gate};
 
 /// How many UTC days, from today on, are searched for a booking that can be checked in to now.
 const DAYS_TO_CHECK_IN: usize = 2;

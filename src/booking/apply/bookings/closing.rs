@@ -3,20 +3,13 @@
 //! It also affects running bookings, the waitlist, and desks that are added later.
 
 use crate::apply::Applier;
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::recheck::Unavailable;
-use crate::model::bookings::waitlist::{MAX_WAITS_PER_SPACE, WantedDesks};
-use crate::model::ledger::{EventKind, WaitNews};
-use crate::model::meetings::approval::Approval;
-use crate::model::spaces::block::{Block, BlockDraft, MAX_BLOCKS_PER_DESK, MAX_DESKS_PER_BLOCK};
-use crate::model::spaces::layout::Desk;
+use crate::model::{
+    Approval, Block, BlockDraft, Booking, Desk, EventKind, MAX_BLOCKS_PER_DESK,
+    MAX_DESKS_PER_BLOCK, MAX_WAITS_PER_SPACE, Unavailable, WaitNews, WantedDesks,
+};
 use crate::store::keys;
 use crate::store::keys::block_timetable::Blocked;
-use crate::values::format::{Added, Since};
-use crate::values::gate;
-use crate::values::ids::{DeskId, HallId, SpaceId};
-use crate::values::instant::Interval;
-use crate::values::text::Notice;
+use crate::values::{Added, DeskId, HallId, Interval, Notice, Since, SpaceId, gate};
 use std::collections::BTreeMap;
 
 impl Applier<'_> {

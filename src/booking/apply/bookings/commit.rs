@@ -4,20 +4,11 @@
 //! follow every change.
 
 use crate::apply::Applier;
-use crate::model::actor::Actor;
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::info::BookingInfo;
-use crate::model::bookings::timetable::Taken;
-use crate::model::ledger::EventKind;
-use crate::model::mail::Topic;
+use crate::model::{Actor, Booking, BookingInfo, EventKind, Taken, Topic};
 use crate::rules::memberships::settlement::SettlementCause;
 use crate::store::keys;
 use crate::store::keys::user_timetable::Stay;
-use crate::values::calendar::LocalStart;
-use crate::values::format::Added;
-use crate::values::gate;
-use crate::values::ids::{BookingId, SpaceId, UserId};
-use crate::values::instant::Instant;
+use crate::values::{Added, BookingId, Instant, LocalStart, SpaceId, UserId, gate};
 
 /// The effect of a change on the desk and time that a booking takes.
 #[derive(Clone, Copy, PartialEq, Eq)]

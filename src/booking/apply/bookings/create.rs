@@ -4,17 +4,12 @@
 //! Groups, series, imports and the waitlist do their own admission, and then call `create` too.
 
 use crate::apply::Applier;
-use crate::model::bookings::booking::{Booking, Hold};
-use crate::model::bookings::info::{BookingInfo, NewInfo};
-use crate::model::bookings::placement::Placement;
-use crate::model::mail::Topic;
-use crate::model::meetings::approval::Approval;
 use crate::model::meetings::attendee::check_people;
-use crate::model::meetings::question::{Answer, Question, check_answers};
-use crate::model::refusal::Refusal;
-use crate::model::reply::Outcome;
-use crate::model::settings::Language;
-use crate::model::spaces::layout::Desk;
+use crate::model::meetings::question::check_answers;
+use crate::model::{
+    Answer, Approval, Booking, BookingInfo, Desk, Hold, Language, NewInfo, Outcome, Placement,
+    Question, Refusal, Topic,
+};
 use crate::query;
 use crate::rules::bookings::admission::{Admission, Seated};
 use crate::rules::bookings::judge::guests::check_capacity;
@@ -22,10 +17,7 @@ use crate::rules::bookings::judge::{Admitted, check_coherent};
 use crate::rules::bookings::origin::Origin;
 use crate::rules::memberships::settlement::SettlementCause;
 use crate::store::keys;
-use crate::values::format::Added;
-use crate::values::ids::{BookingId, DeskId, GroupId, SeriesId, UserId};
-use crate::values::instant::Interval;
-use crate::values::secret::TokenHash;
+use crate::values::{Added, BookingId, DeskId, GroupId, Interval, SeriesId, TokenHash, UserId};
 
 /// The fields of a new booking other than its user and its place.
 #[derive(Clone, Default)]

@@ -1,15 +1,12 @@
 //! Opening and closing calendar feeds.
 
 use crate::apply::{Applier, check_unknown};
-use crate::model::actor::Actor;
-use crate::model::bookings::feed::{Feed, MAX_ROOM_FEEDS, RoomFeed};
-use crate::model::ledger::EventKind;
-use crate::model::refusal::{Limited, RecordKind, Refusal};
-use crate::model::reply::Outcome;
+use crate::model::{
+    Actor, EventKind, Feed, Limited, MAX_ROOM_FEEDS, Outcome, RecordKind, Refusal, RoomFeed,
+};
 use crate::query;
 use crate::store::keys;
-use crate::values::ids::{DeskId, UserId};
-use crate::values::secret::TokenHash;
+use crate::values::{DeskId, TokenHash, UserId};
 
 impl Applier<'_> {
     /// Gives the caller's feed a new token, which invalidates the previous one.

@@ -3,21 +3,17 @@
 use super::Draft;
 use super::batch::{PlannedBooking, size_of};
 use crate::apply::Applier;
-use crate::model::accounts::account::User;
-use crate::model::actor::Actor;
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::groups::{Group, MAX_SEATS, Seat};
-use crate::model::ledger::EventKind;
-use crate::model::meetings::question::{Answer, check_shared_answers};
-use crate::model::refusal::{Invalid, RecordKind, Refusal};
-use crate::model::reply::Outcome;
+use crate::model::meetings::question::check_shared_answers;
+use crate::model::{
+    Actor, Answer, Booking, EventKind, Group, Invalid, MAX_SEATS, Outcome, RecordKind, Refusal,
+    Seat, User,
+};
 use crate::query;
 use crate::rules::authorization::user_booked_for;
 use crate::rules::memberships::access::{PlanAccess, plan_access};
 use crate::store::keys;
 use crate::store::lookups::is_stranger;
-use crate::values::gate;
-use crate::values::ids::{GroupId, SpaceId, UserId};
+use crate::values::{GroupId, SpaceId, UserId, gate};
 use std::convert::Infallible;
 
 impl Applier<'_> {

@@ -9,20 +9,15 @@
 //! reaches every guest within a day.
 
 use crate::apply::Applier;
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::info::{Guest, MAX_GUEST_EMAILS_PER_DAY, MAX_OPEN_GUESTS, StoredGuest};
-use crate::model::ledger::EventKind;
-use crate::model::mail::Topic;
-use crate::model::meetings::recipients::{RecipientKind, Recipients};
+use crate::model::{
+    Booking, EventKind, Guest, MAX_GUEST_EMAILS_PER_DAY, MAX_OPEN_GUESTS, RecipientKind,
+    Recipients, StoredGuest, Topic,
+};
 use crate::query;
 use crate::rules::bookings::origin::Applies;
 use crate::store::keys;
 use crate::store::keys::timer::{Timer, TimerKind};
-use crate::values::format::Added;
-use crate::values::gate;
-use crate::values::ids::{BookingId, UserId};
-use crate::values::instant::{DAY_MS, Instant};
-use crate::values::text::Email;
+use crate::values::{Added, BookingId, DAY_MS, Email, Instant, UserId, gate};
 
 impl Applier<'_> {
     /// The record of a new booking's guest. Sets the timer that erases it.

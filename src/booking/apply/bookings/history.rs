@@ -3,13 +3,10 @@
 //! It also fills them after an upgrade.
 
 use crate::apply::Applier;
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::groups::Group;
+use crate::model::{Booking, Group};
 use crate::query::{self, StartCursor};
 use crate::store::keys;
-use crate::values::gate;
-use crate::values::ids::UserId;
-use crate::values::instant::Instant;
+use crate::values::{Instant, UserId, gate};
 
 /// How many bookings one step indexes.
 const STEP_BOOKINGS: usize = 200;

@@ -1,12 +1,9 @@
 //! The texts of bookings: copying them, and erasing them with an account.
 
 use crate::apply::Applier;
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::info::BookingInfo;
+use crate::model::{Booking, BookingInfo};
 use crate::store::keys;
-use crate::values::format::Added;
-use crate::values::ids::{BookingId, UserId};
-use crate::values::instant::DAY_MS;
+use crate::values::{Added, BookingId, DAY_MS, UserId};
 
 /// The maximum number of bookings whose text one entry erases.
 const MAX_ERASED: usize = 500;

@@ -6,21 +6,14 @@
 
 use super::running::first_part;
 use crate::apply::Applier;
-use crate::model::actor::Actor;
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::placement::Placement;
-use crate::model::meetings::attendee::Attendee;
-use crate::model::refusal::Refusal;
-use crate::model::reply::Outcome;
+use crate::model::{Actor, Attendee, Booking, Outcome, Placement, Refusal};
 use crate::rules::authorization::{authority, host_booked_for, own_booking, user_booked_for};
 use crate::rules::bookings::admission::Admission;
 use crate::rules::bookings::judge::{check_coherent, used_before};
 use crate::rules::bookings::origin::Origin;
 use crate::rules::memberships::settlement::SettlementCause;
 use crate::store::keys;
-use crate::values::format::Added;
-use crate::values::gate;
-use crate::values::ids::BookingId;
+use crate::values::{Added, BookingId, gate};
 
 impl Applier<'_> {
     pub(in crate::apply) fn check_in_late(

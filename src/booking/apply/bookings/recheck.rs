@@ -1,21 +1,13 @@
 //! Begins a [recheck](crate::model::bookings::recheck), and takes its steps.
 
 use crate::apply::Applier;
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::recheck::{
-    MAX_STEP_FINDINGS, RecheckProgress, RecheckStep, Unavailable,
+use crate::model::{
+    Booking, Desk, EventKind, MAX_STEP_FINDINGS, Outcome, RecheckProgress, RecheckStep, Refusal,
+    RemovalTarget, Topic, Unavailable,
 };
-use crate::model::ledger::EventKind;
-use crate::model::mail::Topic;
-use crate::model::refusal::Refusal;
-use crate::model::reply::Outcome;
-use crate::model::spaces::layout::Desk;
-use crate::model::spaces::removal::RemovalTarget;
 use crate::query;
 use crate::store::keys;
-use crate::values::format::Added;
-use crate::values::gate;
-use crate::values::ids::SpaceId;
+use crate::values::{Added, SpaceId, gate};
 
 impl Applier<'_> {
     /// Begins a recheck of a space, from its first booking. Returns whether one is needed, which it

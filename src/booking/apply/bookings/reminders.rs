@@ -11,12 +11,10 @@
 //! fires, there is nothing left to remember.
 
 use crate::apply::Applier;
-use crate::model::bookings::booking::Booking;
-use crate::model::ledger::EventKind;
+use crate::model::{Booking, EventKind};
 use crate::store::keys;
 use crate::store::keys::timer::{Timer, TimerKind};
-use crate::values::ids::{BookingId, UserId};
-use crate::values::instant::{Instant, MINUTE_MS};
+use crate::values::{BookingId, Instant, MINUTE_MS, UserId};
 
 /// The maximum number of upcoming bookings whose reminders are reset when their user chooses
 /// another time. Later bookings keep the old time, and so get no reminder.

@@ -5,18 +5,13 @@
 //! show which desk was used when.
 
 use crate::apply::{Applier, check_version};
-use crate::model::actor::Actor;
-use crate::model::bookings::booking::{Booking, MIN_BOOKING_MS};
-use crate::model::refusal::Refusal;
-use crate::model::reply::Outcome;
+use crate::model::{Actor, Booking, MIN_BOOKING_MS, Outcome, Refusal};
 use crate::rules::authorization::own_booking;
 use crate::rules::bookings::judge::{
     charged_after_leaving, has_room_for_short_bookings, used_before,
 };
 use crate::store::keys;
-use crate::values::format::Added;
-use crate::values::ids::BookingId;
-use crate::values::instant::{Instant, Interval, MINUTE_MS};
+use crate::values::{Added, BookingId, Instant, Interval, MINUTE_MS};
 
 const SECOND_MS: u64 = 1_000;
 

@@ -1,21 +1,15 @@
 //! [Shifts](crate::model::bookings::shift) bookings, so that they keep their local times.
 
 use crate::apply::Applier;
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::placement::Placement;
-use crate::model::bookings::shift::{MAX_SHIFTS, Shift};
-use crate::model::ledger::EventKind;
-use crate::model::mail::Topic;
-use crate::model::refusal::{RecordKind, Refusal};
-use crate::model::reply::Outcome;
+use crate::model::{
+    Booking, EventKind, MAX_SHIFTS, Outcome, Placement, RecordKind, Refusal, Shift, Topic,
+};
 use crate::rules::bookings::admission::Admission;
 use crate::rules::bookings::judge::{Rule, check_coherent};
 use crate::rules::bookings::origin::Origin;
 use crate::rules::memberships::settlement::SettlementCause;
 use crate::store::keys;
-use crate::values::calendar::LocalStart;
-use crate::values::format::{Added, Since};
-use crate::values::instant::Interval;
+use crate::values::{Added, Interval, LocalStart, Since};
 
 impl Applier<'_> {
     /// Applies the shifts in their order, which lets each booking make room for the next.

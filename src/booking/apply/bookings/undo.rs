@@ -5,12 +5,7 @@
 
 use super::guests::erasure_timer;
 use crate::apply::Applier;
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::placement::Placement;
-use crate::model::command::UNDO_WITHIN_MS;
-use crate::model::ledger::EventKind;
-use crate::model::refusal::{RecordKind, Refusal};
-use crate::model::reply::Outcome;
+use crate::model::{Booking, EventKind, Outcome, Placement, RecordKind, Refusal, UNDO_WITHIN_MS};
 use crate::rules::authorization::{Authority, host_booked_for, own_booking, user_booked_for};
 use crate::rules::bookings::admission::Admission;
 use crate::rules::bookings::judge::check_coherent;
@@ -18,9 +13,8 @@ use crate::rules::bookings::judge::guests::check_room_for;
 use crate::rules::bookings::origin::Origin;
 use crate::rules::bookings::undo;
 use crate::store::keys;
-use crate::values::format::Added;
-use crate::values::gate;
-use crate::values::ids::{BookingId, index_of};
+use crate::values::ids::index_of;
+use crate::values::{Added, BookingId, gate};
 
 impl Applier<'_> {
     /// Takes a check-in back. A booking without one stays as it is.

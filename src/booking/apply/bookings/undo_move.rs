@@ -5,18 +5,10 @@
 
 use crate::apply::Applier;
 use crate::apply::bookings::batch::refuse_all;
-use crate::model::bookings::batch::Conflict;
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::placement::MoveTo;
-use crate::model::bookings::series::{Intent, PartNews};
-use crate::model::bookings::undo::{FormerReply, LastMove, MAKER_UNDO_WITHIN_MS};
-use crate::model::ledger::EventKind;
-use crate::model::mail::Topic;
-use crate::model::meetings::attendee::{Attendance, Response};
-use crate::model::memberships::counted_booking::CountedBooking;
-use crate::model::memberships::saved::SavedAction;
-use crate::model::refusal::Refusal;
-use crate::model::reply::Outcome;
+use crate::model::{
+    Attendance, Booking, Conflict, CountedBooking, EventKind, FormerReply, Intent, LastMove,
+    MAKER_UNDO_WITHIN_MS, MoveTo, Outcome, PartNews, Refusal, Response, SavedAction, Topic,
+};
 use crate::query;
 use crate::rules::authorization::own_booking;
 use crate::rules::bookings::admission::Admission;
@@ -25,9 +17,7 @@ use crate::rules::bookings::origin::Origin;
 use crate::rules::bookings::undo;
 use crate::store::keys;
 use crate::store::keys::timer::{Timer, TimerKind};
-use crate::values::format::Added;
-use crate::values::gate;
-use crate::values::ids::{BookingId, SeriesId};
+use crate::values::{Added, BookingId, SeriesId, gate};
 
 impl Applier<'_> {
     /// Saves what the Undo of a move needs. A booking that has begun is changed back instead.

@@ -1,16 +1,14 @@
 //! Uploading, replacing and deleting stored images.
 
 use crate::apply::Applier;
-use crate::model::branding::image::{ImageId, ImageOwner, ImagePart, ImageRecord, PENDING_MS};
-use crate::model::ledger::EventKind;
-use crate::model::refusal::{RecordKind, Refusal};
-use crate::model::reply::Outcome;
+use crate::model::{
+    EventKind, ImageId, ImageOwner, ImagePart, ImageRecord, Outcome, PENDING_MS, RecordKind,
+    Refusal,
+};
 use crate::query;
 use crate::store::keys;
 use crate::store::keys::timer::{Timer, TimerKind};
-use crate::values::format::Added;
-use crate::values::ids::HallId;
-use crate::values::instant::Instant;
+use crate::values::{Added, HallId, Instant};
 
 impl Applier<'_> {
     /// Stores the part that the image lacks next, and ignores any other. So two uploads of the same

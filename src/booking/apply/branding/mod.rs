@@ -3,11 +3,7 @@
 mod images;
 
 use super::{Applier, check_version};
-use crate::model::accounts::identity::AccountEvent;
-use crate::model::branding::image::{ImageId, ImageOwner};
-use crate::model::branding::{Branding, BrandingChange};
-use crate::model::refusal::Refusal;
-use crate::model::reply::Outcome;
+use crate::model::{AccountEvent, Branding, BrandingChange, ImageId, ImageOwner, Outcome, Refusal};
 use crate::store::keys;
 
 impl Applier<'_> {

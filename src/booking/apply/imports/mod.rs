@@ -4,23 +4,15 @@ use super::{
     Applier,
     bookings::{Draft, Patch},
 };
-use crate::model::accounts::account::{AccountDetailsChange, ProfileChange};
-use crate::model::accounts::identity::AccountEvent;
-use crate::model::bookings::info::NewInfo;
-use crate::model::command::{ImportRow, MAX_IMPORT_ROWS};
-use crate::model::imports::{Batch, BatchOutcome, BookingRow, MemberRow, RowOutcome};
-use crate::model::ledger::EventKind;
-use crate::model::memberships::dates::DatedChange;
-use crate::model::memberships::terms::MembershipChange;
-use crate::model::memberships::timeline::PeriodChange;
-use crate::model::refusal::{Invalid, RecordKind, Refusal};
-use crate::model::reply::{MAX_IMPORT_REFUSALS, Outcome};
+use crate::model::{
+    AccountDetailsChange, AccountEvent, Batch, BatchOutcome, BookingRow, DatedChange, EventKind,
+    ImportRow, Invalid, MAX_IMPORT_REFUSALS, MAX_IMPORT_ROWS, MemberRow, MembershipChange, NewInfo,
+    Outcome, PeriodChange, ProfileChange, RecordKind, Refusal, RowOutcome,
+};
 use crate::rules::bookings::origin::Origin;
 use crate::rules::imports::judge::{self, Importer, RowChange};
 use crate::store::keys;
-use crate::values::change::{AddedChange, Change};
-use crate::values::gate;
-use crate::values::ids::{SpaceId, UserId};
+use crate::values::{AddedChange, Change, SpaceId, UserId, gate};
 
 /// The message for a step that cannot fail, because the row was judged before anything was
 /// written.

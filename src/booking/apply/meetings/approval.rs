@@ -3,23 +3,14 @@
 //! See [`crate::model::meetings::approval`].
 
 use crate::apply::{Applier, check_version};
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::series::Part;
-use crate::model::ledger::EventKind;
-use crate::model::mail::Topic;
-use crate::model::meetings::approval::Approval;
-use crate::model::meetings::{Dates, Decision};
-use crate::model::refusal::{RecordKind, Refusal};
-use crate::model::reply::Outcome;
+use crate::model::{
+    Approval, Booking, Dates, Decision, EventKind, Outcome, Part, RecordKind, Refusal, Topic,
+};
 use crate::query;
 use crate::rules::authorization::{Authority, own_booking};
 use crate::store::keys;
 use crate::store::keys::timer::{Timer, TimerKind};
-use crate::values::calendar::LocalDate;
-use crate::values::format::Added;
-use crate::values::gate;
-use crate::values::ids::{BookingId, SeriesId};
-use crate::values::text::Notice;
+use crate::values::{Added, BookingId, LocalDate, Notice, SeriesId, gate};
 
 impl Applier<'_> {
     pub(super) fn approve(

@@ -4,22 +4,16 @@ use std::collections::BTreeSet;
 
 use crate::apply::Applier;
 use crate::apply::bookings::SAME_VISIT_MS;
-use crate::model::actor::Actor;
-use crate::model::bookings::booking::Booking;
-use crate::model::ledger::EventKind;
-use crate::model::mail::Topic;
-use crate::model::meetings::attendee::{Attendance, Attendee, Response};
-use crate::model::meetings::invitation::{InvitationToken, LinkAction, Meeting, digest};
-use crate::model::refusal::{RecordKind, Refusal};
-use crate::model::reply::Outcome;
+use crate::model::meetings::invitation::digest;
+use crate::model::{
+    Actor, Attendance, Attendee, Booking, EventKind, InvitationToken, LinkAction, Meeting, Outcome,
+    RecordKind, Refusal, Response, Topic,
+};
 use crate::query::{self, InvitedDate};
 use crate::rules::authorization::own_booking;
 use crate::rules::bookings::judge::guests::{check_capacity, check_room_for};
 use crate::store::keys;
-use crate::values::format::{Added, Since};
-use crate::values::gate;
-use crate::values::ids::BookingId;
-use crate::values::instant::{DAY_MS, Instant};
+use crate::values::{Added, BookingId, DAY_MS, Instant, Since, gate};
 
 impl Applier<'_> {
     /// The caller's invitations to a meeting. After a change of address, an account can be listed

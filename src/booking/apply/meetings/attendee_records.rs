@@ -2,20 +2,14 @@
 
 use crate::apply::Applier;
 use crate::apply::bookings::guests::over_at;
-use crate::model::accounts::account::{Role, User};
-use crate::model::actor::Actor;
-use crate::model::bookings::booking::Booking;
-use crate::model::meetings::attendee::{Attendance, Attendee, Person};
-use crate::model::refusal::Refusal;
+use crate::model::{Actor, Attendance, Attendee, Booking, Person, Refusal, Role, User};
 use crate::query;
 use crate::rules::imports;
 use crate::store::keys;
 use crate::store::keys::timer::{Timer, TimerKind};
 use crate::store::lookups::{is_stranger, is_unproven};
-use crate::values::format::Added;
-use crate::values::gate;
-use crate::values::ids::{BookingId, SeriesId, UserId, WaitId, index_of};
-use crate::values::instant::{DAY_MS, Instant};
+use crate::values::ids::index_of;
+use crate::values::{Added, BookingId, DAY_MS, Instant, SeriesId, UserId, WaitId, gate};
 
 /// The most bookings from which one entry erases an attendee.
 const MAX_ERASED: usize = 50;

@@ -3,20 +3,16 @@
 //! See [`crate::model::meetings::attendee`].
 
 use crate::apply::Applier;
-use crate::model::actor::Actor;
-use crate::model::bookings::booking::Booking;
-use crate::model::ledger::EventKind;
-use crate::model::mail::Topic;
-use crate::model::meetings::attendee::{
-    Attendance, Attendee, MAX_ATTENDEES, MAX_ATTENDEES_EVER, Person, find_listed,
+use crate::model::meetings::attendee::find_listed;
+use crate::model::{
+    Actor, Attendance, Attendee, Booking, EventKind, Invalid, Limited, MAX_ATTENDEES,
+    MAX_ATTENDEES_EVER, Person, Refusal, Topic,
 };
-use crate::model::refusal::{Invalid, Limited, Refusal};
 use crate::query;
 use crate::rules::bookings::judge::guests::check_room_for_listed;
 use crate::store::keys;
 use crate::store::lookups::{account_of, is_stranger};
-use crate::values::format::Added;
-use crate::values::gate;
+use crate::values::{Added, gate};
 
 impl Applier<'_> {
     /// Removes each of a booking's `listed` attendees who is not among these people.

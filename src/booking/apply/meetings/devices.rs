@@ -7,27 +7,19 @@ use std::collections::BTreeSet;
 
 use crate::apply::bookings::{Draft, Patch};
 use crate::apply::{Applier, check_unknown};
-use crate::model::actor::Actor;
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::info::{Guest, NewInfo};
-use crate::model::bookings::placement::{MoveTo, Placement};
-use crate::model::ledger::EventKind;
-use crate::model::meetings::device::{
-    Device, DeviceAction, DeviceKind, DeviceSettings, EARLY_ENTRY_MS, MAX_DESKS_PER_DEVICE,
-    MAX_DEVICES, PAIRING_TTL_MS, Pairing, max_booked_at_display_ms,
+use crate::model::meetings::device::max_booked_at_display_ms;
+use crate::model::{
+    Actor, Booking, Device, DeviceAction, DeviceKind, DeviceSettings, EARLY_ENTRY_MS, EventKind,
+    Guest, Invalid, Limited, MAX_DESKS_PER_DEVICE, MAX_DEVICES, MoveTo, NewInfo, Outcome,
+    PAIRING_TTL_MS, Pairing, Placement, RecordKind, Refusal,
 };
-use crate::model::refusal::{Invalid, Limited, RecordKind, Refusal};
-use crate::model::reply::Outcome;
 use crate::query;
 use crate::rules::bookings::admission::Admission;
 use crate::rules::bookings::judge::{ZoneContext, check_coherent};
 use crate::rules::bookings::origin::Origin;
 use crate::rules::bookings::undo;
 use crate::store::keys;
-use crate::values::ids::{BookingId, DeskId, DeviceId, UserId};
-use crate::values::instant::Interval;
-use crate::values::secret::TokenHash;
-use crate::values::text::Email;
+use crate::values::{BookingId, DeskId, DeviceId, Email, Interval, TokenHash, UserId};
 
 impl Applier<'_> {
     pub(super) fn create_device(

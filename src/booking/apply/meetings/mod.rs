@@ -14,12 +14,10 @@ use super::{
     Applier,
     bookings::{Destination, Details, Patch},
 };
-use crate::model::meetings::MeetingCommand;
-use crate::model::refusal::Refusal;
-use crate::model::reply::Outcome;
+use crate::model::{MeetingCommand, Outcome, Refusal};
 use crate::store::keys;
 use crate::store::keys::timer::Timer;
-use crate::values::instant::{DAY_MS, Instant};
+use crate::values::{DAY_MS, Instant};
 
 impl Applier<'_> {
     pub(super) fn decide_meeting(&mut self, command: MeetingCommand) -> Result<Outcome, Refusal> {

@@ -4,17 +4,11 @@
 
 use crate::apply::Applier;
 use crate::apply::bookings::Draft;
-use crate::model::bookings::info::{Guest, NewInfo};
-use crate::model::bookings::placement::Placement;
-use crate::model::meetings::question::{Answer, check_answers};
-use crate::model::refusal::Refusal;
-use crate::model::reply::Outcome;
-use crate::model::settings::Language;
+use crate::model::meetings::question::check_answers;
+use crate::model::{Answer, Guest, Language, NewInfo, Outcome, Placement, Refusal};
 use crate::query;
 use crate::rules::bookings::judge::{may_change, may_give_up};
-use crate::values::format::Added;
-use crate::values::ids::DeskId;
-use crate::values::secret::TokenHash;
+use crate::values::{Added, DeskId, TokenHash};
 
 impl Applier<'_> {
     /// Makes the booking for a request whose address is confirmed. A token that has made one

@@ -1,17 +1,13 @@
 //! Telling staff of pending bookings, and the index by which they are found.
 
 use crate::apply::Applier;
-use crate::model::accounts::account::{Role, User};
-use crate::model::bookings::booking::Booking;
-use crate::model::ledger::EventKind;
-use crate::model::meetings::approval::{
-    MAX_ANNOUNCED_OF_PUBLIC, MAX_ANNOUNCED_PER_MEMBER, MAX_STAFF_EMAILED,
+use crate::model::{
+    Booking, EventKind, MAX_ANNOUNCED_OF_PUBLIC, MAX_ANNOUNCED_PER_MEMBER, MAX_STAFF_EMAILED, Role,
+    Rules, User,
 };
-use crate::model::spaces::rules::Rules;
 use crate::store::keys;
 use crate::store::keys::timer::{Timer, TimerKind};
-use crate::values::gate;
-use crate::values::ids::{GroupId, SeriesId, SpaceId, UserId};
+use crate::values::{GroupId, SeriesId, SpaceId, UserId, gate};
 
 /// How many users one timer looks through.
 const USERS_PER_STEP: usize = 128;

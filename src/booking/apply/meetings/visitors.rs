@@ -1,20 +1,14 @@
 //! Expecting visitors, checking them in, and erasing them.
 
 use crate::apply::Applier;
-use crate::model::accounts::account::User;
-use crate::model::actor::Actor;
-use crate::model::bookings::info::Guest;
-use crate::model::ledger::EventKind;
-use crate::model::meetings::visitor::{MAX_VISITORS_PER_DAY, MAX_VISITORS_PER_HOST, Visitor};
-use crate::model::refusal::{Invalid, Limited, RecordKind, Refusal};
-use crate::model::reply::Outcome;
-use crate::model::spaces::rules::MAX_DAYS_AHEAD;
+use crate::model::{
+    Actor, EventKind, Guest, Invalid, Limited, MAX_DAYS_AHEAD, MAX_VISITORS_PER_DAY,
+    MAX_VISITORS_PER_HOST, Outcome, RecordKind, Refusal, User, Visitor,
+};
 use crate::store::keys;
 use crate::store::keys::timer::{Timer, TimerKind};
 use crate::store::lookups::is_stranger;
-use crate::values::gate;
-use crate::values::ids::{SpaceId, UserId, VisitorId};
-use crate::values::instant::{DAY_MS, Instant};
+use crate::values::{DAY_MS, Instant, SpaceId, UserId, VisitorId, gate};
 
 impl Applier<'_> {
     pub(super) fn expect_visitor(

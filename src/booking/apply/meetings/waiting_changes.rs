@@ -3,15 +3,10 @@
 //! See [`crate::model::meetings::approval`].
 
 use crate::apply::Applier;
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::timetable::Taken;
-use crate::model::ledger::EventKind;
+use crate::model::{Booking, EventKind, Taken};
 use crate::store::keys;
 use crate::store::keys::user_timetable::Stay;
-use crate::values::format::Added;
-use crate::values::ids::{BookingId, UserId};
-use crate::values::instant::{Instant, Interval, MINUTE_MS};
-use crate::values::text::Notice;
+use crate::values::{Added, BookingId, Instant, Interval, MINUTE_MS, Notice, UserId};
 
 /// Nobody can check in while a change waits, so the return leaves at least this long for it.
 const CHECK_IN_AFTER_RETURN_MS: u64 = 15 * MINUTE_MS;

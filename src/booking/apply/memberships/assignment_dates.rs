@@ -5,16 +5,11 @@
 //! book it.
 
 use crate::apply::Applier;
-use crate::model::accounts::identity::AccountEvent;
-use crate::model::memberships::assignment::{DeskChange, MAX_ASSIGNED_DESKS};
-use crate::model::memberships::dates::LostAssignment;
-use crate::model::memberships::timeline::{
-    DayStart, MAX_STEPS, PeriodChange, Span, Status, Timeline, Vacated,
+use crate::model::{
+    AccountEvent, AssignmentPeriod, DayStart, Desk, DeskChange, Limited, LostAssignment,
+    MAX_ASSIGNED_DESKS, MAX_STEPS, Outcome, PeriodChange, RecordKind, Refusal, SalesPeriod, Span,
+    Status, Timeline, Vacated,
 };
-use crate::model::refusal::{Limited, RecordKind, Refusal};
-use crate::model::reply::Outcome;
-use crate::model::spaces::layout::Desk;
-use crate::model::statements::sales::{AssignmentPeriod, SalesPeriod};
 use crate::query;
 use crate::rules::memberships::access::is_own_desk;
 use crate::rules::memberships::month;
@@ -22,13 +17,10 @@ use crate::rules::memberships::settlement::SettlementCause;
 use crate::rules::statements::sales;
 use crate::store::keys;
 use crate::store::keys::timer::{Timer, TimerKind};
-use crate::values::calendar::LocalDate;
-use crate::values::change::Change;
-use crate::values::format::{Added, Since};
-use crate::values::gate;
-use crate::values::ids::{DeskId, UserId, index_of};
-use crate::values::instant::{Instant, Interval};
-use crate::values::month::Month;
+use crate::values::ids::index_of;
+use crate::values::{
+    Added, Change, DeskId, Instant, Interval, LocalDate, Month, Since, UserId, gate,
+};
 use std::collections::BTreeSet;
 
 type Owners = Timeline<UserId>;

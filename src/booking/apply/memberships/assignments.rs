@@ -4,19 +4,12 @@
 //! record that belongs to no space.
 
 use crate::apply::Applier;
-use crate::model::accounts::identity::AccountEvent;
-use crate::model::ledger::EventKind;
-use crate::model::memberships::assignment::{Assignment, MAX_ASSIGNED_DESKS, MAX_RELEASES};
-use crate::model::memberships::timeline::PeriodChange;
-use crate::model::refusal::{Limited, RecordKind, Refusal};
-use crate::model::reply::Outcome;
-use crate::model::spaces::layout::{Desk, MAX_DAYS_AHEAD};
+use crate::model::{
+    AccountEvent, Assignment, Desk, EventKind, Limited, MAX_ASSIGNED_DESKS, MAX_DAYS_AHEAD,
+    MAX_RELEASES, Outcome, PeriodChange, RecordKind, Refusal,
+};
 use crate::store::keys;
-use crate::values::change::Change;
-use crate::values::format::Added;
-use crate::values::gate;
-use crate::values::ids::{DeskId, UserId};
-use crate::values::instant::{Instant, Interval};
+use crate::values::{Added, Change, DeskId, Instant, Interval, UserId, gate};
 
 /// How many days from now a booking can reach: it starts within the booking window and lasts at
 /// most a week.

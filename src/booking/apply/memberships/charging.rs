@@ -4,22 +4,16 @@
 //! and at the end of the command.
 
 use crate::apply::Applier;
-use crate::model::accounts::account::{User, UserStatus};
-use crate::model::bookings::booking::Booking;
-use crate::model::memberships::charges::AllowanceSource;
-use crate::model::memberships::counted_booking::CountedBooking;
-use crate::model::memberships::dates::MembershipDates;
-use crate::model::memberships::saved::SavedDay;
-use crate::model::statements::line::Payer;
+use crate::model::{
+    AllowanceSource, Booking, CountedBooking, MembershipDates, Payer, SavedDay, User, UserStatus,
+};
 use crate::rules::memberships::settlement::{
     Occasion, Settlement, SettlementCause, format_8, settle,
 };
 use crate::rules::memberships::{anonymous, month};
 use crate::store::keys::pending_work::{AffectedUsers, PendingWork};
 use crate::store::{Store, keys};
-use crate::values::gate;
-use crate::values::ids::UserId;
-use crate::values::month::Month;
+use crate::values::{Month, UserId, gate};
 
 /// How many users are read at a time in search of those whose allowances have changed.
 const USERS_PER_STEP: usize = 64;

@@ -3,14 +3,11 @@
 //! They return when the end is withdrawn or moved, whatever else has changed in between.
 
 use crate::apply::Applier;
-use crate::model::accounts::account::User;
-use crate::model::memberships::dates::{CutOff, LastChange, MembershipDates};
-use crate::model::memberships::timeline::{DayStart, Status, Timeline};
+use crate::model::{CutOff, DayStart, LastChange, MembershipDates, Status, Timeline, User};
 use crate::query;
 use crate::rules::memberships::team::team_period;
 use crate::store::keys;
-use crate::values::calendar::LocalDate;
-use crate::values::gate;
+use crate::values::{LocalDate, gate};
 
 impl Applier<'_> {
     /// Records a new end. `former` are the member's dates with the end that it replaces, if any.

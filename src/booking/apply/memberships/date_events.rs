@@ -4,13 +4,8 @@
 //! would have the same effect.
 
 use crate::apply::Applier;
-use crate::model::accounts::identity::{AccountEvent, NewTerm};
-use crate::model::memberships::dates::MembershipDates;
-use crate::model::memberships::timeline::Status;
-use crate::values::calendar::LocalDate;
-use crate::values::format::{Added, Since};
-use crate::values::gate;
-use crate::values::ids::UserId;
+use crate::model::{AccountEvent, MembershipDates, NewTerm, Status};
+use crate::values::{Added, LocalDate, Since, UserId, gate};
 
 impl Applier<'_> {
     /// Records an event for each period that differs. `from` is the first date that has changed.

@@ -3,23 +3,17 @@
 //! The account's present plan and team are kept in step with them.
 
 use crate::apply::Applier;
-use crate::model::accounts::account::{User, UserStatus};
-use crate::model::memberships::dates::{
-    DatedChange, LastChange, MAX_AHEAD_DAYS, MAX_BACKDATE_DAYS, MembershipDates,
+use crate::model::{
+    DatedChange, DayStart, FormerMember, Invalid, LastChange, Limited, MAX_AHEAD_DAYS,
+    MAX_BACKDATE_DAYS, MAX_STEPS, MembershipDates, MembershipPlan, Refusal, Status, Timeline, User,
+    UserStatus, Vacated,
 };
-use crate::model::memberships::plan::MembershipPlan;
-use crate::model::memberships::team::FormerMember;
-use crate::model::memberships::timeline::{DayStart, MAX_STEPS, Status, Timeline, Vacated};
-use crate::model::refusal::{Invalid, Limited, Refusal};
 use crate::rules::memberships::terms::own_terms_by_month;
 use crate::store::keys;
 use crate::store::keys::timer::{Timer, TimerKind};
-use crate::values::calendar::LocalDate;
-use crate::values::change::Change;
-use crate::values::format::{Added, Since};
-use crate::values::ids::{MembershipPlanId, TeamId, UserId};
-use crate::values::instant::{DAY_MS, Instant};
-use crate::values::month::Month;
+use crate::values::{
+    Added, Change, DAY_MS, Instant, LocalDate, MembershipPlanId, Month, Since, TeamId, UserId,
+};
 use std::collections::BTreeSet;
 
 impl Applier<'_> {

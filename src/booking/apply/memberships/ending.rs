@@ -1,22 +1,13 @@
 //! Ending a membership on a date, and undoing a member's last dated change.
 
 use crate::apply::{Applier, check_version};
-use crate::model::accounts::account::User;
-use crate::model::accounts::identity::AccountEvent;
-use crate::model::memberships::dates::{LastChange, LostAssignment, MembershipDates};
-use crate::model::memberships::pass::Pass;
-use crate::model::memberships::saved::SavedAction;
-use crate::model::memberships::timeline::{DayStart, Status};
-use crate::model::refusal::{Invalid, Refusal};
-use crate::model::reply::Outcome;
+use crate::model::{
+    AccountEvent, DayStart, Invalid, LastChange, LostAssignment, MembershipDates, Outcome, Pass,
+    Refusal, SavedAction, Status, User,
+};
 use crate::query;
 use crate::store::keys;
-use crate::values::calendar::LocalDate;
-use crate::values::format::Since;
-use crate::values::gate;
-use crate::values::ids::UserId;
-use crate::values::instant::Instant;
-use crate::values::month::Month;
+use crate::values::{Instant, LocalDate, Month, Since, UserId, gate};
 
 /// How many endings in a row one Undo takes back.
 const MAX_ENDINGS: usize = 8;

@@ -4,24 +4,15 @@
 //! after it, and those that differ are kept for some hours.
 
 use crate::apply::Applier;
-use crate::model::accounts::access::AccessCommand;
-use crate::model::command::Command;
-use crate::model::imports::Batch;
-use crate::model::memberships::plan::MembershipPlan;
-use crate::model::memberships::team::Team;
-use crate::model::memberships::timeline::{Period, Status, Timeline};
-use crate::model::memberships::undo::{FormerTerms, Subject, SubjectTerms, UndoableEntry};
-use crate::model::memberships::{MembershipCommand, UNDO_TERMS_WITHIN_MS};
-use crate::model::refusal::Refusal;
-use crate::model::reply::Outcome;
-use crate::model::statements::StatementCommand;
-use crate::model::statements::prices::Price;
+use crate::model::{
+    AccessCommand, Batch, Command, FormerTerms, MembershipCommand, MembershipPlan, Outcome, Period,
+    Price, Refusal, StatementCommand, Status, Subject, SubjectTerms, Team, Timeline,
+    UNDO_TERMS_WITHIN_MS, UndoableEntry,
+};
 use crate::rules::statements::pricing::key_of;
 use crate::store::keys;
 use crate::store::keys::timer::{Timer, TimerKind};
-use crate::values::codec::{self, MAX_VALUE_BYTES};
-use crate::values::format::Added;
-use crate::values::ids::UserId;
+use crate::values::{Added, MAX_VALUE_BYTES, UserId, codec};
 use std::collections::{BTreeMap, BTreeSet};
 
 impl Applier<'_> {

@@ -4,16 +4,12 @@
 
 use super::undo::TOO_LATE;
 use crate::apply::Applier;
-use crate::model::accounts::account::{User, UserStatus};
-use crate::model::imports::MAX_MEMBER_ROWS;
-use crate::model::memberships::timeline::{Status, Timeline};
-use crate::model::refusal::Refusal;
+use crate::model::{MAX_MEMBER_ROWS, Refusal, Status, Timeline, User, UserStatus};
 use crate::query;
 use crate::rules::imports::needs_invitation;
 use crate::store::keys;
-use crate::values::format::Added;
-use crate::values::ids::{UserId, index_of};
-use crate::values::month::Month;
+use crate::values::ids::index_of;
+use crate::values::{Added, Month, UserId};
 
 impl Applier<'_> {
     /// The accounts that the entry at `index` has made. Their ids contain it.

@@ -1,14 +1,12 @@
 //! Giving a member the dates of their row in an import.
 
 use crate::apply::Applier;
-use crate::model::accounts::account::User;
-use crate::model::imports::{FurtherPeriod, ImportedDates, PeriodKind};
-use crate::model::memberships::dates::{DatedChange, MembershipDates};
-use crate::model::memberships::timeline::{DayStart, Status, Timeline};
-use crate::model::refusal::{Invalid, Refusal};
+use crate::model::{
+    DatedChange, DayStart, FurtherPeriod, ImportedDates, Invalid, MembershipDates, PeriodKind,
+    Refusal, Status, Timeline, User,
+};
 use crate::rules::imports::member_dates::is_stored;
-use crate::values::gate;
-use crate::values::ids::UserId;
+use crate::values::{UserId, gate};
 
 impl Applier<'_> {
     /// `change` has the dates of the row's plan and team, with their ids. It writes even if it

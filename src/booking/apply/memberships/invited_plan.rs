@@ -1,13 +1,9 @@
 //! The plan and the first day that an invitation gives to a new account.
 
 use crate::apply::Applier;
-use crate::model::accounts::invite::InvitedPlan;
-use crate::model::memberships::dates::DatedChange;
-use crate::model::memberships::timeline::{DayStart, PeriodChange};
-use crate::model::refusal::Refusal;
+use crate::model::{DatedChange, DayStart, InvitedPlan, PeriodChange, Refusal};
 use crate::store::keys;
-use crate::values::change::Change;
-use crate::values::ids::UserId;
+use crate::values::{Change, UserId};
 
 impl Applier<'_> {
     pub(in crate::apply) fn check_invited_plan(&self, plan: InvitedPlan) -> Result<(), Refusal> {

@@ -24,14 +24,9 @@ mod undated;
 mod undo;
 
 use super::Applier;
-use crate::model::accounts::account::User;
-use crate::model::memberships::MembershipCommand;
-use crate::model::memberships::terms::MembershipChange;
-use crate::model::refusal::Refusal;
-use crate::model::reply::Outcome;
+use crate::model::{MembershipChange, MembershipCommand, Outcome, Refusal, User};
 use crate::store::keys;
-use crate::values::change::{AddedChange, Change};
-use crate::values::gate;
+use crate::values::{AddedChange, Change, gate};
 
 impl Applier<'_> {
     pub(super) fn decide_membership(

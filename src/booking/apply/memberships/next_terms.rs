@@ -1,19 +1,16 @@
 //! Changes of plan and team that begin with a later month.
 
 use crate::apply::Applier;
-use crate::model::accounts::account::{User, UserStatus};
-use crate::model::accounts::identity::AccountEvent;
-use crate::model::memberships::plan::MembershipPlan;
-use crate::model::memberships::terms::{MembershipChange, NextPlan, NextTeam};
-use crate::model::refusal::{Invalid, Refusal};
+use crate::model::{
+    AccountEvent, Invalid, MembershipChange, MembershipPlan, NextPlan, NextTeam, Refusal, User,
+    UserStatus,
+};
 use crate::rules::memberships::month::in_utc;
 use crate::store::keys;
 use crate::store::keys::timer::{Timer, TimerKind};
-use crate::values::calendar::LocalDate;
-use crate::values::change::{AddedChange, Change};
-use crate::values::ids::{MembershipPlanId, TeamId, UserId};
-use crate::values::instant::{DAY_MS, Instant};
-use crate::values::month::Month;
+use crate::values::{
+    AddedChange, Change, DAY_MS, Instant, LocalDate, MembershipPlanId, Month, TeamId, UserId,
+};
 
 impl Applier<'_> {
     /// The next month and its start, if the command's new terms are to begin then.

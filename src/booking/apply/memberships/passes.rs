@@ -1,25 +1,16 @@
 //! Giving and removing passes.
 
 use crate::apply::Applier;
-use crate::model::accounts::account::UserStatus;
-use crate::model::accounts::identity::AccountEvent;
-use crate::model::memberships::allowance::{self, Allowance};
-use crate::model::memberships::charges::AllowanceSource;
-use crate::model::memberships::pass::{MAX_PASSES, Pass, PassDetails};
-use crate::model::memberships::saved::UNDO_TERMS_WITHIN_MS;
-use crate::model::memberships::timeline::DayStart;
-use crate::model::refusal::{Invalid, Limited, RecordKind, Refusal};
-use crate::model::reply::Outcome;
-use crate::model::statements::line::Payer;
+use crate::model::memberships::allowance;
+use crate::model::{
+    AccountEvent, Allowance, AllowanceSource, DayStart, Invalid, Limited, MAX_PASSES, Outcome,
+    Pass, PassDetails, Payer, RecordKind, Refusal, UNDO_TERMS_WITHIN_MS, UserStatus,
+};
 use crate::rules::authorization::Authority;
 use crate::rules::memberships::month;
 use crate::rules::memberships::settlement::SettlementCause;
 use crate::store::keys;
-use crate::values::calendar::LocalDate;
-use crate::values::format::Added;
-use crate::values::ids::{PassId, UserId};
-use crate::values::instant::DAY_MS;
-use crate::values::month::Month;
+use crate::values::{Added, DAY_MS, LocalDate, Month, PassId, UserId};
 
 impl Applier<'_> {
     pub(in crate::apply) fn require_pass_giver(&self) -> Result<(), Refusal> {

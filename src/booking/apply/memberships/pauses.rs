@@ -1,14 +1,8 @@
 //! [Pausing](crate::model::memberships::pause) a membership, and resuming it.
 
 use crate::apply::{Applier, check_version};
-use crate::model::accounts::account::User;
-use crate::model::accounts::identity::AccountEvent;
-use crate::model::memberships::pause::Pauses;
-use crate::model::memberships::timeline::{DayStart, Status};
-use crate::model::refusal::{Invalid, Refusal};
-use crate::model::reply::Outcome;
-use crate::values::format::Since;
-use crate::values::ids::UserId;
+use crate::model::{AccountEvent, DayStart, Invalid, Outcome, Pauses, Refusal, Status, User};
+use crate::values::{Since, UserId};
 
 impl Applier<'_> {
     /// Pauses a membership from the day `start`, and before the day `end`.

@@ -1,17 +1,13 @@
 //! Creating, changing and deleting membership plans.
 
 use crate::apply::{Applier, check_version};
-use crate::model::accounts::identity::AccountEvent;
-use crate::model::memberships::plan::{MAX_PLANS, MembershipPlan, PlanChange};
-use crate::model::memberships::terms::Grant;
-use crate::model::refusal::{Limited, RecordKind, Refusal};
-use crate::model::reply::Outcome;
+use crate::model::{
+    AccountEvent, Grant, Limited, MAX_PLANS, MembershipPlan, Outcome, PlanChange, RecordKind,
+    Refusal,
+};
 use crate::store::keys;
 use crate::store::keys::pending_work::{AffectedUsers, PendingWork};
-use crate::values::format::Added;
-use crate::values::gate;
-use crate::values::ids::MembershipPlanId;
-use crate::values::month::Month;
+use crate::values::{Added, MembershipPlanId, Month, gate};
 use std::collections::BTreeSet;
 
 impl Applier<'_> {

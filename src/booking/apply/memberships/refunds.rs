@@ -2,17 +2,14 @@
 
 use super::charging::CHECKS_PER_MONTH;
 use crate::apply::Applier;
-use crate::model::memberships::charges::{AllowanceKey, AllowanceSource, Cover};
-use crate::model::memberships::saved::SavedDay;
+use crate::model::{AllowanceKey, AllowanceSource, Cover, SavedDay};
 use crate::query;
-use crate::rules::memberships::balance;
-use crate::rules::memberships::settlement::{self, SettlementCause};
+use crate::rules::memberships::settlement::SettlementCause;
 use crate::rules::memberships::terms::team_grant;
+use crate::rules::memberships::{balance, settlement};
 use crate::store::keys;
 use crate::store::keys::pending_work::{AffectedUsers, PendingWork, Refund};
-use crate::values::gate;
-use crate::values::ids::{TeamId, UserId};
-use crate::values::month::Month;
+use crate::values::{Month, TeamId, UserId, gate};
 
 impl Applier<'_> {
     /// Settles a member's month, and notes what teams get back.

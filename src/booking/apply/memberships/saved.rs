@@ -3,21 +3,15 @@
 //! See [`crate::model::memberships::saved`].
 
 use crate::apply::Applier;
-use crate::model::accounts::account::User;
-use crate::model::bookings::booking::Booking;
-use crate::model::memberships::charges::{AllowanceSource, Cover};
-use crate::model::memberships::counted_booking::CountedBooking;
-use crate::model::memberships::saved::{
-    MAX_CHANGES, SavedAction, SavedChange, SavedDay, UNDO_TERMS_WITHIN_MS,
+use crate::model::{
+    AllowanceSource, Booking, CountedBooking, Cover, MAX_CHANGES, SavedAction, SavedChange,
+    SavedDay, Terms, UNDO_TERMS_WITHIN_MS, User,
 };
-use crate::model::memberships::terms::Terms;
-use crate::rules::memberships::settlement::{self, SettlementCause};
-use crate::rules::memberships::{balance, month};
+use crate::rules::memberships::settlement::SettlementCause;
+use crate::rules::memberships::{balance, month, settlement};
 use crate::store::keys;
 use crate::store::keys::timer::{Timer, TimerKind};
-use crate::values::gate;
-use crate::values::ids::UserId;
-use crate::values::month::Month;
+use crate::values::{Month, UserId, gate};
 
 impl Applier<'_> {
     /// As [`Self::mark_new_terms`], for a change of this one user, before it is stored. It can be

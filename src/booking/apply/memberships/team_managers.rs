@@ -1,24 +1,15 @@
 //! The commands of a team's manager, and the answers of the people whom they invite.
 
 use crate::apply::Applier;
-use crate::model::accounts::account::User;
-use crate::model::accounts::identity::AccountEvent;
-use crate::model::actor::Actor;
-use crate::model::memberships::dates::DatedChange;
-use crate::model::memberships::team::{
-    MAX_TEAM_INVITATIONS, TEAM_INVITATION_TTL_MS, TeamInvitation,
+use crate::model::{
+    AccountEvent, Actor, DatedChange, Limited, MAX_TEAM_INVITATIONS, Outcome, PeriodChange,
+    RecordKind, Refusal, TEAM_INVITATION_TTL_MS, TeamInvitation, User,
 };
-use crate::model::memberships::timeline::PeriodChange;
-use crate::model::refusal::{Limited, RecordKind, Refusal};
-use crate::model::reply::Outcome;
 use crate::rules::authorization::managed_team;
 use crate::store::keys;
 use crate::store::keys::timer::{Timer, TimerKind};
 use crate::store::lookups::is_stranger;
-use crate::values::change::Change;
-use crate::values::gate;
-use crate::values::ids::{TeamId, TeamInvitationId, UserId};
-use crate::values::text::Email;
+use crate::values::{Change, Email, TeamId, TeamInvitationId, UserId, gate};
 
 impl Applier<'_> {
     /// Invites an address to the caller's team. The outcome does not depend on whether the address

@@ -1,22 +1,13 @@
 //! Creating, changing and deleting teams, and putting a user into one.
 
 use crate::apply::{Applier, check_version};
-use crate::model::accounts::account::User;
-use crate::model::accounts::identity::AccountEvent;
-use crate::model::memberships::saved::UNDO_TERMS_WITHIN_MS;
-use crate::model::memberships::team::{FormerMember, MAX_TEAMS, Team, TeamChange, TeamMembership};
-use crate::model::refusal::{Invalid, Limited, RecordKind, Refusal};
-use crate::model::reply::Outcome;
-use crate::model::statements::line::Payer;
-use crate::model::statements::sales::SalesPeriod;
+use crate::model::{
+    AccountEvent, FormerMember, Invalid, Limited, MAX_TEAMS, Outcome, Payer, RecordKind, Refusal,
+    SalesPeriod, Team, TeamChange, TeamMembership, UNDO_TERMS_WITHIN_MS, User,
+};
 use crate::store::keys;
 use crate::store::keys::pending_work::AffectedUsers;
-use crate::values::calendar::LocalDate;
-use crate::values::format::Added;
-use crate::values::gate;
-use crate::values::ids::{TeamId, UserId, ZoneId};
-use crate::values::month::Month;
-use crate::values::text::Name;
+use crate::values::{Added, LocalDate, Month, Name, TeamId, UserId, ZoneId, gate};
 use std::collections::BTreeSet;
 
 impl Applier<'_> {

@@ -1,21 +1,13 @@
 //! Changing a user's plan and team, and the default plan: see [`crate::model::memberships::terms`].
 
 use crate::apply::Applier;
-use crate::model::accounts::account::{User, UserStatus};
-use crate::model::accounts::identity::AccountEvent;
-use crate::model::memberships::dates::{DatedChange, MembershipDates};
-use crate::model::memberships::plan::MembershipPlan;
-use crate::model::memberships::terms::{Grant, MembershipChange};
-use crate::model::refusal::{Invalid, Refusal};
-use crate::model::statements::closed::ClosedMonths;
+use crate::model::{
+    AccountEvent, ClosedMonths, DatedChange, Grant, Invalid, MembershipChange, MembershipDates,
+    MembershipPlan, Refusal, User, UserStatus,
+};
 use crate::store::keys::pending_work::AffectedUsers;
 use crate::store::keys::{self, KeyPart, Table};
-use crate::values::calendar::LocalDate;
-use crate::values::format::Added;
-use crate::values::gate;
-use crate::values::ids::{MembershipPlanId, TeamId, UserId};
-use crate::values::instant::DAY_MS;
-use crate::values::month::Month;
+use crate::values::{Added, DAY_MS, LocalDate, MembershipPlanId, Month, TeamId, UserId, gate};
 
 impl Applier<'_> {
     /// The earliest month whose terms can still change.

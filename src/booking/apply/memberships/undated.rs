@@ -1,17 +1,13 @@
 //! The [dates](crate::model::memberships::dates) that a request without any stands for.
 
 use crate::apply::Applier;
-use crate::model::accounts::account::User;
-use crate::model::memberships::dates::MembershipDates;
-use crate::model::memberships::saved::UNDO_TERMS_WITHIN_MS;
-use crate::model::memberships::terms::MembershipChange;
-use crate::model::memberships::timeline::{DayStart, Period, Status};
+use crate::model::{
+    DayStart, MembershipChange, MembershipDates, Period, Status, UNDO_TERMS_WITHIN_MS, User,
+};
 use crate::rules::memberships::implied_dates::{self, first_day};
 use crate::rules::memberships::team::team_period;
 use crate::store::keys;
-use crate::values::gate;
-use crate::values::ids::{MembershipPlanId, TeamId};
-use crate::values::month::Month;
+use crate::values::{MembershipPlanId, Month, TeamId, gate};
 
 impl Applier<'_> {
     pub(super) fn dates_of(&self, user: &User) -> MembershipDates {

@@ -2,20 +2,15 @@
 
 use super::former_terms::{hash, is_bare_account};
 use crate::apply::Applier;
-use crate::model::accounts::identity::AccountEvent;
-use crate::model::memberships::dates::MembershipDates;
-use crate::model::memberships::plan::MembershipPlan;
-use crate::model::memberships::team::Team;
-use crate::model::memberships::terms::Grant;
-use crate::model::memberships::undo::{DefaultOfMonth, FormerTerms, Subject, SubjectTerms};
-use crate::model::refusal::{Invalid, Refusal};
-use crate::model::reply::Outcome;
+use crate::model::{
+    AccountEvent, DefaultOfMonth, FormerTerms, Grant, Invalid, MembershipDates, MembershipPlan,
+    Outcome, Refusal, Subject, SubjectTerms, Team,
+};
 use crate::query;
 use crate::store::keys;
 use crate::store::keys::pending_work::AffectedUsers;
-use crate::values::format::{Added, Since};
-use crate::values::ids::{MembershipPlanId, UserId, index_of};
-use crate::values::month::Month;
+use crate::values::ids::index_of;
+use crate::values::{Added, MembershipPlanId, Month, Since, UserId};
 
 pub(super) const TOO_LATE: Refusal = Refusal::Invalid(Invalid::TooLateToUndo);
 

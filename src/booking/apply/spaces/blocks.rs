@@ -8,20 +8,13 @@
 //! never changes.
 
 use crate::apply::Applier;
-use crate::model::bookings::booking::Booking;
-use crate::model::ledger::EventKind;
-use crate::model::refusal::{Limited, RecordKind, Refusal};
-use crate::model::reply::Outcome;
-use crate::model::spaces::block::{
-    Block, BlockDraft, ClosedArea, InTheWay, MAX_BLOCKS_PER_DESK, MAX_IN_THE_WAY,
+use crate::model::{
+    Block, BlockDraft, Booking, ClosedArea, EventKind, InTheWay, Limited, MAX_BLOCKS_PER_DESK,
+    MAX_IN_THE_WAY, Outcome, RecordKind, Refusal,
 };
 use crate::store::keys;
 use crate::store::keys::block_timetable::Blocked;
-use crate::values::format::Added;
-use crate::values::gate;
-use crate::values::ids::{BlockId, SpaceId};
-use crate::values::instant::{DAY_MS, Interval};
-use crate::values::text::Notice;
+use crate::values::{Added, BlockId, DAY_MS, Interval, Notice, SpaceId, gate};
 
 /// How long a block is kept after its end, in milliseconds. It stays longer where no new ones come.
 const BLOCK_RETENTION_MS: u64 = 90 * DAY_MS;
@@ -29,7 +22,7 @@ const BLOCK_RETENTION_MS: u64 = 90 * DAY_MS;
 const SWEPT_BLOCKS: usize = 2;
 
 /// The effects of a new block. See
-/// [`Command::CreateBlock`](crate::model::command::Command::CreateBlock).
+/// [`Command::CreateBlock`](crate::model::Command::CreateBlock).
 pub(in crate::apply) struct BlockOptions {
     pub(in crate::apply) cancel_bookings: bool,
     pub(in crate::apply) notice: Option<Notice>,

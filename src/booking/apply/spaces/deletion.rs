@@ -6,11 +6,9 @@
 
 use super::removal::TargetRecord;
 use crate::apply::Applier;
-use crate::model::accounts::account::Role;
-use crate::model::accounts::identity::AccountEvent;
-use crate::model::ledger::EventKind;
-use crate::model::spaces::layout::{Desk, Hall, Space, ZoneRules};
-use crate::model::spaces::removal::{RemovalProgress, RemovalState};
+use crate::model::{
+    AccountEvent, Desk, EventKind, Hall, RemovalProgress, RemovalState, Role, Space, ZoneRules,
+};
 use crate::store::keys;
 
 /// After how many deleted or changed records an entry stops.

@@ -6,16 +6,12 @@
 //! bookings refer to them for ever.
 
 use crate::apply::{Applier, check_version};
-use crate::model::ledger::EventKind;
-use crate::model::refusal::{Invalid, Limited, RecordKind, Refusal};
-use crate::model::reply::Outcome;
-use crate::model::spaces::layout::{
-    Desk, DeskDraft, FloorDesk, FloorDraft, Hall, MAX_DESKS_PER_HALL, MAX_HALLS_PER_SPACE, Zone,
+use crate::model::{
+    Desk, DeskDraft, EventKind, FloorDesk, FloorDraft, Hall, Invalid, Limited, MAX_DESKS_PER_HALL,
+    MAX_HALLS_PER_SPACE, Outcome, RecordKind, Refusal, Zone,
 };
 use crate::store::keys;
-use crate::values::format::Added;
-use crate::values::ids::{DeskId, HallId, SpaceId, ZoneId};
-use crate::values::text::Label;
+use crate::values::{Added, DeskId, HallId, Label, SpaceId, ZoneId};
 use std::collections::{BTreeMap, BTreeSet};
 
 impl Applier<'_> {

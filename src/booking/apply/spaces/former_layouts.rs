@@ -1,12 +1,10 @@
 //! Stores the [former layout](crate::model::spaces::former) that an edit replaces.
 
 use crate::apply::Applier;
-use crate::model::spaces::former::{Former, FormerLayout, rounded};
-use crate::model::spaces::layout::{Desk, Hall, SpaceDetails, ZoneRules};
+use crate::model::spaces::former::rounded;
+use crate::model::{Desk, Former, FormerLayout, Hall, SpaceDetails, ZoneRules};
 use crate::store::keys;
-use crate::values::format::Added;
-use crate::values::gate;
-use crate::values::ids::{SpaceId, ZoneId};
+use crate::values::{Added, SpaceId, ZoneId, gate};
 
 impl Applier<'_> {
     /// Keeps a space's hours if they change, and has its bookings rechecked.

@@ -1,21 +1,14 @@
 //! Creating and changing spaces, halls and desks.
 
 use crate::apply::{Applier, check_version};
-use crate::model::command::MAX_DESKS_PER_COMMAND;
-use crate::model::ledger::EventKind;
-use crate::model::refusal::{Invalid, Limited, RecordKind, Refusal};
-use crate::model::reply::Outcome;
-use crate::model::spaces::layout::{
-    Desk, DeskDraft, Hall, HallDraft, MAX_DESKS_PER_HALL, MAX_HALLS_PER_SPACE, Rules, Space,
+use crate::model::{
+    Desk, DeskDraft, EventKind, Hall, HallDraft, Invalid, Limited, MAX_DESKS_PER_COMMAND,
+    MAX_DESKS_PER_HALL, MAX_HALLS_PER_SPACE, Outcome, RecordKind, Refusal, Rules, Space,
     SpaceDetails, Zone, ZoneDraft, ZoneRules,
 };
 use crate::query;
 use crate::store::keys;
-use crate::values::format::Added;
-use crate::values::gate;
-use crate::values::ids::{DeskId, HallId, SpaceId, ZoneId};
-use crate::values::instant::{Instant, Interval};
-use crate::values::text::Label;
+use crate::values::{Added, DeskId, HallId, Instant, Interval, Label, SpaceId, ZoneId, gate};
 use std::collections::{BTreeMap, BTreeSet};
 
 const MAX_SPACES: u32 = 1_000;

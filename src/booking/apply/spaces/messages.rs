@@ -1,14 +1,9 @@
 //! Changing a space's arrival instructions.
 
 use crate::apply::Applier;
-use crate::model::ledger::EventKind;
-use crate::model::refusal::{RecordKind, Refusal};
-use crate::model::reply::Outcome;
-use crate::model::spaces::messages::SpaceMessages;
+use crate::model::{EventKind, Outcome, RecordKind, Refusal, SpaceMessages};
 use crate::store::keys;
-use crate::values::format::Since;
-use crate::values::ids::SpaceId;
-use crate::values::text::Description;
+use crate::values::{Description, Since, SpaceId};
 
 impl Applier<'_> {
     pub(in crate::apply) fn set_arrival_instructions(

@@ -9,23 +9,13 @@
 //! by asking again. A booking that has started runs to its end.
 
 use crate::apply::Applier;
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::bulk_cancel::MAX_BULK_CANCEL_BOOKINGS;
-use crate::model::bookings::waitlist::MAX_WAITS_PER_SPACE;
-use crate::model::ledger::{EndOfWait, EventKind};
-use crate::model::refusal::{RecordKind, Refusal};
-use crate::model::reply::Outcome;
-use crate::model::spaces::block::{InTheWay, MAX_IN_THE_WAY};
-use crate::model::spaces::layout::{Desk, Hall, Space};
-use crate::model::spaces::removal::{
-    Archived, Removal, RemovalProgress, RemovalState, RemovalTarget,
+use crate::model::{
+    Archived, Booking, Desk, EndOfWait, EventKind, Hall, InTheWay, MAX_BULK_CANCEL_BOOKINGS,
+    MAX_IN_THE_WAY, MAX_WAITS_PER_SPACE, Outcome, RecordKind, Refusal, Removal, RemovalProgress,
+    RemovalState, RemovalTarget, Space,
 };
 use crate::store::keys;
-use crate::values::format::Added;
-use crate::values::gate;
-use crate::values::ids::{DeskId, SpaceId};
-use crate::values::instant::{Instant, Interval, UtcDay};
-use crate::values::text::Label;
+use crate::values::{Added, DeskId, Instant, Interval, Label, SpaceId, UtcDay, gate};
 use std::collections::BTreeSet;
 
 /// The most seeks of one search for bookings, ahead or in the statistics.

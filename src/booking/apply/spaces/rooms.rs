@@ -1,19 +1,12 @@
 //! Changing a room's description, photo and own rules.
 
 use crate::apply::Applier;
-use crate::model::branding::image::ImageOwner;
-use crate::model::ledger::EventKind;
-use crate::model::refusal::{RecordKind, Refusal};
-use crate::model::reply::Outcome;
-use crate::model::spaces::layout::{Desk, DeskKind};
-use crate::model::spaces::room::{Room, RoomChange};
-use crate::model::statements::closed::ClosedMonths;
+use crate::model::{
+    ClosedMonths, Desk, DeskKind, EventKind, ImageOwner, Outcome, RecordKind, Refusal, Room,
+    RoomChange,
+};
 use crate::store::keys;
-use crate::values::change::Change;
-use crate::values::format::{Added, Since};
-use crate::values::gate;
-use crate::values::ids::DeskId;
-use crate::values::text::Code;
+use crate::values::{Added, Change, Code, DeskId, Since, gate};
 
 impl Applier<'_> {
     /// The hall's version stays: saving a floor plan keeps all of this, so an open editor need not

@@ -2,17 +2,14 @@
 
 use crate::apply::bookings::Draft;
 use crate::apply::{Applier, check_version};
-use crate::model::bookings::booking::Booking;
-use crate::model::ledger::EventKind;
-use crate::model::refusal::{Invalid, Refusal};
-use crate::model::statements::{Amendment, Exception};
+use crate::model::{Amendment, Booking, EventKind, Exception, Invalid, Refusal};
 use crate::rules::authorization::{own_booking, user_booked_for};
 use crate::rules::bookings::admission::Admission;
 use crate::rules::bookings::judge::{Admitted, Rule, check_coherent};
 use crate::rules::bookings::origin::Origin;
 use crate::rules::memberships::settlement::SettlementCause;
-use crate::values::format::{Added, Since};
 use crate::values::ids::index_of;
+use crate::values::{Added, Since};
 
 impl Applier<'_> {
     /// Amends a booking. It writes even if it refuses, so it must run atomically.

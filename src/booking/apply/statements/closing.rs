@@ -1,24 +1,17 @@
 //! Closing months in bounded steps, and marking those that change afterwards.
 
 use crate::apply::Applier;
-use crate::model::accounts::account::UserStatus;
-use crate::model::accounts::identity::AccountEvent;
-use crate::model::bookings::booking::Booking;
-use crate::model::memberships::counted_booking::CountedBooking;
-use crate::model::refusal::Refusal;
-use crate::model::statements::closed::{ClosedMonths, Closing};
-use crate::model::statements::itemised::{ROWS_PER_VALUE, Row};
-use crate::model::statements::line::{Contact, Payer};
+use crate::model::{
+    AccountEvent, Booking, ClosedMonths, Closing, Contact, CountedBooking, Payer, ROWS_PER_VALUE,
+    Refusal, Row, UserStatus,
+};
 use crate::rules::memberships::month::in_utc;
 use crate::rules::statements::closed::{
     correction_number, first_to_close, next_payer, with_corrections,
 };
 use crate::rules::statements::sales;
 use crate::store::keys;
-use crate::values::gate;
-use crate::values::ids::BookingId;
-use crate::values::instant::DAY_MS;
-use crate::values::month::Month;
+use crate::values::{BookingId, DAY_MS, Month, gate};
 
 /// How many payers one step stores. Other writes wait for no more than that.
 const PAYERS_PER_STEP: usize = 64;

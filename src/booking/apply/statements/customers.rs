@@ -1,17 +1,11 @@
 //! Recording outside customers with their bookings.
 
 use crate::apply::Applier;
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::info::Guest;
-use crate::model::memberships::counted_booking::CountedBooking;
-use crate::model::statements::customer::Customer;
-use crate::model::statements::line::Payer;
+use crate::model::{Booking, CountedBooking, Customer, Guest, Payer};
 use crate::rules::statements::customer::{UNNAMED, keys_of};
 use crate::rules::statements::names::{are_kept, is_named};
 use crate::store::keys;
-use crate::values::gate;
-use crate::values::ids::CustomerId;
-use crate::values::month::Month;
+use crate::values::{CustomerId, Month, gate};
 
 impl Applier<'_> {
     /// Call this for a new booking, once its guest is stored.

@@ -1,16 +1,10 @@
 //! Staff's exceptions: waivers, recorded visits, and bookings beyond an allowance or the rules.
 
 use crate::apply::Applier;
-use crate::model::actor::Actor;
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::info::NewInfo;
-use crate::model::bookings::placement::Placement;
-use crate::model::ledger::EventKind;
-use crate::model::memberships::counted_booking::CountedBooking;
-use crate::model::memberships::saved::SavedAction;
-use crate::model::memberships::terms::Terms;
-use crate::model::refusal::{Invalid, RecordKind, Refusal};
-use crate::model::statements::Exception;
+use crate::model::{
+    Actor, Booking, CountedBooking, EventKind, Exception, Invalid, NewInfo, Placement, RecordKind,
+    Refusal, SavedAction, Terms,
+};
 use crate::rules::authorization::own_booking;
 use crate::rules::bookings::judge::Admitted;
 use crate::rules::bookings::origin::Origin;
@@ -18,10 +12,8 @@ use crate::rules::memberships::balance;
 use crate::rules::memberships::settlement::SettlementCause;
 use crate::store::keys;
 use crate::store::keys::timer::{Timer, TimerKind};
-use crate::values::format::{Added, Since};
-use crate::values::ids::{BookingId, DeskId, UserId, index_of};
-use crate::values::instant::{DAY_MS, Interval, MINUTE_MS};
-use crate::values::text::Notice;
+use crate::values::ids::index_of;
+use crate::values::{Added, BookingId, DAY_MS, DeskId, Interval, MINUTE_MS, Notice, Since, UserId};
 
 /// An older date is a mistyped year.
 const MAX_VISIT_AGE_DAYS: u64 = 180;

@@ -1,21 +1,14 @@
 //! Recording, ending and removing extras.
 
 use crate::apply::Applier;
-use crate::model::accounts::identity::AccountEvent;
-use crate::model::memberships::dates::MAX_BACKDATE_DAYS;
-use crate::model::refusal::{Invalid, RecordKind, Refusal};
-use crate::model::statements::extras::{
-    Buyer, Extra, ExtraDates, MAX_EXTRAS, MAX_QUANTITY, NewExtra,
+use crate::model::{
+    AccountEvent, Buyer, Extra, ExtraDates, Invalid, MAX_BACKDATE_DAYS, MAX_EXTRAS, MAX_QUANTITY,
+    NewExtra, Payer, PriceList, RecordKind, Refusal,
 };
-use crate::model::statements::line::Payer;
-use crate::model::statements::prices::PriceList;
 use crate::rules::authorization::own_booking;
 use crate::rules::statements::extras;
 use crate::store::keys;
-use crate::values::calendar::LocalDate;
-use crate::values::format::Since;
-use crate::values::ids::ExtraId;
-use crate::values::month::Month;
+use crate::values::{ExtraId, LocalDate, Month, Since};
 
 impl Applier<'_> {
     pub(super) fn record_extra(&mut self, new: NewExtra) -> Result<Extra, Refusal> {

@@ -11,9 +11,7 @@ mod sales;
 mod upgrade;
 
 use super::Applier;
-use crate::model::refusal::Refusal;
-use crate::model::reply::Outcome;
-use crate::model::statements::StatementCommand;
+use crate::model::{Outcome, Refusal, StatementCommand};
 
 impl Applier<'_> {
     pub(super) fn decide_statement(

@@ -3,19 +3,13 @@
 //! A timer looks at the names daily, so a change of the setting reaches all of them within a day.
 
 use crate::apply::Applier;
-use crate::model::accounts::account::UserStatus;
-use crate::model::bookings::booking::Booking;
-use crate::model::statements::closed::ClosedMonths;
-use crate::model::statements::line::{Contact, Payer};
+use crate::model::{Booking, ClosedMonths, Contact, Payer, UserStatus};
 use crate::rules::statements::closed::payer_month;
 use crate::rules::statements::customer::keys_of;
 use crate::rules::statements::names::{are_kept, is_named};
 use crate::store::keys;
 use crate::store::keys::timer::{Timer, TimerKind};
-use crate::values::gate;
-use crate::values::ids::{CustomerId, UserId};
-use crate::values::instant::DAY_MS;
-use crate::values::month::Month;
+use crate::values::{CustomerId, DAY_MS, Month, UserId, gate};
 
 impl Applier<'_> {
     /// The months up to `last` that still keep names, and in which a payer has a line to invoice.

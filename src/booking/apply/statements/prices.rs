@@ -1,18 +1,13 @@
 //! Changing prices and the settings of invoices, except where a closed month has them.
 
 use crate::apply::Applier;
-use crate::model::accounts::identity::AccountEvent;
-use crate::model::refusal::{Invalid, RecordKind, Refusal};
-use crate::model::statements::closed::ClosedMonths;
-use crate::model::statements::prices::{
-    Invoicing, InvoicingChange, InvoicingHistory, MAX_DUE_DAYS, MAX_PRICES, Price, PriceList,
+use crate::model::{
+    AccountEvent, ClosedMonths, Invalid, Invoicing, InvoicingChange, InvoicingHistory,
+    MAX_DUE_DAYS, MAX_PRICES, Price, PriceList, RecordKind, Refusal,
 };
 use crate::rules::statements::pricing::key_of;
 use crate::store::keys;
-use crate::values::format::Since;
-use crate::values::money::Amount;
-use crate::values::month::Month;
-use crate::values::text::Code;
+use crate::values::{Amount, Code, Month, Since};
 
 /// A first month that is further ahead has a mistyped year.
 const MAX_MONTHS_AHEAD: u32 = 120;

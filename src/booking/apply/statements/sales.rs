@@ -1,22 +1,13 @@
 //! Recording sales: passes, and the dates of plans, assigned desks and teams.
 
 use crate::apply::Applier;
-use crate::model::accounts::account::{User, UserStatus};
-use crate::model::actor::Actor;
-use crate::model::command::UNDO_WITHIN_MS;
-use crate::model::memberships::pass::Pass;
-use crate::model::memberships::timeline::Timeline;
-use crate::model::spaces::layout::Desk;
-use crate::model::statements::line::Payer;
-use crate::model::statements::sales::{AssignmentPeriod, PlanChanged, SalesPeriod, SoldPass};
+use crate::model::{
+    Actor, AssignmentPeriod, Desk, Pass, Payer, PlanChanged, SalesPeriod, SoldPass, Timeline,
+    UNDO_WITHIN_MS, User, UserStatus,
+};
 use crate::rules::statements::sales;
 use crate::store::keys;
-use crate::values::calendar::LocalDate;
-use crate::values::format::Added;
-use crate::values::gate;
-use crate::values::ids::{MembershipPlanId, TeamId, UserId};
-use crate::values::instant::Instant;
-use crate::values::month::Month;
+use crate::values::{Added, Instant, LocalDate, MembershipPlanId, Month, TeamId, UserId, gate};
 
 impl Applier<'_> {
     /// Whether something from this date and time is so new that its reversal leaves no trace on a

@@ -1,21 +1,15 @@
 //! Recording the sales, teams and outside customers from before format 9, in bounded steps.
 
 use crate::apply::Applier;
-use crate::model::accounts::account::User;
-use crate::model::bookings::booking::Booking;
-use crate::model::memberships::charges::AllowanceSource;
-use crate::model::memberships::counted_booking::CountedBooking;
-use crate::model::memberships::team::FormerMember;
-use crate::model::statements::sales::{AssignmentPeriod, SalesPeriod};
-use crate::model::statements::used::Used;
+use crate::model::{
+    AllowanceSource, AssignmentPeriod, Booking, CountedBooking, FormerMember, SalesPeriod, Used,
+    User,
+};
 use crate::rules::memberships::charged_time::parts;
 use crate::rules::memberships::{balance, month};
 use crate::rules::statements::sales::{self, USERS_PER_STEP};
 use crate::store::keys;
-use crate::values::calendar::LocalDate;
-use crate::values::ids::{PassId, TeamId, UserId};
-use crate::values::instant::Instant;
-use crate::values::month::Month;
+use crate::values::{Instant, LocalDate, Month, PassId, TeamId, UserId};
 
 impl Applier<'_> {
     /// Call this once for every booking that may be from before format 9.

@@ -9,14 +9,11 @@ use super::{
     second_factor::FactorProof,
     token::{LastFour, Scopes},
 };
-use crate::model::data_key::Wrappable;
-use crate::model::legal_links::LegalLinksChange;
-use crate::model::settings::{Language, Registration, RetentionChange};
-use crate::values::change::AddedChange;
-use crate::values::format::{Added, AddedFlag, Since};
-use crate::values::ids::{ApiTokenId, InviteId, MembershipPlanId, SessionId, UserId};
-use crate::values::secret::{PasswordHash, TokenHash, TotpSecret};
-use crate::values::text::{Email, Name};
+use crate::model::{Language, LegalLinksChange, Registration, RetentionChange, Wrappable};
+use crate::values::{
+    Added, AddedChange, AddedFlag, ApiTokenId, Email, InviteId, MembershipPlanId, Name,
+    PasswordHash, SessionId, Since, TokenHash, TotpSecret, UserId,
+};
 use serde::{Deserialize, Serialize};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -42,7 +39,7 @@ pub enum AccessCommand {
         email: Option<Email>,
         role: Role,
         hash: TokenHash,
-        /// The lifetime, at most [`crate::model::accounts::invite::MAX_INVITE_TTL_MS`].
+        /// The lifetime, at most [`crate::model::MAX_INVITE_TTL_MS`].
         ttl_ms: u64,
         /// Set if the proposer emails the link to the address.
         emailed: AddedFlag<9>,
@@ -58,7 +55,7 @@ pub enum AccessCommand {
         /// The hash of its secret part.
         hash: TokenHash,
         last_four: LastFour,
-        /// The lifetime, at most [`crate::model::accounts::token::MAX_API_TOKEN_TTL_MS`].
+        /// The lifetime, at most [`crate::model::MAX_API_TOKEN_TTL_MS`].
         ttl_ms: u64,
     },
     /// Revokes an API token. The user or an admin.

@@ -1,18 +1,13 @@
 //! Accounts: users, their credentials and sessions, and the keys that sign access tokens.
 
-use crate::model::data_key::Wrappable;
-use crate::model::memberships::dates::MembershipDates;
-use crate::model::memberships::team::TeamMembership;
-use crate::model::memberships::terms::{MembershipChange, NextPlan, NextTeam};
-use crate::values::calendar::LocalDate;
-use crate::values::change::{AddedChange, Change};
-use crate::values::format::Added;
-use crate::values::ids::{
-    BookingId, KeyId, MembershipPlanId, ProviderId, SessionId, SpaceId, UserId, VisitorId,
+use crate::model::{
+    MembershipChange, MembershipDates, NextPlan, NextTeam, TeamMembership, Wrappable,
 };
-use crate::values::instant::{DAY_MS, Instant};
-use crate::values::secret::{KeySecret, PasswordHash, TokenHash};
-use crate::values::text::{ClientLabel, Code, DisplayName, Email, Phone, StaffNote};
+use crate::values::{
+    Added, AddedChange, BookingId, Change, ClientLabel, Code, DAY_MS, DisplayName, Email, Instant,
+    KeyId, KeySecret, LocalDate, MembershipPlanId, PasswordHash, Phone, ProviderId, SessionId,
+    SpaceId, StaffNote, TokenHash, UserId, VisitorId,
+};
 use serde::{Deserialize, Serialize};
 
 /// A user's permissions beyond managing their own bookings.

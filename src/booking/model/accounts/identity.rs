@@ -3,18 +3,13 @@
 //! They hold only ids, never a name or an address.
 
 use super::account::Role;
-use crate::model::memberships::timeline::Period;
-use crate::model::statements::line::Payer;
-use crate::values::calendar::LocalDate;
-use crate::values::format::{Added, Since};
-use crate::values::ids::{
-    ApiTokenId, DeskId, ExtraId, InviteId, KeyId, MembershipPlanId, PassId, ProviderId, SessionId,
-    TeamId, TeamInvitationId, UserId,
-};
-use crate::values::instant::Interval;
-use crate::values::money::{Amount, Currency};
-use crate::values::month::Month;
+use crate::model::{Payer, Period};
 use crate::values::named::named;
+use crate::values::{
+    Added, Amount, ApiTokenId, Currency, DeskId, ExtraId, Interval, InviteId, KeyId, LocalDate,
+    MembershipPlanId, Month, PassId, ProviderId, SessionId, Since, TeamId, TeamInvitationId,
+    UserId,
+};
 use serde::{Deserialize, Serialize};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

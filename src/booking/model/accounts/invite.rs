@@ -1,13 +1,9 @@
 //! Invitations: single-use tokens that let a person register, with a given role and plan.
 
 use super::account::Role;
-use crate::model::memberships::timeline::DayStart;
+use crate::model::DayStart;
 use crate::values::{
-    format::{Added, AddedFlag},
-    ids::{InviteId, MembershipPlanId, UserId},
-    instant::{DAY_MS, Instant},
-    secret::TokenHash,
-    text::Email,
+    Added, AddedFlag, DAY_MS, Email, Instant, InviteId, MembershipPlanId, TokenHash, UserId,
 };
 use serde::{Deserialize, Serialize};
 

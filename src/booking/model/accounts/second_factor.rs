@@ -3,10 +3,8 @@
 //! The service layer computes which time step a code belongs to. `apply` then accepts only a step
 //! after the last one that was used, so a code works once in the whole cluster.
 
-use crate::model::data_key::Wrappable;
-use crate::values::format::AddedFlag;
-use crate::values::instant::{Instant, MINUTE_MS};
-use crate::values::secret::{TokenHash, TotpSecret};
+use crate::model::Wrappable;
+use crate::values::{AddedFlag, Instant, MINUTE_MS, TokenHash, TotpSecret};
 use serde::{Deserialize, Serialize};
 
 /// How long a code of an authenticator app is shown, in milliseconds.

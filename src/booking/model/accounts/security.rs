@@ -1,9 +1,8 @@
 //! The table of an account's security: for each event, which credentials end and who is told.
 
 use super::{identity::AccountEvent, token::Purpose};
-use crate::model::actor::Actor;
-use crate::model::ledger::{Event, EventKind};
-use crate::values::ids::UserId;
+use crate::model::{Actor, Event, EventKind};
+use crate::values::UserId;
 
 /// A change of an account that can end some of its credentials.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -5,14 +5,11 @@ use std::ops::RangeInclusive;
 use serde::{Deserialize, Serialize};
 
 use super::{account::Role, second_factor::FactorProof};
-use crate::model::acme::PrivateKey;
-use crate::model::data_key::Wrappable;
-use crate::values::change::{AddedChange, Change};
-use crate::values::format::Added;
-use crate::values::ids::{MembershipPlanId, ProviderId, TeamId, UserId};
-use crate::values::instant::{HOUR_MS, Instant};
-use crate::values::secret::TokenHash;
-use crate::values::text::{ClientLabel, DisplayName, Email, MailDomain, Name};
+use crate::model::{PrivateKey, Wrappable};
+use crate::values::{
+    Added, AddedChange, Change, ClientLabel, DisplayName, Email, HOUR_MS, Instant, MailDomain,
+    MembershipPlanId, Name, ProviderId, TeamId, TokenHash, UserId,
+};
 
 pub const MAX_PROVIDERS: usize = 10;
 /// The longest encoding of a provider's settings.

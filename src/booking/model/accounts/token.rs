@@ -1,12 +1,6 @@
 //! API tokens, and the one-time tokens that are sent by email.
 
-use crate::values::{
-    format::Added,
-    ids::{ApiTokenId, UserId},
-    instant::{DAY_MS, HOUR_MS, Instant},
-    secret::TokenHash,
-    text::Name,
-};
+use crate::values::{Added, ApiTokenId, DAY_MS, HOUR_MS, Instant, Name, TokenHash, UserId};
 use serde::{Deserialize, Serialize};
 
 /// The longest lifetime of an API token (366 days).

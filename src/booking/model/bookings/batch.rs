@@ -3,8 +3,8 @@
 //! They are ordinary bookings, each with its own user, version and events. The ids of one entry are
 //! numbered in a row, so they follow the id of their group or series, which need not list them.
 
-use crate::model::refusal::Refusal;
-use crate::values::ids::BookingId;
+use crate::model::Refusal;
+use crate::values::BookingId;
 use serde::{Deserialize, Serialize};
 
 /// The ids of the `size` bookings that were made right after the group or series `number`.

@@ -2,14 +2,11 @@
 
 use super::overrides::Overrides;
 use super::recheck::Unavailable;
-use crate::model::meetings::approval::{Approval, ApprovedAs};
-use crate::model::spaces::layout::DeskKind;
-use crate::values::calendar::LocalStart;
-use crate::values::format::{Added, AddedFlag};
-use crate::values::ids::{
-    BookingId, DeskId, GroupId, HallId, SeriesId, SpaceId, UserId, WaitId, ZoneId,
+use crate::model::{Approval, ApprovedAs, DeskKind};
+use crate::values::{
+    Added, AddedFlag, BookingId, DeskId, GroupId, HallId, Instant, Interval, LocalStart, MINUTE_MS,
+    SeriesId, SpaceId, UserId, WaitId, ZoneId,
 };
-use crate::values::instant::{Instant, Interval, MINUTE_MS};
 use serde::{Deserialize, Serialize};
 
 /// One user, one desk, one or more consecutive slots.

@@ -1,9 +1,7 @@
 //! Bulk cancel requests and their limits. `apply/bookings/bulk_cancel.rs` carries them out.
 
-use crate::model::refusal::Invalid;
-use crate::values::ids::{DeskId, HallId, ZoneId};
-use crate::values::instant::{DAY_MS, Interval};
-use crate::values::text::Notice;
+use crate::model::Invalid;
+use crate::values::{DAY_MS, DeskId, HallId, Interval, Notice, ZoneId};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 

@@ -4,7 +4,7 @@
 //! and cannot be guessed. The secret comes with the first key that signs access tokens, and changes
 //! only when an operator rotates the desk codes.
 
-use crate::values::{ids::DeskId, secret::KeySecret};
+use crate::values::{DeskId, KeySecret};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::str::FromStr;

@@ -1,10 +1,6 @@
 //! The calendar feed record, which lets a calendar program fetch bookings without signing in.
 
-use crate::values::{
-    ids::{DeskId, UserId},
-    instant::Instant,
-    secret::TokenHash,
-};
+use crate::values::{DeskId, Instant, TokenHash, UserId};
 use serde::{Deserialize, Serialize};
 
 /// A user's feed. Its token grants the feed and nothing else, and only the token's hash is stored.

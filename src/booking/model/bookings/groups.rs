@@ -3,10 +3,8 @@
 //! The record says who may cancel them together.
 
 use super::batch::ids_after;
-use crate::model::bookings::placement::Placement;
-use crate::values::ids::{BookingId, DeskId, GroupId, SpaceId, UserId};
-use crate::values::instant::Instant;
-use crate::values::text::Email;
+use crate::model::Placement;
+use crate::values::{BookingId, DeskId, Email, GroupId, Instant, SpaceId, UserId};
 use serde::{Deserialize, Serialize};
 
 /// The most seats of one group.

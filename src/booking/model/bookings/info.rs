@@ -3,13 +3,10 @@
 //! It is stored apart from the [`Booking`](super::booking::Booking), so that no stored reply and no
 //! ledger record holds it, and deleting one value erases it.
 
-use crate::model::meetings::attendee::Person;
-use crate::model::meetings::question::Answer;
-use crate::model::settings::Language;
-use crate::values::format::{Added, AddedFlag};
-use crate::values::instant::Instant;
-use crate::values::secret::TokenHash;
-use crate::values::text::{Description, DisplayName, Email, Notice, Title};
+use crate::model::{Answer, Language, Person};
+use crate::values::{
+    Added, AddedFlag, Description, DisplayName, Email, Instant, Notice, Title, TokenHash,
+};
 use serde::{Deserialize, Serialize};
 
 /// The most guest bookings of one host that have not ended. Staff have no other limit.

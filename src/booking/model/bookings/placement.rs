@@ -1,10 +1,6 @@
 //! An interval on a space's slot grid, as the proposer has placed it in local time.
 
-use crate::values::calendar::LocalStart;
-use crate::values::format::AddedFlag;
-use crate::values::ids::{DeskId, SpaceId};
-use crate::values::instant::{Instant, Interval};
-use crate::values::month::Month;
+use crate::values::{AddedFlag, DeskId, Instant, Interval, LocalStart, Month, SpaceId};
 use serde::{Deserialize, Serialize};
 
 /// An interval's position on a space's grid, as the proposer computed it from its time-zone data.
@@ -56,7 +52,7 @@ pub enum GridRefusal {
 }
 
 /// The destination of a move: see
-/// [`Command::MoveBooking`](crate::model::command::Command::MoveBooking).
+/// [`Command::MoveBooking`](crate::model::Command::MoveBooking).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct MoveTo {
     pub desk: Option<DeskId>,

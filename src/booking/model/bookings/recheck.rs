@@ -5,10 +5,9 @@
 //! bookings, and proposes what it finds in steps. Each booking that is affected gets a mark and an
 //! event, from which its emails and webhooks follow.
 
-use crate::model::bookings::booking::StartCursor;
-use crate::values::ids::{BookingId, DeskId, SpaceId};
-use crate::values::instant::Interval;
+use crate::model::StartCursor;
 use crate::values::named::named;
+use crate::values::{BookingId, DeskId, Interval, SpaceId};
 use serde::{Deserialize, Serialize};
 
 /// The most findings of one step.

@@ -8,9 +8,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::placement::Placement;
-use crate::values::calendar::LocalStart;
-use crate::values::ids::BookingId;
-use crate::values::instant::Interval;
+use crate::values::{BookingId, Interval, LocalStart};
 
 /// The most shifts in one command.
 pub const MAX_SHIFTS: usize = 32;

@@ -8,9 +8,7 @@
 //! Lines are found by binary search and inserted without decoding the others, so a full day costs
 //! hardly more than an empty one.
 
-use crate::values::codec::DecodeError;
-use crate::values::ids::BookingId;
-use crate::values::instant::{Instant, Interval, MINUTE_MS};
+use crate::values::{BookingId, DecodeError, Instant, Interval, MINUTE_MS};
 use std::marker::PhantomData;
 
 /// The first byte of a stored timetable.
@@ -192,8 +190,8 @@ impl TimetableRow for Taken {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::model::bookings::timetable::Taken;
-    use crate::values::ids::BookingId;
+    use crate::model::Taken;
+    use crate::values::BookingId;
     use proptest::prelude::*;
 
     proptest! {

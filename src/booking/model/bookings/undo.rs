@@ -1,11 +1,8 @@
 //! The records from which a move is undone.
 
 use super::booking::Booking;
-use crate::model::actor::Actor;
-use crate::model::meetings::attendee::{Attendee, Response};
-use crate::model::meetings::question::Answer;
-use crate::values::ids::DeskId;
-use crate::values::instant::{Instant, Interval, MINUTE_MS};
+use crate::model::{Actor, Answer, Attendee, Response};
+use crate::values::{DeskId, Instant, Interval, MINUTE_MS};
 use serde::{Deserialize, Serialize};
 
 /// How long after making or moving a booking the same caller can undo that.

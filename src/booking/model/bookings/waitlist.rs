@@ -8,16 +8,13 @@
 //! An entry outlives its start, within that local date. It then waits for the rest of its time,
 //! which is always offered as a hold, so that nobody pays for time that they did not know they had.
 
-use crate::model::bookings::booking::MIN_BOOKING_MS;
-use crate::model::bookings::placement::{Grid, Placement};
-use crate::model::meetings::attendee::Person;
-use crate::model::refusal::Refusal;
-use crate::model::spaces::layout::{Desk, DeskKind, MAX_FEATURES, MAX_ZONES};
-use crate::values::calendar::{DAY_MINUTES, LocalStart};
-use crate::values::format::{Added, AddedFlag};
-use crate::values::ids::{BookingId, DeskId, HallId, SpaceId, UserId, WaitId, ZoneId};
-use crate::values::instant::{Instant, Interval, MINUTE_MS};
-use crate::values::text::{Amenity, Description, Title};
+use crate::model::{
+    Desk, DeskKind, Grid, MAX_FEATURES, MAX_ZONES, MIN_BOOKING_MS, Person, Placement, Refusal,
+};
+use crate::values::{
+    Added, AddedFlag, Amenity, BookingId, DAY_MINUTES, Description, DeskId, HallId, Instant,
+    Interval, LocalStart, MINUTE_MS, SpaceId, Title, UserId, WaitId, ZoneId,
+};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
@@ -26,7 +23,7 @@ pub const MAX_WAITS_PER_USER: usize = 20;
 /// The most entries on the waitlist of a space.
 pub const MAX_WAITS_PER_SPACE: usize = 1_000;
 /// The most entries that one
-/// [`Command::ResolveWaitlist`](crate::model::command::Command::ResolveWaitlist) re-resolves.
+/// [`Command::ResolveWaitlist`](crate::model::Command::ResolveWaitlist) re-resolves.
 pub const MAX_RESOLVED: usize = 16;
 /// How long a desk is held for a user to confirm it, in milliseconds. A hold ends with its
 /// booking at the latest.

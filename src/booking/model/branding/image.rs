@@ -9,12 +9,7 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
-use crate::values::{
-    codec,
-    format::Since,
-    ids::{DeskId, HallId},
-    instant::Instant,
-};
+use crate::values::{DeskId, HallId, Instant, Since, codec};
 
 /// The largest stored image.
 pub const MAX_IMAGE_BYTES: usize = 1024 * 1024;

@@ -9,8 +9,7 @@ use std::{fmt, str::FromStr};
 use serde::{Deserialize, Serialize};
 
 use self::image::ImageId;
-use crate::values::change::Change;
-use crate::values::text::Name;
+use crate::values::{Change, Name};
 
 /// The name, colour and logo that pages and emails show in place of the product's own.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

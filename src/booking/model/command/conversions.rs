@@ -1,17 +1,11 @@
 //! Wrapping the commands of each feature in a [`Command`].
 
 use super::Command;
-use crate::model::accounts::access::AccessCommand;
-use crate::model::accounts::sso::SsoCommand;
-use crate::model::bookings::series::commands::SeriesCommand;
-use crate::model::cluster_config::ConfigChange;
-use crate::model::imports::Batch;
-use crate::model::mail::MailCommand;
-use crate::model::meetings::MeetingCommand;
-use crate::model::rotation::RotationCommand;
-use crate::model::statements::StatementCommand;
-use crate::model::webhooks::WebhookCommand;
-use crate::values::format::Since;
+use crate::model::{
+    AccessCommand, Batch, ConfigChange, MailCommand, MeetingCommand, RotationCommand,
+    SeriesCommand, SsoCommand, StatementCommand, WebhookCommand,
+};
+use crate::values::Since;
 
 impl From<AccessCommand> for Command {
     fn from(command: AccessCommand) -> Command {

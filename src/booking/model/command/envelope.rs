@@ -1,13 +1,8 @@
 //! The envelope of a command: its actor, its idempotency key, and the fingerprint of its request.
 
 use super::Command;
-use crate::model::actor::Actor;
-use crate::model::memberships::terms::ProposerCalendar;
-use crate::values::codec;
-use crate::values::format::Added;
-use crate::values::ids::{KeyId, UserId};
-use crate::values::month::Month;
-use crate::values::secret::Seed;
+use crate::model::{Actor, ProposerCalendar};
+use crate::values::{Added, KeyId, Month, Seed, UserId, codec};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 

@@ -21,40 +21,19 @@ use super::spaces::block::ClosedArea;
 use super::spaces::recount::RecountStep;
 use super::spaces::room::RoomChange;
 use super::statements::StatementCommand;
-use crate::model::accounts::access::AccessCommand;
-use crate::model::accounts::account::{AccountDetailsChange, ProfileChange, Role};
-use crate::model::accounts::second_factor::FactorProof;
-use crate::model::acme::AcmeRecord;
-use crate::model::bookings::bulk_cancel::BulkCancel;
-use crate::model::bookings::desk_code::DeskCode;
-use crate::model::bookings::groups::Seat;
-use crate::model::bookings::info::NewInfo;
-use crate::model::bookings::series::record::SeriesChange;
-use crate::model::bookings::series::recurrence::Recurrence;
-use crate::model::bookings::waitlist::{WaitDetails, WantedDesks, ZonePlacements};
-use crate::model::branding::BrandingChange;
-use crate::model::branding::image::{ImageId, ImagePart};
-use crate::model::imports::Batch;
-use crate::model::mail::MailCommand;
-use crate::model::meetings::question::Answer;
-use crate::model::memberships::MembershipCommand;
-use crate::model::memberships::terms::ProposerCalendar;
-use crate::model::rotation::RotationCommand;
-use crate::model::spaces::block::BlockDraft;
-use crate::model::spaces::layout::{DeskDraft, FloorDraft, HallDraft, SpaceDetails};
-use crate::model::spaces::removal::{Removal, RemovalTarget};
-use crate::model::webhooks::WebhookCommand;
-use crate::values::calendar::{LocalDate, LocalStart};
-use crate::values::change::AddedChange;
-use crate::values::format::{Added, AddedFlag, Since};
-use crate::values::ids::{
-    BlockId, BookingId, DeskId, GroupId, HallId, KeyId, MembershipPlanId, SeriesId, SessionId,
-    SpaceId, UserId, WaitId,
+use crate::model::{
+    AccessCommand, AccountDetailsChange, AcmeRecord, Answer, Batch, BlockDraft, BrandingChange,
+    BulkCancel, DeskCode, DeskDraft, FactorProof, FloorDraft, HallDraft, ImageId, ImagePart,
+    MailCommand, MembershipCommand, NewInfo, ProfileChange, ProposerCalendar, Recurrence, Removal,
+    RemovalTarget, Role, RotationCommand, Seat, SeriesChange, SpaceDetails, WaitDetails,
+    WantedDesks, WebhookCommand, ZonePlacements,
 };
-use crate::values::instant::{Instant, Interval, MINUTE_MS};
-use crate::values::month::Month;
-use crate::values::secret::{KeySecret, PasswordHash, TokenHash};
-use crate::values::text::{ClientLabel, Code, Description, DisplayName, Email, Notice, Title};
+use crate::values::{
+    Added, AddedChange, AddedFlag, BlockId, BookingId, ClientLabel, Code, Description, DeskId,
+    DisplayName, Email, GroupId, HallId, Instant, Interval, KeyId, KeySecret, LocalDate,
+    LocalStart, MINUTE_MS, MembershipPlanId, Month, Notice, PasswordHash, SeriesId, SessionId,
+    Since, SpaceId, Title, TokenHash, UserId, WaitId,
+};
 use serde::{Deserialize, Serialize};
 
 /// The most desks in one [`Command::PutDesks`].
@@ -133,7 +112,7 @@ pub enum Command {
         /// The hash of the session's first refresh token.
         refresh_token_hash: TokenHash,
         /// How long it lasts unless refreshed, at most
-        /// [`crate::model::accounts::account::MAX_SESSION_TTL_MS`].
+        /// [`crate::model::MAX_SESSION_TTL_MS`].
         ttl_ms: u64,
         label: Option<ClientLabel>,
         /// Required if the user has a second factor.
@@ -200,7 +179,7 @@ pub enum Command {
     },
     /// Gives a booking another time, another desk, or both. As [`Self::CreateBooking`].
     ///
-    /// Superseded by [`ChangeDetails`](crate::model::meetings::MeetingCommand::ChangeDetails).
+    /// Superseded by [`ChangeDetails`](crate::model::MeetingCommand::ChangeDetails).
     MoveBooking {
         booking: BookingId,
         /// The desk to move to; `None` stays.
@@ -249,7 +228,7 @@ pub enum Command {
         notice: Added<9, Notice>,
         /// Set if bookings that have started stay under the block, and are no reason to refuse.
         spares_started: AddedFlag<9>,
-        /// See [`Block::closes`](crate::model::spaces::block::Block::closes).
+        /// See [`Block::closes`](crate::model::Block::closes).
         closes: Added<10, ClosedArea>,
     },
     /// Makes the desks of a block bookable again. Operator and admins.
@@ -281,7 +260,7 @@ pub enum Command {
         names_seen: Added<7, u64>,
     },
     /// Cancels bookings that haven't started, at most
-    /// [`MAX_BULK_CANCEL_BOOKINGS`](crate::model::bookings::bulk_cancel::MAX_BULK_CANCEL_BOOKINGS).
+    /// [`MAX_BULK_CANCEL_BOOKINGS`](crate::model::MAX_BULK_CANCEL_BOOKINGS).
     /// Operator and admins.
     BulkCancel { space: SpaceId, bulk_cancel: BulkCancel },
     /// Gives the caller's calendar feed a new token. The user only.
@@ -310,7 +289,7 @@ pub enum Command {
         /// For the booking, as far as its desk asks the questions.
         answers: Added<9, Vec<Answer>>,
         details: Added<10, Box<WaitDetails>>,
-        /// See [`Wait::moves_booking`](crate::model::bookings::waitlist::Wait::moves_booking).
+        /// See [`Wait::moves_booking`](crate::model::Wait::moves_booking).
         moves_booking: AddedFlag<10>,
     },
     /// Leaves the waitlist, and frees any held desk. As [`Self::JoinWaitlist`].
@@ -321,12 +300,12 @@ pub enum Command {
     /// System only.
     ResolveWaitlist {
         space: SpaceId,
-        /// At most [`MAX_RESOLVED`](crate::model::bookings::waitlist::MAX_RESOLVED).
+        /// At most [`MAX_RESOLVED`](crate::model::MAX_RESOLVED).
         waits: Vec<(WaitId, Option<ZonePlacements>)>,
     },
     /// Books several desks of one space, all or none. Any user, for anyone who has an account.
     CreateGroup {
-        /// One to [`MAX_SEATS`](crate::model::bookings::groups::MAX_SEATS).
+        /// One to [`MAX_SEATS`](crate::model::MAX_SEATS).
         seats: Vec<Seat>,
         /// For each seat, as far as its desk asks the questions.
         answers: Added<9, Vec<Answer>>,
@@ -341,7 +320,7 @@ pub enum Command {
         desk: DeskId,
         /// For display only. The placements decide what is booked.
         rule: Recurrence,
-        /// One to [`MAX_OCCURRENCES`](crate::model::bookings::series::record::MAX_OCCURRENCES),
+        /// One to [`MAX_OCCURRENCES`](crate::model::MAX_OCCURRENCES),
         /// as the proposer worked them out.
         occurrences: Vec<Placement>,
         /// The answers of every booking.
@@ -412,7 +391,7 @@ pub enum Command {
     /// Sets or removes a booking's title, and may move the booking in the same step. As
     /// [`Self::CreateBooking`].
     ///
-    /// Superseded by [`ChangeDetails`](crate::model::meetings::MeetingCommand::ChangeDetails).
+    /// Superseded by [`ChangeDetails`](crate::model::MeetingCommand::ChangeDetails).
     SetTitle {
         since: Since<7>,
         booking: BookingId,

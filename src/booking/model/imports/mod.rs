@@ -3,17 +3,11 @@
 //! Each row is judged by itself, and a row that is stored already changes nothing. So a batch can
 //! be sent any number of times.
 
-use crate::model::accounts::account::Role;
-use crate::model::bookings::info::Guest;
-use crate::model::command::ImportRow;
-use crate::model::memberships::dates::MAX_BACKDATE_DAYS;
-use crate::model::memberships::timeline::{DayStart, PeriodChange};
-use crate::model::refusal::Refusal;
-use crate::values::calendar::LocalDate;
-use crate::values::format::Added;
-use crate::values::ids::{MembershipPlanId, SpaceId, TeamId};
-use crate::values::instant::Interval;
-use crate::values::text::{Code, DisplayName, Email, Name, Phone, Title};
+use crate::model::{DayStart, Guest, ImportRow, MAX_BACKDATE_DAYS, PeriodChange, Refusal, Role};
+use crate::values::{
+    Added, Code, DisplayName, Email, Interval, LocalDate, MembershipPlanId, Name, Phone, SpaceId,
+    TeamId, Title,
+};
 use serde::{Deserialize, Serialize};
 
 /// The maximum number of members in one batch. This many of the longest rows without phone numbers

@@ -10,23 +10,15 @@
 
 pub(crate) mod walk;
 
-use crate::model::accounts::identity::AccountEvent;
-use crate::model::actor::Actor;
-use crate::model::bookings::series::CalendarEvent;
-use crate::model::bookings::waitlist::WantedDesks;
-use crate::model::mail::Topic;
-use crate::model::spaces::removal::RemovalTarget;
-use crate::model::statements::Exception;
-use crate::model::webhooks::{WebhookAction, WebhookEvent};
-use crate::values::calendar::LocalStart;
-use crate::values::codec;
-use crate::values::format::{Added, Since};
-use crate::values::ids::{
-    BlockId, BookingId, DeskId, DeviceId, GroupId, HallId, SeriesId, SpaceId, UserId, VisitorId,
-    WaitId,
+use crate::model::{
+    AccountEvent, Actor, CalendarEvent, Exception, RemovalTarget, Topic, WantedDesks,
+    WebhookAction, WebhookEvent,
 };
-use crate::values::instant::{Instant, Interval};
 use crate::values::named::named;
+use crate::values::{
+    Added, BlockId, BookingId, DeskId, DeviceId, GroupId, HallId, Instant, Interval, LocalStart,
+    SeriesId, Since, SpaceId, UserId, VisitorId, WaitId, codec,
+};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::sync::LazyLock;

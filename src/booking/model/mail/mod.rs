@@ -9,12 +9,9 @@
 //! An email is named by the record that causes it: the same [`EmailId`] on every node, at every
 //! attempt.
 
-use crate::model::settings::Language;
-use crate::values::format::{Added, Since};
-use crate::values::gate;
-use crate::values::ids::{EmailId, UserId};
-use crate::values::instant::{HOUR_MS, Instant};
+use crate::model::Language;
 use crate::values::named::named;
+use crate::values::{Added, EmailId, HOUR_MS, Instant, Since, UserId, gate};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 

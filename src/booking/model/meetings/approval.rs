@@ -8,16 +8,10 @@
 //! that the change does not cover stays on the timetables of the desk and the user, so every rule
 //! finds it, and a return to it needs no rule.
 
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::overrides::Overrides;
-use crate::model::bookings::recheck::Unavailable;
-use crate::model::memberships::counted_booking::CountedBooking;
-use crate::model::spaces::desk_kind::DeskKind;
-use crate::values::calendar::LocalStart;
-use crate::values::format::{Added, AddedFlag};
-use crate::values::ids::{DeskId, HallId, SpaceId, ZoneId};
-use crate::values::instant::{Instant, Interval};
-use crate::values::month::Month;
+use crate::model::{Booking, CountedBooking, DeskKind, Overrides, Unavailable};
+use crate::values::{
+    Added, AddedFlag, DeskId, HallId, Instant, Interval, LocalStart, Month, SpaceId, ZoneId,
+};
 use serde::{Deserialize, Serialize};
 
 /// The most pending requests from the public in one space, and the most of those that have one

@@ -4,12 +4,9 @@
 //! the same to them: the stored name and address, the time of erasure, and `emailed` once the daily
 //! limit is reached. Only outsiders use that limit up.
 
-use crate::model::refusal::{Invalid, Refusal};
-use crate::values::format::{Added, AddedFlag};
-use crate::values::ids::UserId;
-use crate::values::instant::Instant;
+use crate::model::{Invalid, Refusal};
 use crate::values::named::named;
-use crate::values::text::{DisplayName, Email};
+use crate::values::{Added, AddedFlag, DisplayName, Email, Instant, UserId};
 use serde::{Deserialize, Serialize};
 
 pub const MAX_ATTENDEES: usize = 50;

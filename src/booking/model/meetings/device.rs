@@ -2,15 +2,12 @@
 //!
 //! Each has a token that is good for nothing else.
 
-use crate::model::actor::Actor;
-use crate::model::bookings::placement::Placement;
-use crate::values::format::{AddedFlag, Since};
-use crate::values::gate;
-use crate::values::ids::{BookingId, DeskId, DeviceId, SpaceId};
-use crate::values::instant::{HOUR_MS, Instant, MINUTE_MS};
+use crate::model::{Actor, Placement};
 use crate::values::named::named;
-use crate::values::secret::TokenHash;
-use crate::values::text::{Email, Name};
+use crate::values::{
+    AddedFlag, BookingId, DeskId, DeviceId, Email, HOUR_MS, Instant, MINUTE_MS, Name, Since,
+    SpaceId, TokenHash, gate,
+};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
@@ -83,7 +80,7 @@ pub enum DeviceAction {
         placement: Placement,
         placed_from: u32,
     },
-    /// As [`Command::EndBooking`](crate::model::command::Command::EndBooking).
+    /// As [`Command::EndBooking`](crate::model::Command::EndBooking).
     End {
         booking: BookingId,
         ends_at: Instant,

@@ -8,13 +8,8 @@
 
 use super::attendee::Attendee;
 use super::device::EARLY_ENTRY_MS;
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::placement::Placement;
-use crate::values::format::Since;
-use crate::values::ids::{BookingId, SeriesId};
-use crate::values::instant::{Instant, Interval};
-use crate::values::secret::KeySecret;
-use crate::values::text::Email;
+use crate::model::{Booking, Placement};
+use crate::values::{BookingId, Email, Instant, Interval, KeySecret, SeriesId, Since};
 use serde::{Deserialize, Serialize};
 
 const MAC_BYTES: usize = 16;

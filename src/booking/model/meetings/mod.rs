@@ -10,16 +10,11 @@ pub mod question;
 pub(crate) mod recipients;
 pub mod visitor;
 
-use crate::model::bookings::info::Guest;
-use crate::model::bookings::placement::{MoveTo, Placement};
-use crate::model::settings::Language;
-use crate::values::calendar::LocalDate;
-use crate::values::change::{AddedChange, Change};
-use crate::values::format::{Added, AddedFlag, Since};
-use crate::values::ids::{BookingId, DeskId, DeviceId, SeriesId, SpaceId, UserId, VisitorId};
-use crate::values::instant::Instant;
-use crate::values::secret::TokenHash;
-use crate::values::text::{Description, Notice, Title};
+use crate::model::{Guest, Language, MoveTo, Placement};
+use crate::values::{
+    Added, AddedChange, AddedFlag, BookingId, Change, Description, DeskId, DeviceId, Instant,
+    LocalDate, Notice, SeriesId, Since, SpaceId, Title, TokenHash, UserId, VisitorId,
+};
 use attendee::{Person, Response};
 use device::{DeviceAction, DeviceSettings};
 use invitation::{InvitationToken, LinkAction, Meeting};

@@ -4,10 +4,9 @@
 //! change of the questions raises the schedule's revision, so answers to older questions are
 //! refused as stale.
 
-use crate::model::refusal::{Invalid, Refusal};
-use crate::values::codec::{self, MAX_VALUE_BYTES};
+use crate::model::{Invalid, Refusal};
 use crate::values::named::named;
-use crate::values::text::{Label, Name, QuestionKey, Title};
+use crate::values::{Label, MAX_VALUE_BYTES, Name, QuestionKey, Title, codec};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 

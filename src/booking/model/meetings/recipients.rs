@@ -1,8 +1,8 @@
 //! The daily limit on the addresses that a member has emailed as guests and attendees.
 
 use super::{attendee::Attendee, invitation::digest};
-use crate::model::bookings::info::MAX_GUEST_EMAILS_PER_DAY;
-use crate::values::text::Email;
+use crate::model::MAX_GUEST_EMAILS_PER_DAY;
+use crate::values::Email;
 
 /// A host's list of today's recipients takes members up to this length, so that it fits one value.
 const MAX_REMEMBERED: usize = 150;

@@ -1,8 +1,7 @@
 //! Visitors who need no desk. They get no email, and are erased as guests are.
 
-use crate::model::bookings::info::Guest;
-use crate::values::ids::{SpaceId, UserId, VisitorId};
-use crate::values::instant::Instant;
+use crate::model::Guest;
+use crate::values::{Instant, SpaceId, UserId, VisitorId};
 use serde::{Deserialize, Serialize};
 
 /// The most visitors of one space on a UTC day.

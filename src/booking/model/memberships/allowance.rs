@@ -2,8 +2,7 @@
 //!
 //! Plans and teams grant one each month, and a pass grants one once.
 
-use crate::model::refusal::Invalid;
-use crate::model::spaces::desk_kind::DeskKind;
+use crate::model::{DeskKind, Invalid};
 use serde::{Deserialize, Serialize};
 
 /// The largest amount of an allowance, in its unit.

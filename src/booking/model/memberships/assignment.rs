@@ -1,12 +1,8 @@
 //! Assigned desks: only the owner can book one, except while the owner has released it.
 
 use super::timeline::{Period, PeriodChange, Span, Status};
-use crate::model::spaces::layout::Desk;
-use crate::values::calendar::LocalDate;
-use crate::values::change::Change;
-use crate::values::ids::UserId;
-use crate::values::instant::{Instant, Interval};
-use crate::values::text::Code;
+use crate::model::Desk;
+use crate::values::{Change, Code, Instant, Interval, LocalDate, UserId};
 use serde::{Deserialize, Serialize};
 
 /// The most desks that are assigned to one user.

@@ -8,9 +8,8 @@ use super::{
     allowance::{Allowance, DeskKinds, Unit},
     terms::DaysOfMonth,
 };
-use crate::model::spaces::desk_kind::DeskKind;
-use crate::values::calendar::{DAY_MINUTES, LocalDate};
-use crate::values::ids::{self, PassId, TeamId};
+use crate::model::DeskKind;
+use crate::values::{DAY_MINUTES, LocalDate, PassId, TeamId, ids};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 

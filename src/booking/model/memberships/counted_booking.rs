@@ -1,12 +1,9 @@
 //! A booking as a member's month counts it.
 
-use crate::model::bookings::booking::Booking;
-use crate::model::spaces::desk_kind::DeskKind;
-use crate::values::calendar::{LocalDate, LocalStart};
-use crate::values::format::{Added, AddedFlag};
-use crate::values::ids::{BookingId, DeskId};
-use crate::values::instant::{Instant, Interval, MINUTE_MS};
-use crate::values::month::Month;
+use crate::model::{Booking, DeskKind};
+use crate::values::{
+    Added, AddedFlag, BookingId, DeskId, Instant, Interval, LocalDate, LocalStart, MINUTE_MS, Month,
+};
 use serde::{Deserialize, Serialize};
 
 /// The part of a booking that allowances count.

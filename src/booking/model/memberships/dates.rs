@@ -6,12 +6,8 @@
 
 use super::pause::Pauses;
 use super::timeline::{DayStart, Period, PeriodChange, Status, Timeline};
-use crate::model::accounts::account::{Role, User};
-use crate::values::calendar::LocalDate;
-use crate::values::format::Added;
-use crate::values::ids::{DeskId, MembershipPlanId, TeamId};
-use crate::values::instant::Instant;
-use crate::values::month::Month;
+use crate::model::{Role, User};
+use crate::values::{Added, DeskId, Instant, LocalDate, MembershipPlanId, Month, TeamId};
 use serde::{Deserialize, Serialize};
 
 /// An older date is a mistyped year.

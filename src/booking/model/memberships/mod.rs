@@ -22,16 +22,13 @@ use self::{
     team::TeamChange, timeline::DayStart,
 };
 use crate::values::{
-    calendar::LocalDate,
-    format::{Added, AddedFlag, Since},
-    ids::{DeskId, MembershipPlanId, PassId, TeamId, TeamInvitationId, UserId},
-    instant::Interval,
-    text::Email,
+    Added, AddedFlag, DeskId, Email, Interval, LocalDate, MembershipPlanId, PassId, Since, TeamId,
+    TeamInvitationId, UserId,
 };
 use serde::{Deserialize, Serialize};
 
 /// Commands about memberships. A user gets a plan or a team through
-/// [`Command::ChangeUser`](crate::model::command::Command::ChangeUser).
+/// [`Command::ChangeUser`](crate::model::Command::ChangeUser).
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum MembershipCommand {
     /// Creates a plan or changes one. Existing bookings stay. Operator and admins.

@@ -1,13 +1,7 @@
 //! Passes: an allowance that staff give to one member, and that does not renew.
 
 use super::allowance::Allowance;
-use crate::values::{
-    calendar::LocalDate,
-    format::Added,
-    ids::{PassId, UserId},
-    instant::Instant,
-    text::{Code, Name},
-};
+use crate::values::{Added, Code, Instant, LocalDate, Name, PassId, UserId};
 use serde::{Deserialize, Serialize};
 
 /// The most passes of one user, spent and expired ones included.

@@ -6,9 +6,8 @@
 
 use super::dates::MembershipDates;
 use super::timeline::{DayStart, Period, Span, Status, Step, Timeline};
-use crate::model::accounts::account::User;
-use crate::values::calendar::LocalDate;
-use crate::values::ids::MembershipPlanId;
+use crate::model::User;
+use crate::values::{LocalDate, MembershipPlanId};
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 

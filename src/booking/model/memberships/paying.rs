@@ -1,6 +1,6 @@
 //! The months in which a team pays for its members.
 
-use crate::values::month::Month;
+use crate::values::Month;
 use serde::{Deserialize, Serialize};
 
 /// The most times that one team begins or stops to pay.

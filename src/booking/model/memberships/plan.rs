@@ -1,15 +1,8 @@
 //! Membership plans: which desks a member may book, and how much each month.
 
 use super::allowance::{self, Allowance};
-use crate::model::refusal::Invalid;
-use crate::model::spaces::desk_kind::DeskKind;
-use crate::model::spaces::layout::Desk;
-use crate::model::statements::codes::{Codes, CodesChange};
-use crate::values::change::Change;
-use crate::values::format::{Added, AddedFlag};
-use crate::values::ids::{MembershipPlanId, SpaceId, ZoneId};
-use crate::values::instant::HOUR_MS;
-use crate::values::text::Name;
+use crate::model::{Codes, CodesChange, Desk, DeskKind, Invalid};
+use crate::values::{Added, AddedFlag, Change, HOUR_MS, MembershipPlanId, Name, SpaceId, ZoneId};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 

@@ -8,10 +8,7 @@
 
 use super::charges::{DayCharges, MinutesByKind};
 use super::terms::Terms;
-use crate::values::format::Since;
-use crate::values::ids::{BookingId, PassId, SeriesId, UserId};
-use crate::values::instant::{HOUR_MS, Instant};
-use crate::values::month::Month;
+use crate::values::{BookingId, HOUR_MS, Instant, Month, PassId, SeriesId, Since, UserId};
 use serde::{Deserialize, Serialize};
 
 /// How long after a change of terms its reversal counts as the correction of a mistake.

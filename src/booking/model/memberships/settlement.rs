@@ -2,8 +2,7 @@
 
 use super::charges::{DayCharges, Quantities, quantities};
 use super::terms::Terms;
-use crate::model::spaces::desk_kind::DeskKind;
-use crate::model::statements::used::Used;
+use crate::model::{DeskKind, Used};
 use serde::{Deserialize, Serialize};
 
 /// The figures of a member's month.

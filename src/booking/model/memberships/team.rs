@@ -5,15 +5,11 @@ use super::{
     paying::{MAX_PAYING_CHANGES, PayingChange, PayingMonths},
     timeline::Period,
 };
-use crate::model::accounts::account::User;
-use crate::model::refusal::Invalid;
-use crate::model::statements::codes::{Codes, CodesChange};
-use crate::values::calendar::LocalDate;
-use crate::values::change::AddedChange;
-use crate::values::format::Added;
-use crate::values::ids::{TeamId, TeamInvitationId, UserId, ZoneId};
-use crate::values::instant::{DAY_MS, Instant};
-use crate::values::text::{Code, Email, Name};
+use crate::model::{Codes, CodesChange, Invalid, User};
+use crate::values::{
+    Added, AddedChange, Code, DAY_MS, Email, Instant, LocalDate, Name, TeamId, TeamInvitationId,
+    UserId, ZoneId,
+};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 

@@ -12,16 +12,11 @@ use super::allowance::Allowance;
 use super::dates::DatedChange;
 use super::plan::MembershipPlan;
 use super::team::Team;
-use crate::model::accounts::account::User;
-use crate::model::spaces::desk_kind::DeskKind;
-use crate::values::calendar::LocalDate;
-use crate::values::change::{AddedChange, Change};
-use crate::values::format::Added;
-use crate::values::gate;
-use crate::values::ids::{MembershipPlanId, SpaceId, TeamId, ZoneId};
-use crate::values::instant::Instant;
-use crate::values::month::Month;
-use crate::values::text::Name;
+use crate::model::{DeskKind, User};
+use crate::values::{
+    Added, AddedChange, Change, Instant, LocalDate, MembershipPlanId, Month, Name, SpaceId, TeamId,
+    ZoneId, gate,
+};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 

@@ -3,11 +3,8 @@
 //! It is a list of steps. Each holds from its date until the next step, so periods never overlap,
 //! and a timeline says nothing about when its steps were entered.
 
-use crate::model::refusal::Invalid;
-use crate::values::calendar::LocalDate;
-use crate::values::change::Change;
-use crate::values::instant::{DAY_MS, Instant};
-use crate::values::month::Month;
+use crate::model::Invalid;
+use crate::values::{Change, DAY_MS, Instant, LocalDate, Month};
 use serde::{Deserialize, Serialize};
 
 /// The most steps of a timeline.

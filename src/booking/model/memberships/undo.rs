@@ -7,10 +7,8 @@ use super::plan::MembershipPlan;
 use super::team::Team;
 use super::terms::Grant;
 use super::timeline::Timeline;
-use crate::model::actor::Actor;
-use crate::model::statements::prices::{InvoicingHistory, Price};
-use crate::values::ids::{DeskId, MembershipPlanId, TeamId, UserId};
-use crate::values::month::Month;
+use crate::model::{Actor, InvoicingHistory, Price};
+use crate::values::{DeskId, MembershipPlanId, Month, TeamId, UserId};
 use serde::{Deserialize, Serialize};
 
 /// A log entry that has changed terms.

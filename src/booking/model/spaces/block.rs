@@ -1,10 +1,9 @@
 //! Blocks: intervals in which desks cannot be booked.
 
-use crate::model::refusal::Invalid;
-use crate::values::format::Added;
-use crate::values::ids::{BlockId, BookingId, DeskId, HallId, SpaceId, ZoneId};
-use crate::values::instant::{DAY_MS, Instant, Interval};
-use crate::values::text::Reason;
+use crate::model::Invalid;
+use crate::values::{
+    Added, BlockId, BookingId, DAY_MS, DeskId, HallId, Instant, Interval, Reason, SpaceId, ZoneId,
+};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 

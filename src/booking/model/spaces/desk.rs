@@ -13,13 +13,10 @@ use super::{
     room::{Room, RoomChange},
     rules::{Rules, ZoneRules},
 };
-use crate::model::memberships::assignment::Assignment;
-use crate::model::memberships::timeline::Timeline;
-use crate::model::refusal::Invalid;
-use crate::values::change::{AddedChange, Change};
-use crate::values::format::Added;
-use crate::values::ids::{DeskId, HallId, SpaceId, UserId, ZoneId};
-use crate::values::text::{Amenity, Code, Label};
+use crate::model::{Assignment, Invalid, Timeline};
+use crate::values::{
+    Added, AddedChange, Amenity, Change, Code, DeskId, HallId, Label, SpaceId, UserId, ZoneId,
+};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 

@@ -4,7 +4,7 @@
 //! booking of each kind at a time, and quotas count each kind separately. A booking keeps the kind
 //! that its desk had when the booking was made or last moved.
 
-use crate::values::format::Added;
+use crate::values::Added;
 use serde::{Deserialize, Serialize};
 
 /// The largest capacity, in people.

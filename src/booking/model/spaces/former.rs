@@ -5,10 +5,7 @@
 //! for the history that is imported into it.
 
 use super::layout::{Desk, Hall, SpaceDetails, ZoneRules};
-use crate::values::{
-    ids::{DeskId, SpaceId, ZoneId},
-    instant::{Instant, MINUTE_MS},
-};
+use crate::values::{DeskId, Instant, MINUTE_MS, SpaceId, ZoneId};
 use serde::{Deserialize, Serialize};
 
 /// Every local day ends on a quarter of an hour, so one record for each quarter is enough.

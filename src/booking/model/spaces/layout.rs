@@ -12,14 +12,12 @@ pub use super::rules::{
     MAX_NOTICE_MINUTES, Rules, ZoneRules,
 };
 use super::{removal::Archived, rules::check_closures};
-use crate::model::branding::image::ImageId;
-use crate::model::meetings::question::{self, Question, check_questions};
-use crate::model::refusal::Invalid;
-use crate::values::calendar::{Closure, OpeningHours};
-use crate::values::format::Added;
-use crate::values::ids::{HallId, SpaceId, ZoneId};
-use crate::values::instant::Instant;
-use crate::values::text::{Label, Name, Slug, StreetAddress, TimeZoneName};
+use crate::model::meetings::question::{self, check_questions};
+use crate::model::{ImageId, Invalid, Question};
+use crate::values::{
+    Added, Closure, HallId, Instant, Label, Name, OpeningHours, Slug, SpaceId, StreetAddress,
+    TimeZoneName, ZoneId,
+};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 

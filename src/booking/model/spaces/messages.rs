@@ -5,8 +5,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::values::format::Since;
-use crate::values::text::Description;
+use crate::values::{Description, Since};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SpaceMessages {

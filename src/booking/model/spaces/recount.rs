@@ -6,9 +6,7 @@
 //! the new local starts in steps. A step that repeats another, or that belongs to an earlier
 //! change, does nothing.
 
-use crate::values::calendar::LocalStart;
-use crate::values::ids::{BookingId, SpaceId};
-use crate::values::instant::Instant;
+use crate::values::{BookingId, Instant, LocalStart, SpaceId};
 use serde::{Deserialize, Serialize};
 
 /// The most bookings that one step changes.

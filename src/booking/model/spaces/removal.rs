@@ -3,11 +3,7 @@
 //! A record that never had a booking is deleted. Any other is archived, because bookings refer to
 //! it for ever. `apply/spaces/removal.rs` carries a removal out.
 
-use crate::values::{
-    ids::{DeskId, HallId, SpaceId, UserId},
-    instant::{Instant, UtcDay},
-    text::Notice,
-};
+use crate::values::{DeskId, HallId, Instant, Notice, SpaceId, UserId, UtcDay};
 use serde::{Deserialize, Serialize};
 
 /// A space, a hall or a desk.

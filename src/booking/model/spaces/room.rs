@@ -7,11 +7,8 @@
 use serde::{Deserialize, Serialize};
 
 use super::rules::{CheckIn, Rules, ZoneRules};
-use crate::model::branding::image::ImageId;
-use crate::model::refusal::Invalid;
-use crate::values::change::Change;
-use crate::values::format::Added;
-use crate::values::text::RoomDescription;
+use crate::model::{ImageId, Invalid};
+use crate::values::{Added, Change, RoomDescription};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Room {

@@ -1,11 +1,9 @@
 //! Booking limits that an admin sets for a space, and the overrides of zones.
 
 use super::layout::{MAX_SLOT_MINUTES, MIN_SLOT_MINUTES, check};
-use crate::model::meetings::question::{Question, check_questions};
-use crate::model::refusal::Invalid;
-use crate::values::calendar::{Closure, OpeningHours};
-use crate::values::format::{Added, AddedFlag};
-use crate::values::instant::{Interval, MINUTE_MS};
+use crate::model::meetings::question::check_questions;
+use crate::model::{Invalid, Question};
+use crate::values::{Added, AddedFlag, Closure, Interval, MINUTE_MS, OpeningHours};
 use serde::{Deserialize, Serialize};
 
 /// How far ahead one may book unless set, in days.

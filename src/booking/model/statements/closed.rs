@@ -1,8 +1,8 @@
 //! The record of which months are closed.
 
 use super::line::Payer;
-use crate::model::actor::Actor;
-use crate::values::month::Month;
+use crate::model::Actor;
+use crate::values::Month;
 use serde::{Deserialize, Serialize};
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -3,9 +3,8 @@
 //! A line of an open month has the present code, so that codes can be entered before invoicing.
 //! Closing stores them with the lines.
 
-use crate::model::memberships::allowance::DeskKinds;
-use crate::values::change::Change;
-use crate::values::text::Code;
+use crate::model::DeskKinds;
+use crate::values::{Change, Code};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 

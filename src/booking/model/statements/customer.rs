@@ -1,7 +1,7 @@
 //! The record of an outside customer.
 
-use crate::model::bookings::info::Guest;
-use crate::values::month::Month;
+use crate::model::Guest;
+use crate::values::Month;
 use serde::{Deserialize, Serialize};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

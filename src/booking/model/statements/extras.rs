@@ -1,11 +1,9 @@
 //! Extras: things that are sold beside desks and rooms, such as a lunch or a locker.
 
 use super::line::Payer;
-use crate::values::calendar::LocalDate;
-use crate::values::format::Since;
-use crate::values::ids::{BookingId, ExtraId, SpaceId, TeamId, UserId};
-use crate::values::month::Month;
-use crate::values::text::{Code, Title};
+use crate::values::{
+    BookingId, Code, ExtraId, LocalDate, Month, Since, SpaceId, TeamId, Title, UserId,
+};
 use serde::{Deserialize, Serialize};
 
 /// In hundredths.

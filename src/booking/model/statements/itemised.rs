@@ -1,11 +1,8 @@
 //! Itemised rows: the bookings that make up a line of a statement.
 
 use super::line::{Item, Line};
-use crate::model::memberships::allowance::{DeskKinds, Unit};
-use crate::values::calendar::LocalDate;
-use crate::values::ids::{BookingId, SpaceId};
-use crate::values::instant::Interval;
-use crate::values::text::{Code, Label, Slug};
+use crate::model::{DeskKinds, Unit};
+use crate::values::{BookingId, Code, Interval, Label, LocalDate, Slug, SpaceId};
 use serde::{Deserialize, Serialize};
 
 /// This many rows with the longest texts fit one value of the store.

@@ -2,17 +2,15 @@
 
 use super::prices::Owed;
 use super::used::Used;
-use crate::model::accounts::account::User;
-use crate::model::memberships::allowance::{Allowance, DeskKinds, Unit};
-use crate::model::memberships::charges::{AllowanceKey, AllowanceSource, Cover, Quantities};
-use crate::model::spaces::desk_kind::DeskKind;
-use crate::model::statements::itemised::Row;
-use crate::values::calendar::LocalDate;
-use crate::values::format::{Added, AddedFlag, Since};
-use crate::values::ids::{CustomerId, DeskId, ExtraId, PassId, TeamId, UserId};
-use crate::values::month::Month;
+use crate::model::{
+    Allowance, AllowanceKey, AllowanceSource, Cover, DeskKind, DeskKinds, Quantities, Row, Unit,
+    User,
+};
 use crate::values::named::named;
-use crate::values::text::{Code, DisplayName, Email, Name, Slug};
+use crate::values::{
+    Added, AddedFlag, Code, CustomerId, DeskId, DisplayName, Email, ExtraId, LocalDate, Month,
+    Name, PassId, Since, Slug, TeamId, UserId,
+};
 use serde::{Deserialize, Serialize};
 use std::{fmt, str::FromStr};
 

@@ -24,16 +24,12 @@ pub mod used;
 
 use self::extras::NewExtra;
 use self::prices::{InvoicingChange, Price};
-use crate::model::bookings::info::NewInfo;
-use crate::model::bookings::overrides::Overrides;
-use crate::model::bookings::placement::Placement;
-use crate::values::calendar::LocalDate;
-use crate::values::format::{Added, Since};
-use crate::values::ids::{BookingId, DeskId, ExtraId, PassId, UserId};
-use crate::values::instant::Interval;
-use crate::values::month::Month;
+use crate::model::{NewInfo, Overrides, Placement};
 use crate::values::named::named;
-use crate::values::text::{Code, Notice};
+use crate::values::{
+    Added, BookingId, Code, DeskId, ExtraId, Interval, LocalDate, Month, Notice, PassId, Since,
+    UserId,
+};
 use serde::{Deserialize, Serialize};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -4,10 +4,7 @@
 //! a price that it lacks can still be filled in.
 
 use super::line::Item;
-use crate::values::format::Since;
-use crate::values::money::{Amount, Currency};
-use crate::values::month::Month;
-use crate::values::text::{Code, Name, Title};
+use crate::values::{Amount, Code, Currency, Month, Name, Since, Title};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 

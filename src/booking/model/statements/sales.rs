@@ -3,17 +3,8 @@
 //! Their records outlive the things that were sold.
 
 use super::line::{Item, Line};
-use crate::model::memberships::allowance::DeskKinds;
-use crate::model::memberships::pass::Pass;
-use crate::model::memberships::timeline::Period;
-use crate::model::spaces::desk_kind::DeskKind;
-use crate::model::spaces::layout::Desk;
-use crate::values::calendar::LocalDate;
-use crate::values::format::Added;
-use crate::values::ids::{DeskId, MembershipPlanId};
-use crate::values::instant::{Instant, Interval};
-use crate::values::month::Month;
-use crate::values::text::Label;
+use crate::model::{Desk, DeskKind, DeskKinds, Pass, Period};
+use crate::values::{Added, DeskId, Instant, Interval, Label, LocalDate, MembershipPlanId, Month};
 use serde::{Deserialize, Serialize};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

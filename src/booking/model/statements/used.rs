@@ -1,8 +1,7 @@
 //! Booked time by kind of desk. Waived time does not count.
 
-use crate::model::memberships::counted_booking::ChargedPart;
-use crate::model::spaces::desk_kind::DeskKind;
-use crate::values::instant::{Instant, MINUTE_MS};
+use crate::model::{ChargedPart, DeskKind};
+use crate::values::{Instant, MINUTE_MS};
 use serde::{Deserialize, Serialize};
 
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]

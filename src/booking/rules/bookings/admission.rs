@@ -12,18 +12,10 @@
 use super::judge::guests::{Hosting, check_room_for};
 use super::judge::{Admitted, Candidate, Case, Moving, ZoneContext, may_move, only_shrinks};
 use super::origin::{Origin, Policy};
-use crate::model::accounts::account::User;
-use crate::model::actor::Actor;
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::overrides::Overrides;
-use crate::model::bookings::placement::Placement;
-use crate::model::refusal::{RecordKind, Refusal};
-use crate::model::spaces::layout::Desk;
+use crate::model::{Actor, Booking, Desk, Overrides, Placement, RecordKind, Refusal, User};
 use crate::rules::authorization::{self, Authority, account_to_seat, host_booked_for, may_move_to};
 use crate::store::{View, keys};
-use crate::values::gate;
-use crate::values::ids::{DeskId, SpaceId, UserId};
-use crate::values::instant::{Instant, Interval};
+use crate::values::{DeskId, Instant, Interval, SpaceId, UserId, gate};
 
 /// The occupant of a new booking: a user, or that user's guest. `None` means the caller.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

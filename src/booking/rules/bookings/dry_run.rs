@@ -8,20 +8,13 @@ use super::{
     judge::{MAX_DAYS_TOUCHED, Rule, Verdict, ZoneContext, check_coherent, may_move},
     origin::Origin,
 };
-use crate::model::actor::Actor;
-use crate::model::bookings::placement::Placement;
-use crate::model::memberships::charges::AllowanceSource;
-use crate::model::memberships::counted_booking::CountedBooking;
-use crate::model::refusal::Refusal;
-use crate::model::spaces::desk::RulesKey;
-use crate::model::spaces::layout::{Desk, DeskKind};
+use crate::model::{
+    Actor, AllowanceSource, CountedBooking, Desk, DeskKind, Placement, Refusal, RulesKey,
+};
 use crate::rules::authorization::{self, authority, own_booking};
 use crate::rules::memberships::balance::{AllowanceUse, Proposal};
 use crate::store::{Store, View, keys};
-use crate::values::ids::{BookingId, DeskId, SpaceId, UserId};
-use crate::values::instant::{Instant, Interval};
-use crate::values::secret::TokenHash;
-use crate::values::text::Email;
+use crate::values::{BookingId, DeskId, Email, Instant, Interval, SpaceId, TokenHash, UserId};
 use std::collections::BTreeMap;
 
 /// The booking to check, apart from its interval.

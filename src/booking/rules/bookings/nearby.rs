@@ -16,7 +16,7 @@
 //! Compare A. Aggarwal, H. Imai, N. Katoh, S. Suri, "Finding k points with minimum diameter and
 //! related problems", Journal of Algorithms 12, 1991, which does the same for the diameter.
 
-use crate::model::spaces::layout::Point;
+use crate::model::Point;
 use std::collections::BTreeSet;
 
 /// Places near each other.

@@ -4,16 +4,11 @@
 //! booking that is running can therefore be undone once a day, and no booking can once it has
 //! opened a door.
 
-use crate::model::actor::Actor;
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::undo::{LastMove, MAKER_UNDO_WITHIN_MS};
-use crate::model::ledger::{Event, EventKind};
-use crate::model::refusal::Refusal;
+use crate::model::{Actor, Booking, Event, EventKind, LastMove, MAKER_UNDO_WITHIN_MS, Refusal};
 use crate::rules::authorization::{authority, user_booked_for};
 use crate::store::{Store, View, keys, lookups};
-use crate::values::gate;
-use crate::values::ids::{BookingId, DeviceId, index_of};
-use crate::values::instant::Instant;
+use crate::values::ids::index_of;
+use crate::values::{BookingId, DeviceId, Instant, gate};
 
 /// The last moment of a booking's Undo.
 #[must_use]

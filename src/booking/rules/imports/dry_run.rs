@@ -4,16 +4,12 @@
 //! its events and charges.
 
 use super::judge::{self, Importer, RowChange};
-use crate::model::actor::Actor;
-use crate::model::bookings::timetable::Taken;
-use crate::model::imports::{Batch, BatchOutcome, BookingRow, RowOutcome};
-use crate::model::refusal::Refusal;
+use crate::model::{Actor, Batch, BatchOutcome, BookingRow, Refusal, RowOutcome, Taken};
 use crate::rules::bookings::judge::Admitted;
 use crate::store::keys::user_timetable::Stay;
 use crate::store::scratch_store::{ScratchStore, Writes};
 use crate::store::{Store, View, keys};
-use crate::values::ids::BookingId;
-use crate::values::stamp::Stamp;
+use crate::values::{BookingId, Stamp};
 
 /// Remembers the timetables that earlier rows would have changed, so that rows which conflict with
 /// each other are found. It does not find a booking that is listed twice; the caller

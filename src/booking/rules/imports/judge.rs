@@ -1,17 +1,10 @@
 //! The rules for imported rows, which `apply` and the dry run of bookings share.
 
-use crate::model::accounts::account::{Role, User};
-use crate::model::accounts::token::Purpose;
-use crate::model::actor::Actor;
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::placement::{Grid, Placement};
-use crate::model::command::ImportRow;
-use crate::model::imports::{
-    Batch, BookingRow, INVITATION_DAYS, MAX_BOOKING_ROWS, MAX_MEMBER_ROWS, MemberRow, RowOutcome,
+use crate::model::{
+    Actor, Batch, Booking, BookingRow, Desk, Grid, INVITATION_DAYS, ImportRow, Invalid, Limited,
+    MAX_BOOKING_ROWS, MAX_MEMBER_ROWS, MAX_TEAMS, MemberRow, Placement, Purpose, RecordKind,
+    Refusal, Role, RowOutcome, User,
 };
-use crate::model::memberships::team::MAX_TEAMS;
-use crate::model::refusal::{Invalid, Limited, RecordKind, Refusal};
-use crate::model::spaces::layout::Desk;
 use crate::rules::authorization::{account_booked_for, check_role, host_booked_for, require_admin};
 use crate::rules::bookings::admission::Admission;
 use crate::rules::bookings::judge::Admitted;
@@ -21,10 +14,7 @@ use crate::rules::imports::needs_invitation;
 use crate::rules::memberships::anonymous;
 use crate::store::lookups::is_stranger;
 use crate::store::{Store, View, keys};
-use crate::values::format::Added;
-use crate::values::gate;
-use crate::values::ids::{SpaceId, UserId};
-use crate::values::instant::{DAY_MS, Instant, Interval};
+use crate::values::{Added, DAY_MS, Instant, Interval, SpaceId, UserId, gate};
 
 /// The change that a row requests.
 pub(crate) enum RowChange<New, Old> {

@@ -1,18 +1,12 @@
 //! Comparing the dates of a member's row with those that are stored.
 
-use crate::model::accounts::account::User;
-use crate::model::imports::{FurtherPeriod, ImportedDates, MAX_FURTHER_PERIODS, PeriodKind};
-use crate::model::memberships::dates::MembershipDates;
-use crate::model::memberships::timeline::{Period, PeriodChange, Span, Status, Timeline};
-use crate::model::refusal::{Invalid, Refusal};
-use crate::model::statements::closed::ClosedMonths;
+use crate::model::{
+    ClosedMonths, FurtherPeriod, ImportedDates, Invalid, MAX_FURTHER_PERIODS, MembershipDates,
+    Period, PeriodChange, PeriodKind, Refusal, Span, Status, Timeline, User,
+};
 use crate::rules::memberships::implied_dates::dates_of;
 use crate::store::{Store, View, keys};
-use crate::values::calendar::LocalDate;
-use crate::values::format::Since;
-use crate::values::gate;
-use crate::values::ids::{MembershipPlanId, TeamId};
-use crate::values::month::Month;
+use crate::values::{LocalDate, MembershipPlanId, Month, Since, TeamId, gate};
 
 /// Which of a row's dates are not stored yet.
 #[derive(Default)]

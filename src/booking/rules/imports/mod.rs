@@ -4,7 +4,7 @@ pub mod dry_run;
 pub(crate) mod judge;
 pub(crate) mod member_dates;
 
-use crate::model::accounts::account::User;
+use crate::model::User;
 use crate::store::Store;
 use crate::store::keys::CREDENTIAL;
 

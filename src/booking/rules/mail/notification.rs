@@ -1,20 +1,13 @@
 //! Who is emailed about a booking or a waitlist entry, for each ledger record.
 
-use crate::model::accounts::account::User;
-use crate::model::accounts::identity::AccountEvent;
-use crate::model::actor::Actor;
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::series::{CalendarEvent, PartNews};
-use crate::model::ledger::{Event, EventKind, WaitNews};
-use crate::model::mail::{MAX_AGE_MS, Topic};
-use crate::model::meetings::attendee::Attendee;
-use crate::model::meetings::invitation::Meeting;
-use crate::model::statements::Exception;
+use crate::model::{
+    AccountEvent, Actor, Attendee, Booking, CalendarEvent, Event, EventKind, Exception, MAX_AGE_MS,
+    Meeting, PartNews, Topic, User, WaitNews,
+};
 use crate::rules::imports;
 use crate::store::{Store, keys, lookups};
-use crate::values::ids::{BookingId, EmailId, SeriesId, UserId, WaitId, index_of};
-use crate::values::instant::Instant;
-use crate::values::text::Email;
+use crate::values::ids::index_of;
+use crate::values::{BookingId, Email, EmailId, Instant, SeriesId, UserId, WaitId};
 
 /// The booking or waitlist entry that an email is about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -2,18 +2,10 @@
 
 use super::team::team_period;
 use super::terms::{default_plan, plan_in_force, team_grant};
-use crate::model::accounts::account::User;
-use crate::model::memberships::allowance::Allowance;
-use crate::model::memberships::dates::MembershipDates;
-use crate::model::memberships::plan::MembershipPlan;
-use crate::model::memberships::timeline::Status;
-use crate::model::spaces::layout::Desk;
-use crate::store::keys::{self, ASSIGNED_DESK};
-use crate::store::{Store, View};
-use crate::values::calendar::{LocalDate, LocalStart};
-use crate::values::ids::{DeskId, TeamId, UserId};
-use crate::values::instant::Interval;
-use crate::values::month::Month;
+use crate::model::{Allowance, Desk, MembershipDates, MembershipPlan, Status, User};
+use crate::store::keys::ASSIGNED_DESK;
+use crate::store::{Store, View, keys};
+use crate::values::{DeskId, Interval, LocalDate, LocalStart, Month, TeamId, UserId};
 
 impl MembershipDates {
     /// The team that pays on a date. The team's own dates limit those of its members.

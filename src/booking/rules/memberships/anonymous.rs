@@ -5,18 +5,9 @@
 
 use super::charged_time::parts;
 use super::month;
-use crate::model::memberships::allowance::Unit;
-use crate::model::memberships::charges::DayCharges;
-use crate::model::memberships::counted_booking::{ChargedPart, CountedBooking};
-use crate::model::memberships::settlement::Sums;
-use crate::model::spaces::desk_kind::DeskKind;
-use crate::model::statements::used::Used;
+use crate::model::{ChargedPart, CountedBooking, DayCharges, DeskKind, Sums, Unit, Used};
 use crate::store::{Store, StoreMut, keys};
-use crate::values::gate;
-use crate::values::ids::UserId;
-use crate::values::instant::{Instant, MINUTE_MS};
-use crate::values::month::Month;
-use crate::values::stamp::Stamp;
+use crate::values::{Instant, MINUTE_MS, Month, Stamp, UserId, gate};
 
 impl Sums {
     /// The figures of the stored sums, the charges and the bookings together.

@@ -1,23 +1,14 @@
 //! Balances: how much of each allowance is used and left, and how a booking would change that.
 
 use super::settlement::{self, Occasion, Settlement, SettlementCause};
-use crate::model::bookings::booking::Booking;
-use crate::model::memberships::allowance::{Allowance, Unit};
-use crate::model::memberships::charges::{
-    AllowanceKey, AllowanceSource, Cover, DayCharges, Left, Quantities, quantities,
+use crate::model::memberships::charges::quantities;
+use crate::model::{
+    Allowance, AllowanceKey, AllowanceSource, Booking, CountedBooking, Cover, DayCharges, DeskKind,
+    Left, Pass, Period, Quantities, Terms, Unit,
 };
-use crate::model::memberships::counted_booking::CountedBooking;
-use crate::model::memberships::pass::Pass;
-use crate::model::memberships::terms::Terms;
-use crate::model::memberships::timeline::Period;
-use crate::model::spaces::desk_kind::DeskKind;
 use crate::store::scratch_store::ScratchStore;
 use crate::store::{Store, keys};
-use crate::values::calendar::LocalDate;
-use crate::values::ids::{BookingId, TeamId, UserId};
-use crate::values::instant::Instant;
-use crate::values::month::Month;
-use crate::values::stamp::Stamp;
+use crate::values::{BookingId, Instant, LocalDate, Month, Stamp, TeamId, UserId};
 
 /// One allowance in one month. Quantities are minutes or days, by its unit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,14 +1,8 @@
 //! The time that is charged of a member's bookings, by local date. Nothing here reads the store.
 
-use crate::model::memberships::charges::{DayCharges, MinutesByKind};
-use crate::model::memberships::counted_booking::{ChargedPart, CountedBooking};
-use crate::model::spaces::desk_kind::DeskKind;
-use crate::values::calendar::LocalDate;
-use crate::values::gate;
-use crate::values::ids::{BookingId, index_of};
-use crate::values::instant::{Instant, Interval, MINUTE_MS};
-use crate::values::month::Month;
-use crate::values::stamp::Stamp;
+use crate::model::{ChargedPart, CountedBooking, DayCharges, DeskKind, MinutesByKind};
+use crate::values::ids::index_of;
+use crate::values::{BookingId, Instant, Interval, LocalDate, MINUTE_MS, Month, Stamp, gate};
 use std::collections::{BTreeMap, BTreeSet};
 
 impl CountedBooking {

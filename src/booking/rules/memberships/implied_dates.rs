@@ -1,19 +1,13 @@
 //! The [dates](crate::model::memberships::dates) that an account's terms by month imply.
 
-use crate::model::accounts::account::User;
-use crate::model::memberships::charges::AllowanceSource;
-use crate::model::memberships::counted_booking::ChargedPart;
-use crate::model::memberships::dates::MembershipDates;
-use crate::model::memberships::timeline::{DayStart, Status, Timeline};
+use crate::model::{
+    AllowanceSource, ChargedPart, DayStart, MembershipDates, Status, Timeline, User,
+};
 use crate::rules::memberships::charged_time::parts;
 use crate::rules::memberships::month;
 use crate::rules::memberships::terms::own_terms_by_month;
 use crate::store::{View, keys};
-use crate::values::calendar::LocalDate;
-use crate::values::format::Added;
-use crate::values::ids::TeamId;
-use crate::values::instant::Instant;
-use crate::values::month::Month;
+use crate::values::{Added, Instant, LocalDate, Month, TeamId};
 
 /// How many months of an account's history become dates. No earlier one can be changed.
 const DERIVED_MONTHS: u32 = 13;

@@ -4,14 +4,11 @@
 //! months are measured from there, so a booking across the end of a month counts in both. The
 //! judge, the member's page and the usage report all use this.
 
-use crate::model::bookings::booking::Booking;
-use crate::model::memberships::counted_booking::{CountedBooking, part_in};
-use crate::model::spaces::desk_kind::DeskKind;
+use crate::model::memberships::counted_booking::part_in;
+use crate::model::{Booking, CountedBooking, DeskKind};
 use crate::store::keys::user_timetable::Stay;
 use crate::store::{Store, keys};
-use crate::values::ids::{BookingId, UserId};
-use crate::values::instant::{DAY_MS, Instant, Interval, UtcDay};
-use crate::values::month::Month;
+use crate::values::{BookingId, DAY_MS, Instant, Interval, Month, UserId, UtcDay};
 use std::collections::BTreeSet;
 
 /// The most bookings of guests, and the most no-shows, that are charged to one member in a month.

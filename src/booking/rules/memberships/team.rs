@@ -1,13 +1,9 @@
 //! The rules about teams: their dates, their zones and their invitations.
 
-use crate::model::memberships::team::{Team, TeamInvitation};
-use crate::model::memberships::timeline::Period;
-use crate::model::spaces::layout::Desk;
+use crate::model::{Desk, Period, Team, TeamInvitation};
 use crate::store::Store;
 use crate::store::keys::{DELETED_TEAM, TEAM, TEAMS_OF_ZONE, USER};
-use crate::values::calendar::LocalDate;
-use crate::values::ids::{TeamId, UserId};
-use crate::values::instant::Instant;
+use crate::values::{Instant, LocalDate, TeamId, UserId};
 
 impl TeamInvitation {
     /// Whether it can be accepted. It ends when its maker stops managing the team.

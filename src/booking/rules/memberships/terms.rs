@@ -3,19 +3,12 @@
 //! They follow from the history of the member's plan and team.
 
 use super::team;
-use crate::model::accounts::account::User;
-use crate::model::memberships::dates::MembershipDates;
-use crate::model::memberships::plan::MembershipPlan;
-use crate::model::memberships::terms::{Access, DaysOfMonth, Grant, TeamTerms, Terms};
-use crate::store::Store;
-use crate::store::keys::{
-    self, FORMER_MEMBERSHIP, FORMER_PLAN, FORMER_TEAM, MEMBERSHIP_PLAN, TEAM,
+use crate::model::{
+    Access, DaysOfMonth, Grant, MembershipDates, MembershipPlan, TeamTerms, Terms, User,
 };
-use crate::values::calendar::LocalDate;
-use crate::values::format::Added;
-use crate::values::gate;
-use crate::values::ids::{MembershipPlanId, TeamId, UserId};
-use crate::values::month::Month;
+use crate::store::keys::{FORMER_MEMBERSHIP, FORMER_PLAN, FORMER_TEAM, MEMBERSHIP_PLAN, TEAM};
+use crate::store::{Store, keys};
+use crate::values::{Added, LocalDate, MembershipPlanId, Month, TeamId, UserId, gate};
 use std::collections::BTreeSet;
 
 /// The teams that pay in a month, in order of their last days.

@@ -1,16 +1,10 @@
 //! Closed months, their corrections, and reading a statement one payer at a time.
 
 use super::{customer, extras, member, team};
-use crate::model::statements::closed::ClosedMonths;
-use crate::model::statements::line::{Item, Line, Payer, PayerMonth};
-use crate::model::statements::used::Used;
+use crate::model::{ClosedMonths, Item, Line, Payer, PayerMonth, Used};
 use crate::rules::memberships::team::present_or_deleted;
 use crate::store::{Store, StoreMut, View, keys};
-use crate::values::format::Added;
-use crate::values::gate;
-use crate::values::ids::{BookingId, CustomerId, TeamId, UserId};
-use crate::values::instant::{DAY_MS, Instant};
-use crate::values::month::Month;
+use crate::values::{Added, BookingId, CustomerId, DAY_MS, Instant, Month, TeamId, UserId, gate};
 use std::collections::BTreeMap;
 
 impl ClosedMonths {

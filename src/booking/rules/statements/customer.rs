@@ -3,22 +3,13 @@
 //! Guests without a host who have the same name and address are one.
 
 use super::itemised::{Rows, describe_lines, shared};
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::info::Guest;
-use crate::model::memberships::allowance::Unit;
-use crate::model::memberships::counted_booking::{ChargedPart, CountedBooking};
-use crate::model::spaces::desk_kind::DeskKind;
-use crate::model::statements::closed::ClosedMonths;
-use crate::model::statements::itemised::Row;
-use crate::model::statements::line::{Item, Line, Payer, PayerMonth};
-use crate::model::statements::used::Used;
+use crate::model::{
+    Booking, ChargedPart, ClosedMonths, CountedBooking, DeskKind, Guest, Item, Line, Payer,
+    PayerMonth, Row, Unit, Used,
+};
 use crate::rules::memberships::charged_time::parts;
 use crate::store::{Store, View, keys};
-use crate::values::format::Added;
-use crate::values::ids::CustomerId;
-use crate::values::instant::MINUTE_MS;
-use crate::values::month::Month;
-use crate::values::{codec, gate};
+use crate::values::{Added, CustomerId, MINUTE_MS, Month, codec, gate};
 use std::collections::BTreeMap;
 
 /// Stands for all guests who had no name when their bookings were recorded.

@@ -3,18 +3,13 @@
 use super::customer::UNNAMED;
 use super::itemised::only_space;
 use super::names::is_named;
-use crate::model::accounts::account::UserStatus;
-use crate::model::memberships::allowance::DeskKinds;
-use crate::model::memberships::timeline::{Period, Status};
-use crate::model::refusal::{Invalid, RecordKind, Refusal};
-use crate::model::statements::extras::{Buyer, EVERY_MONTH, Extra, ExtraDates};
-use crate::model::statements::line::{Item, Line, Payer};
+use crate::model::{
+    Buyer, DeskKinds, EVERY_MONTH, Extra, ExtraDates, Invalid, Item, Line, Payer, Period,
+    RecordKind, Refusal, Status, UserStatus,
+};
 use crate::rules::memberships::team::team_period;
 use crate::store::{Store, keys};
-use crate::values::calendar::LocalDate;
-use crate::values::format::{Added, Since};
-use crate::values::ids::ExtraId;
-use crate::values::month::Month;
+use crate::values::{Added, ExtraId, LocalDate, Month, Since};
 
 /// The payer of a buyer's extras, with their name.
 ///

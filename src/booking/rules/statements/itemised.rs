@@ -4,16 +4,12 @@
 //! of their starts. An anonymous booking has no row, and whoever lists the rows adds one for the
 //! rest of each line.
 
-use crate::model::memberships::allowance::{DeskKinds, Unit};
-use crate::model::memberships::charges::{Charge, Cover, DayCharges};
-use crate::model::memberships::counted_booking::ChargedPart;
-use crate::model::statements::itemised::{Place, Row};
-use crate::model::statements::line::{Item, Line};
+use crate::model::{
+    Charge, ChargedPart, Cover, DayCharges, DeskKinds, Item, Line, Place, Row, Unit,
+};
 use crate::rules::memberships::charged_time::GuestNumbers;
 use crate::store::{Store, keys};
-use crate::values::ids::DeskId;
-use crate::values::month::Month;
-use crate::values::text::Slug;
+use crate::values::{DeskId, Month, Slug};
 use std::collections::{BTreeMap, BTreeSet};
 
 impl Place {

@@ -2,26 +2,15 @@
 
 use super::itemised::{Rows, describe_lines, only_space, shared};
 use super::sales;
-use crate::model::accounts::account::{User, UserStatus};
-use crate::model::memberships::allowance::DeskKinds;
-use crate::model::memberships::charges::AllowanceSource;
-use crate::model::memberships::dates::MembershipDates;
-use crate::model::memberships::plan::MembershipPlan;
-use crate::model::memberships::terms::Terms;
-use crate::model::memberships::timeline::{Period, Span, Status};
-use crate::model::spaces::desk_kind::DeskKind;
-use crate::model::statements::itemised::Place;
-use crate::model::statements::line::{Item, Line, Payer, PayerMonth};
-use crate::model::statements::sales::SoldPass;
+use crate::model::{
+    AllowanceSource, DeskKind, DeskKinds, Item, Line, MembershipDates, MembershipPlan, Payer,
+    PayerMonth, Period, Place, SoldPass, Span, Status, Terms, User, UserStatus,
+};
 use crate::rules::memberships::anonymous;
 use crate::rules::memberships::charged_time::parts;
 use crate::rules::memberships::terms::{default_plan_in, plan_grant, team_grant};
 use crate::store::{Store, View, keys};
-use crate::values::calendar::LocalDate;
-use crate::values::format::Added;
-use crate::values::gate;
-use crate::values::ids::MembershipPlanId;
-use crate::values::month::Month;
+use crate::values::{Added, LocalDate, MembershipPlanId, Month, gate};
 
 /// A member's lines; `None` if the account did not exist then, and has nothing in that month.
 /// `unrecorded` are passes from before format 9.

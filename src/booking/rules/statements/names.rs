@@ -2,13 +2,10 @@
 //!
 //! They are stored apart from the lines, so that erasing one leaves the figures.
 
-use crate::model::accounts::account::UserStatus;
-use crate::model::statements::line::{Contact, Payer, PayerMonth};
+use crate::model::{Contact, Payer, PayerMonth, UserStatus};
 use crate::rules::memberships::month::in_utc;
 use crate::store::{Store, View, keys};
-use crate::values::ids::CustomerId;
-use crate::values::instant::DAY_MS;
-use crate::values::month::Month;
+use crate::values::{CustomerId, DAY_MS, Month};
 
 /// Whether the lines of a month still keep the names of erased payers.
 pub(crate) fn are_kept(view: View<'_>, month: Month) -> bool {

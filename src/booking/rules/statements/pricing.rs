@@ -1,11 +1,8 @@
 //! Pricing: what each line of a statement adds to an invoice.
 
-use crate::model::statements::line::{Item, Line, PayerMonth};
-use crate::model::statements::prices::{Cost, Owed, PartOfMonth, PriceList};
+use crate::model::{Cost, Item, Line, Owed, PartOfMonth, PayerMonth, PriceList};
 use crate::store::{Store, keys};
-use crate::values::calendar::LocalDate;
-use crate::values::month::Month;
-use crate::values::text::Code;
+use crate::values::{Code, LocalDate, Month};
 use std::collections::BTreeSet;
 
 /// A code as a part of a key. Unlike the code itself, it has a fixed length.

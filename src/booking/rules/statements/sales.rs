@@ -1,12 +1,9 @@
 //! Which sales are invoiced, and which remain to be recorded.
 
-use crate::model::memberships::pass::Pass;
-use crate::model::memberships::timeline::Timeline;
-use crate::model::spaces::layout::Desk;
+use crate::model::{Desk, Pass, Timeline};
 use crate::store::keys::{PASS, PLAN_DATES, SALES_PROGRESS, SOLD_PASS, SPACE};
 use crate::store::{Store, lookups};
-use crate::values::ids::{MembershipPlanId, UserId};
-use crate::values::month::Month;
+use crate::values::{MembershipPlanId, Month, UserId};
 
 /// How many users one step of recording the sales from before format 9 covers. The dates of their
 /// passes fit into a command.

@@ -1,18 +1,13 @@
 //! A team's lines in a month, as the stored facts are now.
 
 use super::itemised::only_space;
-use crate::model::accounts::account::User;
-use crate::model::memberships::charges::AllowanceSource;
-use crate::model::memberships::team::Team;
-use crate::model::memberships::timeline::{Period, Status};
-use crate::model::statements::line::{Item, Line, Payer, PayerMonth};
-use crate::model::statements::sales::SalesPeriod;
+use crate::model::{
+    AllowanceSource, Item, Line, Payer, PayerMonth, Period, SalesPeriod, Status, Team, User,
+};
 use crate::rules::memberships::team::present_or_deleted;
 use crate::rules::memberships::terms::team_grant;
 use crate::store::{Store, View, keys};
-use crate::values::gate;
-use crate::values::ids::TeamId;
-use crate::values::month::Month;
+use crate::values::{Month, TeamId, gate};
 
 /// A team's lines; `None` if the team is not known to have existed then, and has no charges.
 #[must_use]

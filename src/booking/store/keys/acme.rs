@@ -4,7 +4,7 @@
 //! the directory and key of the [`Certificate`], and from 4 on one certificate of its chain each,
 //! because a whole chain may be too long for one value.
 
-use crate::model::acme::{Account, AcmeRecord, Attempt, Certificate, Challenge, MAX_CHAIN};
+use crate::model::{Account, AcmeRecord, Attempt, Certificate, Challenge, MAX_CHAIN};
 use crate::store::{Store, StoreMut};
 
 const KIND: u8 = 0x70;

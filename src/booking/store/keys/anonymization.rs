@@ -4,7 +4,7 @@
 
 use crate::{
     store::{Store, StoreMut},
-    values::{ids::BookingId, instant::Instant},
+    values::{BookingId, Instant},
 };
 use serde::{Deserialize, Serialize};
 

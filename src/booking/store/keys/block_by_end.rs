@@ -2,10 +2,9 @@
 //!
 //! Key: `0x26`, space 8, end in milliseconds 8, block 8. Value: empty.
 
-use crate::model::spaces::block::Block;
+use crate::model::Block;
 use crate::store::{Order, Pair, Store, StoreMut};
-use crate::values::ids::{BlockId, SpaceId};
-use crate::values::instant::Instant;
+use crate::values::{BlockId, Instant, SpaceId};
 
 const KIND: u8 = 0x26;
 

@@ -6,17 +6,13 @@
 //!
 //! So whether a desk is blocked is one read, however long the blocks are, and which desks of a
 //! space are is one scan. The timetable is short: a desk has few blocks
-//! ([`MAX_BLOCKS_PER_DESK`](crate::model::spaces::block::MAX_BLOCKS_PER_DESK)), and adding one
+//! ([`MAX_BLOCKS_PER_DESK`](crate::model::MAX_BLOCKS_PER_DESK)), and adding one
 //! removes those that have ended.
 
 use super::table::Table;
 use crate::{
     store::{Store, StoreMut},
-    values::{
-        gate,
-        ids::{BlockId, DeskId, SpaceId},
-        instant::{Instant, Interval},
-    },
+    values::{BlockId, DeskId, Instant, Interval, SpaceId, gate},
 };
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;

@@ -4,13 +4,9 @@
 //! account finds all of it. The longest texts are in `0xf1` to `0xf3` and `0xf8`, by booking.
 
 use super::table::Table;
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::info::BookingInfo;
-use crate::model::meetings::question::Answer;
+use crate::model::{Answer, Booking, BookingInfo};
 use crate::store::{Store, StoreMut};
-use crate::values::format::Added;
-use crate::values::ids::{BookingId, UserId};
-use crate::values::text::{Description, Notice};
+use crate::values::{Added, BookingId, Description, Notice, UserId};
 
 const TABLE: Table<(UserId, BookingId), BookingInfo> = Table::new(0x78);
 

@@ -2,8 +2,7 @@
 //!
 //! Key: `0x97`. Value: a [`ClusterConfig`]. Key: `0x97`, secret 1. Value: a [`Wrapped`] secret.
 
-use crate::model::cluster_config::{ClusterConfig, ConfigSecret};
-use crate::model::data_key::Wrapped;
+use crate::model::{ClusterConfig, ConfigSecret, Wrapped};
 use crate::store::{Store, StoreMut};
 
 const KIND: u8 = 0x97;

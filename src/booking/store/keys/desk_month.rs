@@ -5,10 +5,9 @@
 //!
 //! Reading a month of a space is one scan. [`Counts`] describes how they are kept up to date.
 
-use crate::model::statistics::Counts;
+use crate::model::Counts;
 use crate::store::{Order, Store, StoreMut};
-use crate::values::ids::{DeskId, SpaceId};
-use crate::values::month::Month;
+use crate::values::{DeskId, Month, SpaceId};
 
 pub(super) const KIND: u8 = 0x51;
 

@@ -6,9 +6,7 @@
 //! work by counting steps.
 
 use crate::store::{Order, Store};
-use crate::values::ids::{DeskId, SpaceId};
-use crate::values::instant::UtcDay;
-use crate::values::month::Month;
+use crate::values::{DeskId, Month, SpaceId, UtcDay};
 use std::collections::BTreeSet;
 
 /// The record that one seek found.

@@ -11,10 +11,9 @@
 
 use std::ops::RangeInclusive;
 
-use crate::model::bookings::timetable::{Taken, Timetable};
+use crate::model::{Taken, Timetable};
 use crate::store::{Order, Pair, Store, StoreMut};
-use crate::values::ids::{DeskId, SpaceId};
-use crate::values::instant::{Interval, UtcDay};
+use crate::values::{DeskId, Interval, SpaceId, UtcDay};
 
 pub(super) const KIND: u8 = 0x22;
 
@@ -128,8 +127,7 @@ pub(crate) fn remove(store: &mut dyn StoreMut, space: SpaceId, desk: DeskId, tak
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::values::ids::BookingId;
-    use crate::values::instant::{Instant, MINUTE_MS};
+    use crate::values::{BookingId, Instant, MINUTE_MS};
 
     #[test]
     fn booking_conflicts_extend_over_its_buffer() {

@@ -4,7 +4,7 @@
 
 use crate::{
     store::{Store, StoreMut},
-    values::{ids::UserId, instant::UtcDay},
+    values::{UserId, UtcDay},
 };
 
 const KIND: u8 = 0x7a;

@@ -3,10 +3,9 @@
 //! Key: `0x79`, host 8, end 8, booking 8. Value: the interval and the space. A host's guests may
 //! overlap, so they cannot be stored on the host's timetables.
 
-use crate::model::bookings::booking::Booking;
+use crate::model::Booking;
 use crate::store::{Order, Store, StoreMut};
-use crate::values::ids::{BookingId, SpaceId, UserId};
-use crate::values::instant::{Instant, Interval};
+use crate::values::{BookingId, Instant, Interval, SpaceId, UserId};
 
 const KIND: u8 = 0x79;
 

@@ -2,9 +2,9 @@
 //!
 //! Key: `0x95`, user 8, hash of the issuer 32. Value: [`LinkedIdentity`].
 
-use crate::model::accounts::sso::{LinkedIdentity, MAX_IDENTITIES};
+use crate::model::{LinkedIdentity, MAX_IDENTITIES};
 use crate::store::{Order, Store, StoreMut};
-use crate::values::ids::UserId;
+use crate::values::UserId;
 
 pub(crate) const KIND: u8 = 0x95;
 

@@ -3,7 +3,7 @@
 //! Key: `0x8f`, image 8, offset 8. Value: [`CHUNK_BYTES`] of the image as they are, or fewer in its
 //! last chunk.
 
-use crate::model::branding::image::{CHUNK_BYTES, ImageId, ImagePart, ImageRecord};
+use crate::model::{CHUNK_BYTES, ImageId, ImagePart, ImageRecord};
 use crate::store::{Order, Store, StoreMut};
 
 const KIND: u8 = 0x8f;

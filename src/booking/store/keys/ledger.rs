@@ -2,7 +2,7 @@
 //!
 //! Key: `0x30`, log index 8, ordinal within the entry 2. Value: [`LedgerRecord`].
 
-use crate::model::ledger::LedgerRecord;
+use crate::model::LedgerRecord;
 use crate::store::{Order, Store, StoreMut};
 use crate::values::codec;
 

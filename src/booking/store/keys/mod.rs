@@ -74,12 +74,9 @@ pub(crate) mod zone_rules;
 pub(crate) use table::{KeyPart, Table};
 pub(crate) use tables::*;
 
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::timetable::{Timetable, TimetableRow};
-use crate::model::spaces::layout::Desk;
+use crate::model::{Booking, Desk, Timetable, TimetableRow};
 use crate::store::{Store, StoreMut};
-use crate::values::codec::{self, MAX_VALUE_BYTES};
-use crate::values::ids::{SpaceId, UserId};
+use crate::values::{MAX_VALUE_BYTES, SpaceId, UserId, codec};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use smallvec::SmallVec;
@@ -265,7 +262,7 @@ fn check_length(key: &[u8], bytes: &[u8]) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::values::{ids::SpaceId, instant::UtcDay};
+    use crate::values::{SpaceId, UtcDay};
 
     #[test]
     fn keys_that_affect_availability_are_marked() {

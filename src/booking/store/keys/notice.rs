@@ -6,10 +6,9 @@
 //! bookings need no field for this rare value. The same entry may also end other bookings (an
 //! expired hold, a no-show) to which the notice does not apply, so the notice lists its bookings.
 
-use crate::model::bookings::bulk_cancel::MAX_BULK_CANCEL_BOOKINGS;
+use crate::model::MAX_BULK_CANCEL_BOOKINGS;
 use crate::store::{Store, StoreMut};
-use crate::values::ids::BookingId;
-use crate::values::text::Notice;
+use crate::values::{BookingId, Notice};
 use serde::{Deserialize, Serialize};
 
 const KIND: u8 = 0x54;

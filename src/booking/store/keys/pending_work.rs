@@ -6,11 +6,9 @@
 //! re-resolved. Kind 2 has a space's id and the value [`RecountProgress`]: its time zone has
 //! changed.
 
-use crate::model::spaces::recount::RecountProgress;
+use crate::model::RecountProgress;
 use crate::store::{Order, Store, StoreMut};
-use crate::values::ids::{DeskId, MembershipPlanId, SpaceId, TeamId, UserId, WaitId};
-use crate::values::instant::Interval;
-use crate::values::month::Month;
+use crate::values::{DeskId, Interval, MembershipPlanId, Month, SpaceId, TeamId, UserId, WaitId};
 use serde::{Deserialize, Serialize};
 
 const KIND: u8 = 0x2f;

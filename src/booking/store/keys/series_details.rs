@@ -3,12 +3,10 @@
 //! Attendees are indexed by account or by address, so that erasing an account finds them.
 
 use super::table::Table;
-use crate::model::bookings::series::{PartText, SeriesAttendee};
-use crate::model::meetings::question::Answer;
+use crate::model::{Answer, PartText, SeriesAttendee};
 use crate::store::lookups::account_of;
 use crate::store::{Store, StoreMut};
-use crate::values::ids::{SeriesId, UserId};
-use crate::values::text::{Description, Email, Title};
+use crate::values::{Description, Email, SeriesId, Title, UserId};
 
 // A description is a value of its own, because together they may not fit one.
 const TEXT: Table<(SeriesId, u16), (Option<Title>, Vec<Answer>)> = Table::new(0x36);

@@ -5,7 +5,7 @@
 
 use crate::{
     store::{Store, StoreMut},
-    values::{ids::SessionId, secret::TokenHash},
+    values::{SessionId, TokenHash},
 };
 
 const KIND: u8 = 0x05;

@@ -1,6 +1,6 @@
 //! A cache of the decoded settings, which every booking reads.
 
-use crate::model::settings::Settings;
+use crate::model::Settings;
 use crate::store::Store;
 use std::cell::RefCell;
 

@@ -2,9 +2,10 @@
 
 use std::{cell::RefCell, sync::Arc};
 
-use crate::model::spaces::layout::Space;
+use crate::model::Space;
 use crate::store::Store;
-use crate::values::ids::{SpaceId, index_of};
+use crate::values::SpaceId;
+use crate::values::ids::index_of;
 
 /// Reads a space for the paths of every booking: a space is large and seldom changes, so each
 /// thread keeps a few decoded.

@@ -14,13 +14,9 @@
 //! become the leader. A reply that expired then would cause a duplicate booking, or tell its owner
 //! that another user has the desk. So nodes' keys live as long as clients' keys.
 
-use crate::model::command::{DedupKey, Draw, Fingerprint};
-use crate::model::refusal::Refusal;
-use crate::model::reply::{MAX_REPLY_BYTES, Outcome, Reply};
+use crate::model::{DedupKey, Draw, Fingerprint, MAX_REPLY_BYTES, Outcome, Refusal, Reply};
 use crate::store::{Order, Store, StoreMut};
-use crate::values::codec::{self, MAX_VALUE_BYTES};
-use crate::values::instant::{DAY_MS, Instant};
-use crate::values::stamp::Stamp;
+use crate::values::{DAY_MS, Instant, MAX_VALUE_BYTES, Stamp, codec};
 use serde::{Deserialize, Serialize};
 
 const KIND: u8 = 0x40;

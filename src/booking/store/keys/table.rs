@@ -10,7 +10,7 @@ use serde::{Serialize, de::DeserializeOwned};
 
 use super::{INLINE_KEY_BYTES, Key, after, number_at};
 use crate::store::{Order, Pair, Store, StoreMut};
-use crate::values::month::Month;
+use crate::values::Month;
 
 /// A part of a key. Its bytes sort in the same order as its values.
 pub(crate) trait KeyPart {

@@ -6,64 +6,24 @@ use super::{
     Key,
     table::{Index, KeyPart, Keyed, Number, Single, Table},
 };
-use crate::model::accounts::account::{AddressSearch, Credential, Session, SigningKey, User};
-use crate::model::accounts::invite::Invite;
-use crate::model::accounts::second_factor::SecondFactor;
-use crate::model::accounts::sso::Provider;
-use crate::model::accounts::token::{ApiToken, OneTimeToken, Purpose};
-use crate::model::acme::PrivateKey;
-use crate::model::bookings::booking::{Booking, StartCursor};
-use crate::model::bookings::feed::{Feed, RoomFeed};
-use crate::model::bookings::groups::Group;
 use crate::model::bookings::recheck;
-use crate::model::bookings::series::record::Series;
-use crate::model::bookings::series::{Intent, NextRoll};
-use crate::model::bookings::undo::{LastMove, SeriesMove};
-use crate::model::bookings::waitlist::Wait;
-use crate::model::branding::Branding;
-use crate::model::branding::image::{ImageId, ImageRecord};
-use crate::model::data_key::{ActiveDataKey, Wrappable};
-use crate::model::ledger::LedgerHead;
-use crate::model::mail::{FailedEmail, MailOutbox, Preferences};
-use crate::model::meetings::attendee::Attendee;
-use crate::model::meetings::device::Device;
-use crate::model::meetings::question::Answer;
-use crate::model::meetings::visitor::Visitor;
-use crate::model::memberships::assignment::Assignment;
-use crate::model::memberships::charges::{DayCharges, Quantities};
-use crate::model::memberships::counted_booking::CountedBooking;
-use crate::model::memberships::dates::{CutOff, LastChange};
-use crate::model::memberships::pass::Pass;
-use crate::model::memberships::plan::MembershipPlan;
-use crate::model::memberships::saved::{SavedChange, SavedDay};
-use crate::model::memberships::settlement::{SettledMonth, Sums};
-use crate::model::memberships::team::{FormerMember, Team, TeamInvitation};
-use crate::model::memberships::terms::Grant;
-use crate::model::memberships::timeline::Timeline;
-use crate::model::memberships::undo::{FormerTerms, UndoableEntry};
-use crate::model::settings::Settings;
-use crate::model::spaces::block::Block;
-use crate::model::spaces::former::FormerLayout;
-use crate::model::spaces::layout::{Desk, Hall, Space};
-use crate::model::spaces::messages::SpaceMessages;
-use crate::model::statements::closed::ClosedMonths;
-use crate::model::statements::customer::Customer;
-use crate::model::statements::extras::Extra;
-use crate::model::statements::itemised::Row;
-use crate::model::statements::line::{Contact, Line, Payer, PayerMonth};
-use crate::model::statements::prices::{InvoicingHistory, Price};
-use crate::model::statements::sales::{AssignmentPeriod, PlanDates, SalesPeriod, SoldPass};
-use crate::model::webhooks::Webhook;
-use crate::values::calendar::LocalDate;
-use crate::values::ids::{
-    ApiTokenId, BlockId, BookingId, CustomerId, DeskId, DeviceId, EmailId, ExtraId, GroupId,
-    HallId, InviteId, KeyId, MembershipPlanId, PassId, ProviderId, SeriesId, SessionId, SpaceId,
-    TeamId, TeamInvitationId, UserId, VisitorId, WaitId, WebhookId, ZoneId,
+use crate::model::{
+    ActiveDataKey, AddressSearch, Answer, ApiToken, Assignment, AssignmentPeriod, Attendee, Block,
+    Booking, Branding, ClosedMonths, Contact, CountedBooking, Credential, Customer, CutOff,
+    DayCharges, Desk, Device, Extra, FailedEmail, Feed, FormerLayout, FormerMember, FormerTerms,
+    Grant, Group, Hall, ImageId, ImageRecord, Intent, Invite, InvoicingHistory, LastChange,
+    LastMove, LedgerHead, Line, MailOutbox, MembershipPlan, NextRoll, OneTimeToken, Pass, Payer,
+    PayerMonth, PlanDates, Preferences, Price, PrivateKey, Provider, Purpose, Quantities, RoomFeed,
+    Row, SalesPeriod, SavedChange, SavedDay, SecondFactor, Series, SeriesMove, Session, Settings,
+    SettledMonth, SigningKey, SoldPass, Space, SpaceMessages, StartCursor, Sums, Team,
+    TeamInvitation, Timeline, UndoableEntry, User, Visitor, Wait, Webhook, Wrappable,
 };
-use crate::values::instant::{Instant, Interval, UtcDay};
-use crate::values::month::Month;
-use crate::values::secret::{KeySecret, TokenHash};
-use crate::values::text::{Code, Email, Name, Slug};
+use crate::values::{
+    ApiTokenId, BlockId, BookingId, Code, CustomerId, DeskId, DeviceId, Email, EmailId, ExtraId,
+    GroupId, HallId, Instant, Interval, InviteId, KeyId, KeySecret, LocalDate, MembershipPlanId,
+    Month, Name, PassId, ProviderId, SeriesId, SessionId, Slug, SpaceId, TeamId, TeamInvitationId,
+    TokenHash, UserId, UtcDay, VisitorId, WaitId, WebhookId, ZoneId,
+};
 use std::collections::BTreeSet;
 
 // Accounts.

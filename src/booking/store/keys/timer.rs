@@ -5,7 +5,7 @@
 
 use crate::{
     store::{Order, Store, StoreMut},
-    values::instant::Instant,
+    values::Instant,
 };
 
 const KIND: u8 = 0x60;

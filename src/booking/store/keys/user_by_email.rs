@@ -2,7 +2,7 @@
 
 use crate::{
     store::{Order, Store},
-    values::{ids::UserId, text::Email},
+    values::{Email, UserId},
 };
 
 /// At most `limit` users whose addresses start with `prefix`, in order of address, starting after

@@ -4,7 +4,7 @@
 
 use crate::{
     store::{Store, StoreMut},
-    values::ids::UserId,
+    values::UserId,
 };
 
 const KIND: u8 = 0x94;

@@ -7,11 +7,9 @@
 //! So whether a user is somewhere else is one read for each day that the interval touches, and
 //! limits of open bookings and of hours a week are one short scan.
 
-use crate::model::bookings::timetable::{Timetable, TimetableRow};
-use crate::model::spaces::layout::DeskKind;
+use crate::model::{DeskKind, Timetable, TimetableRow};
 use crate::store::{Order, Store, StoreMut};
-use crate::values::ids::{BookingId, SpaceId, UserId, ZoneId};
-use crate::values::instant::{Interval, UtcDay};
+use crate::values::{BookingId, Interval, SpaceId, UserId, UtcDay, ZoneId};
 
 const fn first_byte(kind: DeskKind) -> u8 {
     match kind {

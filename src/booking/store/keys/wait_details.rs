@@ -5,13 +5,10 @@
 //! by account or by address, so that erasing an account finds them.
 
 use super::table::Table;
-use crate::model::actor::Actor;
-use crate::model::bookings::waitlist::{Wait, WaitDetails};
-use crate::model::meetings::attendee::Person;
+use crate::model::{Actor, Person, Wait, WaitDetails};
 use crate::store::lookups::account_of;
 use crate::store::{Store, StoreMut};
-use crate::values::ids::{UserId, WaitId};
-use crate::values::text::{Description, Email, Title};
+use crate::values::{Description, Email, Title, UserId, WaitId};
 use serde::{Deserialize, Serialize};
 
 const TEXT: Table<WaitId, WaitText> = Table::new(0x31);

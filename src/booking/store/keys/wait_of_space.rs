@@ -4,10 +4,9 @@
 //! A list is short, so promotion reads it whole, in one scan.
 
 use super::table::Table;
-use crate::model::bookings::waitlist::{Wait, WantedDesks};
+use crate::model::{Wait, WantedDesks};
 use crate::store::{Store, StoreMut};
-use crate::values::ids::{SpaceId, WaitId};
-use crate::values::instant::Interval;
+use crate::values::{Interval, SpaceId, WaitId};
 use serde::{Deserialize, Serialize};
 
 const TABLE: Table<(SpaceId, WaitId), ListedWait> = Table::new(0x2d);

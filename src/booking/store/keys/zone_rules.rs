@@ -5,10 +5,9 @@
 //! floor plan, and since all of them would not fit.
 
 use super::table::Table;
-use crate::model::spaces::layout::{Desk, Rules, Space};
-use crate::model::spaces::rules::ZoneRules;
+use crate::model::{Desk, Rules, Space, ZoneRules};
 use crate::store::{Store, StoreMut};
-use crate::values::ids::{SpaceId, ZoneId};
+use crate::values::{SpaceId, ZoneId};
 use std::collections::BTreeMap;
 
 pub(super) const TABLE: Table<(SpaceId, ZoneId), ZoneRules> = Table::new(0x16);

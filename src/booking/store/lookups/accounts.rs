@@ -1,11 +1,8 @@
 //! Lookups of accounts and invitations.
 
-use crate::model::accounts::account::User;
-use crate::model::accounts::invite::Invite;
+use crate::model::{Invite, User};
 use crate::store::{Store, keys};
-use crate::values::ids::UserId;
-use crate::values::secret::TokenHash;
-use crate::values::text::Email;
+use crate::values::{Email, TokenHash, UserId};
 
 #[must_use]
 pub fn user_by_email(store: &dyn Store, email: &Email) -> Option<User> {

@@ -1,9 +1,8 @@
 //! Lookups of bookings and series.
 
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::series::record::Series;
+use crate::model::{Booking, Series};
 use crate::store::{Store, keys};
-use crate::values::ids::{BookingId, SeriesId};
+use crate::values::{BookingId, SeriesId};
 
 #[must_use]
 pub fn booking(store: &dyn Store, id: BookingId) -> Option<Booking> {

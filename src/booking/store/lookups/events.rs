@@ -1,6 +1,6 @@
 //! Lookups in the ledger.
 
-use crate::model::ledger::Event;
+use crate::model::Event;
 use crate::store::{Store, keys};
 
 /// The events of one log entry, in order. They are read lazily.

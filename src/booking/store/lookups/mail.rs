@@ -1,8 +1,8 @@
 //! Lookups in the mail outbox.
 
-use crate::model::mail::{FailedEmail, MailOutbox};
+use crate::model::{FailedEmail, MailOutbox};
 use crate::store::{Store, keys};
-use crate::values::ids::EmailId;
+use crate::values::EmailId;
 
 #[must_use]
 pub fn mail_outbox(store: &dyn Store) -> MailOutbox {

@@ -2,16 +2,13 @@
 
 use super::bookings;
 use super::unproven::is_stranger;
-use crate::model::accounts::account::User;
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::series::SeriesAttendee;
-use crate::model::meetings::attendee::{Attendee, Person};
-use crate::model::meetings::invitation::{InvitedDate, Meeting, digest};
-use crate::model::meetings::recipients::Recipients;
-use crate::store::keys::{self, RECIPIENTS, USER, series_details};
-use crate::store::{Store, lookups};
-use crate::values::ids::{BookingId, SeriesId, UserId};
-use crate::values::text::Email;
+use crate::model::meetings::invitation::digest;
+use crate::model::{
+    Attendee, Booking, InvitedDate, Meeting, Person, Recipients, SeriesAttendee, User,
+};
+use crate::store::keys::{RECIPIENTS, USER, series_details};
+use crate::store::{Store, keys, lookups};
+use crate::values::{BookingId, Email, SeriesId, UserId};
 
 impl Recipients {
     pub(crate) fn of(store: &dyn Store, host: UserId) -> Self {

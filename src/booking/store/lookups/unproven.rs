@@ -4,7 +4,7 @@
 //!
 //! Staff are exempt, because the person who gave them their role vouched for them.
 
-use crate::model::accounts::account::{Role, User};
+use crate::model::{Role, User};
 use crate::store::{Store, keys};
 
 /// Whether somebody can sign in to this member's account without having verified its address. An

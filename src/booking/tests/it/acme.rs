@@ -1,9 +1,9 @@
 //! The ACME records: who may store them, in which format, their limits and their bytes.
 
-use mesto_booking::model::acme::{
+use mesto_booking::model::{
     Account, AcmeRecord, Attempt, Certificate, Challenge, MAX_CHAIN, PrivateKey,
 };
-use mesto_booking::values::format::Since;
+use mesto_booking::values::Since;
 use mesto_booking::{Actor, Command, Instant, Refusal, query};
 
 use crate::{golden::Golden, world::World};

@@ -2,13 +2,11 @@
 //!
 //! Records are altered, removed, added and moved.
 
-use mesto_booking::model::bookings::waitlist::HOLD_MS;
-use mesto_booking::model::command::Command;
-use mesto_booking::model::ledger::{Break, ChainHash, LedgerRecord, Walked};
-use mesto_booking::query::{self, AuditFilter, MAX_WALKED};
+use mesto_booking::model::{Break, ChainHash, Command, HOLD_MS, LedgerRecord, Walked};
+use mesto_booking::query::{AuditFilter, MAX_WALKED};
 use mesto_booking::store::state_walk::StateWalk;
 use mesto_booking::values::codec;
-use mesto_booking::{Actor, Instant, Interval, MemoryStore, Outcome, StoreMut};
+use mesto_booking::{Actor, Instant, Interval, MemoryStore, Outcome, StoreMut, query};
 
 use crate::{
     commands,

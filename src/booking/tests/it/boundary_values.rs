@@ -1,19 +1,14 @@
 //! Boundary values: the last one that passes, and the first one that does not.
 
-use mesto_booking::model::bookings::bulk_cancel::{
-    BulkCancel, MAX_BULK_CANCEL_DAYS, MAX_BULK_CANCEL_DESKS,
-};
-use mesto_booking::model::bookings::waitlist::{WantedDesks, ZonePlacements, is_within_bounds};
-use mesto_booking::model::command::Command;
-use mesto_booking::model::refusal::{Invalid, Limited};
-use mesto_booking::model::spaces::block::{BlockDraft, MAX_BLOCKED_DESK_DAYS, MAX_DESKS_PER_BLOCK};
-use mesto_booking::model::spaces::layout::{
-    FloorDesk, FloorDraft, HallDraft, MAX_DESKS_PER_HALL, MAX_FEATURES, MAX_PLAN_SIDE, MAX_ZONES,
-    Point, Wall, ZoneDraft, ZoneRules,
+use mesto_booking::model::bookings::waitlist::is_within_bounds;
+use mesto_booking::model::{
+    BlockDraft, BulkCancel, Command, FloorDesk, FloorDraft, HallDraft, Invalid, Limited,
+    MAX_BLOCKED_DESK_DAYS, MAX_BULK_CANCEL_DAYS, MAX_BULK_CANCEL_DESKS, MAX_DESKS_PER_BLOCK,
+    MAX_DESKS_PER_HALL, MAX_FEATURES, MAX_PLAN_SIDE, MAX_ZONES, Point, Wall, WantedDesks,
+    ZoneDraft, ZonePlacements, ZoneRules,
 };
 use mesto_booking::values::format::NEWEST;
-use mesto_booking::values::ids::{DeskId, ZoneId};
-use mesto_booking::values::instant::{DAY_MS, MINUTE_MS};
+use mesto_booking::values::{DAY_MS, DeskId, MINUTE_MS, ZoneId};
 use mesto_booking::{Actor, Interval, Outcome, Refusal};
 
 use crate::world::{World, desk_draft, hall_draft, moment};

@@ -1,23 +1,14 @@
 //! Bounded work: one entry and one query do a limited amount, and the rest follows without gaps.
 
-use mesto_booking::model::accounts::access::AccessCommand;
-use mesto_booking::model::accounts::account::{Role, RoleKind};
-use mesto_booking::model::accounts::invite::MAX_INVITES;
-use mesto_booking::model::bookings::bulk_cancel::{BulkCancel, MAX_TIMETABLES_READ};
-use mesto_booking::model::bookings::waitlist::MAX_WAITS_PER_USER;
-use mesto_booking::model::command::Command;
-use mesto_booking::model::mail::{
-    MAX_ATTEMPTS, MAX_REPORTED, MailCommand, MailFailure, SendAttempt, max_failed_emails,
+use mesto_booking::model::mail::{MAX_ATTEMPTS, max_failed_emails};
+use mesto_booking::model::{
+    AccessCommand, BulkCancel, CheckIn, Command, Limited, MAX_INVITES, MAX_REPORTED,
+    MAX_TIMETABLES_READ, MAX_WAITS_PER_USER, MailCommand, MailFailure, Role, RoleKind, SendAttempt,
 };
-use mesto_booking::model::refusal::Limited;
-use mesto_booking::model::spaces::layout::CheckIn;
-use mesto_booking::query::{self, AuditFilter, BookingFilter, UserFilter};
+use mesto_booking::query::{AuditFilter, BookingFilter, UserFilter};
 use mesto_booking::values::format::NEWEST;
-use mesto_booking::values::ids::{DeskId, EmailId, HallId, SpaceId, UserId};
-use mesto_booking::values::instant::DAY_MS;
-use mesto_booking::values::secret::TokenHash;
-use mesto_booking::values::text::Email;
-use mesto_booking::{Actor, Interval, Outcome, Refusal};
+use mesto_booking::values::{DAY_MS, DeskId, Email, EmailId, HallId, SpaceId, TokenHash, UserId};
+use mesto_booking::{Actor, Interval, Outcome, Refusal, query};
 
 use crate::{
     commands,

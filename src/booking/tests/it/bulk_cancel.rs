@@ -1,9 +1,8 @@
 //! A bulk cancel over several entries: each is bounded, and every booking is cancelled once.
 
-use mesto_booking::model::bookings::bulk_cancel::{BulkCancel, MAX_BULK_CANCEL_BOOKINGS};
-use mesto_booking::model::command::Command;
-use mesto_booking::query::{self, BookingFilter, bookings_by_start};
-use mesto_booking::{Actor, Instant, Interval, Outcome};
+use mesto_booking::model::{BulkCancel, Command, MAX_BULK_CANCEL_BOOKINGS};
+use mesto_booking::query::{BookingFilter, bookings_by_start};
+use mesto_booking::{Actor, Instant, Interval, Outcome, query};
 
 use crate::world::{World, all_pages, import_row, moment};
 use std::collections::BTreeSet;

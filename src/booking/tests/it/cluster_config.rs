@@ -1,11 +1,9 @@
 //! The configuration in the cluster: who may change it, its secrets, its limits and its bytes.
 
-use mesto_booking::model::accounts::account::Role;
-use mesto_booking::model::cluster_config::{ConfigChange, ConfigSecret};
-use mesto_booking::model::data_key::{DataKeyId, KeyPlace, Wrapped};
-use mesto_booking::model::rotation::{Rewrapped, RotationCommand};
-use mesto_booking::values::format::Since;
-use mesto_booking::values::secret::KeySecret;
+use mesto_booking::model::{
+    ConfigChange, ConfigSecret, DataKeyId, KeyPlace, Rewrapped, Role, RotationCommand, Wrapped,
+};
+use mesto_booking::values::{KeySecret, Since};
 use mesto_booking::{Actor, Command, Refusal, query, remove_unreadable};
 
 use crate::{golden::Golden, world::World};

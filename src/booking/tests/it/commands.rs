@@ -1,11 +1,9 @@
 //! Constructors of common commands, with their optional fields unset.
 
-use mesto_booking::model::bookings::waitlist::{WantedDesks, ZonePlacements};
-use mesto_booking::model::command::ImportRow;
-use mesto_booking::model::spaces::layout::{DeskDraft, HallDraft, SpaceDetails};
-use mesto_booking::values::ids::{BookingId, DeskId, HallId, SpaceId, UserId};
-use mesto_booking::values::instant::DAY_MS;
-use mesto_booking::values::secret::TokenHash;
+use mesto_booking::model::{
+    DeskDraft, HallDraft, ImportRow, SpaceDetails, WantedDesks, ZonePlacements,
+};
+use mesto_booking::values::{BookingId, DAY_MS, DeskId, HallId, SpaceId, TokenHash, UserId};
 use mesto_booking::{Actor, Command, DedupKey, Envelope, Fingerprint, Placement};
 
 /// Returns the bytes of a log entry with this command.

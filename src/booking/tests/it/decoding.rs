@@ -1,17 +1,11 @@
 //! Decoding any bytes: valid values round-trip, invalid ones are refused, and apply never panics.
 
-use mesto_booking::model::bookings::booking::{Booking, Hold};
-use mesto_booking::model::bookings::placement::{Grid, GridRefusal};
-use mesto_booking::model::command::{Command, Draw, MAX_COMMAND_BYTES};
-use mesto_booking::values::calendar::{LocalDate, LocalStart};
-use mesto_booking::values::codec::{self, DecodeError};
-use mesto_booking::values::format::{Added, NEWEST};
-use mesto_booking::values::ids::{
-    BookingId, DeskId, GroupId, HallId, KeyId, SeriesId, SpaceId, UserId, WaitId, ZoneId,
+use mesto_booking::model::{Booking, Command, Draw, Grid, GridRefusal, Hold, MAX_COMMAND_BYTES};
+use mesto_booking::values::format::NEWEST;
+use mesto_booking::values::{
+    Added, BookingId, DAY_MS, DecodeError, DeskId, Email, GroupId, HallId, KeyId, LocalDate,
+    LocalStart, Seed, SeriesId, SpaceId, UserId, WaitId, ZoneId, codec,
 };
-use mesto_booking::values::instant::DAY_MS;
-use mesto_booking::values::secret::Seed;
-use mesto_booking::values::text::Email;
 use mesto_booking::{
     Actor, DedupKey, Envelope, Fingerprint, Instant, Interval, Outcome, Placement, Reply, Stamp,
     apply, decode_reply,

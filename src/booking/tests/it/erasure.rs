@@ -1,16 +1,10 @@
 //! Erasure: nothing is left of an erased user's data. Also retired signing keys.
 
-use mesto_booking::model::accounts::access::AccessCommand;
-use mesto_booking::model::accounts::account::{Role, UserStatus};
-use mesto_booking::model::accounts::second_factor::{FactorProof, STEP_MS};
-use mesto_booking::model::accounts::token::Scope;
-use mesto_booking::model::command::Command;
-use mesto_booking::model::mail::{MailCommand, Preferences};
-use mesto_booking::model::spaces::rules::CheckIn;
-use mesto_booking::values::ids::UserId;
-use mesto_booking::values::instant::{DAY_MS, MINUTE_MS};
-use mesto_booking::values::secret::{KeySecret, TokenHash, TotpSecret};
-use mesto_booking::values::text::Email;
+use mesto_booking::model::{
+    AccessCommand, CheckIn, Command, FactorProof, MailCommand, Preferences, Role, STEP_MS, Scope,
+    UserStatus,
+};
+use mesto_booking::values::{DAY_MS, Email, KeySecret, MINUTE_MS, TokenHash, TotpSecret, UserId};
 use mesto_booking::{Actor, Outcome, query};
 
 use crate::{

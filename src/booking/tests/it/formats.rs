@@ -1,14 +1,10 @@
 //! Tests of the changes in format 7, and that they do not affect a cluster in format 6.
 
-use mesto_booking::model::accounts::access::AccessCommand;
-use mesto_booking::model::branding::image::ImageId;
-use mesto_booking::model::refusal::Invalid;
-use mesto_booking::model::spaces::layout::{
-    MAX_PLAN_LABELS, MAX_WALLS, MAX_ZONES, PlanLabel, Point, Wall, ZoneDraft, ZoneRules,
+use mesto_booking::model::{
+    AccessCommand, Archived, ImageId, Invalid, MAX_PLAN_LABELS, MAX_WALLS, MAX_ZONES, PlanLabel,
+    Point, Wall, ZoneDraft, ZoneRules,
 };
-use mesto_booking::model::spaces::removal::Archived;
-use mesto_booking::values::codec;
-use mesto_booking::values::format::Added;
+use mesto_booking::values::{Added, codec};
 use mesto_booking::{Actor, Command, DedupKey, Refusal, query};
 
 use crate::{

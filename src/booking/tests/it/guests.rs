@@ -1,14 +1,9 @@
 //! Guests and titles: the host's limits, emails, and erasure.
 
-use mesto_booking::model::accounts::access::AccessCommand;
-use mesto_booking::model::accounts::account::Role;
-use mesto_booking::model::bookings::booking::{Booking, BookingStatus};
-use mesto_booking::model::bookings::info::{Guest, MAX_GUEST_EMAILS_PER_DAY, NewInfo};
-use mesto_booking::model::refusal::Quota;
-use mesto_booking::values::format::{Added, Since};
-use mesto_booking::values::ids::{DeskId, UserId};
-use mesto_booking::values::instant::DAY_MS;
-use mesto_booking::values::secret::TokenHash;
+use mesto_booking::model::{
+    AccessCommand, Booking, BookingStatus, Guest, MAX_GUEST_EMAILS_PER_DAY, NewInfo, Quota, Role,
+};
+use mesto_booking::values::{Added, DAY_MS, DeskId, Since, TokenHash, UserId};
 use mesto_booking::{Actor, Command, Interval, Outcome, Refusal, query};
 
 use crate::{

@@ -1,10 +1,8 @@
 //! Every retry gets the secret of the attempt that was decided, until the stored reply expires.
 
 use crate::world::{World, moment};
-use mesto_booking::model::command::{Command, Draw};
-use mesto_booking::values::ids::{KeyId, UserId};
-use mesto_booking::values::instant::DAY_MS;
-use mesto_booking::values::secret::{Seed, TokenHash};
+use mesto_booking::model::{Command, Draw};
+use mesto_booking::values::{DAY_MS, KeyId, Seed, TokenHash, UserId};
 use mesto_booking::{Actor, DedupKey, Envelope, Fingerprint, Reply};
 
 /// A try whose seed and token are this number's.

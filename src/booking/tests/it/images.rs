@@ -1,13 +1,10 @@
 //! Stored images: a reader sees one whole image or another, and no chunk outlives its use.
 
-use mesto_booking::model::branding::BrandingChange;
-use mesto_booking::model::branding::image::{
-    ImageFormat, ImageId, ImageInfo, ImageOwner, ImagePart, MAX_IMAGE_BYTES, PART_BYTES, PENDING_MS,
+use mesto_booking::model::{
+    BrandingChange, ImageFormat, ImageId, ImageInfo, ImageOwner, ImagePart, MAX_IMAGE_BYTES,
+    PART_BYTES, PENDING_MS, Removal, RemovalProgress, RemovalTarget,
 };
-use mesto_booking::model::spaces::removal::{Removal, RemovalProgress, RemovalTarget};
-use mesto_booking::values::change::Change;
-use mesto_booking::values::format::Since;
-use mesto_booking::values::ids::HallId;
+use mesto_booking::values::{Change, HallId, Since};
 use mesto_booking::{Actor, Command, Refusal, query};
 
 use crate::world::{World, hall_draft};

@@ -1,16 +1,12 @@
 //! Imports in batches: their bytes, their bounds, and erasing what they store.
 
-use mesto_booking::model::accounts::access::AccessCommand;
-use mesto_booking::model::accounts::account::Role;
-use mesto_booking::model::command::{ImportRow, MAX_COMMAND_BYTES};
-use mesto_booking::model::imports::{
-    Batch, BookingRow, FurtherPeriod, ImportedDates, MAX_BOOKING_ROWS, MAX_MEMBER_ROWS, MemberRow,
-    PeriodKind, RowOutcome,
+use mesto_booking::model::{
+    AccessCommand, Batch, BookingRow, FurtherPeriod, ImportRow, ImportedDates, MAX_BOOKING_ROWS,
+    MAX_COMMAND_BYTES, MAX_MEMBER_ROWS, MemberRow, PeriodKind, Role, RowOutcome,
 };
-use mesto_booking::values::codec;
-use mesto_booking::values::format::{Added, Since};
-use mesto_booking::values::ids::{MembershipPlanId, UserId};
-use mesto_booking::values::secret::{PasswordHash, TokenHash};
+use mesto_booking::values::{
+    Added, MembershipPlanId, PasswordHash, Since, TokenHash, UserId, codec,
+};
 use mesto_booking::{Actor, Command, Instant, Outcome, Refusal, query};
 
 use crate::{

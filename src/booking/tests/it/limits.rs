@@ -1,18 +1,15 @@
 //! Limits: they are enforced, and the largest allowed values fit the store.
 
-use mesto_booking::model::bookings::booking::BookingStatus;
-use mesto_booking::model::command::Command;
-use mesto_booking::model::refusal::{Invalid, Limited, Quota, RecordKind};
-use mesto_booking::model::reply::MAX_IMPORT_REFUSALS;
-use mesto_booking::model::spaces::layout::{
-    CheckIn, DeskDraft, MAX_BUFFER_MINUTES, MAX_DAYS_AHEAD, MAX_DESKS_PER_HALL, MAX_FEATURES,
-    MAX_HALLS_PER_SPACE, MAX_NOTICE_MINUTES, MAX_PLAN_LABELS, MAX_WALLS, MAX_ZONES, PlanLabel,
-    Point, Wall, ZoneDraft, ZoneRules,
+use mesto_booking::model::{
+    BookingStatus, CheckIn, Command, DeskDraft, Invalid, Limited, MAX_BUFFER_MINUTES,
+    MAX_DAYS_AHEAD, MAX_DESKS_PER_HALL, MAX_FEATURES, MAX_HALLS_PER_SPACE, MAX_IMPORT_REFUSALS,
+    MAX_NOTICE_MINUTES, MAX_PLAN_LABELS, MAX_WALLS, MAX_ZONES, PlanLabel, Point, Quota, RecordKind,
+    Wall, ZoneDraft, ZoneRules,
 };
-use mesto_booking::values::calendar::{Closure, Opening, OpeningHours};
-use mesto_booking::values::format::{Added, NEWEST};
-use mesto_booking::values::instant::{DAY_MS, MINUTE_MS};
-use mesto_booking::values::secret::{PasswordHash, TokenHash};
+use mesto_booking::values::format::NEWEST;
+use mesto_booking::values::{
+    Added, Closure, DAY_MS, MINUTE_MS, Opening, OpeningHours, PasswordHash, TokenHash,
+};
 use mesto_booking::{
     Actor, DedupKey, Interval, Outcome, Refusal, Stamp, Store, apply, decode_reply, query,
 };

@@ -1,17 +1,14 @@
 //! Queries: paging, look-ups by id and name, and stored replies.
 
-use mesto_booking::model::accounts::access::AccessCommand;
-use mesto_booking::model::accounts::account::Role;
-use mesto_booking::model::command::Command;
-use mesto_booking::model::ledger::{ChainHash, LedgerHead};
-use mesto_booking::model::mail::{MailCommand, Preferences};
-use mesto_booking::model::spaces::layout::Point;
-use mesto_booking::query::{self, MAX_PAGE_ITEMS};
+use mesto_booking::model::{
+    AccessCommand, ChainHash, Command, LedgerHead, MailCommand, Point, Preferences, Role,
+};
+use mesto_booking::query::MAX_PAGE_ITEMS;
 use mesto_booking::values::format::NEWEST;
-use mesto_booking::values::ids::SpaceId;
-use mesto_booking::values::instant::{DAY_MS, HOUR_MS, MINUTE_MS};
-use mesto_booking::values::secret::{KeySecret, PasswordHash, TokenHash};
-use mesto_booking::{Actor, DedupKey, Fingerprint, Interval, Outcome, Refusal, Stamp};
+use mesto_booking::values::{
+    DAY_MS, HOUR_MS, KeySecret, MINUTE_MS, PasswordHash, SpaceId, TokenHash,
+};
+use mesto_booking::{Actor, DedupKey, Fingerprint, Interval, Outcome, Refusal, Stamp, query};
 
 use crate::{
     commands,

@@ -1,11 +1,11 @@
 //! Read costs of the rules, which do not grow with history, and the size limits of blocks.
 
-use mesto_booking::model::command::Command;
-use mesto_booking::model::refusal::{Invalid, Limited};
-use mesto_booking::model::spaces::block::{BlockDraft, MAX_BLOCKS_PER_DESK, MAX_IN_THE_WAY};
-use mesto_booking::model::spaces::layout::{MAX_ZONES, Point, ZoneDraft, ZoneRules};
+use mesto_booking::model::{
+    BlockDraft, Command, Invalid, Limited, MAX_BLOCKS_PER_DESK, MAX_IN_THE_WAY, MAX_ZONES, Point,
+    ZoneDraft, ZoneRules,
+};
 use mesto_booking::values::format::NEWEST;
-use mesto_booking::values::ids::{BookingId, DeskId, SpaceId, UserId};
+use mesto_booking::values::{BookingId, DeskId, SpaceId, UserId};
 use mesto_booking::{
     Actor, DedupKey, Instant, Interval, Outcome, Refusal, Stamp, apply, decode_reply, query,
 };

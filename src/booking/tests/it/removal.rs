@@ -2,13 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use mesto_booking::model::accounts::account::Role;
-use mesto_booking::model::spaces::block::BlockDraft;
-use mesto_booking::model::spaces::removal::{
-    Removal, RemovalProgress, RemovalState, RemovalTarget,
+use mesto_booking::model::{
+    BlockDraft, Removal, RemovalProgress, RemovalState, RemovalTarget, Role,
 };
-use mesto_booking::values::format::Since;
-use mesto_booking::values::ids::{DeskId, HallId, SpaceId};
+use mesto_booking::values::{DeskId, HallId, Since, SpaceId};
 use mesto_booking::{Actor, Command, Interval, Outcome, Refusal, query};
 
 use crate::{

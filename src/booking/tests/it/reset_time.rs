@@ -1,14 +1,9 @@
 //! A state that was written a year in the future, after its time is set back.
 
-use mesto_booking::model::accounts::access::AccessCommand;
-use mesto_booking::model::accounts::account::Role;
-use mesto_booking::model::accounts::sso::{
-    Assertion, ProviderSettings, ProviderSignIn, SsoCommand,
+use mesto_booking::model::{
+    AccessCommand, Assertion, ProviderSettings, ProviderSignIn, Role, SsoCommand,
 };
-use mesto_booking::values::change::Change;
-use mesto_booking::values::format::Added;
-use mesto_booking::values::instant::DAY_MS;
-use mesto_booking::values::secret::TokenHash;
+use mesto_booking::values::{Added, Change, DAY_MS, TokenHash};
 use mesto_booking::{Actor, Command, DedupKey, Outcome, query, reset_time};
 
 use crate::{
@@ -96,11 +91,9 @@ fn time_reset_caps_token_access_from_a_future_sign_in() {
 
 #[test]
 fn a_change_of_terms_at_the_wrong_time_holds_from_the_current_month() {
-    use mesto_booking::model::memberships::MembershipCommand;
-    use mesto_booking::model::memberships::team::TeamChange;
+    use mesto_booking::model::{MembershipCommand, TeamChange};
     use mesto_booking::rules::memberships::terms::team_grant;
-    use mesto_booking::values::format::Since;
-    use mesto_booking::values::month::Month;
+    use mesto_booking::values::{Month, Since};
     let mut world = World::new();
     let now = world.now;
     let save = |world: &mut World, team, name: &str| {

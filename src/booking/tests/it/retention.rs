@@ -1,12 +1,7 @@
 //! Past bookings are made anonymous after the set time.
 
-use mesto_booking::model::accounts::access::AccessCommand;
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::settings::RetentionChange;
-use mesto_booking::values::change::Change;
-use mesto_booking::values::format::Added;
-use mesto_booking::values::ids::UserId;
-use mesto_booking::values::month::Month;
+use mesto_booking::model::{AccessCommand, Booking, RetentionChange};
+use mesto_booking::values::{Added, Change, Month, UserId};
 use mesto_booking::{Actor, Command, Instant, query};
 
 use crate::{

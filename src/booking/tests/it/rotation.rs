@@ -3,15 +3,11 @@
 //! They cover who may rotate, which wrapping is accepted, rewrapping, a restore without the data
 //! key, and the bytes.
 
-use mesto_booking::model::accounts::access::AccessCommand;
-use mesto_booking::model::accounts::sso::SsoCommand;
-use mesto_booking::model::acme::{Account, AcmeRecord, Certificate, PrivateKey};
-use mesto_booking::model::data_key::{DataKeyId, KeyPlace, MAX_WRAPPED_BYTES, Wrappable, Wrapped};
-use mesto_booking::model::rotation::{MAX_REWRAPPED, Rewrapped, RotationCommand};
-use mesto_booking::values::change::Change;
-use mesto_booking::values::format::Since;
-use mesto_booking::values::ids::UserId;
-use mesto_booking::values::secret::{KeySecret, TotpSecret};
+use mesto_booking::model::{
+    AccessCommand, Account, AcmeRecord, Certificate, DataKeyId, KeyPlace, MAX_REWRAPPED,
+    MAX_WRAPPED_BYTES, PrivateKey, Rewrapped, RotationCommand, SsoCommand, Wrappable, Wrapped,
+};
+use mesto_booking::values::{Change, KeySecret, Since, TotpSecret, UserId};
 use mesto_booking::{Actor, Command, Refusal, query, remove_unreadable};
 
 use crate::{golden::Golden, world::World};

@@ -1,7 +1,6 @@
 //! Whether people have used a state, which makes a restored cluster the successor of the old one.
 
-use mesto_booking::model::bookings::waitlist::HOLD_MS;
-use mesto_booking::model::command::Command;
+use mesto_booking::model::{Command, HOLD_MS};
 use mesto_booking::{Actor, query};
 
 use crate::{

@@ -1,8 +1,7 @@
 //! Waitlist order: first come, first served, even when promotion takes several entries.
 
-use mesto_booking::model::bookings::bulk_cancel::BulkCancel;
-use mesto_booking::model::command::Command;
-use mesto_booking::values::ids::{DeskId, UserId};
+use mesto_booking::model::{BulkCancel, Command};
+use mesto_booking::values::{DeskId, UserId};
 use mesto_booking::{Actor, Interval, Outcome, query};
 
 use crate::{

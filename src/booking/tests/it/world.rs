@@ -1,19 +1,18 @@
 //! The test fixture: an in-memory store, a log index, a manual clock, and a proposer in UTC.
 
-use mesto_booking::model::bookings::placement::Grid;
-use mesto_booking::model::command::{Command, ImportRow, MAX_IMPORT_ROWS};
-use mesto_booking::model::spaces::layout::{
-    DeskDraft, FloorPlan, HallDraft, MAX_CLOSURES, Point, Rules, Space, SpaceDetails,
+use mesto_booking::model::{
+    Command, DeskDraft, FloorPlan, Grid, HallDraft, ImportRow, MAX_CLOSURES, MAX_IMPORT_ROWS,
+    Point, Rules, Space, SpaceDetails,
 };
-use mesto_booking::query::{self, Page};
-use mesto_booking::values::calendar::{Closure, LocalDate, LocalStart, Opening, OpeningHours};
-use mesto_booking::values::format::{Added, NEWEST};
-use mesto_booking::values::ids::{BookingId, DeskId, HallId, SpaceId, UserId, ZoneId};
-use mesto_booking::values::instant::{DAY_MS, MINUTE_MS};
-use mesto_booking::values::secret::PasswordHash;
+use mesto_booking::query::Page;
+use mesto_booking::values::format::NEWEST;
+use mesto_booking::values::{
+    Added, BookingId, Closure, DAY_MS, DeskId, HallId, LocalDate, LocalStart, MINUTE_MS, Opening,
+    OpeningHours, PasswordHash, SpaceId, UserId, ZoneId,
+};
 use mesto_booking::{
     Actor, DedupKey, Envelope, Fingerprint, Instant, Interval, MemoryStore, Outcome, Placement,
-    Reply, Stamp, View, apply, decode_reply,
+    Reply, Stamp, View, apply, decode_reply, query,
 };
 
 use crate::commands;

@@ -1,13 +1,10 @@
 //! The records of the audit log as sentences, in local time.
 
 use maud::{Markup, html};
-use mesto_booking::model::accounts::identity::AccountEvent;
-use mesto_booking::model::ledger::EventKind;
-use mesto_booking::model::spaces::layout::Space;
-use mesto_booking::model::statements::Exception;
-use mesto_booking::values::text::TimeZoneName;
+use mesto_booking::model::{AccountEvent, EventKind, Exception, Space};
+use mesto_booking::values::TimeZoneName;
 use mesto_booking::{Actor, Interval};
-use mesto_service::use_cases::reports::audit::ShownRecord;
+use mesto_service::use_cases::ShownRecord;
 
 use super::terms;
 use crate::{

@@ -1,10 +1,8 @@
 //! Dated changes in the audit log, such as "Flex from 1 March 2027".
 
-use mesto_booking::model::accounts::identity::{AccountEvent, NewTerm};
-use mesto_booking::model::ledger::EventKind;
-use mesto_booking::model::memberships::timeline::Period;
-use mesto_booking::values::calendar::LocalDate;
-use mesto_service::use_cases::reports::audit::ShownRecord;
+use mesto_booking::model::{AccountEvent, EventKind, NewTerm, Period};
+use mesto_booking::values::LocalDate;
+use mesto_service::use_cases::ShownRecord;
 
 use crate::shared::locale::Locale;
 

@@ -3,7 +3,7 @@
 use maud::{Markup, html};
 use mesto_api::{problem::Problem, wire::parse_instant};
 use mesto_booking::{Instant, Interval};
-use mesto_service::use_cases::spaces::layout::WholeSpace;
+use mesto_service::use_cases::WholeSpace;
 use serde_json::Value;
 
 use super::moment;

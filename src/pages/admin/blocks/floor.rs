@@ -5,8 +5,7 @@
 
 use maud::Markup;
 use mesto_api::bookings::wire::admin::BulkCancelRequest;
-use mesto_booking::values::gate;
-use mesto_booking::values::text::TimeZoneName;
+use mesto_booking::values::{TimeZoneName, gate};
 use mesto_service::Failure;
 
 use super::{form::may_cancel, period_of};

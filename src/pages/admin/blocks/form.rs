@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use maud::{Markup, html};
 use mesto_api::problem::Problem;
 use mesto_booking::Instant;
-use mesto_booking::model::spaces::layout::{Desk, Hall};
-use mesto_service::use_cases::spaces::layout::WholeSpace;
+use mesto_booking::model::{Desk, Hall};
+use mesto_service::use_cases::WholeSpace;
 
 use super::{conflicts, floor, list_path, period};
 use crate::{

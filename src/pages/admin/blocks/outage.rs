@@ -3,11 +3,11 @@
 use std::collections::BTreeSet;
 
 use maud::{Markup, html};
-use mesto_booking::model::spaces::block::{Block, ClosedArea};
+use mesto_booking::model::{Block, ClosedArea};
 use mesto_booking::query::MAX_PAGE_ITEMS;
-use mesto_booking::values::ids::{BlockId, DeskId, HallId};
+use mesto_booking::values::{BlockId, DeskId, HallId};
 use mesto_booking::{Instant, Interval};
-use mesto_service::use_cases::spaces::layout::WholeSpace;
+use mesto_service::use_cases::WholeSpace;
 use mesto_service::{Failure, Staff};
 
 use crate::{

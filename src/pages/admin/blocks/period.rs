@@ -3,8 +3,7 @@
 use maud::{Markup, html};
 use mesto_api::{problem::Problem, spaces::wire::parse_minute, wire::show_instant};
 use mesto_booking::Instant;
-use mesto_booking::values::calendar::DAY_MINUTES;
-use mesto_booking::values::text::TimeZoneName;
+use mesto_booking::values::{DAY_MINUTES, TimeZoneName};
 use mesto_service::shared::schedule::at_clock;
 use mesto_service::{Failure, FieldError};
 

@@ -11,7 +11,7 @@ use axum::{
 use maud::html;
 use mesto_api::problem::Problem;
 use mesto_service::Failure;
-use mesto_service::shared::limits::IMAGE_FILE_BYTES;
+use mesto_service::shared::IMAGE_FILE_BYTES;
 use serde_json::json;
 
 use super::image_field;

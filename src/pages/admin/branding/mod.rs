@@ -4,9 +4,9 @@ pub(super) mod hall_image;
 
 use maud::{Markup, html};
 use mesto_api::{branding::wire::BrandingDocument, problem::Problem};
-use mesto_booking::model::branding::{Branding, BrandingChange};
-use mesto_booking::values::change::Change;
-use mesto_service::shared::limits::{IMAGE_FILE_BYTES, MAX_IMAGE_MEGAPIXELS};
+use mesto_booking::model::{Branding, BrandingChange};
+use mesto_booking::values::Change;
+use mesto_service::shared::{IMAGE_FILE_BYTES, MAX_IMAGE_MEGAPIXELS};
 
 use super::{
     context::AdminContext,

@@ -3,9 +3,9 @@
 //! It shows the fault tolerance, the backup's age, and the findings with their remedies.
 
 use maud::{Markup, html};
-use mesto_booking::{Instant, values::text::TimeZoneName};
-use mesto_service::shared::replica::report::BackupReport;
-use mesto_service::use_cases::doctor::{Diagnosis, Finding, Severity};
+use mesto_booking::{Instant, values::TimeZoneName};
+use mesto_service::shared::BackupReport;
+use mesto_service::use_cases::{Diagnosis, Finding, Severity};
 
 use crate::{
     admin::{blocks::moment, mail},

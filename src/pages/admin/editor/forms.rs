@@ -5,17 +5,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
 use mesto_api::problem::{Code, Problem};
-use mesto_booking::model::spaces::desk_kind::{MAX_CAPACITY, MIN_DESK_SIDE};
-use mesto_booking::model::spaces::layout::{
-    Desk, DeskKind, FloorDesk, FloorDraft, Hall, HallDraft, MAX_FEATURES, MAX_PLAN_SIDE, Point,
-    Size, ZoneDraft, ZoneRules,
+use mesto_booking::model::{
+    Desk, DeskKind, FloorDesk, FloorDraft, Hall, HallDraft, MAX_CAPACITY, MAX_FEATURES,
+    MAX_PLAN_SIDE, MIN_DESK_SIDE, Point, Size, ZoneDraft, ZoneRules,
 };
-use mesto_booking::values::change::{AddedChange, Change};
-use mesto_booking::values::format::Added;
-use mesto_booking::values::text::Amenity;
+use mesto_booking::values::{Added, AddedChange, Amenity, Change};
 use mesto_service::shared::text;
+use mesto_service::use_cases::Floor;
 use mesto_service::use_cases::imports::layout::free_position;
-use mesto_service::use_cases::spaces::floors::Floor;
 use mesto_service::{Failure, FieldError};
 
 use super::hall_path;

@@ -8,11 +8,11 @@ use axum::{
     response::IntoResponse,
 };
 use maud::{Markup, html};
-use mesto_booking::model::statements::line::Payer;
-use mesto_booking::values::month::Month;
+use mesto_booking::model::Payer;
+use mesto_booking::values::Month;
 use mesto_service::Failure;
-use mesto_service::use_cases::exports::{ExportFormat, ExportKind, Selection};
 use mesto_service::use_cases::statements::invoices::INVOICES_PER_PART;
+use mesto_service::use_cases::{ExportFormat, ExportKind, Selection};
 
 use crate::{
     PageResult,

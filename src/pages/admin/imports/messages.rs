@@ -1,7 +1,8 @@
 //! The translations of an import's problems, by their codes.
 
-use mesto_service::use_cases::imports::file::{
-    Field, FileError, MAX_COLUMNS, MAX_FILE_BYTES, MAX_ROWS,
+use mesto_service::use_cases::{
+    Field, FileError,
+    imports::file::{MAX_COLUMNS, MAX_FILE_BYTES, MAX_ROWS},
 };
 
 use crate::shared::{i18n::translate_if_known, locale::Locale};
@@ -68,7 +69,7 @@ pub(super) fn of_file(locale: &Locale, error: &FileError) -> String {
 
 #[cfg(test)]
 mod tests {
-    use mesto_service::use_cases::imports::file::{Field, FileKind, FileTable, Options};
+    use mesto_service::use_cases::{Field, FileKind, FileTable, Options};
 
     use crate::shared::i18n::{Language, translate};
 

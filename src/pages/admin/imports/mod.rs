@@ -21,12 +21,11 @@ use bytes::Bytes;
 use maud::{Markup, html};
 use mesto_api::problem::Problem;
 use mesto_service::Failure;
-use mesto_service::use_cases::exports::ExportKind;
-use mesto_service::use_cases::imports::file::{
-    self, DateOrder, FileKind, FileTable, MAX_COLUMNS, MAX_FILE_BYTES, MAX_ROWS, Options,
+use mesto_service::use_cases::imports::file::{self, MAX_COLUMNS, MAX_FILE_BYTES, MAX_ROWS};
+use mesto_service::use_cases::{
+    DateOrder, ExportKind, FileKind, FileTable, Import, ImportFailure, ImportReport, Options,
+    Reviewed, UndoToken,
 };
-use mesto_service::use_cases::imports::{Import, ImportFailure, ImportReport};
-use mesto_service::use_cases::review::{Reviewed, UndoToken};
 
 pub(super) use self::exports::{file_links, statement_menu};
 use self::{preview::PreviewPage, report::ImportOutcome};

@@ -5,11 +5,10 @@
 use std::sync::Arc;
 
 use maud::{Markup, html};
-use mesto_booking::model::memberships::plan::PlanChange;
-use mesto_booking::values::text::Name;
+use mesto_booking::model::PlanChange;
+use mesto_booking::values::Name;
 use mesto_service::shared::text;
-use mesto_service::use_cases::imports::file::{Field, FileTable, RowValues};
-use mesto_service::use_cases::memberships::plans::PlanRequest;
+use mesto_service::use_cases::{Field, FileTable, PlanRequest, RowValues};
 use mesto_service::{Failure, Write};
 
 use super::blocking;

@@ -3,15 +3,15 @@
 //! It shows the dry run's numbers and review, the assignment of columns, and the order of dates.
 
 use maud::{Markup, html};
-use mesto_service::use_cases::imports::file::{
-    Column, DateOrder, FileError, FileKind, FileTable, Options,
+use mesto_service::use_cases::imports::MAX_REVIEWED_ROWS;
+use mesto_service::use_cases::{
+    Column, DateOrder, FileError, FileKind, FileTable, Import, ImportFailure, ImportReport, Options,
 };
-use mesto_service::use_cases::imports::{Import, ImportFailure, ImportReport, MAX_REVIEWED_ROWS};
 
 use super::{ImportTarget, carried, messages::field_name, refusal, report::ImportOutcome, stored};
 use crate::admin::review;
 use crate::shared::{context::PageContext, field::Field};
-use mesto_booking::values::text::Name;
+use mesto_booking::values::Name;
 
 /// How many cells of each column are shown.
 const SAMPLES: usize = 3;

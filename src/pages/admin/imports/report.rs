@@ -3,9 +3,8 @@
 use std::collections::HashMap;
 
 use maud::{Markup, html};
-use mesto_service::use_cases::imports::file::{FileKind, FileTable};
-use mesto_service::use_cases::imports::{ImportReport, WARNINGS};
-use mesto_service::use_cases::review::UndoToken;
+use mesto_service::use_cases::imports::WARNINGS;
+use mesto_service::use_cases::{FileKind, FileTable, ImportReport, UndoToken};
 
 use super::{ImportTarget, carried, invitations, messages};
 use crate::{

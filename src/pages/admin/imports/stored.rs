@@ -1,8 +1,7 @@
 //! The table of an import's first rows, as they will be stored.
 
 use maud::{Markup, html};
-use mesto_service::use_cases::imports::file::{Field, FileKind};
-use mesto_service::use_cases::imports::{PreviewValue, StoredRow};
+use mesto_service::use_cases::{Field, FileKind, PreviewValue, StoredRow};
 
 use super::messages::field_name;
 use crate::shared::{dates::local_date, locale::Locale};

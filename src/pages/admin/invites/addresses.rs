@@ -2,11 +2,9 @@
 
 use mesto_api::accounts::wire::{account::RoleBody, settings::NewInviteBody};
 use mesto_api::wire::Fields;
-use mesto_booking::model::accounts::invite::{Invite, MAX_INVITE_TTL_MS};
-use mesto_booking::values::instant::DAY_MS;
-use mesto_booking::values::text::Email;
-use mesto_service::use_cases::accounts::invites::NewInvite;
-use mesto_service::use_cases::accounts::sessions::Secret;
+use mesto_booking::model::{Invite, MAX_INVITE_TTL_MS};
+use mesto_booking::values::{DAY_MS, Email};
+use mesto_service::use_cases::{NewInvite, Secret};
 use mesto_service::{Failure, FieldError};
 
 use crate::{

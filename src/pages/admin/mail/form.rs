@@ -2,8 +2,8 @@
 
 use maud::{Markup, html};
 use mesto_api::problem::Problem;
-use mesto_service::shared::text::{self, Expected};
-use mesto_service::use_cases::cluster_config::{ConfigView, SettingChanges};
+use mesto_service::shared::{Expected, text};
+use mesto_service::use_cases::{ConfigView, SettingChanges};
 use mesto_service::{Failure, FieldError};
 use serde_json::Value;
 

@@ -8,11 +8,9 @@ mod provider;
 use axum::extract::RawQuery;
 use maud::{Markup, html};
 use mesto_api::problem::{Code, Problem};
-use mesto_booking::model::accounts::account::Role;
-use mesto_service::shared::replica::ControlError;
-use mesto_service::shared::text;
-use mesto_service::use_cases::cluster_config::ConfigView;
-use mesto_service::use_cases::mail::SmtpProblem;
+use mesto_booking::model::Role;
+use mesto_service::shared::{ControlError, text};
+use mesto_service::use_cases::{ConfigView, SmtpProblem};
 use mesto_service::{Consistency, Failure, FieldError};
 
 use self::provider::{MailProvider, overriding_nodes, value};

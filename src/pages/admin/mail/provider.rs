@@ -2,7 +2,7 @@
 //!
 //! A field has its key's name without `mail.`.
 
-use mesto_service::use_cases::cluster_config::{ConfigView, Setting, SettingSource};
+use mesto_service::use_cases::{ConfigView, Setting, SettingSource};
 use serde_json::Value;
 
 const GMAIL_HOST: &str = "smtp.gmail.com";

@@ -2,11 +2,10 @@
 
 use maud::{Markup, html};
 use mesto_api::{meetings::wire::device::DeviceRequest, problem::Problem};
-use mesto_booking::model::meetings::device::{Device, DeviceKind};
-use mesto_booking::model::spaces::layout::{Desk, DeskKind, Space};
-use mesto_booking::values::ids::DeviceId;
+use mesto_booking::model::{Desk, DeskKind, Device, DeviceKind, Space};
+use mesto_booking::values::DeviceId;
 use mesto_service::shared::collation::sort_by_name;
-use mesto_service::use_cases::meetings::devices::{DeviceChange, ShownDevice};
+use mesto_service::use_cases::{DeviceChange, ShownDevice};
 use mesto_service::{Failure, FieldError, Write};
 
 use crate::{

@@ -2,9 +2,7 @@
 
 use maud::{Markup, html};
 use mesto_api::{meetings::wire::question::QuestionBody, problem::Problem};
-use mesto_booking::model::meetings::question::{
-    GENERATED_KEY_PREFIX, MAX_QUESTIONS, Question, QuestionKind,
-};
+use mesto_booking::model::{GENERATED_KEY_PREFIX, MAX_QUESTIONS, Question, QuestionKind};
 use mesto_service::FieldError;
 
 use crate::shared::{context::PageContext, draft::Draft, field::Field, form::Form};

@@ -4,16 +4,11 @@ use std::collections::BTreeMap;
 
 use maud::{Markup, html};
 use mesto_api::{bookings::wire::info::CancelRequest, problem::Problem};
-use mesto_booking::model::accounts::account::Role;
-use mesto_booking::model::bookings::series::record::{MAX_SERIES_BOOKINGS, Series};
-use mesto_booking::model::meetings::Decision;
-use mesto_booking::model::meetings::approval::Approval;
-use mesto_booking::model::spaces::layout::Space;
+use mesto_booking::model::{Approval, Decision, MAX_SERIES_BOOKINGS, Role, Series, Space};
 use mesto_booking::query::MAX_PAGE_ITEMS;
-use mesto_booking::values::gate;
-use mesto_booking::values::ids::BookingId;
-use mesto_service::shared::shown_booking::{ListedBooking, ShownBooking};
-use mesto_service::use_cases::bookings::booking_list::{BookingList, ListOrder, Next};
+use mesto_booking::values::{BookingId, gate};
+use mesto_service::shared::{ListedBooking, ShownBooking};
+use mesto_service::use_cases::{BookingList, ListOrder, Next};
 use mesto_service::{Consistency, Failure, Indexed, Staff, Write};
 
 use crate::admin::bookings::who;

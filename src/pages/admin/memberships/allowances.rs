@@ -5,11 +5,9 @@ use mesto_api::{
     memberships::wire::allowance::{AllowanceTermsBody, UnitBody},
     problem::Problem,
 };
-use mesto_booking::model::memberships::allowance::{Allowance, DeskKinds, MAX_AMOUNT, Unit};
-use mesto_booking::model::spaces::desk_kind::DeskKind;
-use mesto_booking::model::spaces::desk_kind::DeskKind::{Desk, Parking, Room};
-use mesto_booking::model::statements::codes::Codes;
-use mesto_booking::values::month::Month;
+use mesto_booking::model::DeskKind::{Desk, Parking, Room};
+use mesto_booking::model::{Allowance, Codes, DeskKind, DeskKinds, MAX_AMOUNT, Unit};
+use mesto_booking::values::Month;
 use mesto_service::FieldError;
 
 use super::dates;

@@ -2,7 +2,7 @@
 
 use maud::{Markup, html};
 use mesto_api::problem::{Code, Problem};
-use mesto_booking::model::memberships::timeline::Period;
+use mesto_booking::model::Period;
 use mesto_booking::values::{gate, text};
 
 use crate::shared::{context::PageContext, draft::Draft, field::Field, form::Form, locale::Locale};

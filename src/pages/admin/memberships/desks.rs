@@ -5,15 +5,9 @@ use std::sync::Arc;
 use axum::{extract::Path, response::Response};
 use maud::{Markup, html};
 use mesto_api::{problem::Problem, wire::Fields};
-use mesto_booking::model::accounts::account::User;
-use mesto_booking::model::memberships::timeline::Period;
-use mesto_booking::model::spaces::layout::Desk;
-use mesto_booking::values::change::Change;
-use mesto_booking::values::ids::DeskId;
-use mesto_booking::values::month::Month;
-use mesto_service::use_cases::memberships::assignments::AssignmentRequest;
-use mesto_service::use_cases::review::Reviewed;
-use mesto_service::use_cases::spaces::layout::WholeSpace;
+use mesto_booking::model::{Desk, Period, User};
+use mesto_booking::values::{Change, DeskId, Month};
+use mesto_service::use_cases::{AssignmentRequest, Reviewed, WholeSpace};
 use mesto_service::{Consistency, Failure, Service};
 
 use super::dates;

@@ -4,9 +4,8 @@ use std::{collections::BTreeSet, fmt::Display};
 
 use maud::{Markup, html};
 use mesto_api::problem::{Code, Problem};
-use mesto_booking::model::memberships::plan::{MAX_PLAN_PLACES, MembershipPlan};
-use mesto_booking::model::spaces::desk_kind::DeskKind;
-use mesto_service::use_cases::memberships::plans::SpaceWithHalls;
+use mesto_booking::model::{DeskKind, MAX_PLAN_PLACES, MembershipPlan};
+use mesto_service::use_cases::SpaceWithHalls;
 
 use super::{allowances, dates};
 use crate::{

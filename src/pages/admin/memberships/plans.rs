@@ -5,13 +5,10 @@ use std::sync::Arc;
 use axum::{extract::Path, response::Response};
 use maud::{Markup, html};
 use mesto_api::{memberships::wire::plan::MembershipPlanChange, problem::Problem};
-use mesto_booking::model::memberships::plan::{MAX_HOURS_PER_MONTH, MembershipPlan};
-use mesto_booking::values::change::Change;
+use mesto_booking::model::{MAX_HOURS_PER_MONTH, MembershipPlan};
+use mesto_booking::values::Change;
 use mesto_service::shared::collation::sort_by_name;
-use mesto_service::use_cases::memberships::new_terms::Owner;
-use mesto_service::use_cases::memberships::plans::PlanRequest;
-use mesto_service::use_cases::review::Reviewed;
-use mesto_service::use_cases::statements::prices::Prices;
+use mesto_service::use_cases::{Owner, PlanRequest, Prices, Reviewed};
 use mesto_service::{Consistency, Failure, Service};
 
 use super::{allowances, plan_fields::PlanFields};

@@ -7,9 +7,9 @@ use axum::response::Response;
 use maud::html;
 use mesto_api::memberships::wire::leaving::TeamEndRequest;
 use mesto_api::problem::Code;
-use mesto_booking::model::memberships::team::Team;
-use mesto_booking::values::month::Month;
-use mesto_service::use_cases::review::Reviewed;
+use mesto_booking::model::Team;
+use mesto_booking::values::Month;
+use mesto_service::use_cases::Reviewed;
 use mesto_service::{Failure, Indexed, Service};
 
 use super::team_page::{self, MAX_LISTED_MEMBERS, Tab};

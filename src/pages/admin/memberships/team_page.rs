@@ -5,15 +5,10 @@ use std::collections::BTreeSet;
 use axum::extract::{Path, RawQuery};
 use axum::response::Response;
 use maud::{Markup, html};
-use mesto_booking::model::accounts::account::User;
-use mesto_booking::model::memberships::team::Team;
-use mesto_booking::model::memberships::timeline::Period;
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::month::Month;
+use mesto_booking::model::{Period, Team, User};
+use mesto_booking::values::{LocalDate, Month};
 use mesto_service::Failure;
-use mesto_service::use_cases::memberships::new_terms::Owner;
-use mesto_service::use_cases::memberships::team_members::TeamMembers;
-use mesto_service::use_cases::statements::extras::NamedBuyer;
+use mesto_service::use_cases::{NamedBuyer, Owner, TeamMembers};
 
 use super::teams::{self, RefusedForm, path};
 use super::{allowances, dates};

@@ -10,15 +10,12 @@ use mesto_api::{
     problem::{Code, Problem},
     wire::Fields,
 };
-use mesto_booking::model::memberships::team::{MAX_TEAM_ZONES, Team};
-use mesto_booking::values::change::{AddedChange, Change};
-use mesto_booking::values::month::Month;
+use mesto_booking::model::{MAX_TEAM_ZONES, Team};
+use mesto_booking::values::{AddedChange, Change, Month};
 use mesto_service::shared::collation::sorted_by_name;
-use mesto_service::use_cases::accounts::user_list::UserChange;
-use mesto_service::use_cases::memberships::plans::SpaceWithHalls;
-use mesto_service::use_cases::memberships::team_ending::TeamEnd;
-use mesto_service::use_cases::memberships::teams::{MembershipRequest, TeamRequest};
-use mesto_service::use_cases::review::Reviewed;
+use mesto_service::use_cases::{
+    MembershipRequest, Reviewed, SpaceWithHalls, TeamEnd, TeamRequest, UserChange,
+};
 use mesto_service::{Admin, Consistency, Failure, Indexed, Service, Write};
 
 use super::{

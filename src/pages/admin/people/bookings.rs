@@ -1,11 +1,10 @@
 //! The bookings on a member's page.
 
 use maud::{Markup, html};
-use mesto_booking::model::accounts::account::{Role, User};
-use mesto_booking::model::bookings::booking::BookingStatus;
+use mesto_booking::model::{BookingStatus, Role, User};
 use mesto_service::Failure;
-use mesto_service::shared::shown_booking::ListedBooking;
-use mesto_service::use_cases::bookings::booking_list::{BookingList, ListOrder};
+use mesto_service::shared::ListedBooking;
+use mesto_service::use_cases::{BookingList, ListOrder};
 
 use super::user_param;
 use crate::admin::{cancel, context::StaffContext};

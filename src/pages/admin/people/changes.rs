@@ -11,12 +11,10 @@ use mesto_api::accounts::wire::{
     admin::{NextPlanBody, NextTeamBody, UserChangeRequest},
 };
 use mesto_booking::Refusal;
-use mesto_booking::model::accounts::account::{Role, User};
-use mesto_booking::values::change::Change;
-use mesto_service::use_cases::accounts::user_list::UserChange;
+use mesto_booking::model::{Role, User};
+use mesto_booking::values::Change;
 use mesto_service::use_cases::imports::invitations::INVITATION_DAYS;
-use mesto_service::use_cases::memberships::leaving::MembershipEnd;
-use mesto_service::use_cases::review::Reviewed;
+use mesto_service::use_cases::{MembershipEnd, Reviewed, UserChange};
 use mesto_service::{Failure, Service};
 
 use super::{

@@ -1,11 +1,10 @@
 //! The tab of a member's page with their details, their role and their access.
 
 use maud::{Markup, html};
-use mesto_booking::model::accounts::account::{Role, User};
-use mesto_booking::model::spaces::layout::Space;
+use mesto_booking::model::{Role, Space, User};
 use mesto_service::Failure;
-use mesto_service::shared::shown_booking::ListedBooking;
-use mesto_service::use_cases::accounts::directory::MemberDetails;
+use mesto_service::shared::ListedBooking;
+use mesto_service::use_cases::MemberDetails;
 
 use super::member::RefusedForm;
 use super::{bookings, path, role_value};

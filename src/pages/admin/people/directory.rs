@@ -6,16 +6,12 @@ use mesto_api::{
     accounts::wire::admin::{parse_role, parse_user_status},
     extract::address_in_query,
 };
-use mesto_booking::model::accounts::account::{Role, User, UserStatus};
-use mesto_booking::model::spaces::layout::Space;
+use mesto_booking::model::{Role, Space, User, UserStatus};
 use mesto_booking::query::UserFilter;
-use mesto_booking::values::text::TimeZoneName;
+use mesto_booking::values::TimeZoneName;
 use mesto_service::Failure;
-use mesto_service::shared::text::PersonSearch;
-use mesto_service::use_cases::accounts::directory::{
-    DirectoryRange, MemberDirectory, SortKey, UserSearch,
-};
-use mesto_service::use_cases::exports::ExportKind;
+use mesto_service::shared::PersonSearch;
+use mesto_service::use_cases::{DirectoryRange, ExportKind, MemberDirectory, SortKey, UserSearch};
 
 use super::{PATH, bulk};
 use crate::{

@@ -8,11 +8,8 @@
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
 use mesto_api::problem::Problem;
-use mesto_booking::model::accounts::account::{Role, User, UserStatus};
-use mesto_booking::model::spaces::layout::Space;
-use mesto_service::use_cases::accounts::directory::MemberDetails;
-use mesto_service::use_cases::reports::audit::AuditQuery;
-use mesto_service::use_cases::statements::extras::NamedBuyer;
+use mesto_booking::model::{Role, Space, User, UserStatus};
+use mesto_service::use_cases::{AuditQuery, MemberDetails, NamedBuyer};
 use mesto_service::{Admin, Failure};
 
 use super::{bookings, details, membership, name, passes, path, user_param};

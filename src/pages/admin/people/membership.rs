@@ -3,12 +3,10 @@
 //! It also has the actions that change the terms, and what is left of this month's allowances.
 
 use maud::{Markup, html};
-use mesto_booking::model::memberships::charges::AllowanceSource;
+use mesto_booking::model::AllowanceSource;
 use mesto_booking::query::terms::Term;
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::gate;
-use mesto_booking::values::month::Month;
-use mesto_service::use_cases::accounts::directory::MemberDetails;
+use mesto_booking::values::{LocalDate, Month, gate};
+use mesto_service::use_cases::MemberDetails;
 
 use super::planned;
 use super::terms::Action;

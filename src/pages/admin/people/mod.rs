@@ -12,11 +12,8 @@ mod planned;
 pub(super) mod terms;
 
 use maud::{Markup, html};
-use mesto_booking::model::accounts::account::{Role, User, UserStatus};
-use mesto_booking::model::memberships::plan::MembershipPlan;
-use mesto_booking::model::memberships::team::Team;
-use mesto_booking::model::spaces::layout::Space;
-use mesto_booking::values::ids::TeamId;
+use mesto_booking::model::{MembershipPlan, Role, Space, Team, User, UserStatus};
+use mesto_booking::values::TeamId;
 use mesto_service::Failure;
 
 use super::layout::sees_members;

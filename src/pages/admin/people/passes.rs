@@ -6,13 +6,10 @@ use mesto_api::{
     memberships::wire::pass::NewPass,
     problem::{Code, Problem},
 };
-use mesto_booking::model::memberships::allowance::{Allowance, Unit};
-use mesto_booking::model::memberships::charges::AllowanceSource;
-use mesto_booking::model::memberships::pass::Pass;
-use mesto_booking::model::spaces::desk_kind::DeskKind;
+use mesto_booking::model::{Allowance, AllowanceSource, DeskKind, Pass, Unit};
 use mesto_booking::values::gate;
 use mesto_service::Failure;
-use mesto_service::use_cases::accounts::directory::MemberDetails;
+use mesto_service::use_cases::MemberDetails;
 
 use super::{
     member::{Tab, page_of},

@@ -1,11 +1,10 @@
 //! The list of a member's planned changes, each with the button that withdraws it.
 
 use maud::{Markup, html};
-use mesto_booking::model::memberships::timeline::Period;
+use mesto_booking::model::Period;
 use mesto_booking::query::terms::{MemberTimeline, Term};
-use mesto_booking::values::calendar::LocalDate;
-use mesto_service::use_cases::accounts::directory::MemberDetails;
-use mesto_service::use_cases::memberships::planned::Planned;
+use mesto_booking::values::LocalDate;
+use mesto_service::use_cases::{MemberDetails, Planned};
 
 use super::terms::{Action, withdrawal_fields};
 use crate::admin::memberships::dates;

@@ -1,11 +1,10 @@
 //! The list of a space's floor plans, and what is archived.
 
 use maud::{Markup, html};
-use mesto_booking::model::spaces::layout::{Desk, DeskKind, Hall};
+use mesto_booking::model::{Desk, DeskKind, Hall};
 use mesto_service::Failure;
 use mesto_service::shared::collation::sorted_by_floor;
-use mesto_service::use_cases::exports::ExportKind;
-use mesto_service::use_cases::spaces::layout::WholeSpace;
+use mesto_service::use_cases::{ExportKind, WholeSpace};
 
 use crate::{
     admin::{

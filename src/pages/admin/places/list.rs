@@ -1,9 +1,8 @@
 //! The list of a space's rooms, desks or parking spaces. A row says only how its place differs.
 
 use maud::{Markup, html};
-use mesto_booking::model::spaces::layout::{Desk, DeskKind, Hall};
-use mesto_booking::model::spaces::room::Room;
-use mesto_service::use_cases::spaces::layout::WholeSpace;
+use mesto_booking::model::{Desk, DeskKind, Hall, Room};
+use mesto_service::use_cases::WholeSpace;
 use mesto_service::{Consistency, Failure};
 
 use super::{room, tabs};

@@ -13,7 +13,7 @@ pub(super) mod view;
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
-use mesto_booking::values::ids::DeskId;
+use mesto_booking::values::DeskId;
 
 use self::tabs::Tab;
 use super::{

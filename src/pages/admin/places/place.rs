@@ -2,8 +2,8 @@
 
 use axum::extract::Path;
 use maud::{Markup, html};
-use mesto_booking::model::spaces::layout::DeskKind;
-use mesto_booking::values::ids::DeskId;
+use mesto_booking::model::DeskKind;
+use mesto_booking::values::DeskId;
 use mesto_service::{Consistency, Failure};
 
 use super::{

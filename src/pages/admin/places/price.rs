@@ -5,11 +5,9 @@ use std::sync::Arc;
 use axum::{extract::Path, response::Response};
 use maud::{Markup, html};
 use mesto_api::wire::Fields;
-use mesto_booking::model::spaces::layout::DeskKind;
-use mesto_booking::model::statements::prices::PricePeriod;
-use mesto_booking::values::ids::DeskId;
-use mesto_service::use_cases::memberships::assignments::AssignmentRequest;
-use mesto_service::use_cases::review::Reviewed;
+use mesto_booking::model::{DeskKind, PricePeriod};
+use mesto_booking::values::DeskId;
+use mesto_service::use_cases::{AssignmentRequest, Reviewed};
 use mesto_service::{Consistency, Failure, Service};
 
 use super::place;

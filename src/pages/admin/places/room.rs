@@ -5,16 +5,11 @@
 
 use maud::{Markup, html};
 use mesto_api::wire::Fields;
-use mesto_booking::model::spaces::layout::Desk;
-use mesto_booking::model::spaces::room::{MAX_CHARGE_PERCENT, RoomChange};
-use mesto_booking::values::change::Change;
-use mesto_booking::values::format::Added;
-use mesto_booking::values::gate;
-use mesto_booking::values::ids::DeskId;
+use mesto_booking::model::{Desk, MAX_CHARGE_PERCENT, RoomChange};
+use mesto_booking::values::{Added, Change, DeskId, gate};
 use mesto_service::Consistency;
-use mesto_service::shared::limits::IMAGE_FILE_BYTES;
-use mesto_service::use_cases::meetings::devices::ShownDevice;
-use mesto_service::use_cases::spaces::rooms::ShownRoom;
+use mesto_service::shared::IMAGE_FILE_BYTES;
+use mesto_service::use_cases::{ShownDevice, ShownRoom};
 
 use super::{
     place,

@@ -1,9 +1,9 @@
 //! The heading and the tabs that the lists of "Rooms and desks" share.
 
 use maud::{Markup, html};
-use mesto_booking::model::spaces::layout::DeskKind;
+use mesto_booking::model::DeskKind;
 use mesto_service::Failure;
-use mesto_service::use_cases::spaces::layout::WholeSpace;
+use mesto_service::use_cases::WholeSpace;
 
 use crate::{
     admin::layout::space_tabs,

@@ -4,8 +4,8 @@
 
 use maud::{Markup, html};
 use mesto_api::problem::Problem;
-use mesto_booking::model::spaces::layout::{Desk, Hall, Zone};
-use mesto_service::use_cases::spaces::layout::WholeSpace;
+use mesto_booking::model::{Desk, Hall, Zone};
+use mesto_service::use_cases::WholeSpace;
 
 use crate::admin::rows::Fold;
 use crate::shared::{context::PageContext, form::Form};

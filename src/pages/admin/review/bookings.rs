@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use maud::{Markup, html};
-use mesto_service::use_cases::review::{AffectedBooking, AffectedSeries, BookingEffect, Review};
+use mesto_service::use_cases::{AffectedBooking, AffectedSeries, BookingEffect, Review};
 
 use crate::bookings::series::describe_rule;
 use crate::shared::context::PageContext;

@@ -13,11 +13,9 @@ use std::sync::Arc;
 
 use axum::response::Response;
 use maud::{Markup, html};
-use mesto_booking::values::change::Change;
-use mesto_booking::values::month::Month;
+use mesto_booking::values::{Change, Month};
 use mesto_service::shared::collation::sorted_by_name;
-use mesto_service::use_cases::review::{BookingEffect, Review, Reviewed, Warning};
-use mesto_service::use_cases::settings::SettingsChange;
+use mesto_service::use_cases::{BookingEffect, Review, Reviewed, SettingsChange, Warning};
 use mesto_service::{Failure, Service};
 
 pub(super) use self::undo::{undo_button, with_undo, with_undo_to};

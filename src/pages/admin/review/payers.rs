@@ -3,8 +3,8 @@
 use std::collections::HashMap;
 
 use maud::{Markup, html};
-use mesto_booking::values::month::Month;
-use mesto_service::use_cases::review::{PayerChange, Review, TimelineChange, Warning};
+use mesto_booking::values::Month;
+use mesto_service::use_cases::{PayerChange, Review, TimelineChange, Warning};
 
 use super::table::{self, Detail};
 use crate::admin::memberships::dates;

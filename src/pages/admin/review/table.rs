@@ -1,15 +1,13 @@
 //! The table of one payer in a review: their dates and each month's lines, before and after.
 
 use maud::{Markup, html};
-use mesto_booking::model::memberships::timeline::Period;
-use mesto_booking::model::statements::line::{Item, Line, Overage};
+use mesto_booking::model::{Item, Line, Overage, Period};
 use mesto_booking::query::terms::{MemberTimeline, Term};
-use mesto_booking::values::money::Amount;
-use mesto_booking::values::text::Code;
-use mesto_service::use_cases::review::{MonthChange, PayerChange, TimelineChange};
+use mesto_booking::values::{Amount, Code};
 use mesto_service::use_cases::statements::invoices;
-use mesto_service::use_cases::statements::read::PayerStatement;
-use mesto_service::use_cases::statements::row::StatementRow;
+use mesto_service::use_cases::{
+    MonthChange, PayerChange, PayerStatement, StatementRow, TimelineChange,
+};
 
 use crate::admin::memberships::dates;
 use crate::memberships::{lines, month_name};

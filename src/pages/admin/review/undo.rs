@@ -2,8 +2,7 @@
 
 use maud::{Markup, html};
 use mesto_service::Failure;
-use mesto_service::use_cases::memberships::restore::Restored;
-use mesto_service::use_cases::review::UndoToken;
+use mesto_service::use_cases::{Restored, UndoToken};
 
 use crate::admin::context::AdminContext;
 use crate::shared::calls::with_retries;

@@ -4,12 +4,9 @@ pub(super) mod shared;
 mod subject;
 
 use maud::{Markup, html};
-use mesto_booking::model::spaces::room::RoomChange;
-use mesto_booking::values::change::Change;
-use mesto_booking::values::format::Added;
-use mesto_booking::values::gate;
-use mesto_booking::values::ids::DeskId;
-use mesto_service::use_cases::spaces::rooms::ShownRoom;
+use mesto_booking::model::RoomChange;
+use mesto_booking::values::{Added, Change, DeskId, gate};
+use mesto_service::use_cases::ShownRoom;
 use mesto_service::{Consistency, Failure};
 
 use self::subject::Subject;

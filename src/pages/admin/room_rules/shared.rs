@@ -1,12 +1,10 @@
 //! The limits that all rooms share, as after "Apply to all rooms". A room that is added gets them.
 
-use mesto_booking::model::spaces::room::{RoomChange, RoomLimits};
+use mesto_booking::model::{RoomChange, RoomLimits};
 use mesto_booking::rules::statements::itemised::shared;
-use mesto_booking::values::change::Change;
-use mesto_booking::values::format::Added;
+use mesto_booking::values::{Added, Change};
 use mesto_service::Failure;
-use mesto_service::use_cases::spaces::floors::Floor;
-use mesto_service::use_cases::spaces::rooms::ShownRoom;
+use mesto_service::use_cases::{Floor, ShownRoom};
 
 use crate::{
     admin::context::AdminContext,

@@ -4,11 +4,10 @@
 
 use std::collections::BTreeSet;
 
-use mesto_booking::model::spaces::room::RoomLimits;
-use mesto_booking::model::spaces::rules::{CheckIn, Rules};
-use mesto_booking::values::instant::MINUTE_MS;
+use mesto_booking::model::{CheckIn, RoomLimits, Rules};
+use mesto_booking::values::MINUTE_MS;
 use mesto_service::Failure;
-use mesto_service::use_cases::spaces::rooms::ShownRoom;
+use mesto_service::use_cases::ShownRoom;
 
 use crate::shared::{field::Field, form::Form, locale::Locale};
 

@@ -11,13 +11,11 @@ use mesto_api::{
     accounts::wire::settings::{LanguageBody, PolicyBody, RegistrationBody, SettingsPatch},
     problem::Problem,
 };
-use mesto_booking::model::legal_links::LegalPage;
-use mesto_booking::model::memberships::plan::MembershipPlan;
-use mesto_booking::model::settings::{
+use mesto_booking::model::{
     ANONYMIZE_AFTER_DAYS, DEFAULT_GUEST_RETENTION_DAYS, GUEST_RETENTION_DAYS, INVOICE_NAMES_DAYS,
+    LegalPage, MembershipPlan,
 };
-use mesto_service::use_cases::review::{Reviewed, UndoToken};
-use mesto_service::use_cases::settings::SettingsChange;
+use mesto_service::use_cases::{Reviewed, SettingsChange, UndoToken};
 use mesto_service::{Failure, Service};
 
 use self::subject::{SettingsView, Subject};

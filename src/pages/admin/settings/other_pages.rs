@@ -1,7 +1,7 @@
 //! The settings that have a page of their own, each with its state in words.
 
 use maud::{Markup, html};
-use mesto_booking::model::branding::Branding;
+use mesto_booking::model::Branding;
 use mesto_service::{Consistency, Failure};
 
 use crate::{

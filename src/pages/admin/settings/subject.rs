@@ -3,11 +3,8 @@
 use maud::{Markup, html};
 use mesto_api::accounts::wire::settings::{PolicyBody, RegistrationBody, SettingsBody};
 use mesto_booking::Instant;
-use mesto_booking::model::legal_links::LegalPage;
-use mesto_booking::model::memberships::plan::MembershipPlan;
-use mesto_booking::model::settings::Settings;
-use mesto_booking::values::gate;
-use mesto_booking::values::month::Month;
+use mesto_booking::model::{LegalPage, MembershipPlan, Settings};
+use mesto_booking::values::{Month, gate};
 
 use super::{POLICIES, RefusedForm, default_plans};
 use crate::{

@@ -5,13 +5,10 @@
 use axum::extract::RawQuery;
 use maud::html;
 use mesto_api::{accounts::wire::settings::SettingsBody, problem::Problem};
-use mesto_booking::model::memberships::allowance::{Allowance, DeskKinds, Unit};
-use mesto_booking::model::memberships::plan::PlanChange;
-use mesto_booking::model::settings::Registration;
-use mesto_booking::values::change::Change;
-use mesto_booking::values::format::Added;
+use mesto_booking::model::{Allowance, DeskKinds, PlanChange, Registration, Unit};
+use mesto_booking::values::{Added, Change};
 use mesto_service::shared::text;
-use mesto_service::use_cases::memberships::plans::PlanRequest;
+use mesto_service::use_cases::PlanRequest;
 use mesto_service::{Failure, Write};
 
 use super::{SetupStep, language, page, space_in};

@@ -2,11 +2,10 @@
 
 use maud::html;
 use mesto_api::problem::Problem;
-use mesto_booking::model::branding::BrandingChange;
-use mesto_booking::values::change::Change;
+use mesto_booking::model::BrandingChange;
+use mesto_booking::values::Change;
 use mesto_service::Failure;
-use mesto_service::shared::limits::IMAGE_FILE_BYTES;
-use mesto_service::shared::text;
+use mesto_service::shared::{IMAGE_FILE_BYTES, text};
 
 use super::{SetupStep, language, page};
 use crate::{

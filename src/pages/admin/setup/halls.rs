@@ -3,17 +3,12 @@
 use axum::extract::RawQuery;
 use maud::{Markup, html};
 use mesto_api::problem::Problem;
-use mesto_booking::model::branding::image::ImageInfo;
-use mesto_booking::model::spaces::desk_kind::MAX_CAPACITY;
-use mesto_booking::model::spaces::layout::{
-    Desk, DeskKind, Hall, MAX_DESKS_PER_HALL, MAX_PLAN_SIDE,
+use mesto_booking::model::{
+    Desk, DeskKind, Hall, ImageInfo, MAX_CAPACITY, MAX_DESKS_PER_HALL, MAX_PLAN_SIDE,
 };
-use mesto_booking::values::text::{Label, Name};
-use mesto_service::shared::limits::IMAGE_FILE_BYTES;
-use mesto_service::shared::text;
-use mesto_service::use_cases::bookings::channel::Channel;
-use mesto_service::use_cases::imports::file::{DeskRow, FileKind};
-use mesto_service::use_cases::spaces::layout::WholeSpace;
+use mesto_booking::values::{Label, Name};
+use mesto_service::shared::{IMAGE_FILE_BYTES, text};
+use mesto_service::use_cases::{Channel, DeskRow, FileKind, WholeSpace};
 use mesto_service::{Failure, FieldError, Write};
 
 use super::{SetupStep, active_spaces, brand::IMAGE_TYPES, language, page, space_in};

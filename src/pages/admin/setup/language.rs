@@ -1,7 +1,7 @@
 //! The language in which a new site is set up, which becomes the default language of its emails.
 
-use mesto_booking::model::settings::{Language, Registration, Settings};
-use mesto_service::use_cases::settings::SettingsChange;
+use mesto_booking::model::{Language, Registration, Settings};
+use mesto_service::use_cases::SettingsChange;
 use mesto_service::{Failure, Write};
 
 use crate::{

@@ -11,11 +11,9 @@ pub(crate) mod space;
 
 use axum::extract::RawQuery;
 use maud::{Markup, html};
-use mesto_booking::model::branding::Branding;
-use mesto_booking::model::ledger::Totals;
-use mesto_booking::model::spaces::layout::Space;
+use mesto_booking::model::{Branding, Space, Totals};
 use mesto_service::Failure;
-use mesto_service::use_cases::imports::file::FileKind;
+use mesto_service::use_cases::FileKind;
 
 use super::{
     context::AdminContext,

@@ -3,8 +3,8 @@
 use axum::extract::Path;
 use maud::Markup;
 use mesto_api::spaces::wire::{ClosureBody, SpaceChange, VisibilityBody};
-use mesto_booking::model::spaces::layout::{MAX_SLOT_MINUTES, MIN_SLOT_MINUTES, SpaceDetails};
-use mesto_booking::values::text::Slug;
+use mesto_booking::model::{MAX_SLOT_MINUTES, MIN_SLOT_MINUTES, SpaceDetails};
+use mesto_booking::values::Slug;
 use mesto_service::{Failure, FieldError};
 
 use super::{

@@ -3,10 +3,10 @@
 //! Each line is one closure: a date or a range of dates, and then a reason.
 
 use mesto_api::spaces::wire::ClosureBody;
-use mesto_booking::values::calendar::LocalDate;
+use mesto_booking::values::LocalDate;
 use mesto_service::FieldError;
 use mesto_service::shared::text;
-use mesto_service::use_cases::imports::file::TypedDate;
+use mesto_service::use_cases::TypedDate;
 
 use crate::{
     admin::typed_dates::{leading_date, meant},

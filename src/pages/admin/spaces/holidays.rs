@@ -6,9 +6,8 @@
 use maud::{Markup, html};
 use mesto_api::{problem::Problem, spaces::wire::ClosureBody};
 use mesto_booking::Instant;
-use mesto_booking::values::calendar::{Closure, LocalDate};
-use mesto_booking::values::text::Slug;
-use mesto_service::use_cases::bookings::outside_hours::OutsideHours;
+use mesto_booking::values::{Closure, LocalDate, Slug};
+use mesto_service::use_cases::OutsideHours;
 use mesto_service::{Failure, FieldError};
 
 use super::hours;

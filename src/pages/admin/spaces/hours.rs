@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 
 use maud::{Markup, html};
 use mesto_api::spaces::wire::{DayHours, Period, parse_minute, show_hours};
-use mesto_booking::values::calendar::{DAY_MINUTES, MAX_OPENINGS_PER_DAY};
+use mesto_booking::values::{DAY_MINUTES, MAX_OPENINGS_PER_DAY};
 
 use super::{tabs::SpaceView, typed_hours};
 use crate::{

@@ -7,13 +7,10 @@ use mesto_api::{
     problem::{Code, Problem},
     spaces::wire::{DayHours, HoursBody, RulesBody, SpaceDocument, VisibilityBody},
 };
-use mesto_booking::model::spaces::layout::{MAX_SLOT_MINUTES, MIN_SLOT_MINUTES};
-use mesto_booking::values::calendar::DAY_MINUTES;
-use mesto_booking::values::change::Change;
-use mesto_booking::values::gate;
-use mesto_booking::values::instant::MINUTE_MS;
-use mesto_booking::values::text::Slug;
-use mesto_service::shared::text::{LATIN_SPELLINGS, suggest_slug};
+use mesto_booking::model::{MAX_SLOT_MINUTES, MIN_SLOT_MINUTES};
+use mesto_booking::values::{Change, DAY_MINUTES, MINUTE_MS, Slug, gate};
+use mesto_service::shared::LATIN_SPELLINGS;
+use mesto_service::shared::text::suggest_slug;
 use mesto_service::{Failure, FieldError};
 
 use crate::{

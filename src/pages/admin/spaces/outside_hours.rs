@@ -1,9 +1,8 @@
 //! The banner about bookings that lie in a holiday or outside the opening hours.
 
 use maud::{Markup, html};
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::text::Slug;
-use mesto_service::use_cases::bookings::outside_hours::OutsideHours;
+use mesto_booking::values::{LocalDate, Slug};
+use mesto_service::use_cases::OutsideHours;
 
 use crate::shared::{context::PageContext, links::with_query};
 

@@ -1,7 +1,7 @@
 //! The Rules tab of a space: a sentence for each topic, which opens a form with its own Save.
 
 use maud::{Markup, html};
-use mesto_booking::model::spaces::layout::SpaceDetails;
+use mesto_booking::model::SpaceDetails;
 
 use super::{
     rules::{

@@ -9,11 +9,11 @@ use std::collections::BTreeSet;
 
 use maud::{Markup, html};
 use mesto_api::spaces::wire::{CheckInBody, RulesBody};
-use mesto_booking::model::spaces::layout::{
-    MAX_BUFFER_MINUTES, MAX_DAYS_AHEAD, MAX_NOTICE_MINUTES, Rules, SpaceDetails,
+use mesto_booking::model::{
+    MAX_BUFFER_MINUTES, MAX_CHECK_IN_MINUTES, MAX_DAYS_AHEAD, MAX_GUESTS_PER_MEMBER,
+    MAX_NOTICE_MINUTES, Rules, SpaceDetails,
 };
-use mesto_booking::model::spaces::rules::{MAX_CHECK_IN_MINUTES, MAX_GUESTS_PER_MEMBER};
-use mesto_booking::values::instant::MINUTE_MS;
+use mesto_booking::values::MINUTE_MS;
 use mesto_service::FieldError;
 
 use super::change::has_field;

@@ -4,7 +4,7 @@ use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
 use mesto_api::problem::Problem;
 use mesto_service::Staff;
-use mesto_service::use_cases::spaces::layout::WholeSpace;
+use mesto_service::use_cases::WholeSpace;
 
 use super::{arrival, details, holidays, hours, outside_hours, rule_list};
 use crate::{

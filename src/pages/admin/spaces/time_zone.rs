@@ -4,7 +4,7 @@ use maud::{Markup, html};
 use mesto_booking::Instant;
 use mesto_service::shared::schedule::known_zone;
 use mesto_service::shared::text;
-use mesto_service::use_cases::bookings::booking_list::{BookingList, ListOrder};
+use mesto_service::use_cases::{BookingList, ListOrder};
 use mesto_service::{Failure, Staff};
 
 use crate::{

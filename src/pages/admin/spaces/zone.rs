@@ -8,10 +8,10 @@ use mesto_api::{
     spaces::wire::{parse_hours, show_hours},
     wire::Fields,
 };
-use mesto_booking::model::spaces::layout::{
+use mesto_booking::model::{
     CheckIn, MAX_NOTICE_MINUTES, MAX_SLOT_MINUTES, MIN_SLOT_MINUTES, SpaceDetails, ZoneRules,
 };
-use mesto_booking::values::format::Added;
+use mesto_booking::values::Added;
 use mesto_service::{Failure, FieldError};
 
 use super::rules::{APPROVAL, OPENS_MINUTES, PUBLIC_REQUESTS, RULES, RUNNING_SLOT, Rule, meaning};

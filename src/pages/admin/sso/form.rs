@@ -8,15 +8,15 @@ use mesto_api::{
     },
     problem::Problem,
 };
-use mesto_booking::model::accounts::account::Role;
-use mesto_booking::model::accounts::sso::{
+use mesto_booking::model::{
     DEFAULT_SESSION_HOURS, MAX_CLIENT_SECRET_BYTES, MAX_ISSUER_BYTES, Provider, ProviderSettings,
-    SESSION_HOURS,
+    Role, SESSION_HOURS,
 };
-use mesto_booking::values::change::Change;
-use mesto_service::shared::text::Expected;
+use mesto_booking::values::Change;
+use mesto_service::shared::Expected;
+use mesto_service::use_cases::ProviderRequest;
 use mesto_service::use_cases::accounts::sso::callback_path;
-use mesto_service::use_cases::accounts::sso::providers::{DEFAULT_SCOPES, ProviderRequest};
+use mesto_service::use_cases::accounts::sso::providers::DEFAULT_SCOPES;
 use mesto_service::{Failure, FieldError};
 
 use super::RefusedForm;

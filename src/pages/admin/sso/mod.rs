@@ -4,8 +4,9 @@ mod form;
 
 use maud::{Markup, html};
 use mesto_api::problem::Problem;
-use mesto_booking::model::accounts::sso::{Provider, free_number};
-use mesto_booking::values::ids::ProviderId;
+use mesto_booking::model::Provider;
+use mesto_booking::model::accounts::sso::free_number;
+use mesto_booking::values::ProviderId;
 use mesto_service::Failure;
 use mesto_service::use_cases::accounts::sso::sign_in_path;
 

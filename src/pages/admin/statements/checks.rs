@@ -3,13 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use maud::{Markup, html};
-use mesto_booking::model::statements::line::{Item, Line, Payer};
-use mesto_booking::values::month::Month;
-use mesto_booking::values::text::Code;
+use mesto_booking::model::{Item, Line, Payer};
+use mesto_booking::values::{Code, Month};
 use mesto_service::Failure;
-use mesto_service::use_cases::statements::invoices::Invoice;
-use mesto_service::use_cases::statements::read::{PayerStatement, Statement};
-use mesto_service::use_cases::statements::row::StatementRow;
+use mesto_service::use_cases::{Invoice, PayerStatement, Statement, StatementRow};
 
 use super::{PATH, path_of, payers, prices};
 use crate::admin::context::AdminContext;

@@ -3,10 +3,11 @@
 use axum::response::Response;
 use maud::{Markup, html};
 use mesto_api::problem::Problem;
-use mesto_booking::values::ids::BookingId;
-use mesto_booking::{Instant, query::BookingDetails, values::gate};
-use mesto_service::shared::local_time::LocalTime;
-use mesto_service::use_cases::bookings::booking::Move;
+use mesto_booking::Instant;
+use mesto_booking::query::BookingDetails;
+use mesto_booking::values::{BookingId, gate};
+use mesto_service::shared::LocalTime;
+use mesto_service::use_cases::Move;
 use mesto_service::{Consistency, Failure};
 
 use super::visit::{END_DAY, place_fields, time_of_form};

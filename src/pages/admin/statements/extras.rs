@@ -6,15 +6,11 @@ use axum::extract::RawQuery;
 use maud::{Markup, html};
 use mesto_api::problem::{Code, Problem};
 use mesto_api::statements::wire::extra::{NewSale, SalePatch, buyer_of};
-use mesto_booking::model::memberships::timeline::Period;
-use mesto_booking::model::statements::extras::{Extra, ExtraDates};
-use mesto_booking::model::statements::line::Payer;
-use mesto_booking::values::change::Change;
-use mesto_booking::values::ids::{BookingId, ExtraId};
-use mesto_booking::values::month::Month;
+use mesto_booking::model::{Extra, ExtraDates, Payer, Period};
+use mesto_booking::values::{BookingId, Change, ExtraId, Month};
 use mesto_service::shared::collation::sort_by_name;
 use mesto_service::shared::money;
-use mesto_service::use_cases::statements::extras::{ExtraRequest, Extras, NamedBuyer};
+use mesto_service::use_cases::{ExtraRequest, Extras, NamedBuyer};
 use mesto_service::{Consistency, Failure, Staff};
 
 use super::price_fields::{self, amount_field};

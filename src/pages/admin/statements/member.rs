@@ -2,13 +2,9 @@
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
-use mesto_booking::model::memberships::allowance::Unit;
-use mesto_booking::model::memberships::charges::{Charge, Cover, DayCharges};
-use mesto_booking::model::memberships::counted_booking::CountedBooking;
-use mesto_booking::model::statements::line::Payer;
-use mesto_booking::values::calendar::LocalDate;
-use mesto_service::use_cases::statements::member::MemberBookings;
-use mesto_service::use_cases::statements::read::PayerStatement;
+use mesto_booking::model::{Charge, CountedBooking, Cover, DayCharges, Payer, Unit};
+use mesto_booking::values::LocalDate;
+use mesto_service::use_cases::{MemberBookings, PayerStatement};
 
 use super::{PATH, correct, payers, waive};
 use crate::{

@@ -13,8 +13,8 @@ pub(super) mod usage;
 pub(super) mod visit;
 pub(crate) mod waive;
 
-use mesto_booking::model::refusal::{Invalid, Refusal};
-use mesto_booking::values::month::Month;
+use mesto_booking::model::{Invalid, Refusal};
+use mesto_booking::values::Month;
 use mesto_service::Failure;
 
 const PATH: &str = "/admin/statement";

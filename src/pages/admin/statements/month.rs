@@ -2,14 +2,9 @@
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
-use mesto_booking::model::settings::{RetentionChange, USUAL_INVOICE_NAMES_DAYS};
-use mesto_booking::model::statements::line::Payer;
-use mesto_booking::values::format::Added;
-use mesto_booking::values::gate;
-use mesto_booking::values::month::Month;
-use mesto_service::use_cases::settings::SettingsChange;
-use mesto_service::use_cases::statements::invoices::Invoice;
-use mesto_service::use_cases::statements::read::Statement;
+use mesto_booking::model::{Payer, RetentionChange, USUAL_INVOICE_NAMES_DAYS};
+use mesto_booking::values::{Added, Month, gate};
+use mesto_service::use_cases::{Invoice, SettingsChange, Statement};
 use mesto_service::{Consistency, Failure};
 
 use super::checks::Checks;

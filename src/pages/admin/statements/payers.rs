@@ -1,15 +1,12 @@
 //! The list of payers at month's end: one row for each invoice, which opens to its lines.
 
 use maud::{Markup, html};
-use mesto_booking::model::statements::line::{Item, Line, Overage, Payer};
-use mesto_booking::model::statements::prices::Owed;
-use mesto_booking::values::ids::TeamId;
-use mesto_booking::values::month::Month;
-use mesto_booking::values::text::Code;
+use mesto_booking::model::{Item, Line, Overage, Owed, Payer};
+use mesto_booking::values::{Code, Month, TeamId};
+use mesto_service::shared::PersonSearch;
 use mesto_service::shared::collation::sort_by_name;
-use mesto_service::shared::text::PersonSearch;
-use mesto_service::use_cases::statements::invoices::{self, Invoice};
-use mesto_service::use_cases::statements::read::{PayerStatement, Statement};
+use mesto_service::use_cases::statements::invoices;
+use mesto_service::use_cases::{Invoice, PayerStatement, Statement};
 
 use super::{PATH, path_of};
 use crate::admin::typed_dates;

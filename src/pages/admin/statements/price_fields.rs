@@ -4,12 +4,11 @@
 //! is typed without a code gets one, so an owner need not know what codes are.
 
 use maud::{Markup, html};
-use mesto_booking::model::statements::prices::PricePeriod;
-use mesto_booking::values::change::Change;
-use mesto_booking::values::gate;
-use mesto_booking::values::text::Code;
+use mesto_booking::model::PricePeriod;
+use mesto_booking::values::{Change, Code, gate};
 use mesto_service::shared::{money, text};
-use mesto_service::use_cases::statements::prices::{PriceRequest, Prices, code_from};
+use mesto_service::use_cases::statements::prices::code_from;
+use mesto_service::use_cases::{PriceRequest, Prices};
 use mesto_service::{Admin, Consistency, Failure, FieldError, Service, Write};
 
 use crate::admin::{context::AdminContext, inputs::require_valid};

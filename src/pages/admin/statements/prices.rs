@@ -6,12 +6,10 @@ use axum::{extract::RawQuery, response::Response};
 use maud::{Markup, html};
 use mesto_api::problem::{Code as ProblemCode, Problem};
 use mesto_api::statements::wire::price::{InvoicingPatch, NewPrice};
-use mesto_booking::model::statements::prices::{MAX_DUE_DAYS, Price};
-use mesto_booking::values::change::Change;
-use mesto_booking::values::month::Month;
-use mesto_booking::values::text::Code;
-use mesto_service::use_cases::review::Reviewed;
-use mesto_service::use_cases::statements::prices::{PriceRequest, Prices, code_from};
+use mesto_booking::model::{MAX_DUE_DAYS, Price};
+use mesto_booking::values::{Change, Code, Month};
+use mesto_service::use_cases::statements::prices::code_from;
+use mesto_service::use_cases::{PriceRequest, Prices, Reviewed};
 use mesto_service::{Failure, Service};
 
 use super::price_fields::{self, amount_field};

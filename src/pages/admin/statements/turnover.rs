@@ -2,8 +2,8 @@
 
 use maud::{Markup, html};
 use mesto_booking::query::turnover::TurnKind;
-use mesto_booking::values::month::Month;
-use mesto_service::use_cases::statements::turnover::{MemberTurn, Turnover};
+use mesto_booking::values::Month;
+use mesto_service::use_cases::{MemberTurn, Turnover};
 
 use crate::{admin::people, memberships::month_name, shared::context::PageContext};
 

@@ -3,14 +3,11 @@
 use axum::{extract::RawQuery, response::IntoResponse};
 use maud::{Markup, html};
 use mesto_api::{reports::wire::csv::Dialect, statements::wire::usage::download};
-use mesto_booking::model::spaces::desk_kind::DeskKind;
-use mesto_booking::values::ids::UserId;
-use mesto_booking::values::instant::MINUTE_MS;
-use mesto_booking::values::month::Month;
+use mesto_booking::model::DeskKind;
+use mesto_booking::values::{MINUTE_MS, Month, UserId};
 use mesto_service::Consistency;
-use mesto_service::shared::text::PersonSearch;
-use mesto_service::use_cases::exports::ExportKind;
-use mesto_service::use_cases::statements::usage::MemberUsage;
+use mesto_service::shared::PersonSearch;
+use mesto_service::use_cases::{ExportKind, MemberUsage};
 
 use crate::{
     PageResult,

@@ -8,11 +8,10 @@ use maud::{Markup, html};
 use mesto_api::problem::{Code, Problem};
 use mesto_booking::{
     Instant,
-    values::{calendar::LocalDate, text::TimeZoneName},
+    values::{LocalDate, TimeZoneName},
 };
 use mesto_service::shared::local_time;
-use mesto_service::use_cases::bookings::booking::{NewBooking, NewDetails, StaffException};
-use mesto_service::use_cases::bookings::today::Today;
+use mesto_service::use_cases::{NewBooking, NewDetails, StaffException, Today};
 use mesto_service::{Consistency, Failure};
 
 use crate::{

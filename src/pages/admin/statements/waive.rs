@@ -3,8 +3,8 @@
 use axum::extract::RawQuery;
 use maud::{Markup, html};
 use mesto_api::{problem::Problem, statements::wire::statement::WaiveRequest};
-use mesto_booking::values::ids::BookingId;
-use mesto_booking::{query::BookingDetails, values::gate};
+use mesto_booking::query::BookingDetails;
+use mesto_booking::values::{BookingId, gate};
 
 use crate::{
     PageResult,

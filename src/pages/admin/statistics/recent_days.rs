@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 
 use maud::{Markup, html};
-use mesto_booking::model::spaces::layout::{DeskKind, Space};
-use mesto_booking::values::calendar::LocalDate;
-use mesto_service::use_cases::bookings::today::Today;
+use mesto_booking::model::{DeskKind, Space};
+use mesto_booking::values::LocalDate;
+use mesto_service::use_cases::Today;
 use mesto_service::{Consistency, Failure};
 
 use crate::{

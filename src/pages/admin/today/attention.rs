@@ -1,9 +1,8 @@
 //! The list of things that need an administrator's attention, each with the page that settles it.
 
 use maud::{Markup, html};
-use mesto_booking::model::accounts::account::Role;
-use mesto_service::use_cases::accounts::directory::{DirectoryRange, UserSearch};
-use mesto_service::use_cases::doctor::Severity;
+use mesto_booking::model::Role;
+use mesto_service::use_cases::{DirectoryRange, Severity, UserSearch};
 use mesto_service::{Admin, Consistency, Failure};
 
 use crate::{

@@ -1,8 +1,8 @@
 //! How the people of a day are sorted into the tabs and lists of the Today page.
 
-use mesto_booking::values::instant::MINUTE_MS;
-use mesto_service::shared::shown_booking::ListedBooking;
-use mesto_service::use_cases::bookings::today::{Arrival, Today};
+use mesto_booking::values::MINUTE_MS;
+use mesto_service::shared::ListedBooking;
+use mesto_service::use_cases::{Arrival, Today};
 
 /// How long somebody who books after the start has to arrive, before they are late.
 const ON_THE_WAY_MS: u64 = 15 * MINUTE_MS;

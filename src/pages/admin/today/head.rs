@@ -2,10 +2,10 @@
 
 use maud::{Markup, html};
 use mesto_api::problem::Problem;
-use mesto_booking::model::spaces::layout::Space;
-use mesto_booking::values::calendar::LocalDate;
-use mesto_service::shared::text::PersonSearch;
-use mesto_service::use_cases::bookings::today::Today;
+use mesto_booking::model::Space;
+use mesto_booking::values::LocalDate;
+use mesto_service::shared::PersonSearch;
+use mesto_service::use_cases::Today;
 
 use super::{PATH, TodayView, waitlist, walk_in};
 use crate::{

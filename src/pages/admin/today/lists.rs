@@ -6,7 +6,7 @@ use std::cmp::Reverse;
 
 use maud::{Markup, html};
 use mesto_booking::Instant;
-use mesto_service::shared::shown_booking::ListedBooking;
+use mesto_service::shared::ListedBooking;
 
 use super::{
     TodayView,

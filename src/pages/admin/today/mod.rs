@@ -19,14 +19,11 @@ mod walk_in;
 use axum::{Json, extract::RawQuery, http::header, response::IntoResponse};
 use maud::{Markup, html};
 use mesto_api::problem::Problem;
-use mesto_booking::model::spaces::layout::Space;
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::ids::BookingId;
+use mesto_booking::model::Space;
+use mesto_booking::values::{BookingId, LocalDate};
 use mesto_service::Failure;
-use mesto_service::shared::shown_booking::ListedBooking;
-use mesto_service::shared::text::{PersonSearch, Search};
-use mesto_service::use_cases::accounts::directory::SuggestedPerson;
-use mesto_service::use_cases::bookings::today::{Arrival, Today};
+use mesto_service::shared::{ListedBooking, PersonSearch, Search};
+use mesto_service::use_cases::{Arrival, SuggestedPerson, Today};
 use serde_json::json;
 
 use self::groups::{Group, Tab};

@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 
 use maud::{Markup, html};
-use mesto_booking::model::spaces::layout::DeskKind;
-use mesto_booking::values::ids::DeskId;
-use mesto_service::shared::shown_booking::ListedBooking;
-use mesto_service::use_cases::bookings::today::{Arrival, TodayDesk};
+use mesto_booking::model::DeskKind;
+use mesto_booking::values::DeskId;
+use mesto_service::shared::ListedBooking;
+use mesto_service::use_cases::{Arrival, TodayDesk};
 
 use super::TodayView;
 use crate::{

@@ -1,8 +1,8 @@
 //! The rooms on the Today page, each with its meetings that are still to come.
 
 use maud::{Markup, html};
-use mesto_booking::model::spaces::layout::DeskKind;
-use mesto_service::use_cases::bookings::today::Arrival;
+use mesto_booking::model::DeskKind;
+use mesto_service::use_cases::Arrival;
 
 use super::TodayView;
 use crate::{admin::bookings::occupant_name, shared::links};

@@ -5,9 +5,9 @@
 
 use maud::{Markup, html};
 use mesto_booking::Instant;
-use mesto_booking::model::accounts::account::User;
-use mesto_service::shared::shown_booking::ListedBooking;
-use mesto_service::use_cases::accounts::directory::SuggestedPerson;
+use mesto_booking::model::User;
+use mesto_service::shared::ListedBooking;
+use mesto_service::use_cases::SuggestedPerson;
 
 use super::{TodayView, groups::Group, visitors::Visit};
 use crate::{

@@ -2,10 +2,10 @@
 
 use axum::{extract::Path, response::Response};
 use mesto_booking::Instant;
-use mesto_booking::model::accounts::account::User;
-use mesto_booking::values::ids::VisitorId;
+use mesto_booking::model::User;
+use mesto_booking::values::VisitorId;
 use mesto_service::Failure;
-use mesto_service::use_cases::bookings::today::Arrival;
+use mesto_service::use_cases::Arrival;
 
 use super::{Group, PATH, TodayView};
 use crate::{

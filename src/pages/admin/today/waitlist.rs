@@ -6,14 +6,11 @@ use mesto_api::bookings::wire::waitlist::WaitRequest;
 use mesto_api::problem::Problem;
 use mesto_api::spaces::wire::parse_minute;
 use mesto_booking::Refusal;
-use mesto_booking::model::bookings::waitlist::WantedDesks;
-use mesto_booking::model::spaces::layout::DeskKind;
-use mesto_booking::values::calendar::DAY_MINUTES;
-use mesto_booking::values::ids::WaitId;
-use mesto_service::shared::local_time::LocalTime;
+use mesto_booking::model::{DeskKind, WantedDesks};
+use mesto_booking::values::{DAY_MINUTES, WaitId};
+use mesto_service::shared::LocalTime;
 use mesto_service::shared::schedule::at_clock;
-use mesto_service::use_cases::bookings::staff_waitlist::ListedWait;
-use mesto_service::use_cases::bookings::today::Today;
+use mesto_service::use_cases::{ListedWait, Today};
 use mesto_service::{Consistency, Failure};
 
 use super::{PATH, TodayView, rows};

@@ -4,11 +4,10 @@ use std::collections::BTreeSet;
 
 use maud::{Markup, html};
 use mesto_api::{bookings::wire::booking::BookingRequest, problem::Problem};
-use mesto_booking::model::spaces::layout::DeskKind;
+use mesto_booking::model::DeskKind;
 use mesto_booking::{Instant, Interval};
-use mesto_service::shared::shown_booking::ShownBooking;
-use mesto_service::use_cases::bookings::booking::NewDetails;
-use mesto_service::use_cases::bookings::today::TodayDesk;
+use mesto_service::shared::ShownBooking;
+use mesto_service::use_cases::{NewDetails, TodayDesk};
 use mesto_service::{Failure, Indexed};
 
 use super::{PATH, Params, TodayView, whole_page};

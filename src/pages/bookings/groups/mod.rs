@@ -13,14 +13,12 @@ use maud::{Markup, html};
 use mesto_api::bookings::groups::wire::{GroupRequest, SeatRequest};
 use mesto_api::bookings::wire::suggestion::SuggestRequest;
 use mesto_api::problem::Problem;
-use mesto_booking::model::bookings::groups::MAX_SEATS;
-use mesto_booking::model::spaces::layout::{Desk, DeskKind};
-use mesto_booking::values::ids::DeskId;
+use mesto_booking::model::{Desk, DeskKind, MAX_SEATS};
+use mesto_booking::values::DeskId;
 use mesto_service::Failure;
+use mesto_service::shared::GivenAnswers;
 use mesto_service::shared::collation::sorted_by_name;
-use mesto_service::shared::confirmation::GivenAnswers;
-use mesto_service::use_cases::bookings::groups::NewGroup;
-use mesto_service::use_cases::bookings::groups::suggestions::Suggestion;
+use mesto_service::use_cases::{NewGroup, Suggestion};
 
 use super::picture;
 use crate::{

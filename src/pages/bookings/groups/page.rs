@@ -2,11 +2,10 @@
 
 use axum::response::Response;
 use maud::{Markup, html};
-use mesto_booking::model::bookings::booking::BookingStatus;
-use mesto_booking::values::ids::GroupId;
+use mesto_booking::model::BookingStatus;
+use mesto_booking::values::GroupId;
 use mesto_booking::{Instant, Interval};
-use mesto_service::use_cases::bookings::groups::ShownGroup;
-use mesto_service::use_cases::bookings::my_bookings::BookingWithPlace;
+use mesto_service::use_cases::{BookingWithPlace, ShownGroup};
 use mesto_service::{Caller, Failure};
 
 use crate::bookings::messages::done_to_several;

@@ -2,12 +2,10 @@
 
 use mesto_api::bookings::series::wire::SeriesChangeRequest;
 use mesto_api::meetings::wire::attendee::parse_attendees;
-use mesto_booking::model::bookings::series::recurrence::{Frequency, MonthDay};
-use mesto_booking::values::change::Change;
-use mesto_booking::values::format::Since;
-use mesto_booking::values::ids::SeriesId;
+use mesto_booking::model::{Frequency, MonthDay};
+use mesto_booking::values::{Change, SeriesId, Since};
 use mesto_service::Failure;
-use mesto_service::use_cases::bookings::series::change::Rhythm;
+use mesto_service::use_cases::Rhythm;
 use mesto_service::use_cases::bookings::series::recurrence::AS_FIRST_DATE;
 
 use super::{done, refusal_page};

@@ -7,13 +7,11 @@
 
 use maud::{Markup, html};
 use mesto_api::problem::Problem;
-use mesto_booking::model::bookings::series::Template;
-use mesto_booking::model::bookings::series::recurrence::{Frequency, MonthDay, Recurrence};
-use mesto_booking::model::spaces::layout::DeskKind;
+use mesto_booking::model::{DeskKind, Frequency, MonthDay, Recurrence, Template};
 use mesto_booking::query::BookingDetails;
-use mesto_booking::values::calendar::{DAY_MINUTES, LocalDate};
+use mesto_booking::values::{DAY_MINUTES, LocalDate};
 use mesto_service::Consistency;
-use mesto_service::use_cases::bookings::series::ShownSeries;
+use mesto_service::use_cases::ShownSeries;
 
 use crate::bookings::sheet::later_dates::SKIP_CONFLICTS;
 use crate::bookings::sheet::repeat::{FREQUENCIES, WEEKDAYS, weekday_chips};

@@ -2,7 +2,7 @@
 
 use maud::{Markup, html};
 use mesto_api::problem::Problem;
-use mesto_booking::values::ids::SeriesId;
+use mesto_booking::values::SeriesId;
 
 use super::refusal_page;
 use crate::{

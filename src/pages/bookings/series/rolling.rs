@@ -5,13 +5,8 @@
 
 use maud::{Markup, html};
 use mesto_api::problem::{Code, Problem};
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::bookings::series::record::Series;
-use mesto_booking::model::bookings::series::{Gap, Intent, Interruption, SkipReason, StopReason};
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::format::Since;
-use mesto_booking::values::gate;
-use mesto_booking::values::ids::SeriesId;
+use mesto_booking::model::{Booking, Gap, Intent, Interruption, Series, SkipReason, StopReason};
+use mesto_booking::values::{LocalDate, SeriesId, Since, gate};
 use mesto_service::Failure;
 
 use super::{describe_rule, done, refusal_page};

@@ -7,9 +7,10 @@ use std::collections::BTreeSet;
 
 use maud::{Markup, html};
 use mesto_booking::Instant;
-use mesto_booking::model::spaces::layout::Desk;
-use mesto_service::shared::schedule::{Schedule, at_clock};
-use mesto_service::use_cases::spaces::day::Day;
+use mesto_booking::model::Desk;
+use mesto_service::shared::Schedule;
+use mesto_service::shared::schedule::at_clock;
+use mesto_service::use_cases::Day;
 
 use super::{Sheet, time::ClockTime, view::Shown, whom::Whom};
 use crate::bookings::overrides::{self, OVERRIDE_RULES};

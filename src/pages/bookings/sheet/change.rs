@@ -6,13 +6,10 @@ use axum::{body::Body, http::Response};
 use maud::{Markup, html};
 use mesto_api::bookings::wire::info::{parse_description, parse_title};
 use mesto_api::problem::Problem;
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::values::change::Change;
-use mesto_booking::values::gate;
-use mesto_booking::values::ids::DeskId;
-use mesto_service::shared::shown_booking::ShownBooking;
-use mesto_service::use_cases::bookings::booking::{DetailsEdit, Move, NewBooking};
-use mesto_service::use_cases::bookings::my_bookings::BookingWithPlace;
+use mesto_booking::model::Booking;
+use mesto_booking::values::{Change, DeskId, gate};
+use mesto_service::shared::ShownBooking;
+use mesto_service::use_cases::{BookingWithPlace, DetailsEdit, Move, NewBooking};
 use mesto_service::{Caller, Failure, Write};
 
 use super::{

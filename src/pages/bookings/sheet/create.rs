@@ -2,15 +2,13 @@
 
 use axum::{body::Body, http::Response};
 use mesto_api::bookings::wire::info::{parse_description, parse_info};
-use mesto_booking::model::bookings::info::NewInfo;
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::format::Added;
-use mesto_booking::values::month::Month;
+use mesto_booking::model::NewInfo;
+use mesto_booking::values::{Added, LocalDate, Month};
 use mesto_service::Failure;
-use mesto_service::shared::shown_booking::ShownBooking;
-use mesto_service::use_cases::bookings::booking::{NewBooking, NewDetails, StaffException};
-use mesto_service::use_cases::bookings::my_bookings::BookingWithPlace;
-use mesto_service::use_cases::bookings::series::{Adoption, NewSeries};
+use mesto_service::shared::ShownBooking;
+use mesto_service::use_cases::{
+    Adoption, BookingWithPlace, NewBooking, NewDetails, NewSeries, StaffException,
+};
 
 use super::{
     Sheet,

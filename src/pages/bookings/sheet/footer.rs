@@ -6,7 +6,7 @@
 use maud::{Markup, html};
 use mesto_api::problem::Code;
 use mesto_booking::Interval;
-use mesto_booking::model::spaces::layout::Desk;
+use mesto_booking::model::Desk;
 use mesto_booking::values::gate;
 
 use super::{Sheet, view::Shown};

@@ -1,7 +1,7 @@
 //! The addresses that show the sheet, and those that it is sent to.
 
 use axum::extract::{Path, RawQuery};
-use mesto_booking::values::ids::BookingId;
+use mesto_booking::values::BookingId;
 
 use super::{Feedback, OpenedFrom, Sheet, form_of_link, open, send};
 use crate::{

@@ -9,20 +9,14 @@ use axum::{body::Body, http::Response};
 use maud::{Markup, html};
 use mesto_api::bookings::series::wire::SeriesChangeRequest;
 use mesto_booking::Refusal;
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::bookings::series::recurrence::Frequency;
-use mesto_booking::model::meetings::attendee::Person;
-use mesto_booking::values::calendar::{DAY_MINUTES, LocalDate};
-use mesto_booking::values::change::Change;
-use mesto_booking::values::format::Added;
-use mesto_booking::values::gate;
-use mesto_booking::values::ids::{BookingId, DeskId, SeriesId};
+use mesto_booking::model::{Booking, Frequency, Person};
+use mesto_booking::values::{
+    Added, BookingId, Change, DAY_MINUTES, DeskId, LocalDate, SeriesId, gate,
+};
 use mesto_service::Failure;
-use mesto_service::shared::local_time::LocalTime;
+use mesto_service::shared::LocalTime;
 use mesto_service::shared::schedule::at_clock;
-use mesto_service::use_cases::bookings::booking::NewBooking;
-use mesto_service::use_cases::bookings::my_bookings::BookingWithPlace;
-use mesto_service::use_cases::bookings::series::change::{Bound, DateInSeries, SeriesEdit};
+use mesto_service::use_cases::{BookingWithPlace, Bound, DateInSeries, NewBooking, SeriesEdit};
 
 use super::{
     Sheet,

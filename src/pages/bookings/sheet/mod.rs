@@ -29,12 +29,10 @@ mod whom;
 
 use maud::{Markup, html};
 use mesto_api::problem::Problem;
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::spaces::layout::{Desk, Space};
+use mesto_booking::model::{Booking, Desk, Space};
 use mesto_booking::rules::memberships::balance::AllowanceUse;
-use mesto_booking::values::ids::BookingId;
-use mesto_service::use_cases::bookings::my_bookings::BookingWithPlace;
-use mesto_service::use_cases::bookings::series::change::DateInSeries;
+use mesto_booking::values::BookingId;
+use mesto_service::use_cases::{BookingWithPlace, DateInSeries};
 use mesto_service::{Failure, RefusedPart, Write};
 
 pub(crate) use self::{refusal::in_the_way, whom::info_of};

@@ -5,13 +5,11 @@
 //! The `data-*` attributes are for `assets/chips.js`.
 
 use maud::{Markup, html};
-use mesto_booking::model::meetings::attendee::{Attendee, Person};
-use mesto_booking::model::spaces::layout::Desk;
-use mesto_booking::values::ids::UserId;
+use mesto_booking::model::{Attendee, Desk, Person};
+use mesto_booking::values::UserId;
 use mesto_service::Failure;
-use mesto_service::use_cases::meetings::invitation_preview::{
-    Delivery, InvitationDraft, InvitationPreview, WithheldBecause,
-};
+use mesto_service::use_cases::meetings::invitation_preview::Delivery;
+use mesto_service::use_cases::{InvitationDraft, InvitationPreview, WithheldBecause};
 
 use super::{APPLY, Sheet, view::Shown, whom::Whom};
 use crate::{

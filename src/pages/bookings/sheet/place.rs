@@ -8,14 +8,12 @@
 use std::collections::BTreeSet;
 
 use mesto_api::bookings::wire::booking::BookingRequest;
-use mesto_booking::model::spaces::layout::{Desk, DeskKind, Space};
-use mesto_booking::values::ids::DeskId;
-use mesto_booking::values::instant::{HOUR_MS, MINUTE_MS};
+use mesto_booking::model::{Desk, DeskKind, Space};
+use mesto_booking::values::{DeskId, HOUR_MS, MINUTE_MS};
 use mesto_booking::{Instant, Interval};
 use mesto_service::Failure;
-use mesto_service::shared::schedule::Slot;
-use mesto_service::use_cases::bookings::booking::NewBooking;
-use mesto_service::use_cases::spaces::day::{Cell, Day, WhichDay};
+use mesto_service::shared::Slot;
+use mesto_service::use_cases::{Cell, Day, NewBooking, WhichDay};
 
 use super::{OpenedFrom, Sheet, time::NamedTime};
 use crate::{

@@ -4,9 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use maud::{Markup, html};
 use mesto_booking::Instant;
-use mesto_booking::model::spaces::layout::{Desk, DeskKind};
-use mesto_booking::values::calendar::LocalDate;
-use mesto_service::use_cases::spaces::day::{Cell, Day};
+use mesto_booking::model::{Desk, DeskKind};
+use mesto_booking::values::LocalDate;
+use mesto_service::use_cases::{Cell, Day};
 
 use super::{
     Sheet,

@@ -1,20 +1,14 @@
 //! The sheet's dry run: which dates it would book, what they would use, or why it would be refused.
 
 use mesto_api::problem::Problem;
-use mesto_booking::model::bookings::overrides::Overrides;
-use mesto_booking::model::bookings::series::record::MAX_OCCURRENCES;
-use mesto_booking::model::spaces::layout::Desk;
+use mesto_booking::model::{Desk, MAX_OCCURRENCES, Overrides};
 use mesto_booking::rules::bookings::dry_run::RuleResult;
 use mesto_booking::rules::bookings::judge::Verdict;
 use mesto_booking::rules::memberships::balance::AllowanceUse;
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::ids::{BookingId, DeskId, UserId};
-use mesto_booking::values::text::TimeZoneName;
+use mesto_booking::values::{BookingId, DeskId, LocalDate, TimeZoneName, UserId};
 use mesto_booking::{Interval, Refusal};
-use mesto_service::use_cases::bookings::booking::NewBooking;
-use mesto_service::use_cases::bookings::dry_run::DryRunQuery;
 use mesto_service::use_cases::bookings::series::recurrence::MAX_SPAN_DAYS;
-use mesto_service::use_cases::spaces::day::{Cell, Day};
+use mesto_service::use_cases::{Cell, Day, DryRunQuery, NewBooking};
 use mesto_service::{Consistency, Failure, RefusedPart};
 
 use super::{Feedback, Sheet, time::ClockTime, whom::Whom};

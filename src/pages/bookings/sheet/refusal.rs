@@ -6,11 +6,11 @@
 use maud::{Markup, html};
 use mesto_api::problem::{Code, Problem};
 use mesto_booking::Interval;
-use mesto_booking::model::spaces::layout::Desk;
-use mesto_booking::values::calendar::LocalDate;
+use mesto_booking::model::Desk;
+use mesto_booking::values::LocalDate;
 use mesto_service::RefusedPart;
-use mesto_service::shared::limits::MAX_ALTERNATIVES;
-use mesto_service::use_cases::spaces::day::Day;
+use mesto_service::shared::MAX_ALTERNATIVES;
+use mesto_service::use_cases::Day;
 
 use super::{APPLY, Sheet, repeat::SKIPPED, time::ClockTime, view::Shown, whom::Whom};
 use crate::{

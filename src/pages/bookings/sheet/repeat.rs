@@ -2,16 +2,11 @@
 
 use maud::{Markup, html};
 use mesto_api::bookings::series::wire::SeriesRequest;
-use mesto_booking::model::bookings::series::record::MAX_OCCURRENCES;
-use mesto_booking::model::memberships::charges::{AllowanceSource, Cover};
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::gate;
-use mesto_booking::values::text::TimeZoneName;
+use mesto_booking::model::{AllowanceSource, Cover, MAX_OCCURRENCES};
+use mesto_booking::values::{LocalDate, TimeZoneName, gate};
 use mesto_service::Failure;
-use mesto_service::use_cases::bookings::booking::NewBooking;
-use mesto_service::use_cases::bookings::series::NewSeries;
 use mesto_service::use_cases::bookings::series::recurrence::MAX_SPAN_DAYS;
-use mesto_service::use_cases::spaces::day::Day;
+use mesto_service::use_cases::{Day, NewBooking, NewSeries};
 
 use super::{OpenedFrom, Sheet, view::Shown};
 use crate::shared::{context::PageContext, dates, field::Field, links};

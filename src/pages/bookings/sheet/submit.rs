@@ -2,9 +2,9 @@
 
 use axum::{body::Body, http::Response};
 use mesto_api::problem::{Code, Problem};
-use mesto_booking::model::spaces::layout::Space;
-use mesto_booking::values::ids::DeskId;
-use mesto_service::use_cases::bookings::booking::NewBooking;
+use mesto_booking::model::Space;
+use mesto_booking::values::DeskId;
+use mesto_service::use_cases::NewBooking;
 use mesto_service::{Caller, Failure};
 
 use super::{

@@ -8,14 +8,9 @@ use std::{collections::BTreeSet, fmt, str::FromStr};
 use mesto_api::spaces::wire::parse_minute;
 use mesto_booking::{
     Instant,
-    values::{
-        calendar::{DAY_MINUTES, LocalDate},
-        ids::DeskId,
-        instant::{HOUR_MS, MINUTE_MS},
-        text::TimeZoneName,
-    },
+    values::{DAY_MINUTES, DeskId, HOUR_MS, LocalDate, MINUTE_MS, TimeZoneName},
 };
-use mesto_service::shared::local_time::LocalTime;
+use mesto_service::shared::LocalTime;
 use mesto_service::shared::schedule::at_clock;
 
 use super::{Sheet, change::DRAGGED};

@@ -10,7 +10,7 @@ use mesto_api::{
 };
 use mesto_booking::{Refusal, values::gate};
 use mesto_service::Failure;
-use mesto_service::shared::local_time::LocalTime;
+use mesto_service::shared::LocalTime;
 
 use super::{
     APPLY, BACK, Feedback, OpenedFrom, Sheet,

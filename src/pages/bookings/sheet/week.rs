@@ -2,11 +2,9 @@
 
 use std::cmp::Reverse;
 
-use mesto_booking::model::spaces::layout::{Desk, DeskKind};
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::ids::{DeskId, UserId};
-use mesto_booking::values::instant::HOUR_MS;
-use mesto_service::use_cases::spaces::day::{Cell, Day, WhichDay};
+use mesto_booking::model::{Desk, DeskKind};
+use mesto_booking::values::{DeskId, HOUR_MS, LocalDate, UserId};
+use mesto_service::use_cases::{Cell, Day, WhichDay};
 use mesto_service::{Consistency, Failure};
 
 use super::{Sheet, repeat::weekday_of};

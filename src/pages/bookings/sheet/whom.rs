@@ -2,10 +2,8 @@
 
 use maud::{Markup, html};
 use mesto_api::bookings::wire::info::{GuestRequest, parse_info};
-use mesto_booking::model::accounts::account::User;
-use mesto_booking::model::bookings::info::NewInfo;
-use mesto_booking::model::spaces::layout::Space;
-use mesto_booking::values::ids::UserId;
+use mesto_booking::model::{NewInfo, Space, User};
+use mesto_booking::values::UserId;
 use mesto_service::{Failure, Staff};
 
 use super::{

@@ -17,7 +17,7 @@ use super::{
     ClusterView, Decided, FORMATS, NodeView, ProposeError, ReadError, Replica, VERSION,
     ViewPosition,
 };
-use crate::shared::clock::Clock;
+use crate::shared::Clock;
 
 /// How a [`LocalReplica`] fails.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -27,7 +27,7 @@ use thiserror::Error;
 pub use local::{Fault, LocalReplica};
 pub(crate) use overlay::OverlayReplica;
 
-use mesto_booking::model::data_key::DataKeyId;
+use mesto_booking::model::DataKeyId;
 use mesto_booking::values::format;
 use mesto_booking::{MemoryStore, Order, Store, StoreMut};
 

@@ -35,7 +35,7 @@ pub struct NodeReport {
     pub repaired: Option<String>,
     /// Whether `/metrics` asks for no token.
     pub has_open_metrics: bool,
-    /// See [`Alerts`](crate::use_cases::doctor::alerts::Alerts).
+    /// See [`Alerts`](crate::use_cases::Alerts).
     pub alerts: BTreeMap<String, u32>,
     /// The items of background work that are set aside, and when each failed.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]

@@ -4,10 +4,9 @@
 
 use std::collections::BTreeSet;
 
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::bookings::overrides::Overrides;
+use mesto_booking::model::{Booking, Overrides};
 use mesto_booking::rules::bookings::judge::Rule;
-use mesto_booking::values::calendar::{DAY_MINUTES, LocalDate};
+use mesto_booking::values::{DAY_MINUTES, LocalDate};
 use mesto_booking::{Instant, Interval};
 
 use super::Schedule;

@@ -24,11 +24,8 @@ mod slots;
 mod time_zone;
 
 use jiff::{ToSpan, tz::TimeZone};
-use mesto_booking::model::bookings::placement::{Grid, GridRefusal};
-use mesto_booking::model::spaces::layout::{MAX_DAYS_AHEAD, Space};
-use mesto_booking::values::calendar::{DAY_MINUTES, LocalDate, LocalStart, Opening};
-use mesto_booking::values::format::Added;
-use mesto_booking::values::instant::DAY_MS;
+use mesto_booking::model::{Grid, GridRefusal, MAX_DAYS_AHEAD, Space};
+use mesto_booking::values::{Added, DAY_MINUTES, DAY_MS, LocalDate, LocalStart, Opening};
 use mesto_booking::{Instant, Interval, Placement};
 
 use self::time_zone::{from_civil, minute_of_day, to_civil};

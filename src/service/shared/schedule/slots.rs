@@ -7,10 +7,8 @@
 //! its length, and the day has more or fewer of them: two may have the same local name. Otherwise
 //! the slot in which they change is longer or shorter.
 
-use mesto_booking::model::bookings::placement::Grid;
-use mesto_booking::model::spaces::layout::MIN_SLOT_MINUTES;
-use mesto_booking::values::calendar::{DAY_MINUTES, LocalDate, Opening};
-use mesto_booking::values::instant::MINUTE_MS;
+use mesto_booking::model::{Grid, MIN_SLOT_MINUTES};
+use mesto_booking::values::{DAY_MINUTES, LocalDate, MINUTE_MS, Opening};
 use mesto_booking::{Instant, Interval};
 
 use super::{

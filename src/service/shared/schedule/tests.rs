@@ -2,10 +2,8 @@
 
 use super::*;
 use jiff::Timestamp;
-use mesto_booking::model::spaces::layout::{Rules, SpaceDetails};
-use mesto_booking::values::calendar::{Closure, OpeningHours};
-use mesto_booking::values::format::Added;
-use mesto_booking::values::ids::SpaceId;
+use mesto_booking::model::{Rules, SpaceDetails};
+use mesto_booking::values::{Added, Closure, OpeningHours, SpaceId};
 
 fn space(zone: &str, openings: &[(u16, u16)], slot_minutes: u16, closures: &[&str]) -> Space {
     let openings: Vec<Opening> =

@@ -17,11 +17,7 @@ use jiff::{
 use mesto_booking::{
     Instant, Interval,
     values::{
-        calendar::{ClockChange, DAY_MINUTES, LocalDate, LocalStart},
-        format::Added,
-        gate,
-        instant::MINUTE_MS,
-        text::TimeZoneName,
+        Added, ClockChange, DAY_MINUTES, LocalDate, LocalStart, MINUTE_MS, TimeZoneName, gate,
     },
 };
 

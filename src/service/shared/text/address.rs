@@ -2,7 +2,7 @@
 //!
 //! International domains are stored in their ASCII form (IDNA, UTS 46).
 
-use mesto_booking::values::text::Email;
+use mesto_booking::values::Email;
 
 use super::{clean, compatible};
 

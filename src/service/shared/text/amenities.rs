@@ -5,7 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use mesto_booking::values::text::Amenity;
+use mesto_booking::values::Amenity;
 
 use super::{Expected, clean, field_error, names::fold, parse_tag};
 use crate::shared::FieldError;

@@ -1,6 +1,6 @@
 //! Links that an owner types.
 
-use mesto_booking::values::text::{TextError, WebAddress};
+use mesto_booking::values::{TextError, WebAddress};
 use url::Url;
 
 use super::{Expected, clean};

@@ -17,7 +17,7 @@ mod slug;
 use std::{fmt, ops::RangeInclusive, str::FromStr};
 
 use icu_normalizer::ComposingNormalizer;
-use mesto_booking::values::text::{
+use mesto_booking::values::{
     Code, Description, DisplayName, Email, Label, MailDomain, Name, Notice, Phone, Reason,
     RoomDescription, Slug, StaffNote, StreetAddress, TextError, TimeZoneName, Title,
 };

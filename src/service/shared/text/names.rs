@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use icu_casemap::CaseMapper;
 use icu_normalizer::DecomposingNormalizer;
-use mesto_booking::values::text::Email;
+use mesto_booking::values::Email;
 
 use super::{Typed, clean, compatible, parse};
 use crate::shared::FieldError;

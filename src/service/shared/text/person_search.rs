@@ -1,6 +1,6 @@
 //! Searching for people by the start of any word of a name or an address.
 
-use mesto_booking::values::text::Email;
+use mesto_booking::values::Email;
 
 use super::{names::fold_loosely, parse};
 

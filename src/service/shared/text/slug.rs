@@ -33,7 +33,7 @@ pub fn suggest_slug(name: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use mesto_booking::values::text::Slug;
+    use mesto_booking::values::Slug;
 
     use super::*;
 

@@ -8,11 +8,9 @@
 use std::{collections::BTreeMap, time::Duration};
 
 use crate::use_cases::mail::plan::cause_of;
-use mesto_booking::model::accounts::security::SecurityEvent;
-use mesto_booking::model::ledger::{Event, EventKind};
-use mesto_booking::model::mail::Topic;
+use mesto_booking::model::{Event, EventKind, SecurityEvent, Topic};
 use mesto_booking::rules::mail::notification::Thread;
-use mesto_booking::values::ids::{EmailId, UserId};
+use mesto_booking::values::{EmailId, UserId};
 use tokio::time::Instant;
 
 /// How long the email about a change waits for the next change.
@@ -95,7 +93,7 @@ impl Backlog {
 
 /// Whether an event that belongs to no thread may cause an email.
 fn may_cause_email(kind: &EventKind) -> bool {
-    use mesto_booking::model::accounts::identity::AccountEvent;
+    use mesto_booking::model::AccountEvent;
     matches!(
         kind,
         EventKind::Identity(

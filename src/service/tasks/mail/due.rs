@@ -2,17 +2,16 @@
 
 use std::collections::BTreeMap;
 
-use mesto_booking::model::mail::{FailedEmail, MAX_AGE_MS, MAX_REPORTED};
+use mesto_booking::model::{FailedEmail, MAX_AGE_MS, MAX_REPORTED};
 use mesto_booking::query;
-use mesto_booking::values::ids::EmailId;
+use mesto_booking::values::EmailId;
 
 use tokio::task::yield_now;
 
 use super::backlog::Backlog;
 use crate::shared::{Failure, ReadView};
-use crate::use_cases::Service;
-use crate::use_cases::mail::plan::{Content, Delivery, plan};
-use crate::use_cases::set_aside::Item;
+use crate::use_cases::mail::plan::{Delivery, plan};
+use crate::use_cases::{Content, Item, Service};
 
 /// The most ledger records of one read, during which `apply` waits.
 const PAGE_RECORDS: usize = 256;

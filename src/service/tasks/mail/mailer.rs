@@ -26,11 +26,11 @@ use std::{
     time::Duration,
 };
 
-use mesto_booking::model::mail::{
-    FailedEmail, MAX_AGE_MS, MAX_ATTEMPTS, MailFailure, NO_REPLY, SendAttempt, max_failed_emails,
-};
+use mesto_booking::model::mail::{MAX_ATTEMPTS, max_failed_emails};
+use mesto_booking::model::{FailedEmail, MAX_AGE_MS, MailFailure, NO_REPLY, SendAttempt};
 use mesto_booking::rules::mail::notification::Thread;
-use mesto_booking::values::ids::{EmailId, UserId, index_of};
+use mesto_booking::values::ids::index_of;
+use mesto_booking::values::{EmailId, UserId};
 use tokio::{
     sync::watch,
     task::JoinHandle,
@@ -43,13 +43,12 @@ use crate::shared::entropy::random;
 use crate::shared::ticks::tick;
 use crate::shared::{Context, Failure, boxed};
 use crate::tasks::mail::outbox::retry_in_ms;
-use crate::use_cases::Service;
-use crate::use_cases::mail::health::MailHealth;
-use crate::use_cases::mail::plan::{Content, Delivery, Recipient, StatedOrigin, cause_of};
+use crate::use_cases::mail::plan::{Delivery, cause_of};
 use crate::use_cases::mail::smtp::MAX_CONNECTIONS;
-use crate::use_cases::mail::throttle::Throttled;
-use crate::use_cases::mail::{self, SendError, Transport};
-use crate::use_cases::set_aside::Item;
+use crate::use_cases::{
+    Content, Item, MailHealth, Recipient, SendError, Service, StatedOrigin, Throttled, Transport,
+    mail,
+};
 
 /// The most emails that are sent before the cursor is proposed.
 const BATCH_EMAILS: usize = 16;

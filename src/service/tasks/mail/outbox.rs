@@ -1,15 +1,12 @@
 //! The mailer's reads of the outbox, and its proposals.
 
 use crate::shared::{Context, Failure};
-use crate::use_cases::Service;
-use crate::use_cases::mail::SendError;
 use crate::use_cases::write::outcome;
-use mesto_booking::model::mail::{
-    self, FailedEmail, MailCommand, MailOutbox, Outage, OutageReason, SendAttempt,
+use crate::use_cases::{SendError, Service};
+use mesto_booking::model::{
+    FailedEmail, MailCommand, MailOutbox, Outage, OutageReason, SendAttempt, mail,
 };
-use mesto_booking::values::format::Since;
-use mesto_booking::values::gate;
-use mesto_booking::values::ids::EmailId;
+use mesto_booking::values::{EmailId, Since, gate};
 use mesto_booking::{Instant, query};
 
 impl Service {
@@ -86,7 +83,7 @@ pub(crate) fn retry_in_ms(error: SendError, attempts: u16, chance: u8) -> u64 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use mesto_booking::model::mail::{MAX_RETRY_MS, MailFailure};
+    use mesto_booking::model::{MailFailure, mail::MAX_RETRY_MS};
 
     #[test]
     fn retry_delays_grow_and_are_bounded() {

@@ -26,19 +26,18 @@ use std::{
 };
 
 use futures_util::FutureExt;
-use mesto_booking::model::webhooks::{
-    DeliveryFailure, DeliveryProgress, MAX_ATTEMPTS, MAX_RETRY_MS,
-};
-use mesto_booking::values::ids::{WebhookId, index_of};
+use mesto_booking::model::webhooks::{MAX_ATTEMPTS, MAX_RETRY_MS};
+use mesto_booking::model::{DeliveryFailure, DeliveryProgress};
+use mesto_booking::values::WebhookId;
+use mesto_booking::values::ids::index_of;
 use tokio::{sync::watch, task::JoinSet, time::Instant};
 
 use super::due::{Message, PendingDeliveries, ScanLimits, ScannedRange, retry_in_ms};
 use crate::shared::entropy::random;
 use crate::shared::ticks::tick;
 use crate::shared::{Context, Failure, boxed};
-use crate::use_cases::Service;
-use crate::use_cases::set_aside::Item;
-use crate::use_cases::webhooks::{DeliveryError, Post, WebhookClient, sign, write};
+use crate::use_cases::webhooks::{sign, write};
+use crate::use_cases::{DeliveryError, Item, Post, Service, WebhookClient};
 
 /// The most new messages that a round delivers before its progress is proposed.
 const ROUND_MESSAGES: usize = 16;

@@ -4,18 +4,16 @@
 
 use std::collections::BTreeMap;
 
-use mesto_booking::model::ledger::{Event, EventKind};
-use mesto_booking::model::webhooks::{
-    self, DeliveryProgress, SigningSecret, Webhook, WebhookCommand, WebhookUrl,
+use mesto_booking::model::{
+    DeliveryProgress, Event, EventKind, SigningSecret, Webhook, WebhookCommand, WebhookUrl,
+    webhooks,
 };
-use mesto_booking::values::ids::{MessageId, UserId, WebhookId};
-use mesto_booking::values::secret::KeySecret;
+use mesto_booking::values::{KeySecret, MessageId, UserId, WebhookId};
 use mesto_booking::{Actor, query};
 
 use crate::shared::{Context, Failure, Indexed, ReadView, Write};
-use crate::use_cases::Service;
-use crate::use_cases::set_aside::Item;
 use crate::use_cases::write::outcome;
+use crate::use_cases::{Item, Service};
 
 /// The pending deliveries of one webhook.
 #[derive(Debug, Clone)]
@@ -200,7 +198,7 @@ pub(super) fn retry_in_ms(attempts: u16, chance: u8) -> u64 {
 mod tests {
     use super::*;
     use mesto_booking::model::webhooks::{MAX_ATTEMPTS, MAX_RETRY_MS};
-    use mesto_booking::values::instant::HOUR_MS;
+    use mesto_booking::values::HOUR_MS;
 
     #[test]
     fn retry_delays_grow_and_total_more_than_a_day() {

@@ -5,40 +5,30 @@
 
 use std::net::IpAddr;
 
-use mesto_booking::model::accounts::account::{ProfileChange, Role, Session, User};
-use mesto_booking::model::accounts::invite::Invite;
-use mesto_booking::model::accounts::second_factor::SecondFactor;
-use mesto_booking::model::accounts::sso::LinkedIdentity;
-use mesto_booking::model::accounts::token::{ApiToken, OneTimeToken};
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::mail::Preferences;
-use mesto_booking::model::memberships::pass::Pass;
-use mesto_booking::model::memberships::plan::MembershipPlan;
-use mesto_booking::model::memberships::team::TeamInvitation;
-use mesto_booking::query::{self, MAX_PAGE_ITEMS, WaitlistPosition, is_stranger};
+use mesto_booking::model::{
+    ApiToken, Booking, Invite, LinkedIdentity, MembershipPlan, OneTimeToken, Pass, Preferences,
+    ProfileChange, Role, SecondFactor, Session, TeamInvitation, User,
+};
+use mesto_booking::query::{MAX_PAGE_ITEMS, WaitlistPosition, is_stranger};
 use mesto_booking::rules::bookings::dry_run::check_registration;
-use mesto_booking::values::ids::UserId;
-use mesto_booking::values::secret::{PasswordHash, TokenHash};
-use mesto_booking::values::text::{DisplayName, Email, Name};
-use mesto_booking::{Actor, Command, DedupKey, Fingerprint, Instant, Outcome};
+use mesto_booking::values::{DisplayName, Email, Name, PasswordHash, TokenHash, UserId};
+use mesto_booking::{Actor, Command, DedupKey, Fingerprint, Instant, Outcome, query};
 
 use super::{
     email_links::submitted_hash, passwords::Password, sessions::open_sessions, stored_command,
 };
 use crate::shared::entropy::random;
 use crate::shared::failure::unexpected;
-use crate::shared::limits::MAX_EXPORT_BOOKINGS;
 use crate::shared::rate_limiter::too_many;
-use crate::shared::shown_booking::ShownBooking;
 use crate::shared::{
-    Caller, Consistency, Context, Failure, IdempotencyKey, Indexed, Proposed, ReadView, Write,
-    boxed,
+    Caller, Consistency, Context, Failure, IdempotencyKey, Indexed, MAX_EXPORT_BOOKINGS, Proposed,
+    ReadView, ShownBooking, Write, boxed,
 };
-use crate::use_cases::Service;
-use crate::use_cases::bookings::history::{Listing, page};
-use crate::use_cases::meetings::visitors::{self, ShownVisitor};
-use crate::use_cases::memberships::assignments::{AssignedDesk, desks_of};
+use crate::use_cases::bookings::history::page;
+use crate::use_cases::meetings::visitors;
+use crate::use_cases::memberships::assignments::desks_of;
 use crate::use_cases::write::outcome;
+use crate::use_cases::{AssignedDesk, Listing, Service, ShownVisitor};
 
 /// An account to be made.
 #[derive(Debug, Clone)]

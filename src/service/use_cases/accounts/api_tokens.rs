@@ -4,19 +4,14 @@
 //! which the state has the hash. The id tells a node whether the token is newer than its state: see
 //! `Service::find_for_token`.
 
-use mesto_booking::model::accounts::access::AccessCommand;
-use mesto_booking::model::accounts::token::{ApiToken, LastFour, Scopes};
-use mesto_booking::values::ids::ApiTokenId;
-use mesto_booking::values::instant::DAY_MS;
-use mesto_booking::values::secret::TokenHash;
-use mesto_booking::values::text::Name;
+use mesto_booking::model::{AccessCommand, ApiToken, LastFour, Scopes};
+use mesto_booking::values::{ApiTokenId, DAY_MS, Name, TokenHash};
 use mesto_booking::{Actor, query};
 
 use super::{sessions::Secret, tokens::SecretToken};
 use crate::shared::{Caller, Consistency, Failure, Indexed, Write, boxed};
-use crate::use_cases::Service;
-use crate::use_cases::secrets::WithSecret;
 use crate::use_cases::write::outcome;
+use crate::use_cases::{Service, WithSecret};
 
 /// The prefix of every API token, by which people and secret scanners recognise it.
 pub const PREFIX: &str = "mesto_";

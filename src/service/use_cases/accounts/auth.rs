@@ -14,13 +14,11 @@
 //! user who has just signed in on another node must not be turned away. So the node catches up
 //! before it refuses a session, token or key that is newer than its state, or a missing role.
 
-use mesto_booking::model::accounts::account::{Role, SigningKey, User};
-use mesto_booking::model::accounts::second_factor::FRESH_SIGN_IN_MS;
-use mesto_booking::model::accounts::token::Scope;
-use mesto_booking::model::refusal::Refusal;
-use mesto_booking::query::{self, is_stranger};
-use mesto_booking::values::ids::{KeyId, SessionId, UserId, index_of};
-use mesto_booking::{Actor, Instant};
+use mesto_booking::model::{FRESH_SIGN_IN_MS, Refusal, Role, Scope, SigningKey, User};
+use mesto_booking::query::is_stranger;
+use mesto_booking::values::ids::index_of;
+use mesto_booking::values::{KeyId, SessionId, UserId};
+use mesto_booking::{Actor, Instant, query};
 use subtle::ConstantTimeEq;
 
 use super::{

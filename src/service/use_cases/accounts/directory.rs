@@ -7,24 +7,22 @@
 
 use std::cmp::Ordering;
 
-use mesto_booking::model::accounts::account::{Role, User, UserStatus};
-use mesto_booking::model::memberships::pass::Pass;
-use mesto_booking::model::memberships::plan::MembershipPlan;
-use mesto_booking::model::memberships::team::Team;
+use mesto_booking::model::{MembershipPlan, Pass, Role, Team, User, UserStatus};
 use mesto_booking::query::terms::MemberTimeline;
 use mesto_booking::query::{self, MAX_PAGE_ITEMS, Page, UserCursor, UserFilter, is_stranger};
 use mesto_booking::rules::imports::needs_invitation;
-use mesto_booking::values::ids::{MembershipPlanId, TeamId, UserId};
-use mesto_booking::values::text::{DisplayName, Email};
+use mesto_booking::values::{DisplayName, Email, MembershipPlanId, TeamId, UserId};
 
 use super::user_list::user_named;
-use crate::shared::collation::{self, compare};
-use crate::shared::text::{AddressPrefix, PersonSearch};
-use crate::shared::{Caller, Consistency, Failure, Indexed, ReadView, Staff, boxed};
-use crate::use_cases::Service;
-use crate::use_cases::memberships::balances::{MemberMonth, member_month};
+use crate::shared::collation::compare;
+use crate::shared::{
+    AddressPrefix, Caller, Consistency, Failure, Indexed, PersonSearch, ReadView, Staff, boxed,
+    collation,
+};
+use crate::use_cases::memberships::balances::member_month;
 use crate::use_cases::memberships::plans::plan_named;
 use crate::use_cases::memberships::teams::team_named;
+use crate::use_cases::{MemberMonth, Service};
 
 /// The most pages of accounts that one search reads.
 const MAX_PAGES: usize = 100_000 / MAX_PAGE_ITEMS;

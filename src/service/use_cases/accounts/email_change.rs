@@ -1,17 +1,12 @@
 //! A member's change of their own address, and the notice to the address that an account has left.
 
-use mesto_booking::model::accounts::access::AccessCommand;
-use mesto_booking::model::accounts::account::User;
-use mesto_booking::model::accounts::security::{SecurityEvent, Told};
+use mesto_booking::model::{AccessCommand, SecurityEvent, Told, User};
 use mesto_booking::query;
-use mesto_booking::values::format::Since;
-use mesto_booking::values::secret::TokenHash;
-use mesto_booking::values::text::Email;
+use mesto_booking::values::{Email, Since, TokenHash};
 
 use super::{email_links::LABEL, tokens::SecretToken};
 use crate::shared::{Caller, Failure, Write, boxed};
-use crate::use_cases::Service;
-use crate::use_cases::mail::EmailKind;
+use crate::use_cases::{EmailKind, Service};
 
 impl Service {
     /// Sends a link to a new address. The account takes that address when the link is confirmed.

@@ -7,13 +7,8 @@
 
 use std::net::IpAddr;
 
-use mesto_booking::model::accounts::access::AccessCommand;
-use mesto_booking::model::accounts::account::User;
-use mesto_booking::model::accounts::token::Purpose;
-use mesto_booking::model::settings::Language;
-use mesto_booking::values::ids::UserId;
-use mesto_booking::values::secret::TokenHash;
-use mesto_booking::values::text::Email;
+use mesto_booking::model::{AccessCommand, Language, Purpose, User};
+use mesto_booking::values::{Email, TokenHash, UserId};
 use mesto_booking::{Actor, DedupKey, Fingerprint, Outcome, Refusal, query};
 
 use super::{passwords::Password, sessions::Secret, tokens::SecretToken};
@@ -22,9 +17,8 @@ use crate::shared::rate_limiter::too_many;
 use crate::shared::{
     Caller, Consistency, Context, Failure, IdempotencyKey, Proposed, ReadView, Write, boxed, text,
 };
-use crate::use_cases::Service;
-use crate::use_cases::mail::{EmailKind, TokenEmail, language_of};
-use crate::use_cases::secrets::{SecretRequest, WithSecret};
+use crate::use_cases::mail::language_of;
+use crate::use_cases::{EmailKind, SecretRequest, Service, TokenEmail, WithSecret};
 
 /// Separates the tokens of emails from other derived secrets.
 pub(super) const LABEL: &str = "letter";

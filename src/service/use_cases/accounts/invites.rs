@@ -1,27 +1,16 @@
 //! Invitations to register.
 
-use mesto_booking::model::accounts::access::AccessCommand;
-use mesto_booking::model::accounts::account::Role;
-use mesto_booking::model::accounts::invite::{Invite, InvitedPlan};
+use mesto_booking::model::{AccessCommand, Invite, InvitedPlan, Role};
 use mesto_booking::query::{self, Page};
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::change::Change;
-use mesto_booking::values::format::Added;
-use mesto_booking::values::gate;
-use mesto_booking::values::ids::InviteId;
-use mesto_booking::values::instant::DAY_MS;
-use mesto_booking::values::secret::TokenHash;
-use mesto_booking::values::text::Email;
+use mesto_booking::values::{Added, Change, DAY_MS, Email, InviteId, LocalDate, TokenHash, gate};
 
 use super::{sessions::Secret, tokens::SecretToken};
 use crate::shared::{Admin, Consistency, Failure, Indexed, ReadView, Write, boxed};
-use crate::use_cases::Service;
-use crate::use_cases::mail::EmailKind;
 use crate::use_cases::memberships::balances::time_zone_of_plan;
-use crate::use_cases::memberships::dates::{RequestedDates, day_start};
+use crate::use_cases::memberships::dates::day_start;
 use crate::use_cases::memberships::plans::plan_named;
-use crate::use_cases::secrets::WithSecret;
 use crate::use_cases::write::outcome;
+use crate::use_cases::{EmailKind, RequestedDates, Service, WithSecret};
 
 /// Separates the secrets of invitations from other derived secrets.
 const LABEL: &str = "invitation";

@@ -33,10 +33,8 @@ use mesto_booking::values::gate;
 use thiserror::Error;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 
-use crate::shared::Failure;
-use crate::shared::boxed;
-use crate::shared::limits::{Limits, MAX_PASSWORD_CHARS, MIN_PASSWORD_CHARS};
 use crate::shared::text::password as unicode;
+use crate::shared::{Failure, Limits, MAX_PASSWORD_CHARS, MIN_PASSWORD_CHARS, boxed};
 
 /// A password as a person typed it. `Debug` redacts it.
 #[derive(Clone)]

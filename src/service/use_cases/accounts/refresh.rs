@@ -4,9 +4,7 @@
 //! derived from the old one and the idempotency key.
 
 use hmac::{Hmac, KeyInit, Mac};
-use mesto_booking::{
-    Actor, Command, DedupKey, Fingerprint, Refusal, query, values::secret::TokenHash,
-};
+use mesto_booking::{Actor, Command, DedupKey, Fingerprint, Refusal, query, values::TokenHash};
 use sha2::{Digest, Sha256};
 
 use super::{sessions::SignedIn, tokens::SecretToken};

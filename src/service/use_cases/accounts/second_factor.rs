@@ -11,23 +11,20 @@
 //! own base 32 and its own clock.
 
 use hmac::{Hmac, KeyInit, Mac};
-use mesto_booking::model::accounts::access::AccessCommand;
-use mesto_booking::model::accounts::second_factor::{FactorProof, STEP_MS, SecondFactor};
-use mesto_booking::values::ids::UserId;
-use mesto_booking::values::secret::{TokenHash, TotpSecret};
-use mesto_booking::values::text::Email;
+use mesto_booking::model::{AccessCommand, FactorProof, STEP_MS, SecondFactor};
+use mesto_booking::values::{Email, TokenHash, TotpSecret, UserId};
 use mesto_booking::{Refusal, query};
 use sha1::Sha1;
 use sha2::{Digest, Sha256};
 use subtle::ConstantTimeEq;
 
 use super::sessions::Secret;
-use crate::shared::limits::RECOVERY_CODES;
 use crate::shared::rate_limiter::too_many;
-use crate::shared::{Admin, Caller, Consistency, Failure, Indexed, ReadView, Write, boxed, text};
-use crate::use_cases::Service;
-use crate::use_cases::secrets::WithSecret;
+use crate::shared::{
+    Admin, Caller, Consistency, Failure, Indexed, RECOVERY_CODES, ReadView, Write, boxed, text,
+};
 use crate::use_cases::write::outcome;
+use crate::use_cases::{Service, WithSecret};
 
 const SECRET_LABEL: &str = "second factor";
 const RECOVERY_LABEL: &str = "codes to recover with";
@@ -360,7 +357,7 @@ fn uri(email: Option<&Email>, secret: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use mesto_booking::values::format::Added;
+    use mesto_booking::values::Added;
 
     #[test]
     fn codes_match_rfc_6238() {

@@ -3,8 +3,8 @@
 //! Tokens are never stored: the state has the hash of a refresh token, and nothing of an access
 //! token.
 
-use mesto_booking::model::accounts::account::{Session, User};
-use mesto_booking::values::ids::{SessionId, UserId};
+use mesto_booking::model::{Session, User};
+use mesto_booking::values::{SessionId, UserId};
 use mesto_booking::{Command, query};
 
 use super::tokens::SecretToken;

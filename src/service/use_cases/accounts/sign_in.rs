@@ -6,10 +6,8 @@
 
 use std::net::IpAddr;
 
-use mesto_booking::model::accounts::account::{Credential, User};
-use mesto_booking::model::accounts::second_factor::{FactorProof, SecondFactor};
-use mesto_booking::values::ids::SessionId;
-use mesto_booking::values::text::{ClientLabel, Email};
+use mesto_booking::model::{Credential, FactorProof, SecondFactor, User};
+use mesto_booking::values::{ClientLabel, Email, SessionId};
 use mesto_booking::{Actor, Command, DedupKey, Fingerprint, Refusal, query};
 
 use super::{
@@ -20,9 +18,8 @@ use super::{
 };
 use crate::shared::rate_limiter::too_many;
 use crate::shared::{Consistency, Context, Failure, IdempotencyKey, Indexed, ReadView, boxed};
-use crate::use_cases::Service;
-use crate::use_cases::secrets::SecretRequest;
 use crate::use_cases::write::outcome;
+use crate::use_cases::{SecretRequest, Service};
 
 /// Separates the refresh tokens of sign-ins from other derived secrets.
 const LABEL: &str = "refresh token";

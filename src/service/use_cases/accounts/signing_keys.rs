@@ -1,9 +1,7 @@
 //! The keys that sign access tokens: creating the first one, and signing with the newest.
 
-use mesto_booking::model::accounts::account::SigningKey;
-use mesto_booking::values::gate;
-use mesto_booking::values::ids::{KeyId, SessionId, UserId};
-use mesto_booking::values::secret::KeySecret;
+use mesto_booking::model::SigningKey;
+use mesto_booking::values::{KeyId, KeySecret, SessionId, UserId, gate};
 use mesto_booking::{Actor, Command, query};
 
 use super::{

@@ -20,11 +20,8 @@
 //! for it.
 
 use mesto_booking::Command;
-use mesto_booking::model::accounts::account::{AccountDetailsChange, ProfileChange, Role};
-use mesto_booking::values::change::{AddedChange, Change};
-use mesto_booking::values::format::{Added, Since};
-use mesto_booking::values::ids::{MembershipPlanId, UserId};
-use mesto_booking::values::text::Email;
+use mesto_booking::model::{AccountDetailsChange, ProfileChange, Role};
+use mesto_booking::values::{Added, AddedChange, Change, Email, MembershipPlanId, Since, UserId};
 
 /// An administrator's change of an account, with its names resolved. A `None` leaves its field
 /// unchanged.

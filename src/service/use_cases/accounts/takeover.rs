@@ -1,6 +1,6 @@
 //! Account takeover: revokes the registrant's remaining access that a new password does not end.
 
-use mesto_booking::model::accounts::access::AccessCommand;
+use mesto_booking::model::AccessCommand;
 use mesto_booking::{Actor, Command, Refusal, query};
 
 use super::user_list::user_named;

@@ -22,14 +22,14 @@ use jsonwebtoken::{
     crypto::{CryptoProvider, JwtSigner, JwtVerifier, KeyUtils},
     errors::{ErrorKind, new_error},
 };
-use mesto_booking::values::ids::KeyId;
+use mesto_booking::values::KeyId;
 use quick_cache::sync::Cache;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 use thiserror::Error;
 
-use crate::shared::entropy::{Entropy, random};
-use crate::shared::limits::TOKEN_BYTES;
+use crate::shared::entropy::random;
+use crate::shared::{Entropy, TOKEN_BYTES};
 
 const ISSUER: &str = "mesto";
 
@@ -288,7 +288,7 @@ impl JwtVerifier for HmacSha256 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::shared::entropy::SeededEntropy;
+    use crate::shared::SeededEntropy;
 
     const SECRET: &[u8] = &[9; 32];
 

@@ -1,13 +1,9 @@
 //! User administration: details, roles, suspension, erasure and password resets by the operator.
 
-use mesto_booking::model::accounts::account::{AccountDetailsChange, User};
-use mesto_booking::model::accounts::identity::AccountEvent;
-use mesto_booking::model::ledger::EventKind;
-use mesto_booking::query::{self, is_stranger};
-use mesto_booking::values::change::Change;
-use mesto_booking::values::ids::UserId;
-use mesto_booking::values::text::Email;
-use mesto_booking::{Command, Fingerprint};
+use mesto_booking::model::{AccountDetailsChange, AccountEvent, EventKind, User};
+use mesto_booking::query::is_stranger;
+use mesto_booking::values::{Change, Email, UserId};
+use mesto_booking::{Command, Fingerprint, query};
 
 use super::{
     invites::RequestedRole,
@@ -15,9 +11,8 @@ use super::{
     stored_command::{self, AccountName, UserChangeDraft},
 };
 use crate::shared::{Admin, Consistency, Failure, Indexed, ReadView, Staff, Write, boxed, text};
-use crate::use_cases::Service;
-use crate::use_cases::memberships::teams::MembershipRequest;
 use crate::use_cases::write::outcome;
+use crate::use_cases::{MembershipRequest, Service};
 
 /// Changes to an account, applied atomically.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]

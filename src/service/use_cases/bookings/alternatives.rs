@@ -5,16 +5,16 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use mesto_booking::model::spaces::layout::Desk;
-use mesto_booking::query::{self, Surroundings};
+use mesto_booking::model::Desk;
+use mesto_booking::query::Surroundings;
 use mesto_booking::rules::bookings::dry_run::{DeskFilter, DryRun};
-use mesto_booking::values::ids::{BookingId, DeskId, UserId};
-use mesto_booking::{Interval, Refusal};
+use mesto_booking::values::{BookingId, DeskId, UserId};
+use mesto_booking::{Interval, Refusal, query};
 
 use super::{placement::place_on, proposal::RequestedBooking};
-use crate::shared::limits::{ALTERNATIVES_LOOKED_AT, MAX_ALTERNATIVES};
-use crate::shared::schedule::Schedule;
-use crate::shared::{Caller, ReadView, Refused};
+use crate::shared::{
+    ALTERNATIVES_LOOKED_AT, Caller, MAX_ALTERNATIVES, ReadView, Refused, Schedule,
+};
 use crate::use_cases::Service;
 
 impl Service {

@@ -1,17 +1,14 @@
 //! Amending the time, the desk or the person of a booking that is over.
 
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::statements::{Amendment, StatementCommand};
-use mesto_booking::values::format::Since;
-use mesto_booking::values::gate;
-use mesto_booking::values::ids::UserId;
+use mesto_booking::model::{Amendment, Booking, StatementCommand};
+use mesto_booking::values::{Since, UserId, gate};
 use mesto_booking::{Command, Interval, Placement};
 
 use super::booking::{Move, visible_booking};
 use super::placement::{for_move, interval, overriding, place_in, space_at};
-use crate::shared::schedule::Schedule;
-use crate::shared::shown_booking::ShownBooking;
-use crate::shared::{Caller, Consistency, Failure, Indexed, ReadView, Write, boxed};
+use crate::shared::{
+    Caller, Consistency, Failure, Indexed, ReadView, Schedule, ShownBooking, Write, boxed,
+};
 use crate::use_cases::Service;
 
 impl Service {

@@ -2,18 +2,17 @@
 
 use std::collections::BTreeSet;
 
-use mesto_booking::model::bookings::batch::Conflict;
-use mesto_booking::model::bookings::booking::Booking;
+use mesto_booking::model::{Booking, Conflict};
 use mesto_booking::rules::bookings::dry_run::DryRun;
-use mesto_booking::values::ids::{BookingId, DeskId, UserId};
-use mesto_booking::values::text::TimeZoneName;
+use mesto_booking::values::{BookingId, DeskId, TimeZoneName, UserId};
 use mesto_booking::{Command, Interval, Refusal, query};
 
 use super::{alternatives::own_conflict, channel::Channel};
-use crate::shared::limits::MAX_CONFLICTS_WITH_ALTERNATIVES;
-use crate::shared::{Caller, Consistency, Failure, Proposed, ReadView, RefusedPart, Viewer, Write};
-use crate::use_cases::Service;
-use crate::use_cases::write::Scheduled;
+use crate::shared::{
+    Caller, Consistency, Failure, MAX_CONFLICTS_WITH_ALTERNATIVES, Proposed, ReadView, RefusedPart,
+    Viewer, Write,
+};
+use crate::use_cases::{Scheduled, Service};
 
 /// One booking of a requested group or series.
 #[derive(Debug, Clone, PartialEq, Eq)]

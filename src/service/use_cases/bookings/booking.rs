@@ -13,11 +13,8 @@
 //!
 //! The `change` module moves and edits a booking by the same steps.
 
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::bookings::info::NewInfo;
-use mesto_booking::values::gate;
-use mesto_booking::values::ids::{BookingId, DeskId, UserId};
-use mesto_booking::values::text::Notice;
+use mesto_booking::model::{Booking, NewInfo};
+use mesto_booking::values::{BookingId, DeskId, Notice, UserId, gate};
 use mesto_booking::{Command, Instant, Interval, query};
 
 pub use super::change::{DetailsEdit, Move};
@@ -26,12 +23,11 @@ use super::placement::{interval, overriding, place_in, space_at};
 use super::proposal::RequestedBooking;
 pub(super) use super::proposal::forbidden_first;
 use super::stored_command::{self, BookingDraft};
-use crate::shared::confirmation::GivenAnswers;
-use crate::shared::schedule::Schedule;
-use crate::shared::shown_booking::ShownBooking;
-use crate::shared::{Caller, Consistency, Failure, Indexed, ReadView, Write, boxed};
-use crate::use_cases::Service;
-use crate::use_cases::meetings::questions::Asking;
+use crate::shared::{
+    Caller, Consistency, Failure, GivenAnswers, Indexed, ReadView, Schedule, ShownBooking, Write,
+    boxed,
+};
+use crate::use_cases::{Asking, Service};
 
 /// The user, desk and time of a new booking.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -2,18 +2,15 @@
 
 use std::collections::BTreeSet;
 
-use mesto_booking::model::accounts::account::{Role, User};
-use mesto_booking::model::bookings::booking::{Booking, BookingStatus};
-use mesto_booking::model::bookings::bulk_cancel::BulkCancel;
-use mesto_booking::model::meetings::approval::Approval;
-use mesto_booking::query::{self, BookingFilter, StartCursor};
-use mesto_booking::values::ids::{BookingId, DeskId, HallId, UserId, ZoneId};
-use mesto_booking::values::text::{Notice, TimeZoneName};
-use mesto_booking::{Actor, Command, Instant, Interval};
+use mesto_booking::model::{Approval, Booking, BookingStatus, BulkCancel, Role, User};
+use mesto_booking::query::{BookingFilter, StartCursor};
+use mesto_booking::values::{BookingId, DeskId, HallId, Notice, TimeZoneName, UserId, ZoneId};
+use mesto_booking::{Actor, Command, Instant, Interval, query};
 
 use crate::shared::failure::unexpected;
-use crate::shared::shown_booking::ListedBooking;
-use crate::shared::{Caller, Consistency, Failure, Indexed, ReadView, Staff, Write, boxed};
+use crate::shared::{
+    Caller, Consistency, Failure, Indexed, ListedBooking, ReadView, Staff, Write, boxed,
+};
 use crate::use_cases::Service;
 use crate::use_cases::accounts::user_list::user_named;
 use crate::use_cases::write::outcome;

@@ -4,18 +4,18 @@
 //! manager finds its members. A retried write gets its first response, even if the address no
 //! longer has an account.
 
-use mesto_booking::model::accounts::account::Role;
+use mesto_booking::model::Role;
 use mesto_booking::query::{self, WaitlistPosition, is_stranger};
-use mesto_booking::values::ids::UserId;
-use mesto_booking::values::text::Email;
+use mesto_booking::values::{Email, UserId};
 
 use super::booking::{NewBooking, NewDetails};
 use super::channel::Channel;
 use super::dry_run::{DryRunQuery, DryRunResult};
 use super::series::{NewSeries, ShownSeries};
 use super::waitlist::{NewWait, WaitTarget};
-use crate::shared::shown_booking::ShownBooking;
-use crate::shared::{Caller, Consistency, Context, Failure, Indexed, ReadView, Write, boxed};
+use crate::shared::{
+    Caller, Consistency, Context, Failure, Indexed, ReadView, ShownBooking, Write, boxed,
+};
 use crate::use_cases::Service;
 
 impl Service {

@@ -1,14 +1,9 @@
 //! Changing a booking: moving it to another desk or time, editing its details, or both.
 
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::bookings::placement::MoveTo;
-use mesto_booking::model::meetings::DetailsChange;
-use mesto_booking::model::meetings::attendee::Person;
-use mesto_booking::model::meetings::question::Answer;
-use mesto_booking::values::change::{AddedChange, Change};
-use mesto_booking::values::format::Added;
-use mesto_booking::values::ids::{BookingId, DeskId, SpaceId};
-use mesto_booking::values::text::{Description, Title};
+use mesto_booking::model::{Answer, Booking, DetailsChange, MoveTo, Person};
+use mesto_booking::values::{
+    Added, AddedChange, BookingId, Change, Description, DeskId, SpaceId, Title,
+};
 use mesto_booking::{Command, Instant, Interval, query};
 
 use super::amendment::is_amendment;
@@ -18,11 +13,11 @@ use super::placement::{for_move, overriding, place_on, space_at};
 use super::proposal::RequestedBooking;
 use super::running::{Running, moved_span};
 use super::stored_command::{self, ChangeDraft};
-use crate::shared::confirmation::GivenAnswers;
-use crate::shared::shown_booking::ShownBooking;
-use crate::shared::{Caller, Consistency, Failure, Indexed, ReadView, Write, boxed};
-use crate::use_cases::Service;
-use crate::use_cases::meetings::questions::{Asking, resolve};
+use crate::shared::{
+    Caller, Consistency, Failure, GivenAnswers, Indexed, ReadView, ShownBooking, Write, boxed,
+};
+use crate::use_cases::meetings::questions::resolve;
+use crate::use_cases::{Asking, Service};
 
 /// A change of a booking's desk or time. Omitted fields keep their values; a new start without an
 /// end keeps the length.

@@ -1,11 +1,10 @@
 //! The channel of a request, a program or a form, which decides what is asked before booking.
 
-use mesto_booking::model::memberships::charges::Cover;
+use mesto_booking::model::Cover;
 use mesto_booking::{Command, Preview};
 
 use crate::shared::{Caller, Failure, ReadView, Write};
-use crate::use_cases::Service;
-use crate::use_cases::write::Scheduled;
+use crate::use_cases::{Scheduled, Service};
 
 /// A program or a form. Every use case that books takes one, so no page can forget the questions
 /// and warnings.

@@ -1,22 +1,18 @@
 //! Checking in: in the app, or with the desk's code.
 
-use mesto_booking::model::bookings::desk_code::DeskCode;
-use mesto_booking::model::spaces::layout::Desk;
+use mesto_booking::model::{Desk, DeskCode};
 use mesto_booking::rules::bookings::dry_run::{DeskFilter, DryRun};
-use mesto_booking::values::format::{Added, Since};
-use mesto_booking::values::gate;
-use mesto_booking::values::ids::{BookingId, DeskId};
+use mesto_booking::values::{Added, BookingId, DeskId, Since, gate};
 use mesto_booking::{Command, Instant, Interval, Placement, query};
 
 use super::channel::Channel;
 use super::placement::{place_on, space_at};
 use super::proposal::RequestedBooking;
-use crate::shared::confirmation::GivenAnswers;
-use crate::shared::schedule::Schedule;
-use crate::shared::shown_booking::ShownBooking;
-use crate::shared::{Admin, Caller, Consistency, Failure, Indexed, ReadView, Write, boxed};
-use crate::use_cases::Service;
-use crate::use_cases::meetings::questions::Asking;
+use crate::shared::{
+    Admin, Caller, Consistency, Failure, GivenAnswers, Indexed, ReadView, Schedule, ShownBooking,
+    Write, boxed,
+};
+use crate::use_cases::{Asking, Service};
 
 /// A desk's code, and what is needed if it makes a booking.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -5,16 +5,11 @@
 //! is split in half. A booking that has started stays under its block, so its desk stays closed if
 //! it ends early.
 
-use mesto_booking::model::bookings::bulk_cancel::MAX_BULK_CANCEL_DAYS;
-use mesto_booking::model::refusal::{Invalid, Limited};
-use mesto_booking::model::spaces::block::{
-    BlockDraft, ClosedArea, InTheWay, MAX_BLOCKED_DESK_DAYS, MAX_BLOCKS_PER_DESK,
-    MAX_DESKS_PER_BLOCK,
+use mesto_booking::model::{
+    BlockDraft, ClosedArea, InTheWay, Invalid, Limited, MAX_BLOCKED_DESK_DAYS, MAX_BLOCKS_PER_DESK,
+    MAX_BULK_CANCEL_DAYS, MAX_DESKS_PER_BLOCK,
 };
-use mesto_booking::values::format::Added;
-use mesto_booking::values::ids::{DeskId, SpaceId};
-use mesto_booking::values::instant::DAY_MS;
-use mesto_booking::values::{codec, gate};
+use mesto_booking::values::{Added, DAY_MS, DeskId, SpaceId, codec, gate};
 use mesto_booking::{Command, Instant, Interval, Refusal, Store, query};
 
 use super::booking_list::NewBulkCancel;

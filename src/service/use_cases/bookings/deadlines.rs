@@ -2,10 +2,7 @@
 
 use mesto_booking::{
     Instant, Interval, query,
-    values::{
-        ids::{DeskId, SpaceId},
-        instant::{DAY_MS, MINUTE_MS},
-    },
+    values::{DAY_MS, DeskId, MINUTE_MS, SpaceId},
 };
 
 use crate::use_cases::Service;

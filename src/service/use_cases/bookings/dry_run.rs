@@ -4,13 +4,11 @@
 //! nothing is changed or reserved. As for all reads, the time is the later of the replicated time
 //! and this node's clock.
 
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::refusal::RecordKind;
+use mesto_booking::model::{Booking, RecordKind};
 use mesto_booking::rules::bookings::dry_run::{DryRun, RuleResult, check, uses};
 use mesto_booking::rules::bookings::judge::Rule;
 use mesto_booking::rules::memberships::balance::AllowanceUse;
-use mesto_booking::values::ids::{BookingId, DeskId, UserId};
-use mesto_booking::values::text::TimeZoneName;
+use mesto_booking::values::{BookingId, DeskId, TimeZoneName, UserId};
 use mesto_booking::{Actor, Instant, Interval, Refusal, query};
 
 use super::{
@@ -19,9 +17,9 @@ use super::{
     proposal::forbidden_first,
     running::moved_span,
 };
-use crate::shared::schedule::Schedule;
-use crate::shared::turns::WorkKind;
-use crate::shared::{Caller, Consistency, Context, Failure, Indexed, ReadView, boxed};
+use crate::shared::{
+    Caller, Consistency, Context, Failure, Indexed, ReadView, Schedule, WorkKind, boxed,
+};
 use crate::use_cases::Service;
 
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -10,28 +10,22 @@
 use std::fmt::Display;
 
 use base64::{Engine, prelude::BASE64_URL_SAFE_NO_PAD};
-use mesto_booking::model::accounts::account::User;
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::bookings::series::record::Series;
-use mesto_booking::model::meetings::attendee::Attendee;
-use mesto_booking::model::spaces::block::Block;
-use mesto_booking::model::spaces::layout::{Desk, DeskKind};
-use mesto_booking::query::{self, BookingDetails, is_stranger};
-use mesto_booking::values::ids::{BookingId, DeskId, UserId};
-use mesto_booking::values::instant::DAY_MS;
-use mesto_booking::values::secret::TokenHash;
-use mesto_booking::{Actor, Command, Instant, Interval};
+use mesto_booking::model::{Attendee, Block, Booking, Desk, DeskKind, Series, User};
+use mesto_booking::query::{BookingDetails, is_stranger};
+use mesto_booking::values::{BookingId, DAY_MS, DeskId, TokenHash, UserId};
+use mesto_booking::{Actor, Command, Instant, Interval, query};
 use sha2::{Digest, Sha256};
 
 use super::booking::visible_booking;
 use super::ical::{EventStatus, IcalCalendar, IcalEvent, Method};
 use super::series::event::PartDates;
 use super::series::event_without_intent::recurring_event;
-use crate::shared::limits::{FEED_DAYS_AHEAD, FEED_DAYS_BACK, MAX_FEED_ITEMS};
-use crate::shared::{Admin, Caller, Consistency, Failure, Indexed, ReadView, Viewer, Write, boxed};
-use crate::use_cases::Service;
-use crate::use_cases::secrets::WithSecret;
+use crate::shared::{
+    Admin, Caller, Consistency, FEED_DAYS_AHEAD, FEED_DAYS_BACK, Failure, Indexed, MAX_FEED_ITEMS,
+    ReadView, Viewer, Write, boxed,
+};
 use crate::use_cases::write::outcome;
+use crate::use_cases::{Service, WithSecret};
 
 /// Separates the tokens of feeds from other derived secrets.
 const LABEL: &str = "calendar feed";

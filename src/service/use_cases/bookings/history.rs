@@ -1,13 +1,12 @@
 //! A member's list of their own bookings, by creation or by start.
 
-use mesto_booking::model::bookings::booking::BookingStatus;
-use mesto_booking::query::{self, BookingFilter, Page};
-use mesto_booking::values::ids::UserId;
-use mesto_booking::{Actor, Instant};
+use mesto_booking::model::BookingStatus;
+use mesto_booking::query::{BookingFilter, Page};
+use mesto_booking::values::UserId;
+use mesto_booking::{Actor, Instant, query};
 
 use super::booking_list::{ListOrder, Next};
-use crate::shared::shown_booking::ShownBooking;
-use crate::shared::{Caller, Consistency, Failure, Indexed, ReadView, boxed};
+use crate::shared::{Caller, Consistency, Failure, Indexed, ReadView, ShownBooking, boxed};
 use crate::use_cases::Service;
 
 /// A selection of a user's bookings.

@@ -14,7 +14,7 @@ use jiff::{
     civil::DateTime,
     tz::{Offset, TimeZone},
 };
-use mesto_booking::{Instant, Interval, values::instant::DAY_MS};
+use mesto_booking::{Instant, Interval, values::DAY_MS};
 
 use super::ical_time_zone::observances;
 use crate::shared::json::timestamp;

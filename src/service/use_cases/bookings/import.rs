@@ -2,17 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use mesto_booking::model::bookings::placement::GridRefusal;
-use mesto_booking::model::command::ImportRow;
-use mesto_booking::model::spaces::layout::Space;
-use mesto_booking::values::calendar::{DAY_MINUTES, LocalStart};
-use mesto_booking::values::ids::{DeskId, UserId, ZoneId};
-use mesto_booking::values::instant::MINUTE_MS;
+use mesto_booking::model::{GridRefusal, ImportRow, Space};
+use mesto_booking::values::{DAY_MINUTES, DeskId, LocalStart, MINUTE_MS, UserId, ZoneId};
 use mesto_booking::{Command, Instant, Interval, Refusal, query};
 
 use super::placement::{beyond_the_calendar, in_list, interval};
-use crate::shared::schedule::{MAX_CHECKED_MS, Schedule};
-use crate::shared::{Admin, Failure, Indexed, ReadView, Write, boxed};
+use crate::shared::{Admin, Failure, Indexed, MAX_CHECKED_MS, ReadView, Schedule, Write, boxed};
 use crate::use_cases::Service;
 use crate::use_cases::accounts::user_list::user_named;
 use crate::use_cases::write::outcome;

@@ -1,18 +1,15 @@
 //! Checking in after the deadline, which gives a released booking its desk back.
 
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::bookings::placement::Placement;
-use mesto_booking::values::format::Since;
-use mesto_booking::values::gate;
-use mesto_booking::values::ids::BookingId;
+use mesto_booking::model::{Booking, Placement};
+use mesto_booking::values::{BookingId, Since, gate};
 use mesto_booking::{Actor, Command, Interval, Refusal, query};
 
 use super::booking::visible_booking;
 use super::channel::Channel;
 use super::placement::place_on;
-use crate::shared::schedule::Schedule;
-use crate::shared::shown_booking::ShownBooking;
-use crate::shared::{Caller, Consistency, Failure, Indexed, ReadView, Write, boxed};
+use crate::shared::{
+    Caller, Consistency, Failure, Indexed, ReadView, Schedule, ShownBooking, Write, boxed,
+};
 use crate::use_cases::Service;
 
 impl Service {

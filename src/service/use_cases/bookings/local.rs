@@ -1,9 +1,8 @@
 //! Bookings as this node has them, for the message about a write that it has just applied.
 
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::bookings::series::record::Series;
+use mesto_booking::model::{Booking, Series};
 use mesto_booking::query;
-use mesto_booking::values::ids::{BookingId, SeriesId};
+use mesto_booking::values::{BookingId, SeriesId};
 
 use crate::shared::Caller;
 use crate::use_cases::Service;

@@ -2,21 +2,16 @@
 
 use std::collections::{BTreeMap, btree_map::Entry};
 
-use mesto_booking::model::accounts::account::User;
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::ledger::EventKind;
-use mesto_booking::model::spaces::layout::{Desk, Hall, Space};
-use mesto_booking::query::{self, WaitlistPosition};
+use mesto_booking::model::{Booking, Desk, EventKind, Hall, Space, User};
+use mesto_booking::query::WaitlistPosition;
 use mesto_booking::rules::bookings::judge::{cancel_notice_minutes, may_decline};
-use mesto_booking::values::ids::{BookingId, DeskId, HallId, SpaceId};
-use mesto_booking::values::instant::MINUTE_MS;
-use mesto_booking::{Actor, Instant};
+use mesto_booking::values::{BookingId, DeskId, HallId, MINUTE_MS, SpaceId};
+use mesto_booking::{Actor, Instant, query};
 
 use super::booking_list::Next;
 use super::history::{Listing, page};
 use super::running::Running;
-use crate::shared::shown_booking::ShownBooking;
-use crate::shared::{Caller, Consistency, Failure, Indexed, ReadView, Viewer, boxed};
+use crate::shared::{Caller, Consistency, Failure, Indexed, ReadView, ShownBooking, Viewer, boxed};
 use crate::use_cases::Service;
 
 /// A booking and where it is.

@@ -8,15 +8,13 @@
 
 use std::collections::BTreeMap;
 
-use mesto_booking::model::spaces::layout::{MAX_DAYS_AHEAD, Space};
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::ids::{DeskId, ZoneId};
-use mesto_booking::values::instant::DAY_MS;
+use mesto_booking::model::{MAX_DAYS_AHEAD, Space};
+use mesto_booking::values::{DAY_MS, DeskId, LocalDate, ZoneId};
 use mesto_booking::{Instant, Interval, query};
 
-use crate::shared::limits::MAX_OUTSIDE_HOURS_SCAN;
-use crate::shared::schedule::Schedule;
-use crate::shared::{Consistency, Failure, Indexed, ReadView, Staff, boxed};
+use crate::shared::{
+    Consistency, Failure, Indexed, MAX_OUTSIDE_HOURS_SCAN, ReadView, Schedule, Staff, boxed,
+};
 use crate::use_cases::Service;
 
 /// Bookings that have not started, and lie in a time when the space or their zone is closed.

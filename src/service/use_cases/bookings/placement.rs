@@ -2,16 +2,11 @@
 
 use std::sync::Arc;
 
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::bookings::placement::Grid;
-use mesto_booking::model::spaces::layout::Space;
-use mesto_booking::values::format::Added;
-use mesto_booking::values::gate;
-use mesto_booking::values::ids::DeskId;
+use mesto_booking::model::{Booking, Grid, Space};
+use mesto_booking::values::{Added, DeskId, gate};
 use mesto_booking::{Instant, Interval, Placement, query};
 
-use crate::shared::schedule::Schedule;
-use crate::shared::{Failure, FieldError, ReadView};
+use crate::shared::{Failure, FieldError, ReadView, Schedule};
 
 /// The result of one attempt to place an interval: the placement to propose, or an early failure.
 pub(crate) type Placed = Result<Placement, Failure>;

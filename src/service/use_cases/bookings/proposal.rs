@@ -8,16 +8,14 @@
 //! A retry may arrive when the interval can no longer be placed, because the booking has moved or
 //! the schedule has changed. It still gets the first reply: see `Service::replay_or`.
 
-use mesto_booking::model::accounts::account::Role;
+use mesto_booking::model::Role;
 use mesto_booking::rules::bookings::dry_run::DryRun;
-use mesto_booking::values::ids::{DeskId, UserId};
+use mesto_booking::values::{DeskId, UserId};
 use mesto_booking::{Command, Interval};
 
 use super::channel::Channel;
-use crate::shared::shown_booking::ShownBooking;
-use crate::shared::{Caller, Consistency, Failure, Indexed, ReadView, Viewer, Write};
-use crate::use_cases::Service;
-use crate::use_cases::write::Scheduled;
+use crate::shared::{Caller, Consistency, Failure, Indexed, ReadView, ShownBooking, Viewer, Write};
+use crate::use_cases::{Scheduled, Service};
 
 /// The facts about a requested booking that are needed to explain a refusal.
 #[derive(Debug, Clone, Copy)]

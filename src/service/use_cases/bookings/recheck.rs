@@ -8,25 +8,20 @@
 
 use std::collections::BTreeMap;
 
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::bookings::recheck::{
-    MAX_STEP_FINDINGS, RecheckFinding, RecheckProgress, RecheckStep, Unavailable,
+use mesto_booking::model::{
+    Booking, Desk, MAX_STEP_FINDINGS, RecheckFinding, RecheckProgress, RecheckStep, Unavailable,
 };
-use mesto_booking::model::spaces::layout::Desk;
-use mesto_booking::query::{self, BookingFilter, MAX_PAGE_ITEMS};
-use mesto_booking::values::format::Since;
-use mesto_booking::values::ids::SpaceId;
-use mesto_booking::{Command, Instant, Interval, Store};
+use mesto_booking::query::{BookingFilter, MAX_PAGE_ITEMS};
+use mesto_booking::values::{Since, SpaceId};
+use mesto_booking::{Command, Instant, Interval, Store, query};
 
 use super::channel::Channel;
-use crate::shared::confirmation::AffectedBookings;
-use crate::shared::limits::MAX_OUTSIDE_HOURS_SCAN;
-use crate::shared::schedule::Schedule;
-use crate::shared::shown_booking::ListedBooking;
-use crate::shared::{Admin, Failure, ReadView, boxed};
-use crate::use_cases::Service;
-use crate::use_cases::set_aside::Item;
+use crate::shared::{
+    Admin, AffectedBookings, Failure, ListedBooking, MAX_OUTSIDE_HOURS_SCAN, ReadView, Schedule,
+    boxed,
+};
 use crate::use_cases::steps::STEPS_IN_A_ROW;
+use crate::use_cases::{Item, Service};
 
 /// How many bookings one step examines.
 const STEP_BOOKINGS: usize = 1_000;

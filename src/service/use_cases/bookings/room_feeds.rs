@@ -2,12 +2,8 @@
 //!
 //! People share such links, so it has its own token and its own UIDs, and names nobody.
 
-use mesto_booking::model::bookings::feed::RoomFeed;
-use mesto_booking::model::meetings::MeetingCommand;
-use mesto_booking::model::spaces::layout::Desk;
-use mesto_booking::values::format::Since;
-use mesto_booking::values::ids::DeskId;
-use mesto_booking::values::secret::TokenHash;
+use mesto_booking::model::{Desk, MeetingCommand, RoomFeed};
+use mesto_booking::values::{DeskId, Since, TokenHash};
 use mesto_booking::{Command, Interval, query};
 
 use super::{
@@ -15,9 +11,8 @@ use super::{
     ical::{EventStatus, IcalCalendar, IcalEvent},
 };
 use crate::shared::{Caller, Consistency, Failure, Indexed, ReadView, Viewer, Write, boxed};
-use crate::use_cases::Service;
-use crate::use_cases::secrets::WithSecret;
 use crate::use_cases::write::outcome;
+use crate::use_cases::{Service, WithSecret};
 
 /// The command that sets the token of the caller's feed of a room, or closes the feed.
 fn command(desk: DeskId, token: Option<TokenHash>) -> Command {

@@ -1,18 +1,15 @@
 //! Running bookings: leaving early, and the interval after an extension or a change of desks.
 
-use mesto_booking::model::bookings::booking::Booking;
+use mesto_booking::model::Booking;
 use mesto_booking::rules::bookings::judge::charged_after_leaving;
-use mesto_booking::values::format::{Added, Since};
-use mesto_booking::values::gate;
-use mesto_booking::values::ids::BookingId;
-use mesto_booking::values::instant::MINUTE_MS;
+use mesto_booking::values::{Added, BookingId, MINUTE_MS, Since, gate};
 use mesto_booking::{Command, Instant, Interval};
 
 use super::booking::{Move, visible_booking};
 use super::placement::{for_move, place_on, space_at};
-use crate::shared::schedule::Schedule;
-use crate::shared::shown_booking::ShownBooking;
-use crate::shared::{Caller, Consistency, Failure, Indexed, ReadView, Write, boxed};
+use crate::shared::{
+    Caller, Consistency, Failure, Indexed, ReadView, Schedule, ShownBooking, Write, boxed,
+};
 use crate::use_cases::Service;
 
 /// How a running booking can be changed.

@@ -4,7 +4,7 @@
 
 use mesto_booking::rules::bookings::dry_run::{DryRun, check, uses};
 use mesto_booking::rules::memberships::balance::AllowanceUse;
-use mesto_booking::values::ids::DeskId;
+use mesto_booking::values::DeskId;
 use mesto_booking::{Actor, Command, Interval, Placement, Refusal, View, read_after};
 
 use super::placement::place_on;

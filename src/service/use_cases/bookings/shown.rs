@@ -2,13 +2,12 @@
 //!
 //! The domain [decides](query::booking_details) what each reader sees.
 
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::query::{self, BookingDetails, DetailsReader};
-use mesto_booking::{Actor, Command};
+use mesto_booking::model::Booking;
+use mesto_booking::query::{BookingDetails, DetailsReader};
+use mesto_booking::{Actor, Command, query};
 
 use crate::shared::failure::unexpected;
-use crate::shared::shown_booking::ShownBooking;
-use crate::shared::{Failure, Indexed, Proposed, ReadView, Write};
+use crate::shared::{Failure, Indexed, Proposed, ReadView, ShownBooking, Write};
 use crate::use_cases::Service;
 use crate::use_cases::write::outcome;
 

@@ -1,9 +1,9 @@
 //! The waitlist of a space, as its staff see it.
 
-use mesto_booking::model::accounts::account::User;
-use mesto_booking::query::{self, WaitlistPosition};
-use mesto_booking::values::ids::{SpaceId, WaitId};
-use mesto_booking::{Actor, Interval};
+use mesto_booking::model::User;
+use mesto_booking::query::WaitlistPosition;
+use mesto_booking::values::{SpaceId, WaitId};
+use mesto_booking::{Actor, Interval, query};
 
 use crate::shared::{Consistency, Failure, Indexed, ReadView, Staff, boxed};
 use crate::use_cases::Service;

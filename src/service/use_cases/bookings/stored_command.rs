@@ -23,14 +23,8 @@
 //! yet. None of them looks at the active format: `Service::send` refuses a command that is too new
 //! for it.
 
-use mesto_booking::model::bookings::info::NewInfo;
-use mesto_booking::model::bookings::placement::MoveTo;
-use mesto_booking::model::meetings::{DetailsChange, MeetingCommand};
-use mesto_booking::model::statements::StatementCommand;
-use mesto_booking::values::change::{AddedChange, Change};
-use mesto_booking::values::format::{Added, Since};
-use mesto_booking::values::ids::{BookingId, DeskId, UserId};
-use mesto_booking::values::text::Notice;
+use mesto_booking::model::{DetailsChange, MeetingCommand, MoveTo, NewInfo, StatementCommand};
+use mesto_booking::values::{Added, AddedChange, BookingId, Change, DeskId, Notice, Since, UserId};
 use mesto_booking::{Command, Placement};
 
 use super::booking::StaffException;

@@ -2,26 +2,18 @@
 
 use std::collections::{BTreeMap, BTreeSet, btree_map::Entry};
 
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::ledger::EventKind;
-use mesto_booking::model::spaces::desk::RulesKey;
-use mesto_booking::model::spaces::layout::{Desk, Hall, Rules, Space};
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::ids::{BookingId, SpaceId};
-use mesto_booking::values::text::Title;
+use mesto_booking::model::{Booking, Desk, EventKind, Hall, Rules, RulesKey, Space};
+use mesto_booking::values::{BookingId, LocalDate, SpaceId, Title};
 use mesto_booking::{Instant, Interval, query};
 
 use super::running::{EarlyEnd, Running};
 use super::staff_waitlist::{ListedWait, waits_of_day};
 use crate::shared::collation::{sorted_by_floor, sorted_by_name};
-use crate::shared::schedule::Schedule;
-use crate::shared::shown_booking::ListedBooking;
-use crate::shared::text::Search;
-use crate::shared::{Caller, Consistency, Failure, Indexed, ReadView, boxed};
-use crate::use_cases::Service;
-use crate::use_cases::meetings::visitors::{self, ShownVisitor};
-use crate::use_cases::spaces::layout::WholeSpace;
-use crate::use_cases::spaces::occupancy::{Obstacle, Occupancy};
+use crate::shared::{
+    Caller, Consistency, Failure, Indexed, ListedBooking, ReadView, Schedule, Search, boxed,
+};
+use crate::use_cases::meetings::visitors;
+use crate::use_cases::{Obstacle, Occupancy, Service, ShownVisitor, WholeSpace};
 
 /// The most bookings of a day that are read.
 const MAX_BOOKINGS: usize = 5_000;

@@ -1,23 +1,17 @@
 //! Undo: restoring a cancelled booking, and taking back a check-in, a move or a new booking.
 
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::bookings::info::NewInfo;
-use mesto_booking::model::bookings::undo::LastMove;
-use mesto_booking::model::ledger::{Event, EventKind};
-use mesto_booking::query::{self, BookingDetails};
+use mesto_booking::model::{Booking, Event, EventKind, LastMove, NewInfo};
+use mesto_booking::query::BookingDetails;
 use mesto_booking::rules::bookings::undo;
-use mesto_booking::values::format::Since;
-use mesto_booking::values::gate;
-use mesto_booking::values::ids::{self, BookingId, UserId};
-use mesto_booking::{Command, Instant, Refusal};
+use mesto_booking::values::{BookingId, Since, UserId, gate, ids};
+use mesto_booking::{Command, Instant, Refusal, query};
 
 use super::booking::{NewBooking, NewDetails, visible_booking};
 use super::channel::Channel;
 use super::placement::{for_move, place_own_time};
 use super::proposal::RequestedBooking;
 use super::series::cancel::place_again;
-use crate::shared::shown_booking::ShownBooking;
-use crate::shared::{Caller, Consistency, Failure, Indexed, ReadView, Write, boxed};
+use crate::shared::{Caller, Consistency, Failure, Indexed, ReadView, ShownBooking, Write, boxed};
 use crate::use_cases::Service;
 
 impl Service {

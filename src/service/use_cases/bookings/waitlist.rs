@@ -5,28 +5,23 @@
 
 use std::collections::BTreeSet;
 
-use mesto_booking::model::bookings::info::NewInfo;
-use mesto_booking::model::bookings::waitlist::{Wait, WaitDetails, WantedDesks, ZonePlacements};
-use mesto_booking::model::spaces::layout::{Desk, DeskKind, Space};
-use mesto_booking::query::{self, WaitlistPosition};
-use mesto_booking::values::format::Added;
-use mesto_booking::values::ids::{DeskId, HallId, SpaceId, UserId, WaitId, ZoneId};
-use mesto_booking::values::text::Amenity;
-use mesto_booking::{Command, Instant, Interval, Placement};
+use mesto_booking::model::{
+    Desk, DeskKind, NewInfo, Space, Wait, WaitDetails, WantedDesks, ZonePlacements,
+};
+use mesto_booking::query::WaitlistPosition;
+use mesto_booking::values::{Added, Amenity, DeskId, HallId, SpaceId, UserId, WaitId, ZoneId};
+use mesto_booking::{Command, Instant, Interval, Placement, query};
 
 use super::channel::Channel;
 use super::placement::{interval, place_in};
 use super::proposal::forbidden_first;
-use crate::shared::confirmation::GivenAnswers;
-use crate::shared::schedule::Schedule;
-use crate::shared::shown_booking::ShownBooking;
 use crate::shared::text::stored_amenity;
 use crate::shared::{
-    Caller, Consistency, Failure, Indexed, Proposed, ReadView, Viewer, Write, boxed,
+    Caller, Consistency, Failure, GivenAnswers, Indexed, Proposed, ReadView, Schedule,
+    ShownBooking, Viewer, Write, boxed,
 };
-use crate::use_cases::Service;
-use crate::use_cases::meetings::questions::Asking;
 use crate::use_cases::write::outcome;
+use crate::use_cases::{Asking, Service};
 
 /// A request to join a waitlist.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -3,7 +3,7 @@
 use image::ImageFormat;
 use thiserror::Error;
 
-use crate::shared::limits::{IMAGE_FILE_BYTES, IMAGE_SIDE_PIXELS, MAX_IMAGE_MEGAPIXELS};
+use crate::shared::{IMAGE_FILE_BYTES, IMAGE_SIDE_PIXELS, MAX_IMAGE_MEGAPIXELS};
 
 /// Why an uploaded file cannot be used.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Error)]

@@ -14,15 +14,13 @@ use image::{
     imageops::FilterType,
     metadata::Orientation,
 };
-use mesto_booking::model::branding::image::{
-    ImageFormat, ImageId, ImageInfo, ImageOwner, MAX_IMAGE_BYTES,
-};
+use mesto_booking::model::{ImageFormat, ImageId, ImageInfo, ImageOwner, MAX_IMAGE_BYTES};
 
 use super::{
     image_check::{ImageError, check},
     images::Image,
 };
-use crate::shared::limits::{
+use crate::shared::{
     HALL_IMAGE_SIDE_PIXELS, IMAGE_SIDE_PIXELS, LOGO_BYTES, LOGO_PIXELS, MAX_IMAGE_MEGAPIXELS,
     ROOM_PHOTO_BYTES, ROOM_PHOTO_SIDE_PIXELS,
 };
@@ -201,7 +199,7 @@ fn encode(pixels: &DynamicImage, format: ImageFormat) -> Result<Vec<u8>, ImageEr
 #[cfg(test)]
 mod tests {
     use image::{GenericImageView, Rgb, RgbImage, Rgba, RgbaImage, codecs::webp::WebPEncoder};
-    use mesto_booking::values::ids::HallId;
+    use mesto_booking::values::HallId;
     use proptest::{prelude::*, test_runner::RngSeed};
 
     use super::*;

@@ -3,19 +3,17 @@
 use std::{fmt, sync::Arc};
 
 use bytes::Bytes;
-use mesto_booking::model::branding::image::{ImageId, ImageInfo, ImageOwner, ImagePart};
-use mesto_booking::model::spaces::layout::Hall;
-use mesto_booking::values::format::{Added, Since};
-use mesto_booking::values::gate;
+use mesto_booking::model::{Hall, ImageId, ImageInfo, ImageOwner, ImagePart};
+use mesto_booking::values::{Added, Since, gate};
 use mesto_booking::{Command, query};
 use parking_lot::Mutex;
 use quick_cache::{Weighter, unsync::Cache};
 use tokio::sync::Semaphore;
 
 use super::image_codec;
-use crate::shared::limits::IMAGE_CACHE_BYTES;
 use crate::shared::{
-    Admin, Consistency, Failure, Indexed, Proposed, ReadView, Viewer, Write, boxed,
+    Admin, Consistency, Failure, IMAGE_CACHE_BYTES, Indexed, Proposed, ReadView, Viewer, Write,
+    boxed,
 };
 use crate::use_cases::Service;
 use crate::use_cases::spaces::floors::hall_named;

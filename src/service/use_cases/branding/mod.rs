@@ -6,9 +6,8 @@ pub mod images;
 pub mod palette;
 
 use bytes::Bytes;
-use mesto_booking::model::branding::image::ImageOwner;
-use mesto_booking::model::branding::{Branding, BrandingChange};
-use mesto_booking::values::format::Since;
+use mesto_booking::model::{Branding, BrandingChange, ImageOwner};
+use mesto_booking::values::Since;
 use mesto_booking::{Command, query};
 
 use self::images::Image;

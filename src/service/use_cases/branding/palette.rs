@@ -3,7 +3,7 @@
 //! The backgrounds and the secondary text here are those of the pages' style sheets; a test of the
 //! pages compares them.
 
-use mesto_booking::model::branding::Color;
+use mesto_booking::model::Color;
 
 const WHITE: Color = Color([255; 3]);
 const BLACK: Color = Color([0; 3]);

@@ -12,7 +12,7 @@ use std::{
 };
 
 use futures_util::future::BoxFuture;
-use mesto_booking::model::cluster_config::{ADMIN_TABLE, ConfigChange, ConfigSecret};
+use mesto_booking::model::{ADMIN_TABLE, ConfigChange, ConfigSecret};
 use mesto_booking::values::{gate, text};
 use mesto_booking::{Fingerprint, Instant, query};
 use serde::{Deserialize, Serialize};
@@ -21,12 +21,11 @@ use serde_json::Value;
 pub use stored::StoredConfig;
 
 use crate::shared::entropy::random;
-use crate::shared::network::IpNetwork;
-use crate::shared::replica::ControlError;
-use crate::shared::replica::report::{MailRoute, NodeReport};
-use crate::shared::{Admin, Consistency, Failure, FieldError, Indexed, Write, boxed};
-use crate::use_cases::Service;
-use crate::use_cases::mail::{Email, StatedOrigin};
+use crate::shared::{
+    Admin, Consistency, ControlError, Failure, FieldError, Indexed, IpNetwork, MailRoute,
+    NodeReport, Write, boxed,
+};
+use crate::use_cases::{Email, Service, StatedOrigin};
 
 /// The longest secret, in bytes.
 const MAX_SECRET_BYTES: usize = 2_048;

@@ -2,12 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use mesto_booking::model::acme::PrivateKey;
-use mesto_booking::model::cluster_config::{ClusterConfig, ConfigSecret};
-use mesto_booking::model::data_key::Wrappable;
+use mesto_booking::model::{ClusterConfig, ConfigSecret, PrivateKey, Wrappable};
 use mesto_booking::{Store, query};
 
-use crate::shared::data_keys::DataKeys;
+use crate::shared::DataKeys;
 
 /// The stored configuration and its secrets in clear, which is why it has no `Debug`.
 #[derive(Clone, Default, PartialEq, Eq)]

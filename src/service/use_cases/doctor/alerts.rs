@@ -10,19 +10,15 @@ use std::{
     time::Duration,
 };
 
-use mesto_booking::model::accounts::account::Role;
-use mesto_booking::model::settings::Language;
+use mesto_booking::model::{Language, Role};
 use mesto_booking::query;
 use mesto_booking::values::text;
 use tokio::time::Instant;
 
 use super::{Finding, REPAIRED, Severity};
-use crate::shared::Failure;
 use crate::shared::i18n::Texts;
-use crate::shared::replica::ClusterView;
-use crate::shared::replica::report::NodeReport;
-use crate::use_cases::Service;
-use crate::use_cases::mail::{Email, StatedOrigin};
+use crate::shared::{ClusterView, Failure, NodeReport};
+use crate::use_cases::{Email, Service, StatedOrigin};
 
 /// Problems that several nodes report for one cause. Each makes one alert, whichever nodes have it.
 const SHARED_KINDS: [&str; 10] = [

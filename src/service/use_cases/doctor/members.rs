@@ -1,8 +1,7 @@
 //! The findings about a member that its own list of problems does not have.
 
 use super::Finding;
-use crate::shared::replica::NodeView;
-use crate::shared::replica::report::NodeReport;
+use crate::shared::{NodeReport, NodeView};
 
 /// The kinds of findings that one member makes about another.
 pub const OBSERVED_KINDS: [&str; 5] =

@@ -15,10 +15,9 @@ use serde::Serialize;
 pub use kinds::KINDS;
 pub use members::{OBSERVED_KINDS, is_sound};
 
-use crate::shared::replica::ClusterView;
-use crate::shared::replica::report::{BackupReport, MailRoute, NodeReport};
-use crate::shared::schedule::TIME_ZONE_DATA;
-use crate::shared::{Admin, Indexed};
+use crate::shared::{
+    Admin, BackupReport, ClusterView, Indexed, MailRoute, NodeReport, TIME_ZONE_DATA,
+};
 use crate::use_cases::Service;
 use crate::use_cases::mail::outage_advice;
 

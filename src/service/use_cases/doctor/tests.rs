@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use super::{alerts::Alerts, *};
-use crate::shared::replica::{FORMATS, NodeProblem, NodeView, VERSION};
+use crate::shared::{FORMATS, NodeProblem, NodeView, VERSION};
 
 const DELAY: Duration = Duration::from_secs(600);
 

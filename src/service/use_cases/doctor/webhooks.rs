@@ -1,6 +1,6 @@
 //! The doctor's findings about webhooks that deliver nothing, though nobody has switched them off.
 
-use mesto_booking::model::webhooks::{DeliveryFailure, Webhook, WebhookState};
+use mesto_booking::model::{DeliveryFailure, Webhook, WebhookState};
 use mesto_booking::{Actor, Store, query};
 
 use super::Finding;

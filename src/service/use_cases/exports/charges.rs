@@ -1,20 +1,15 @@
 //! The itemised statement as a file: one row for each booking on each line.
 
 use mesto_booking::Interval;
-use mesto_booking::model::spaces::desk_kind::DeskKind;
-use mesto_booking::model::statements::line::Item;
-use mesto_booking::values::ids::SpaceId;
-use mesto_booking::values::text::{Code, TimeZoneName};
+use mesto_booking::model::{DeskKind, Item};
+use mesto_booking::values::{Code, SpaceId, TimeZoneName};
 
 use super::spreadsheet::{
     ExportCell::{Date, Hundredths, Key, Number, Text},
     Heading, SpreadsheetWriter,
 };
-use crate::shared::Failure;
-use crate::shared::local_time::LocalTime;
-use crate::use_cases::statements::itemised::ChargeRow;
-use crate::use_cases::statements::read::{PayerStatement, Statement};
-use crate::use_cases::statements::row::StatementRow;
+use crate::shared::{Failure, LocalTime};
+use crate::use_cases::{ChargeRow, PayerStatement, Statement, StatementRow};
 
 const HEADINGS: [Heading<'_>; 25] = [
     ("month", 10),

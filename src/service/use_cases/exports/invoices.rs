@@ -1,11 +1,7 @@
 //! Draft invoices as a file, with the columns of Xero's template for sales invoices.
 
-use mesto_booking::model::memberships::allowance::Unit;
-use mesto_booking::model::statements::line::{Item, Line};
-use mesto_booking::model::statements::prices::{Cost, Owed, Price};
-use mesto_booking::values::money::Amount;
-use mesto_booking::values::month::Month;
-use mesto_booking::values::text::{Code, Name};
+use mesto_booking::model::{Cost, Item, Line, Owed, Price, Unit};
+use mesto_booking::values::{Amount, Code, Month, Name};
 
 use super::Selection;
 use super::csv::decimal_text;
@@ -14,8 +10,8 @@ use super::spreadsheet::{
     Heading, SpreadsheetWriter,
 };
 use crate::shared::Failure;
-use crate::use_cases::statements::invoices::{INVOICES_PER_PART, Invoice};
-use crate::use_cases::statements::read::{PayerStatement, Statement};
+use crate::use_cases::statements::invoices::INVOICES_PER_PART;
+use crate::use_cases::{Invoice, PayerStatement, Statement};
 
 /// The last three are not Xero's. Its `InventoryItemCode` is left out, because it refuses a code
 /// that is not among its own items. Invoice Ninja takes an invoice without a status as sent.

@@ -2,13 +2,10 @@
 //!
 //! Their headers are those that an import reads.
 
-use mesto_booking::Instant;
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::meetings::question::{Answer, AnswerValue};
-use mesto_booking::model::spaces::desk_kind::DeskKind;
-use mesto_booking::model::spaces::layout::{Hall, Space};
-use mesto_booking::query::{self, BookingDetails, BookingFilter, DetailsReader, MAX_PAGE_ITEMS};
-use mesto_booking::values::ids::HallId;
+use mesto_booking::model::{Answer, AnswerValue, Booking, DeskKind, Hall, Space};
+use mesto_booking::query::{BookingDetails, BookingFilter, DetailsReader, MAX_PAGE_ITEMS};
+use mesto_booking::values::HallId;
+use mesto_booking::{Instant, query};
 use std::collections::BTreeMap;
 
 use jiff::{Timestamp, ZonedDateTime, civil::Date, tz::TimeZone};
@@ -22,9 +19,8 @@ use super::{
 };
 use crate::shared::collation::sort_by_name;
 use crate::shared::{Failure, ReadView};
-use crate::use_cases::Service;
 use crate::use_cases::imports::file::{UNNAMED_GUEST, guest_cell};
-use crate::use_cases::statements::usage::Usage;
+use crate::use_cases::{Service, Usage};
 
 pub(super) const EMAIL: Heading<'_> = ("email", 32);
 pub(super) const NAME: Heading<'_> = ("name", 24);

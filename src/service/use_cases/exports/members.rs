@@ -1,13 +1,9 @@
 //! The export of members, with their present and later terms. An import reads it back.
 
-use mesto_booking::model::accounts::account::{Role, User, UserStatus};
-use mesto_booking::model::memberships::timeline::{Period, Status, Timeline};
+use mesto_booking::model::{Period, Role, Status, Timeline, User, UserStatus};
 use mesto_booking::query::{self, MAX_PAGE_ITEMS};
 use mesto_booking::rules::memberships::implied_dates::dates_of;
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::ids::UserId;
-use mesto_booking::values::month::Month;
-use mesto_booking::values::text::Name;
+use mesto_booking::values::{LocalDate, Month, Name, UserId};
 
 use super::lists::{EMAIL, NAME, PLAN, SPACE, text};
 use super::spreadsheet::{
@@ -15,9 +11,8 @@ use super::spreadsheet::{
     SpreadsheetWriter,
 };
 use crate::shared::{Failure, ReadView};
-use crate::use_cases::Service;
-use crate::use_cases::imports::file::ListedPeriod;
 use crate::use_cases::memberships::balances::today_for;
+use crate::use_cases::{ListedPeriod, Service};
 
 /// The accounts that are not erased, oldest first.
 pub(super) fn write(writer: &mut SpreadsheetWriter, service: &Service) -> Result<(), Failure> {

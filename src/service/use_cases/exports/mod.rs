@@ -11,10 +11,9 @@ mod statement;
 use std::sync::Arc;
 
 use jiff::civil::Date;
-use mesto_booking::model::spaces::layout::Space;
-use mesto_booking::model::statements::line::Payer;
+use mesto_booking::model::{Payer, Space};
 use mesto_booking::query;
-use mesto_booking::values::month::Month;
+use mesto_booking::values::Month;
 use tokio::sync::OwnedSemaphorePermit;
 
 use self::spreadsheet::SpreadsheetWriter;

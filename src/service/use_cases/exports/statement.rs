@@ -1,14 +1,13 @@
 //! The statement of a month as a file: one line for each thing to invoice.
 
-use mesto_booking::model::spaces::desk_kind::DeskKind;
+use mesto_booking::model::DeskKind;
 
 use super::spreadsheet::{
     ExportCell::{Date, Hundredths, Key, Text},
     Heading, SpreadsheetWriter,
 };
 use crate::shared::Failure;
-use crate::use_cases::statements::read::Statement;
-use crate::use_cases::statements::row::StatementRow;
+use crate::use_cases::{Statement, StatementRow};
 
 const HEADINGS: [Heading<'_>; 20] = [
     ("month", 10),

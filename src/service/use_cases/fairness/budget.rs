@@ -5,7 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use mesto_booking::values::{ids::UserId, instant::HOUR_MS};
+use mesto_booking::values::{HOUR_MS, UserId};
 use parking_lot::Mutex;
 
 /// Time in milliseconds, multiplied by the budget, so that a unit refills in a whole number of

@@ -5,22 +5,17 @@
 
 use std::iter;
 
-use mesto_booking::model::bookings::info::NewInfo;
-use mesto_booking::model::bookings::series::record::SeriesChange;
-use mesto_booking::model::bookings::series::{Handover, SeriesCommand};
-use mesto_booking::model::meetings::MeetingCommand;
-use mesto_booking::model::meetings::attendee::{Person, Response};
-use mesto_booking::model::meetings::invitation::{LinkAction, Meeting};
-use mesto_booking::model::statements::StatementCommand;
-use mesto_booking::values::codec;
-use mesto_booking::values::ids::{BookingId, UserId};
+use mesto_booking::model::{
+    Handover, LinkAction, Meeting, MeetingCommand, NewInfo, Person, Response, SeriesChange,
+    SeriesCommand, StatementCommand,
+};
+use mesto_booking::values::{BookingId, UserId, codec};
 use mesto_booking::{Actor, Command, Envelope, Reply, query};
 use serde::Serialize;
 
-use crate::shared::limits::{ATTENDEES_PER_UNIT, TEXT_PER_UNIT_BYTES};
-use crate::shared::replica::ProposeError;
-use crate::shared::turns::WorkKind;
-use crate::shared::{Failure, ReadView};
+use crate::shared::{
+    ATTENDEES_PER_UNIT, Failure, ProposeError, ReadView, TEXT_PER_UNIT_BYTES, WorkKind,
+};
 use crate::use_cases::Service;
 
 impl Service {

@@ -18,8 +18,7 @@ use tracing::Instrument;
 pub(crate) use budget::WriteBudget;
 
 use self::cost::Cost;
-use crate::shared::turns::WorkKind;
-use crate::shared::{AccountLimit, Caller, Context, Failure, Write};
+use crate::shared::{AccountLimit, Caller, Context, Failure, WorkKind, Write};
 use crate::use_cases::Service;
 
 impl Service {

@@ -2,11 +2,9 @@
 
 use std::{collections::VecDeque, sync::Arc, time::Duration};
 
-use mesto_booking::model::accounts::account::User;
-use mesto_booking::model::imports::{Batch, BatchOutcome, RowOutcome};
+use mesto_booking::model::{Batch, BatchOutcome, RowOutcome, User};
 use mesto_booking::rules::imports::dry_run::BookingsDryRun;
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::gate;
+use mesto_booking::values::{LocalDate, gate};
 use mesto_booking::{Actor, Command, Fingerprint, Refusal, Stamp};
 use tokio::time::Instant;
 
@@ -17,9 +15,7 @@ use super::{
     report::{RowError, Tally},
     unproven::{self, Warned},
 };
-use crate::shared::limits::SCHEDULE_RETRIES;
-use crate::shared::replica::ProposeError;
-use crate::shared::{Failure, Indexed, Proposed};
+use crate::shared::{Failure, Indexed, ProposeError, Proposed, SCHEDULE_RETRIES};
 use crate::use_cases::Service;
 use crate::use_cases::write::outcome;
 

@@ -2,13 +2,8 @@
 
 use std::collections::HashMap;
 
-use mesto_booking::model::bookings::info::Guest;
-use mesto_booking::model::imports::{Batch, BookingRow, MAX_BOOKING_ROWS, ROWS_PER_GUEST};
-use mesto_booking::model::refusal::Invalid;
-use mesto_booking::values::format::Added;
-use mesto_booking::values::gate;
-use mesto_booking::values::ids::{DeskId, UserId};
-use mesto_booking::values::text::{Email, Title};
+use mesto_booking::model::{Batch, BookingRow, Guest, Invalid, MAX_BOOKING_ROWS, ROWS_PER_GUEST};
+use mesto_booking::values::{Added, DeskId, Email, Title, UserId, gate};
 use mesto_booking::{Refusal, query};
 
 use super::{

@@ -2,17 +2,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use mesto_booking::model::spaces::layout::{
+use mesto_booking::model::spaces::layout::digest_of_names;
+use mesto_booking::model::{
     DEFAULT_SLOT_MINUTES, Desk, DeskKind, FloorDesk, FloorDraft, FloorPlan, Hall, HallDraft,
     MAX_DESKS_PER_HALL, MAX_FEATURES, MAX_HALLS_PER_SPACE, MAX_PLAN_SIDE, MAX_SLOT_MINUTES, Point,
-    Space, ZoneDraft, ZoneRules, digest_of_names,
+    RoomChange, Space, ZoneDraft, ZoneRules,
 };
-use mesto_booking::model::spaces::room::RoomChange;
-use mesto_booking::values::change::{AddedChange, Change};
-use mesto_booking::values::format::Added;
-use mesto_booking::values::gate;
-use mesto_booking::values::ids::{HallId, SpaceId, ZoneId};
-use mesto_booking::values::text::{Amenity, Name};
+use mesto_booking::values::{
+    Added, AddedChange, Amenity, Change, HallId, Name, SpaceId, ZoneId, gate,
+};
 use mesto_booking::{Command, query};
 
 use super::{

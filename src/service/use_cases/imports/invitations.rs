@@ -8,26 +8,18 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use mesto_booking::model::accounts::token::Purpose;
 pub use mesto_booking::model::imports::INVITATION_DAYS;
-use mesto_booking::model::imports::{Batch, MAX_MEMBER_ROWS, MemberRow};
+use mesto_booking::model::{Batch, MAX_MEMBER_ROWS, MemberRow, Purpose};
 use mesto_booking::rules::imports::needs_invitation;
-use mesto_booking::values::format::{Added, Since};
-use mesto_booking::values::gate;
-use mesto_booking::values::ids::UserId;
-use mesto_booking::values::instant::DAY_MS;
-use mesto_booking::values::secret::{KeySecret, TokenHash};
-use mesto_booking::values::text::Email;
+use mesto_booking::values::{Added, DAY_MS, Email, KeySecret, Since, TokenHash, UserId, gate};
 use mesto_booking::{Actor, Command, Instant, Refusal, query};
 
 use super::members::for_each_user;
 use crate::shared::{Admin, Context, Failure, Indexed, Write, boxed};
-use crate::use_cases::Service;
-use crate::use_cases::accounts::sessions::Secret;
-use crate::use_cases::accounts::tokens::SecretToken;
 use crate::use_cases::accounts::user_list::user_named;
 use crate::use_cases::mail::PASSWORD_RESET_PATH;
 use crate::use_cases::write::outcome;
+use crate::use_cases::{Secret, SecretToken, Service};
 
 /// How many of some members were sent an invitation, and why the others were not.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]

@@ -1,6 +1,6 @@
 //! Automatic layout: places desks without a position in rows, beside what a floor plan has.
 
-use mesto_booking::model::spaces::layout::{Desk, DeskKind, FloorPlan, MAX_PLAN_SIDE, Point, Size};
+use mesto_booking::model::{Desk, DeskKind, FloorPlan, MAX_PLAN_SIDE, Point, Size};
 
 /// The free space around a desk, in plan units.
 const GAP: i32 = 40;
@@ -138,7 +138,7 @@ fn in_rows((width, height): (i32, i32), taken: &[Area], kinds: &[DeskKind]) -> V
 
 #[cfg(test)]
 mod tests {
-    use mesto_booking::model::spaces::layout::{MAX_DESKS_PER_HALL, Wall};
+    use mesto_booking::model::{MAX_DESKS_PER_HALL, Wall};
 
     use super::*;
 

@@ -1,29 +1,19 @@
 //! The first and last days in a member's row, and the column to blame when they are refused.
 
-use mesto_booking::model::accounts::account::User;
-use mesto_booking::model::imports::{
-    FurtherPeriod, ImportedDates, MAX_FURTHER_PERIODS, MemberRow, PeriodKind, is_long_ago,
+use mesto_booking::model::imports::is_long_ago;
+use mesto_booking::model::{
+    ClosedMonths, DayStart, FurtherPeriod, ImportedDates, Invalid, MAX_FURTHER_PERIODS, MemberRow,
+    MembershipDates, Period, PeriodChange, PeriodKind, Timeline, User,
 };
-use mesto_booking::model::memberships::dates::MembershipDates;
-use mesto_booking::model::memberships::timeline::{DayStart, Period, PeriodChange, Timeline};
-use mesto_booking::model::refusal::Invalid;
-use mesto_booking::model::statements::closed::ClosedMonths;
 use mesto_booking::rules::memberships::implied_dates;
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::change::Change;
-use mesto_booking::values::format::Added;
-use mesto_booking::values::gate;
-use mesto_booking::values::ids::UserId;
-use mesto_booking::values::month::Month;
-use mesto_booking::values::text::TimeZoneName;
+use mesto_booking::values::{Added, Change, LocalDate, Month, TimeZoneName, UserId, gate};
 use mesto_booking::{Instant, Refusal, query};
 
 use super::{
     file::{Field, ListedPeriod, MemberDates, Moment},
     report::RowError,
 };
-use crate::shared::ReadView;
-use crate::shared::local_time::LocalTime;
+use crate::shared::{LocalTime, ReadView};
 use crate::use_cases::memberships::balances::{time_zone_for, today_for};
 use crate::use_cases::memberships::dates::{day_after, day_start};
 

@@ -2,14 +2,11 @@
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 
-use mesto_booking::model::accounts::account::{Role, RoleKind, User};
-use mesto_booking::model::imports::{Batch, MAX_MEMBER_ROWS, MemberRow, PeriodKind};
-use mesto_booking::model::refusal::{Invalid, RecordKind};
+use mesto_booking::model::{
+    Batch, Invalid, MAX_MEMBER_ROWS, MemberRow, PeriodKind, RecordKind, Role, RoleKind, User,
+};
 use mesto_booking::rules::imports::needs_invitation;
-use mesto_booking::values::format::Added;
-use mesto_booking::values::gate;
-use mesto_booking::values::ids::{MembershipPlanId, SpaceId, UserId};
-use mesto_booking::values::text::{Email, Name};
+use mesto_booking::values::{Added, Email, MembershipPlanId, Name, SpaceId, UserId, gate};
 use mesto_booking::{Refusal, query};
 
 use super::{

@@ -31,9 +31,9 @@ mod unproven;
 use std::sync::Arc;
 
 use bytes::Bytes;
-use mesto_booking::model::spaces::layout::Space;
+use mesto_booking::model::Space;
 use mesto_booking::query;
-use mesto_booking::values::format::Added;
+use mesto_booking::values::Added;
 use parking_lot::Mutex;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 

@@ -5,13 +5,8 @@
 
 use std::collections::BTreeSet;
 
-use mesto_booking::model::memberships::MembershipCommand;
-use mesto_booking::model::memberships::team::{Team, TeamChange};
-use mesto_booking::model::memberships::timeline::Status;
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::change::{AddedChange, Change};
-use mesto_booking::values::format::Since;
-use mesto_booking::values::ids::TeamId;
+use mesto_booking::model::{MembershipCommand, Status, Team, TeamChange};
+use mesto_booking::values::{AddedChange, Change, LocalDate, Since, TeamId};
 use mesto_booking::{Command, query};
 
 use super::Job;

@@ -3,10 +3,8 @@
 use std::collections::BTreeMap;
 
 use jiff::tz::{AmbiguousOffset, TimeZone};
-use mesto_booking::model::command::ImportRow;
-use mesto_booking::model::spaces::layout::Space;
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::ids::{DeskId, HallId, SpaceId, UserId, ZoneId};
+use mesto_booking::model::{ImportRow, Space};
+use mesto_booking::values::{DeskId, HallId, LocalDate, SpaceId, UserId, ZoneId};
 use mesto_booking::{Instant, Interval, query};
 
 use super::{
@@ -15,10 +13,9 @@ use super::{
     names::NameIndex,
     report::RowError,
 };
-use crate::shared::Failure;
 use crate::shared::json::timestamp;
-use crate::shared::schedule::Schedule;
 use crate::shared::text::fold;
+use crate::shared::{Failure, Schedule};
 use crate::use_cases::Service;
 use crate::use_cases::bookings::import::on_grid;
 use crate::use_cases::bookings::series::recurrence::MAX_SPAN_DAYS;

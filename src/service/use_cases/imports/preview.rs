@@ -3,10 +3,8 @@
 use std::fmt;
 
 use jiff::{Timestamp, tz::TimeZone};
-use mesto_booking::model::accounts::account::Role;
-use mesto_booking::model::imports::{Batch, ImportedDates, PeriodKind};
-use mesto_booking::model::memberships::timeline::DayStart;
-use mesto_booking::values::text::TimeZoneName;
+use mesto_booking::model::{Batch, DayStart, ImportedDates, PeriodKind, Role};
+use mesto_booking::values::TimeZoneName;
 use mesto_booking::{Instant, query};
 
 use super::file::{Field, ListedPeriod, UNNAMED_GUEST};

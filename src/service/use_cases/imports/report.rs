@@ -1,14 +1,13 @@
 //! The report of an import: its counts, and the problem of each refused row.
 
-use mesto_booking::values::calendar::LocalDate;
+use mesto_booking::values::LocalDate;
 
 use super::{
     file::{self, Field, FileKind, FileTable},
     preview::{PREVIEW_ROWS, PreviewValue, StoredRow},
 };
-use crate::shared::FieldError;
-use crate::shared::text::{self, Typed};
-use crate::use_cases::review::Review;
+use crate::shared::{FieldError, Typed, text};
+use crate::use_cases::Review;
 
 /// How much of a cell or a header a problem quotes, in characters.
 const QUOTED_CHARS: usize = 80;

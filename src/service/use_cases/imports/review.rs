@@ -5,8 +5,7 @@ use std::sync::Arc;
 use super::file::{FileKind, FileTable};
 use super::{Import, ImportFailure, ImportReport, Job};
 use crate::shared::{Admin, Context, Indexed, boxed};
-use crate::use_cases::Service;
-use crate::use_cases::review::Reviewed;
+use crate::use_cases::{Reviewed, Service};
 
 /// A review holds all writes of its import in memory, and every payer's lines. The dry run of a
 /// longer file decides each batch by itself, and keeps only the report.

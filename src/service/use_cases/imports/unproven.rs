@@ -2,10 +2,9 @@
 
 use std::collections::HashSet;
 
-use mesto_booking::model::accounts::account::User;
-use mesto_booking::model::imports::Batch;
+use mesto_booking::model::{Batch, User};
 use mesto_booking::query::{self, is_unproven};
-use mesto_booking::values::ids::UserId;
+use mesto_booking::values::UserId;
 
 use super::{file::Field, report::RowError};
 use crate::shared::ReadView;

@@ -2,13 +2,12 @@
 
 use maud::html;
 use mesto_booking::Instant;
-use mesto_booking::model::accounts::token::Purpose;
-use mesto_booking::model::settings::Language;
-use mesto_booking::values::text::{self, DisplayName};
+use mesto_booking::model::{Language, Purpose};
+use mesto_booking::values::{DisplayName, text};
 use serde::{Deserialize, Serialize};
 
 use super::{Brand, Email, i18n::Texts};
-use crate::use_cases::accounts::sessions::Secret;
+use crate::use_cases::Secret;
 use crate::use_cases::meetings::public_requests::CONFIRM_WITHIN_MS;
 
 /// The page that a password reset email links to.

@@ -8,7 +8,7 @@
 use std::net::{IpAddr, SocketAddr};
 
 use super::SmtpProblem;
-use crate::shared::network::IpNetwork;
+use crate::shared::IpNetwork;
 use crate::use_cases::webhooks::ssrf::{is_public, may_call};
 
 /// The addresses of `host` that may be connected to; never none. `allowed` is `None` for a host

@@ -3,25 +3,15 @@
 //! It describes the state at the time when it is written, so the order in which emails arrive does
 //! not matter.
 
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::bookings::recheck::Unavailable;
-use mesto_booking::model::bookings::series::recurrence::Recurrence;
-use mesto_booking::model::bookings::series::{
-    Intent, Interruption, PartNews, SkipReason, StopReason,
+use mesto_booking::model::{
+    Approval, Attendance, Attendee, Booking, DeskKind, EndOfWait, Event, EventKind, Hall, Intent,
+    Interruption, Language, PartNews, Recurrence, SkipReason, StopReason, Topic, Unavailable,
+    WaitNews,
 };
-use mesto_booking::model::ledger::{EndOfWait, Event, EventKind, WaitNews};
-use mesto_booking::model::mail::Topic;
-use mesto_booking::model::meetings::approval::Approval;
-use mesto_booking::model::meetings::attendee::{Attendance, Attendee};
-use mesto_booking::model::settings::Language;
-use mesto_booking::model::spaces::layout::{DeskKind, Hall};
 use mesto_booking::rules::mail::notification::{
     Addressee, Notification, Subject, notification_of_any_age, part_of,
 };
-use mesto_booking::values::calendar::{LocalDate, LocalStart};
-use mesto_booking::values::gate;
-use mesto_booking::values::ids::WaitId;
-use mesto_booking::values::text::TimeZoneName;
+use mesto_booking::values::{LocalDate, LocalStart, TimeZoneName, WaitId, gate};
 use mesto_booking::{Actor, Instant, Interval, query};
 
 use super::{

@@ -1,15 +1,11 @@
 //! The details of a booking that one recipient of an email may see, and their calendar event.
 
-use mesto_booking::Actor;
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::ledger::Event;
-use mesto_booking::model::mail::Topic;
-use mesto_booking::model::meetings::approval::Approval;
-use mesto_booking::model::meetings::attendee::{Attendance, Attendee};
-use mesto_booking::model::meetings::invitation::Meeting;
-use mesto_booking::query::{self, BookingDetails, DetailsReader};
+use mesto_booking::model::{Approval, Attendance, Attendee, Booking, Event, Meeting, Topic};
+use mesto_booking::query::{BookingDetails, DetailsReader};
 use mesto_booking::rules::mail::notification::{Addressee, is_removal_unsent};
-use mesto_booking::values::ids::{UserId, index_of};
+use mesto_booking::values::UserId;
+use mesto_booking::values::ids::index_of;
+use mesto_booking::{Actor, query};
 
 use super::quoting::{Quoted, UserText, is_proven};
 use crate::shared::ReadView;

@@ -1,8 +1,6 @@
 //! Chooses the rows of an email about a booking: the details that its recipient is told, in order.
 
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::ledger::{Event, EventKind};
-use mesto_booking::model::mail::Topic;
+use mesto_booking::model::{Booking, Event, EventKind, Topic};
 use mesto_booking::rules::mail::notification::Addressee;
 use mesto_booking::rules::memberships::balance;
 use mesto_booking::{Actor, query};

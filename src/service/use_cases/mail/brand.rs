@@ -1,14 +1,11 @@
 //! Branding in emails: the HTML layout with logo, name, accent colour and legal links.
 
 use maud::{DOCTYPE, Markup, html};
-use mesto_booking::model::branding::Branding;
-use mesto_booking::model::legal_links::LegalLinks;
+use mesto_booking::model::{Branding, LegalLinks};
 use mesto_booking::query;
 
 use super::{i18n::Texts, legal_links};
-use crate::use_cases::Service;
-use crate::use_cases::branding::images::Image;
-use crate::use_cases::branding::palette::Palette;
+use crate::use_cases::{Image, Palette, Service};
 
 /// The `Content-ID` of the logo. It is part of the email, because mail programs block remote images
 /// and may not reach the cluster.

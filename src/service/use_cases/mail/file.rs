@@ -14,7 +14,7 @@ use std::{
 };
 
 use futures_util::{FutureExt, future::BoxFuture};
-use mesto_booking::model::mail::OutageCause;
+use mesto_booking::model::OutageCause;
 use parking_lot::Mutex;
 
 use super::{Email, SendError, Sender, Transport, mime};
@@ -163,7 +163,7 @@ fn sanitize(name: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use mesto_booking::model::mail::MailFailure;
+    use mesto_booking::model::MailFailure;
 
     use super::*;
     use crate::use_cases::mail::fixtures::password_reset;

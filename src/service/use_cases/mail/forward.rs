@@ -1,12 +1,10 @@
 //! Forwarding of emails with a token, from a node that cannot send them to the queue of another.
 
-use mesto_booking::model::settings::Language;
-use mesto_booking::values::format::Added;
-use mesto_booking::values::{codec, text};
+use mesto_booking::model::Language;
+use mesto_booking::values::{Added, codec, text};
 
 use super::{EmailKind, TokenEmail};
-use crate::use_cases::Service;
-use crate::use_cases::accounts::sessions::Secret;
+use crate::use_cases::{Secret, Service};
 
 /// The recipient, language, message id, time, purpose and token. The receiver adds the branding
 /// from its own state.

@@ -10,7 +10,7 @@ use std::{
     time::Duration,
 };
 
-use mesto_booking::model::mail::{NO_REPLY, OutageCause, OutageReason};
+use mesto_booking::model::{NO_REPLY, OutageCause, OutageReason};
 use tokio::time::Instant;
 
 use super::SendError;

@@ -1,7 +1,7 @@
 //! The owner's legal links at the end of every email, as text and as HTML.
 
 use maud::{Markup, html};
-use mesto_booking::model::legal_links::{LegalLinks, LegalPage};
+use mesto_booking::model::{LegalLinks, LegalPage};
 
 use super::i18n::Texts;
 

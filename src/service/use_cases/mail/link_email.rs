@@ -3,16 +3,10 @@
 //! They are about a team invitation, a pass, a request for staff to decide, a visitor who has come,
 //! a group, or a change of security.
 
-use mesto_booking::model::accounts::account::{Role, User};
-use mesto_booking::model::accounts::identity::AccountEvent;
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::ledger::{Event, EventKind};
-use mesto_booking::model::mail::{MAX_AGE_MS, Topic};
-use mesto_booking::model::meetings::invitation::Meeting;
-use mesto_booking::model::memberships::allowance::Unit;
-use mesto_booking::model::memberships::pass::Pass;
-use mesto_booking::values::ids::{BookingId, UserId};
-use mesto_booking::values::text::{self, Name, TimeZoneName};
+use mesto_booking::model::{
+    AccountEvent, Booking, Event, EventKind, MAX_AGE_MS, Meeting, Pass, Role, Topic, Unit, User,
+};
+use mesto_booking::values::{BookingId, Name, TimeZoneName, UserId, text};
 use mesto_booking::{Actor, Interval, query};
 
 use super::{
@@ -25,7 +19,7 @@ use super::{
     security_email::SecurityEmail,
 };
 use crate::shared::ReadView;
-use crate::use_cases::bookings::groups::OrganisedGroup;
+use crate::use_cases::OrganisedGroup;
 
 #[derive(Debug, Clone)]
 pub(crate) enum LinkEmail {

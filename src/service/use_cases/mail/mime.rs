@@ -10,7 +10,7 @@ use lettre::{
         header::{ContentTransferEncoding, ContentType, HeaderName, HeaderValue},
     },
 };
-use mesto_booking::model::mail::MailFailure;
+use mesto_booking::model::MailFailure;
 
 use super::{Email, SendError, brand::LOGO_ID};
 

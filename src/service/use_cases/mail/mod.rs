@@ -43,7 +43,7 @@ use std::{fmt, time::Duration};
 
 use futures_util::future::BoxFuture;
 use mesto_booking::Instant;
-use mesto_booking::model::mail::{MailFailure, NO_REPLY, OutageCause, OutageReason};
+use mesto_booking::model::{MailFailure, NO_REPLY, OutageCause, OutageReason};
 use thiserror::Error;
 
 use super::branding::images::Image;
@@ -153,10 +153,10 @@ pub trait Transport: Send + Sync + fmt::Debug + 'static {
 
 #[cfg(test)]
 mod fixtures {
-    use mesto_booking::model::settings::Language;
+    use mesto_booking::model::Language;
 
     use super::TokenEmail;
-    use crate::use_cases::accounts::sessions::Secret;
+    use crate::use_cases::Secret;
 
     pub(super) fn password_reset(to: &str) -> TokenEmail {
         TokenEmail {

@@ -2,7 +2,7 @@
 
 use maud::html;
 use mesto_booking::Instant;
-use mesto_booking::model::legal_links::LegalLinks;
+use mesto_booking::model::LegalLinks;
 
 use super::{Email, i18n::Texts, languages, legal_links};
 

@@ -10,8 +10,7 @@ use tokio::{sync::Mutex, time::Instant};
 use url::{Host, Url, form_urlencoded};
 
 use super::{SmtpProblem, SmtpReport, address_guard};
-use crate::shared::http_client;
-use crate::shared::network::IpNetwork;
+use crate::shared::{IpNetwork, http_client};
 
 /// For the whole request. Shorter than a test of the transport, so that the test can blame the
 /// token endpoint.

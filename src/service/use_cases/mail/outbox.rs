@@ -1,12 +1,11 @@
 //! The state of the outbox, actions on failed emails, and users' notification preferences.
 
-use mesto_booking::Actor;
-use mesto_booking::model::ledger::Event;
-use mesto_booking::model::mail::{FailedEmail, MailCommand, MailOutbox, Outage, Preferences};
-use mesto_booking::model::settings::Language;
-use mesto_booking::model::webhooks::Webhook;
-use mesto_booking::query::{self, Page};
-use mesto_booking::values::ids::EmailId;
+use mesto_booking::model::{
+    Event, FailedEmail, Language, MailCommand, MailOutbox, Outage, Preferences, Webhook,
+};
+use mesto_booking::query::Page;
+use mesto_booking::values::EmailId;
+use mesto_booking::{Actor, query};
 
 use super::QueueStatus;
 use crate::shared::{

@@ -1,18 +1,14 @@
 //! The plan for emails: who is told of a ledger record, and with which kind of email.
 
-use mesto_booking::model::accounts::account::Role;
-use mesto_booking::model::ledger::Event;
-use mesto_booking::model::settings::Language;
+use mesto_booking::model::{Event, Language, Role};
 use mesto_booking::rules::mail::notification::{Notification, invitee, notification_of_any_age};
-use mesto_booking::values::ids::{EmailId, UserId};
-use mesto_booking::values::text;
+use mesto_booking::values::{EmailId, UserId, text};
 use mesto_booking::{Actor, query};
 
 use super::link_email::LinkEmail;
 use super::{BookingEmail, Email, EmailKind, TokenEmail};
 use crate::shared::{Context, Failure, ReadView};
-use crate::use_cases::Service;
-use crate::use_cases::accounts::sessions::Secret;
+use crate::use_cases::{Secret, Service};
 
 /// The origin that emails state.
 #[derive(Debug, Clone, PartialEq, Eq)]

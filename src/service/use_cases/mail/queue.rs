@@ -19,7 +19,7 @@ use std::{
 };
 
 use futures_util::{StreamExt, future::BoxFuture, stream::FuturesUnordered};
-use mesto_booking::model::mail::{NO_REPLY, Outage};
+use mesto_booking::model::{NO_REPLY, Outage};
 use parking_lot::Mutex;
 use thiserror::Error;
 use tokio::{sync::Notify, time::Instant};

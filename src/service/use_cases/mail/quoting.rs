@@ -2,10 +2,9 @@
 //!
 //! Anybody can register, and type anybody's address, so an email must not advertise for a stranger.
 
-use mesto_booking::model::accounts::account::{Role, User};
-use mesto_booking::model::bookings::booking::Booking;
+use mesto_booking::model::{Booking, Role, User};
 use mesto_booking::query;
-use mesto_booking::values::ids::UserId;
+use mesto_booking::values::UserId;
 
 use crate::shared::ReadView;
 

@@ -4,14 +4,8 @@
 //! chosen.
 
 use maud::html;
-use mesto_booking::model::bookings::recheck::Unavailable;
-use mesto_booking::model::bookings::series::StopReason;
-use mesto_booking::model::bookings::series::recurrence::Recurrence;
-use mesto_booking::model::mail::Topic;
-use mesto_booking::model::meetings::approval::Approval;
-use mesto_booking::model::settings::Language;
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::text::TimeZoneName;
+use mesto_booking::model::{Approval, Language, Recurrence, StopReason, Topic, Unavailable};
+use mesto_booking::values::{LocalDate, TimeZoneName};
 use mesto_booking::{Instant, Interval};
 
 use super::{
@@ -20,10 +14,10 @@ use super::{
     i18n::Texts,
     quoting::Quoted,
 };
-use crate::shared::local_time::{IntervalFormat, LocalTime};
-use crate::use_cases::bookings::ical::{EventStatus, IcalCalendar, IcalEvent, Method};
+use crate::shared::{IntervalFormat, LocalTime};
 use crate::use_cases::bookings::series::recurrence::rule_message;
 use crate::use_cases::meetings::invitation_link;
+use crate::use_cases::{EventStatus, IcalCalendar, IcalEvent, Method};
 
 impl BookingEmail {
     pub(super) fn render(&self, brand: &Brand) -> Email {
@@ -341,10 +335,10 @@ fn time(minute: u16) -> String {
 
 #[cfg(test)]
 mod tests {
-    use mesto_booking::model::spaces::layout::DeskKind;
+    use mesto_booking::model::DeskKind;
 
     use super::{super::booking_email::EmailLocation, *};
-    use crate::use_cases::bookings::ical::Parties;
+    use crate::use_cases::Parties;
 
     fn booking_email(topic: Topic, language: Language, status: EventStatus) -> BookingEmail {
         let from = Instant::from_ms(1_772_521_200_000);

@@ -2,11 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use mesto_booking::model::accounts::identity::AccountEvent;
-use mesto_booking::model::accounts::security::{SecurityEvent, Told};
-use mesto_booking::model::ledger::{Event, EventKind};
+use mesto_booking::model::{AccountEvent, Event, EventKind, SecurityEvent, Told};
 use mesto_booking::query;
-use mesto_booking::values::ids::UserId;
+use mesto_booking::values::UserId;
 
 use super::{Email, TokenEmail, i18n::Texts};
 use crate::shared::ReadView;

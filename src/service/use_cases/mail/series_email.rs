@@ -1,19 +1,15 @@
 //! What an email says about a series: a part's event, the series' rule and its unusual dates.
 
-use mesto_booking::model::bookings::series::Intent;
-use mesto_booking::model::bookings::series::record::Series;
-use mesto_booking::model::ledger::EventKind;
-use mesto_booking::model::meetings::attendee::{Attendance, Attendee};
+use mesto_booking::model::{Attendance, Attendee, EventKind, Intent, Series};
 use mesto_booking::query;
 use mesto_booking::rules::mail::notification::Addressee;
-use mesto_booking::values::calendar::LocalDate;
+use mesto_booking::values::LocalDate;
 
 use super::{
     booking_email::EmailDetail,
     booking_event::{Date, EventRecipient},
 };
-use crate::use_cases::bookings::ical::IcalEvent;
-use crate::use_cases::bookings::series::event::{Example, PartDates};
+use crate::use_cases::{Example, IcalEvent, PartDates};
 
 /// The most dates of a series that an email lists as different, and as not taking place.
 const MAX_LISTED_DATES: usize = 10;

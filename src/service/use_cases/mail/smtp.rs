@@ -11,7 +11,7 @@ use lettre::{
     message::Mailbox,
     transport::smtp::client::{AsyncSmtpConnection, TlsParameters},
 };
-use mesto_booking::model::mail::{MailFailure, OutageCause};
+use mesto_booking::model::{MailFailure, OutageCause};
 use parking_lot::Mutex;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tokio::time::{Instant, timeout, timeout_at};

@@ -5,7 +5,7 @@ use std::fmt;
 use lettre::message::Mailbox;
 use url::Url;
 
-use crate::shared::network::IpNetwork;
+use crate::shared::IpNetwork;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SmtpOptions {

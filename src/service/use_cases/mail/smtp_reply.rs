@@ -5,7 +5,7 @@
 //! inconclusive, and [`MailHealth`](super::health::MailHealth) decides by what happens to other
 //! emails.
 
-use mesto_booking::model::mail::{MailFailure, NO_REPLY, OutageCause, OutageReason};
+use mesto_booking::model::{MailFailure, NO_REPLY, OutageCause, OutageReason};
 
 use super::SendError;
 

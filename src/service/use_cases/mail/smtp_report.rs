@@ -4,7 +4,7 @@
 
 use std::fmt;
 
-use mesto_booking::model::mail::OutageCause;
+use mesto_booking::model::OutageCause;
 
 use super::SendError;
 

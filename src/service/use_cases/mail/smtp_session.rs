@@ -18,7 +18,7 @@ use lettre::{
         response::Response,
     },
 };
-use mesto_booking::model::mail::{NO_REPLY, OutageReason};
+use mesto_booking::model::{NO_REPLY, OutageReason};
 use tokio::time::{Instant, timeout_at};
 
 use super::{

@@ -3,11 +3,10 @@
 //! An email that is over one waits, and then tells the state at that time.
 
 use mesto_booking::rules::mail::notification::Thread;
-use mesto_booking::values::instant::DAY_MS;
+use mesto_booking::values::DAY_MS;
 
 use super::plan::Delivery;
-use crate::shared::limits::Limits;
-use crate::shared::rate_limiter::RateLimiter;
+use crate::shared::{Limits, RateLimiter};
 
 /// How many emails about one booking, on one topic, a person gets in a minute.
 const THREAD_EMAILS: u32 = 3;

@@ -1,18 +1,12 @@
 //! Approving and declining pending bookings.
 
-use mesto_booking::model::meetings::{Dates, Decision, MeetingCommand};
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::format::{Added, Since};
-use mesto_booking::values::ids::{BookingId, SeriesId};
-use mesto_booking::values::text::Notice;
+use mesto_booking::model::{Dates, Decision, MeetingCommand};
+use mesto_booking::values::{Added, BookingId, LocalDate, Notice, SeriesId, Since};
 use mesto_booking::{Instant, query};
 
-use crate::shared::shown_booking::ShownBooking;
-use crate::shared::{Consistency, Failure, Indexed, Staff, Viewer, Write, boxed};
-use crate::use_cases::Service;
-use crate::use_cases::bookings::series::ShownSeries;
-use crate::use_cases::bookings::series::change::Bound;
+use crate::shared::{Consistency, Failure, Indexed, ShownBooking, Staff, Viewer, Write, boxed};
 use crate::use_cases::write::outcome;
+use crate::use_cases::{Bound, Service, ShownSeries};
 
 impl Service {
     /// Approves a booking; approving it again changes nothing.

@@ -1,21 +1,15 @@
 //! The meetings that a member is invited to, and checking attendees in.
 
-use mesto_booking::model::bookings::booking::{Booking, BookingStatus};
-use mesto_booking::model::bookings::series::recurrence::Recurrence;
-use mesto_booking::model::meetings::MeetingCommand;
-use mesto_booking::model::meetings::attendee::{Attendee, Response};
-use mesto_booking::model::meetings::invitation::Meeting;
-use mesto_booking::model::spaces::layout::SpaceDetails;
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::format::Since;
-use mesto_booking::values::ids::BookingId;
+use mesto_booking::model::{
+    Attendee, Booking, BookingStatus, Meeting, MeetingCommand, Recurrence, Response, SpaceDetails,
+};
+use mesto_booking::values::{BookingId, LocalDate, Since};
 use mesto_booking::{Instant, query};
 
-use crate::shared::shown_booking::ShownBooking;
-use crate::shared::{Caller, Consistency, Failure, Indexed, ReadView, Staff, Write, boxed};
-use crate::use_cases::Service;
-use crate::use_cases::bookings::booking_list::{ListOrder, Next};
-use crate::use_cases::bookings::history::Listing;
+use crate::shared::{
+    Caller, Consistency, Failure, Indexed, ReadView, ShownBooking, Staff, Write, boxed,
+};
+use crate::use_cases::{ListOrder, Listing, Next, Service};
 
 /// A meeting as a member who is invited sees it.
 #[derive(Debug, Clone, PartialEq, Eq)]

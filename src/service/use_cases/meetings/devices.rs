@@ -2,11 +2,8 @@
 
 use std::{collections::BTreeSet, net::IpAddr};
 
-use mesto_booking::model::meetings::MeetingCommand;
-use mesto_booking::model::meetings::device::{Device, DeviceKind, DeviceSettings, PAIRING_TTL_MS};
-use mesto_booking::values::ids::{DeskId, DeviceId};
-use mesto_booking::values::secret::TokenHash;
-use mesto_booking::values::text::Name;
+use mesto_booking::model::{Device, DeviceKind, DeviceSettings, MeetingCommand, PAIRING_TTL_MS};
+use mesto_booking::values::{DeskId, DeviceId, Name, TokenHash};
 use mesto_booking::{Actor, DedupKey, Instant, Refusal, query};
 use sha2::{Digest, Sha256};
 
@@ -14,11 +11,8 @@ use crate::shared::rate_limiter::too_many;
 use crate::shared::{
     Admin, Consistency, Failure, Indexed, Proposed, ReadView, Viewer, Write, boxed, text,
 };
-use crate::use_cases::Service;
-use crate::use_cases::accounts::sessions::Secret;
-use crate::use_cases::accounts::tokens::SecretToken;
-use crate::use_cases::secrets::{SecretRequest, WithSecret};
 use crate::use_cases::write::outcome;
+use crate::use_cases::{Secret, SecretRequest, SecretToken, Service, WithSecret};
 
 /// Labels that keep the secrets derived for devices apart from other derived secrets.
 const TOKEN_LABEL: &str = "device";

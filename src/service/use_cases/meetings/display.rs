@@ -1,28 +1,20 @@
 //! The screen of a display, and its buttons.
 
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::meetings::MeetingCommand;
-use mesto_booking::model::meetings::device::{
-    Device, DeviceAction, DeviceKind, EARLY_ENTRY_MS, max_booked_at_display_ms,
+use mesto_booking::model::meetings::device::max_booked_at_display_ms;
+use mesto_booking::model::{
+    Booking, Desk, DeskKind, Device, DeviceAction, DeviceKind, EARLY_ENTRY_MS, MeetingCommand,
+    Rules,
 };
-use mesto_booking::model::spaces::layout::{Desk, DeskKind};
-use mesto_booking::model::spaces::rules::Rules;
-use mesto_booking::query::{self, DetailsReader};
+use mesto_booking::query::DetailsReader;
 use mesto_booking::rules::bookings::undo;
-use mesto_booking::values::format::{Added, Since};
-use mesto_booking::values::ids::{BookingId, DeskId};
-use mesto_booking::values::instant::DAY_MS;
-use mesto_booking::values::text::{Name, TimeZoneName, Title};
-use mesto_booking::{Actor, Instant, Interval};
+use mesto_booking::values::{Added, BookingId, DAY_MS, DeskId, Name, Since, TimeZoneName, Title};
+use mesto_booking::{Actor, Instant, Interval, query};
 
 use crate::shared::collation::sort_by_name;
-use crate::shared::schedule::Schedule;
-use crate::shared::{Failure, Indexed, ReadView, Write, boxed};
-use crate::use_cases::Service;
+use crate::shared::{Failure, Indexed, ReadView, Schedule, Write, boxed};
 use crate::use_cases::bookings::placement::{for_move, place_on, space_at};
-use crate::use_cases::bookings::running::Running;
 use crate::use_cases::spaces::availability::span;
-use crate::use_cases::spaces::occupancy::{DeskOccupancy, Obstacle, Occupancy};
+use crate::use_cases::{DeskOccupancy, Obstacle, Occupancy, Running, Service};
 
 /// The most rooms of a lobby's display.
 const MAX_ROOMS: usize = 64;

@@ -1,13 +1,10 @@
 //! A door or Wi-Fi portal asks whether a person may come in.
 
-use mesto_booking::model::meetings::MeetingCommand;
-use mesto_booking::model::meetings::device::{Device, DeviceAction, DeviceKind};
-use mesto_booking::model::spaces::layout::Desk;
-use mesto_booking::values::text::Email;
+use mesto_booking::model::{Desk, Device, DeviceAction, DeviceKind, MeetingCommand};
+use mesto_booking::values::Email;
 use mesto_booking::{Actor, Interval, query};
 
-use crate::shared::schedule::Schedule;
-use crate::shared::{Context, Failure, Indexed, ReadView, Write, boxed};
+use crate::shared::{Context, Failure, Indexed, ReadView, Schedule, Write, boxed};
 use crate::use_cases::Service;
 use crate::use_cases::bookings::placement::space_at;
 

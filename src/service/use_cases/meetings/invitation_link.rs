@@ -3,19 +3,16 @@
 //! None of these needs a sign-in.
 
 use base64::{Engine, prelude::BASE64_URL_SAFE_NO_PAD};
-use mesto_booking::model::meetings::MeetingCommand;
-use mesto_booking::model::meetings::attendee::Attendance;
-use mesto_booking::model::meetings::invitation::{InvitationToken, LinkAction};
-use mesto_booking::model::spaces::layout::SpaceDetails;
-use mesto_booking::query::{self, BookingDetails, DetailsReader, InvitedDate};
-use mesto_booking::values::format::Since;
-use mesto_booking::values::gate;
-use mesto_booking::values::instant::HOUR_MS;
-use mesto_booking::{Actor, Instant, Refusal};
+use mesto_booking::model::{Attendance, InvitationToken, LinkAction, MeetingCommand, SpaceDetails};
+use mesto_booking::query::{BookingDetails, DetailsReader, InvitedDate};
+use mesto_booking::values::{HOUR_MS, Since, gate};
+use mesto_booking::{Actor, Instant, Refusal, query};
 
-use crate::shared::limits::RATE_LIMITER_ENTRIES;
-use crate::shared::rate_limiter::{RateLimiter, too_many};
-use crate::shared::{Consistency, Context, Failure, Indexed, ReadView, Viewer, Write, boxed, text};
+use crate::shared::rate_limiter::too_many;
+use crate::shared::{
+    Consistency, Context, Failure, Indexed, RATE_LIMITER_ENTRIES, RateLimiter, ReadView, Viewer,
+    Write, boxed, text,
+};
 use crate::use_cases::Service;
 use crate::use_cases::bookings::late_check_in::place_rest;
 use crate::use_cases::mail::host_name;

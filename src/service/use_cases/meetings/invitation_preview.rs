@@ -4,11 +4,9 @@
 //! and a picked member as one with a verified address. Either way a member can read the texts once
 //! they have signed in.
 
-use mesto_booking::model::accounts::account::{Role, User};
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::meetings::attendee::Person;
+use mesto_booking::model::{Booking, Person, Role, User};
 use mesto_booking::query::{self, InvitationOutlook};
-use mesto_booking::values::ids::{BookingId, UserId};
+use mesto_booking::values::{BookingId, UserId};
 
 use crate::shared::{Caller, Consistency, Failure, ReadView};
 use crate::use_cases::Service;

@@ -6,37 +6,26 @@
 
 use std::net::IpAddr;
 
-use mesto_booking::model::bookings::info::Guest;
-use mesto_booking::model::meetings::MeetingCommand;
-use mesto_booking::model::meetings::question::Question;
-use mesto_booking::model::settings::Language;
-use mesto_booking::model::spaces::layout::{Desk, Space};
-use mesto_booking::model::spaces::rules::Rules;
-use mesto_booking::query::{self, DetailsReader};
+use mesto_booking::model::{Desk, Guest, Language, MeetingCommand, Question, Rules, Space};
+use mesto_booking::query::DetailsReader;
 use mesto_booking::rules::bookings::origin::Origin;
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::format::{Added, Since};
-use mesto_booking::values::gate;
-use mesto_booking::values::ids::DeskId;
-use mesto_booking::values::instant::{HOUR_MS, MINUTE_MS};
-use mesto_booking::values::secret::TokenHash;
-use mesto_booking::values::text::{DisplayName, Email, Name, TimeZoneName};
-use mesto_booking::{Actor, Command, Instant, Interval, Refusal};
+use mesto_booking::values::{
+    Added, DeskId, DisplayName, Email, HOUR_MS, LocalDate, MINUTE_MS, Name, Since, TimeZoneName,
+    TokenHash, gate,
+};
+use mesto_booking::{Actor, Command, Instant, Interval, Refusal, query};
 
 use super::questions::{Asking, resolve, to_json};
 use super::request_token::{self, SealedRequest};
 use crate::shared::collation::sort_by_name;
-use crate::shared::confirmation::GivenAnswers;
-use crate::shared::limits::RATE_LIMITER_ENTRIES;
-use crate::shared::rate_limiter::{RateLimiter, too_many};
-use crate::shared::schedule::Schedule;
-use crate::shared::shown_booking::ShownBooking;
-use crate::shared::{Consistency, Context, Failure, Indexed, ReadView, Viewer, Write, boxed};
-use crate::use_cases::Service;
-use crate::use_cases::bookings::channel::Channel;
+use crate::shared::rate_limiter::too_many;
+use crate::shared::{
+    Consistency, Context, Failure, GivenAnswers, Indexed, RATE_LIMITER_ENTRIES, RateLimiter,
+    ReadView, Schedule, ShownBooking, Viewer, Write, boxed,
+};
 use crate::use_cases::bookings::placement::{place_on, space_at};
-use crate::use_cases::mail::{EmailKind, TokenEmail, language_of, when_in};
-use crate::use_cases::spaces::occupancy::Occupancy;
+use crate::use_cases::mail::{language_of, when_in};
+use crate::use_cases::{Channel, EmailKind, Occupancy, Service, TokenEmail};
 
 /// How long the link of a request can be confirmed.
 pub const CONFIRM_WITHIN_MS: u64 = HOUR_MS;

@@ -2,22 +2,19 @@
 
 use std::collections::BTreeSet;
 
-use mesto_booking::model::meetings::question::{Answer, AnswerValue, Question, QuestionKind};
-use mesto_booking::model::spaces::layout::{Desk, Space};
+use mesto_booking::model::{Answer, AnswerValue, Desk, Question, QuestionKind, Space};
 use mesto_booking::query::{self, BookingDetails};
 use mesto_booking::rules::bookings::origin::Origin;
-use mesto_booking::values::format::Added;
-use mesto_booking::values::gate;
-use mesto_booking::values::ids::{DeskId, SpaceId, UserId};
-use mesto_booking::values::text::Title;
+use mesto_booking::values::{Added, DeskId, SpaceId, Title, UserId, gate};
 use serde_json::{Number, Value};
 
-use crate::shared::confirmation::{GivenAnswers, OpenQuestions};
 use crate::shared::text::number::typed_number;
-use crate::shared::{Caller, Consistency, Failure, FieldError, ReadView, Viewer, boxed, text};
-use crate::use_cases::Service;
-use crate::use_cases::bookings::channel::Channel;
+use crate::shared::{
+    Caller, Consistency, Failure, FieldError, GivenAnswers, OpenQuestions, ReadView, Viewer, boxed,
+    text,
+};
 use crate::use_cases::bookings::placement::space_at;
+use crate::use_cases::{Channel, Service};
 
 impl Service {
     /// A desk's space with the rules and questions of the desk's zone, as this node knows them.

@@ -4,13 +4,8 @@
 //! encrypted, it also cannot spell out a text of the sender's choosing in the email.
 
 use base64::{Engine, prelude::BASE64_URL_SAFE_NO_PAD};
-use mesto_booking::model::bookings::info::Guest;
-use mesto_booking::model::settings::Language;
-use mesto_booking::values::codec;
-use mesto_booking::values::format::Added;
-use mesto_booking::values::ids::{DeskId, KeyId};
-use mesto_booking::values::instant::Interval;
-use mesto_booking::values::secret::{KeySecret, TokenHash};
+use mesto_booking::model::{Guest, Language};
+use mesto_booking::values::{Added, DeskId, Interval, KeyId, KeySecret, TokenHash, codec};
 use mesto_booking::{Instant, query};
 use ring::aead::{Aad, CHACHA20_POLY1305, LessSafeKey, NONCE_LEN, Nonce, UnboundKey};
 use serde::{Deserialize, Serialize};

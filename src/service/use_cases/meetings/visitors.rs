@@ -1,18 +1,12 @@
 //! Visitors who need no desk.
 
-use mesto_booking::model::accounts::account::User;
-use mesto_booking::model::bookings::info::Guest;
-use mesto_booking::model::meetings::MeetingCommand;
-use mesto_booking::model::meetings::visitor::Visitor;
-use mesto_booking::model::spaces::rules::MAX_DAYS_AHEAD;
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::ids::{SpaceId, UserId, VisitorId};
-use mesto_booking::values::instant::DAY_MS;
-use mesto_booking::values::text::TimeZoneName;
+use mesto_booking::model::{Guest, MAX_DAYS_AHEAD, MeetingCommand, User, Visitor};
+use mesto_booking::values::{DAY_MS, LocalDate, SpaceId, TimeZoneName, UserId, VisitorId};
 use mesto_booking::{Instant, Interval, query};
 
-use crate::shared::schedule::Schedule;
-use crate::shared::{Caller, Consistency, Failure, Indexed, Proposed, ReadView, Write, boxed};
+use crate::shared::{
+    Caller, Consistency, Failure, Indexed, Proposed, ReadView, Schedule, Write, boxed,
+};
 use crate::use_cases::Service;
 use crate::use_cases::accounts::directory::sees_members;
 use crate::use_cases::accounts::user_list::user_named;

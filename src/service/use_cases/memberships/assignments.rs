@@ -1,23 +1,16 @@
 //! Assigned desks: assigning them, releasing them for days of absence, and taking them back.
 
-use mesto_booking::model::accounts::account::{User, UserStatus};
-use mesto_booking::model::memberships::MembershipCommand;
-use mesto_booking::model::memberships::assignment::DeskChange;
-use mesto_booking::model::spaces::layout::{Desk, Space};
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::change::Change;
-use mesto_booking::values::format::Since;
-use mesto_booking::values::ids::{DeskId, UserId};
-use mesto_booking::values::text::Code;
+use mesto_booking::model::{Desk, DeskChange, MembershipCommand, Space, User, UserStatus};
+use mesto_booking::values::{Change, Code, DeskId, LocalDate, Since, UserId};
 use mesto_booking::{Instant, Interval, query};
 
 use super::{
     command,
     dates::{DateFields, RequestedDates},
 };
-use crate::shared::local_time::LocalTime;
-use crate::shared::schedule::Schedule;
-use crate::shared::{Admin, Caller, Consistency, Failure, Indexed, ReadView, Write, boxed};
+use crate::shared::{
+    Admin, Caller, Consistency, Failure, Indexed, LocalTime, ReadView, Schedule, Write, boxed,
+};
 use crate::use_cases::Service;
 use crate::use_cases::accounts::user_list::{check_recipient, user_named};
 

@@ -1,24 +1,14 @@
 //! A member's plan and allowances in a month, and the time zone that decides their month.
 
-use mesto_booking::model::accounts::account::User;
-use mesto_booking::model::memberships::dates::Upcoming;
-use mesto_booking::model::memberships::plan::MembershipPlan;
-use mesto_booking::model::memberships::timeline::Period;
-use mesto_booking::model::spaces::desk_kind::DeskKind;
-use mesto_booking::model::spaces::layout::Space;
+use mesto_booking::model::{DeskKind, MembershipPlan, Period, Space, Upcoming, User};
 use mesto_booking::query;
 use mesto_booking::rules::memberships::access::PlanAccess;
-use mesto_booking::rules::memberships::balance::{self, Balance};
-use mesto_booking::rules::memberships::settlement;
+use mesto_booking::rules::memberships::balance::Balance;
 use mesto_booking::rules::memberships::terms::plan_as_of;
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::ids::{SpaceId, UserId};
-use mesto_booking::values::instant::MINUTE_MS;
-use mesto_booking::values::month::Month;
-use mesto_booking::values::text::{Name, TimeZoneName};
+use mesto_booking::rules::memberships::{balance, settlement};
+use mesto_booking::values::{LocalDate, MINUTE_MS, Month, Name, SpaceId, TimeZoneName, UserId};
 
-use crate::shared::local_time::LocalTime;
-use crate::shared::{Caller, Consistency, Failure, Indexed, ReadView, boxed};
+use crate::shared::{Caller, Consistency, Failure, Indexed, LocalTime, ReadView, boxed};
 use crate::use_cases::Service;
 
 /// A member's plan, and how much of it is booked in one month.

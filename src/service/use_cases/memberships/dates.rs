@@ -1,11 +1,8 @@
 //! The first and last days that a request gives a plan, a team or an assignment.
 
 use mesto_booking::Refusal;
-use mesto_booking::model::memberships::timeline::{DayStart, PeriodChange};
-use mesto_booking::model::refusal::Invalid;
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::change::Change;
-use mesto_booking::values::text::TimeZoneName;
+use mesto_booking::model::{DayStart, Invalid, PeriodChange};
+use mesto_booking::values::{Change, LocalDate, TimeZoneName};
 
 use crate::shared::Failure;
 use crate::shared::schedule::at_clock;

@@ -1,20 +1,10 @@
 //! Ending a membership: its preview, the end itself, and the Undo of a member's last dated change.
 
-use mesto_booking::Command;
-use mesto_booking::model::accounts::account::{User, UserStatus};
-use mesto_booking::model::bookings::series::record::Series;
-use mesto_booking::model::memberships::MembershipCommand;
-use mesto_booking::model::memberships::pass::Pass;
-use mesto_booking::model::memberships::terms::Terms;
-use mesto_booking::model::spaces::layout::Desk;
-use mesto_booking::query::{self, leaving};
+use mesto_booking::model::{Desk, MembershipCommand, Pass, Series, Terms, User, UserStatus};
+use mesto_booking::query::leaving;
 use mesto_booking::rules::memberships::terms::{plan_grant, team_grant};
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::change::Change;
-use mesto_booking::values::format::Since;
-use mesto_booking::values::ids::UserId;
-use mesto_booking::values::month::Month;
-use mesto_booking::values::text::Name;
+use mesto_booking::values::{Change, LocalDate, Month, Name, Since, UserId};
+use mesto_booking::{Command, query};
 
 use super::{
     balances::{time_zone_for, today_for},
@@ -22,8 +12,7 @@ use super::{
     dates::{RequestedDates, day_after},
     restore::{Restored, cancelled_by, restore_one},
 };
-use crate::shared::shown_booking::ShownBooking;
-use crate::shared::{Admin, Consistency, Failure, Indexed, ReadView, Write, boxed};
+use crate::shared::{Admin, Consistency, Failure, Indexed, ReadView, ShownBooking, Write, boxed};
 use crate::use_cases::Service;
 use crate::use_cases::accounts::user_list::user_named;
 use crate::use_cases::write::outcome;

@@ -16,15 +16,11 @@ pub mod team_ending;
 pub mod team_members;
 pub mod teams;
 
-use mesto_booking::model::memberships::MembershipCommand;
-use mesto_booking::model::spaces::layout::Space;
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::format::Since;
-use mesto_booking::values::ids::SpaceId;
+use mesto_booking::model::{MembershipCommand, Space};
+use mesto_booking::values::{LocalDate, Since, SpaceId};
 use mesto_booking::{Command, query};
 
-use crate::shared::ReadView;
-use crate::shared::local_time::LocalTime;
+use crate::shared::{LocalTime, ReadView};
 
 pub(crate) fn command(command: MembershipCommand) -> Command {
     Command::Membership { since: Since, command }

@@ -1,26 +1,19 @@
 //! A team as its members and managers see it, and the invitations to it.
 
-use mesto_booking::model::accounts::account::User;
-use mesto_booking::model::memberships::MembershipCommand;
-use mesto_booking::model::memberships::counted_booking::CountedBooking;
-use mesto_booking::model::memberships::team::{Team, TeamInvitation};
-use mesto_booking::model::statements::line::Line;
-use mesto_booking::model::statements::used::Used;
-use mesto_booking::rules::memberships::balance::{self, Balance};
+use mesto_booking::model::{
+    CountedBooking, Line, MembershipCommand, Team, TeamInvitation, Used, User,
+};
+use mesto_booking::rules::memberships::balance::Balance;
 use mesto_booking::rules::memberships::charged_time::parts;
 use mesto_booking::rules::memberships::terms::team_grant;
-use mesto_booking::rules::memberships::{month, settlement};
-use mesto_booking::values::format::Since;
-use mesto_booking::values::ids::{TeamId, TeamInvitationId, UserId};
-use mesto_booking::values::month::Month;
-use mesto_booking::values::text::{Email, Name};
+use mesto_booking::rules::memberships::{balance, month, settlement};
+use mesto_booking::values::{Email, Month, Name, Since, TeamId, TeamInvitationId, UserId};
 use mesto_booking::{Instant, Interval, query};
 
 use super::{balances::today_for, command};
 use crate::shared::collation::sort_by_name;
 use crate::shared::rate_limiter::too_many;
-use crate::shared::shown_booking::ShownBooking;
-use crate::shared::{Caller, Consistency, Failure, Indexed, ReadView, Write, boxed};
+use crate::shared::{Caller, Consistency, Failure, Indexed, ReadView, ShownBooking, Write, boxed};
 use crate::use_cases::Service;
 use crate::use_cases::accounts::user_list::user_named;
 use crate::use_cases::write::outcome;

@@ -1,19 +1,12 @@
 //! The month in which new allowances, or a change without dates, begin.
 
-use mesto_booking::model::memberships::MembershipCommand;
-use mesto_booking::model::memberships::allowance::Allowance;
-use mesto_booking::model::memberships::terms::{Grant, ProposerCalendar};
+use mesto_booking::model::{Allowance, Grant, MembershipCommand, ProposerCalendar};
 use mesto_booking::rules::memberships::terms::{plan_as_of, team_grant};
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::format::Added;
-use mesto_booking::values::gate;
-use mesto_booking::values::ids::{MembershipPlanId, TeamId, UserId};
-use mesto_booking::values::month::Month;
+use mesto_booking::values::{Added, LocalDate, MembershipPlanId, Month, TeamId, UserId, gate};
 use mesto_booking::{Actor, Command, Instant};
 
 use super::{local_dates, teams::first_moment};
-use crate::shared::write::TermsStart;
-use crate::shared::{Failure, ReadView};
+use crate::shared::{Failure, ReadView, TermsStart};
 use crate::use_cases::Service;
 
 /// The plan or the team that has allowances.

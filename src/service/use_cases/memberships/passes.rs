@@ -1,25 +1,16 @@
 //! Passes: staff give, list and remove them.
 
-use mesto_booking::model::accounts::account::Role;
-use mesto_booking::model::memberships::MembershipCommand;
-use mesto_booking::model::memberships::allowance::Allowance;
-use mesto_booking::model::memberships::charges::Cover;
-use mesto_booking::model::memberships::pass::{Pass, PassDetails};
-use mesto_booking::model::refusal::Invalid;
-use mesto_booking::model::statements::closed::ClosedMonths;
+use mesto_booking::model::{
+    Allowance, ClosedMonths, Cover, Invalid, MembershipCommand, Pass, PassDetails, Role,
+};
 use mesto_booking::query;
 use mesto_booking::rules::memberships::balance::charged_days;
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::change::Change;
-use mesto_booking::values::format::{Added, Since};
-use mesto_booking::values::gate;
-use mesto_booking::values::ids::{PassId, UserId};
-use mesto_booking::values::month::Month;
-use mesto_booking::values::text::{Code, Name};
+use mesto_booking::values::{
+    Added, Change, Code, LocalDate, Month, Name, PassId, Since, UserId, gate,
+};
 
 use super::{balances::today_for, command, dates::RequestedDates};
-use crate::shared::local_time::LocalTime;
-use crate::shared::{Consistency, Failure, Indexed, ReadView, Staff, Write, boxed};
+use crate::shared::{Consistency, Failure, Indexed, LocalTime, ReadView, Staff, Write, boxed};
 use crate::use_cases::Service;
 use crate::use_cases::accounts::directory::member_named;
 use crate::use_cases::accounts::user_list::check_recipient;

@@ -1,11 +1,8 @@
 //! Pausing a membership, and resuming it early.
 
 use mesto_booking::Command;
-use mesto_booking::model::accounts::account::User;
-use mesto_booking::model::memberships::MembershipCommand;
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::change::Change;
-use mesto_booking::values::format::Since;
+use mesto_booking::model::{MembershipCommand, User};
+use mesto_booking::values::{Change, LocalDate, Since};
 
 use super::balances::time_zone_for;
 use super::command;

@@ -3,15 +3,10 @@
 //! The API takes dates literally. People mean more: the plan that somebody has already is renewed,
 //! and an empty last day means that there is none.
 
-use mesto_booking::model::accounts::account::User;
-use mesto_booking::model::memberships::timeline::Period;
+use mesto_booking::model::{Period, User};
 use mesto_booking::query;
 use mesto_booking::query::terms::{MemberTimeline, Term};
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::change::Change;
-use mesto_booking::values::gate;
-use mesto_booking::values::ids::{DeskId, UserId};
-use mesto_booking::values::month::Month;
+use mesto_booking::values::{Change, DeskId, LocalDate, Month, UserId, gate};
 
 use super::assignments::AssignmentRequest;
 use super::balances::today_for;
@@ -19,10 +14,8 @@ use super::dates::RequestedDates;
 use super::leaving::member_named;
 use super::plans::plan_named;
 use super::teams::team_named;
-use crate::shared::write::TermsStart;
-use crate::shared::{Admin, Failure, Indexed, ReadView, Write, boxed};
-use crate::use_cases::Service;
-use crate::use_cases::accounts::user_list::UserChange;
+use crate::shared::{Admin, Failure, Indexed, ReadView, TermsStart, Write, boxed};
+use crate::use_cases::{Service, UserChange};
 
 /// A member gets a desk, gives some up, or both.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]

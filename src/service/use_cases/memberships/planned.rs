@@ -1,17 +1,14 @@
 //! Withdrawing a change that is entered for a later date.
 
 use mesto_booking::Instant;
-use mesto_booking::model::accounts::account::User;
-use mesto_booking::model::memberships::timeline::{Status, Timeline};
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::change::Change;
+use mesto_booking::model::{Status, Timeline, User};
+use mesto_booking::values::{Change, LocalDate};
 
 use super::dates::RequestedDates;
 use super::periods::assignment_to;
 use super::teams::MembershipRequest;
 use crate::shared::{Admin, Failure, Write, boxed};
-use crate::use_cases::Service;
-use crate::use_cases::accounts::user_list::UserChange;
+use crate::use_cases::{Service, UserChange};
 
 /// A change of a member's terms that has not happened yet.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -2,13 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use mesto_booking::model::memberships::MembershipCommand;
-use mesto_booking::model::memberships::plan::{MembershipPlan, PlanChange};
-use mesto_booking::model::spaces::layout::{Hall, Space};
+use mesto_booking::model::{Hall, MembershipCommand, MembershipPlan, PlanChange, Space};
 use mesto_booking::query;
-use mesto_booking::values::format::Added;
-use mesto_booking::values::gate;
-use mesto_booking::values::ids::{MembershipPlanId, SpaceId, ZoneId};
+use mesto_booking::values::{Added, MembershipPlanId, SpaceId, ZoneId, gate};
 
 use super::{all_spaces, command};
 use crate::shared::{Admin, Caller, Consistency, Failure, Indexed, ReadView, Write, boxed, text};

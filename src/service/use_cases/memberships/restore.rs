@@ -2,10 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::ledger::EventKind;
-use mesto_booking::values::format::Since;
-use mesto_booking::values::ids::UserId;
+use mesto_booking::model::{Booking, EventKind};
+use mesto_booking::values::{Since, UserId};
 use mesto_booking::{Actor, Command, query};
 
 use crate::shared::{Admin, Failure, Indexed, ReadView, Write, boxed};

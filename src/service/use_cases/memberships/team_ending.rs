@@ -3,14 +3,9 @@
 //! A team may be of any size, so each member is a command of their own. A repeat of the request
 //! finishes what a failure has left.
 
-use mesto_booking::model::accounts::account::User;
-use mesto_booking::model::memberships::team::{Team, TeamChange};
-use mesto_booking::model::memberships::timeline::{Period, Status};
+use mesto_booking::model::{Period, Status, Team, TeamChange, User};
 use mesto_booking::rules::memberships::implied_dates::dates_of;
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::change::{AddedChange, Change};
-use mesto_booking::values::ids::UserId;
-use mesto_booking::values::month::Month;
+use mesto_booking::values::{AddedChange, Change, LocalDate, Month, UserId};
 use mesto_booking::{Command, query};
 
 use super::balances::today_for;
@@ -19,8 +14,7 @@ use super::leaving::MembershipEnd;
 use super::team_members::people_of;
 use super::teams::{MembershipRequest, TeamRequest};
 use crate::shared::{Admin, Consistency, Failure, Indexed, ReadView, Write, boxed};
-use crate::use_cases::Service;
-use crate::use_cases::accounts::user_list::UserChange;
+use crate::use_cases::{Service, UserChange};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct TeamEnd {

@@ -1,9 +1,8 @@
 //! The people of a team with their dates, for the team's page.
 
-use mesto_booking::model::accounts::account::{User, UserStatus};
-use mesto_booking::model::memberships::team::Team;
-use mesto_booking::model::memberships::timeline::Period;
-use mesto_booking::query::{self, terms::MemberTimeline};
+use mesto_booking::model::{Period, Team, User, UserStatus};
+use mesto_booking::query;
+use mesto_booking::query::terms::MemberTimeline;
 
 use super::balances::current_month;
 use super::teams::team_named;

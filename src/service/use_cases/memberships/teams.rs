@@ -1,16 +1,11 @@
 //! Teams, as administrators manage them, and a user's team and next plan.
 
-use mesto_booking::model::memberships::MembershipCommand;
-use mesto_booking::model::memberships::dates::DatedChange;
-use mesto_booking::model::memberships::team::{Team, TeamChange};
-use mesto_booking::model::memberships::terms::{MembershipChange, NextPlan, NextTeam};
-use mesto_booking::model::spaces::layout::Hall;
+use mesto_booking::model::{
+    DatedChange, Hall, MembershipChange, MembershipCommand, NextPlan, NextTeam, Team, TeamChange,
+};
 use mesto_booking::query;
 use mesto_booking::rules::memberships::month::in_utc;
-use mesto_booking::values::change::{AddedChange, Change};
-use mesto_booking::values::format::{Added, Since};
-use mesto_booking::values::ids::{UserId, ZoneId};
-use mesto_booking::values::month::Month;
+use mesto_booking::values::{Added, AddedChange, Change, Month, Since, UserId, ZoneId};
 
 use super::{
     balances::{time_zone_for, today_for},

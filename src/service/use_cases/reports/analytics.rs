@@ -9,22 +9,19 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use mesto_booking::model::spaces::layout::{Desk, DeskKind, Hall, Space};
-use mesto_booking::model::statistics::Counts;
-use mesto_booking::query::{self, BookingFilter};
-use mesto_booking::values::ids::{DeskId, HallId, ZoneId};
-use mesto_booking::values::month::Month;
-use mesto_booking::values::text::Name;
-use mesto_booking::{Instant, Store};
+use mesto_booking::model::{Counts, Desk, DeskKind, Hall, Space};
+use mesto_booking::query::BookingFilter;
+use mesto_booking::values::{DeskId, HallId, Month, Name, ZoneId};
+use mesto_booking::{Instant, Store, query};
 
 use super::{
     capacity::Layout,
     minutes::{self, Minutes},
 };
 use crate::shared::collation::{compare, sort_by_name};
-use crate::shared::limits::MAX_ANALYTICS_MONTHS;
-use crate::shared::schedule::Schedule;
-use crate::shared::{Admin, Consistency, Failure, Indexed, ReadView, boxed};
+use crate::shared::{
+    Admin, Consistency, Failure, Indexed, MAX_ANALYTICS_MONTHS, ReadView, Schedule, boxed,
+};
 use crate::use_cases::Service;
 use crate::use_cases::spaces::names::{halls_named, zones_named};
 

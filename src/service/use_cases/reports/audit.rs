@@ -1,20 +1,15 @@
 //! The audit log for administrators: listing ledger records and verifying their hash chain.
 
-use mesto_booking::Actor;
-use mesto_booking::model::accounts::account::User;
-use mesto_booking::model::accounts::identity::{AccountEvent, NewTerm};
-use mesto_booking::model::ledger::{Break, EventKind, LedgerHead, LedgerRecord, Walked};
-use mesto_booking::model::spaces::layout::{Desk, Hall};
-use mesto_booking::model::spaces::removal::RemovalTarget;
-use mesto_booking::query::{self, AuditFilter, LedgerPosition, MAX_WALKED, Page};
+use mesto_booking::model::{
+    AccountEvent, Break, Desk, EventKind, Hall, LedgerHead, LedgerRecord, NewTerm, RemovalTarget,
+    User, Walked,
+};
+use mesto_booking::query::{AuditFilter, LedgerPosition, MAX_WALKED, Page};
 use mesto_booking::rules::memberships::terms::{plan_grant, team_grant};
-use mesto_booking::values::format::Added;
-use mesto_booking::values::ids::BookingId;
-use mesto_booking::values::month::Month;
-use mesto_booking::values::text::{Name, Slug, TimeZoneName};
+use mesto_booking::values::{Added, BookingId, Month, Name, Slug, TimeZoneName};
+use mesto_booking::{Actor, query};
 
-use crate::shared::shown_booking::ListedBooking;
-use crate::shared::{Admin, Consistency, Failure, Indexed, ReadView, boxed};
+use crate::shared::{Admin, Consistency, Failure, Indexed, ListedBooking, ReadView, boxed};
 use crate::use_cases::Service;
 use crate::use_cases::accounts::user_list::user_named;
 

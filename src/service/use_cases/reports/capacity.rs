@@ -5,19 +5,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use mesto_booking::model::spaces::former::{Former, FormerLayout};
-use mesto_booking::model::spaces::layout::{Desk, DeskKind, Hall, Space, ZoneRules};
-use mesto_booking::model::statistics::Counts;
-use mesto_booking::values::calendar::{Closure, LocalDate, OpeningHours};
-use mesto_booking::values::ids::{DeskId, ZoneId};
-use mesto_booking::values::month::Month;
+use mesto_booking::model::{Counts, Desk, DeskKind, Former, FormerLayout, Hall, Space, ZoneRules};
+use mesto_booking::values::{Closure, DeskId, LocalDate, Month, OpeningHours, ZoneId};
 use mesto_booking::{Instant, Interval, Store, query};
 
 use super::{
     analytics::{DeskUsage, Utilisation},
     minutes::Minutes,
 };
-use crate::shared::schedule::Schedule;
+use crate::shared::Schedule;
 
 /// A space's layout at one moment, and the edits that led to it.
 pub(super) struct Layout {

@@ -7,14 +7,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use mesto_booking::model::statistics::Counts;
-use mesto_booking::values::calendar::DAY_MINUTES;
-use mesto_booking::values::ids::{BookingId, DeskId, SpaceId};
-use mesto_booking::values::instant::MINUTE_MS;
-use mesto_booking::values::month::Month;
+use mesto_booking::model::Counts;
+use mesto_booking::values::{BookingId, DAY_MINUTES, DeskId, MINUTE_MS, Month, SpaceId};
 use mesto_booking::{Instant, Interval, Store, query};
 
-use crate::shared::schedule::Schedule;
+use crate::shared::Schedule;
 
 /// An amount of time, by the wall clock.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]

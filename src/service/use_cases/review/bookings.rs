@@ -2,13 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::bookings::series::record::Series;
-use mesto_booking::model::statements::line::Payer;
+use mesto_booking::model::{Booking, Payer, Series};
 use mesto_booking::query::changed::Changed;
 use mesto_booking::query::cover::{bookings_of_desk, bookings_of_member, is_covered};
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::ids::{BookingId, UserId};
+use mesto_booking::values::{BookingId, LocalDate, UserId};
 use mesto_booking::{Actor, query};
 
 use super::compare::Comparison;

@@ -2,23 +2,16 @@
 
 use std::collections::BTreeSet;
 
-use mesto_booking::model::accounts::account::User;
-use mesto_booking::model::memberships::charges::Cover;
-use mesto_booking::model::memberships::dates::MAX_BACKDATE_DAYS;
-use mesto_booking::model::memberships::terms::Terms;
-use mesto_booking::model::memberships::timeline::Period;
-use mesto_booking::model::statements::closed::ClosedMonths;
-use mesto_booking::model::statements::line::Payer;
-use mesto_booking::model::statements::prices::PriceList;
+use mesto_booking::model::{
+    ClosedMonths, Cover, MAX_BACKDATE_DAYS, Payer, Period, PriceList, Terms, User,
+};
 use mesto_booking::query::terms::{MemberTimeline, eventful_months};
 use mesto_booking::rules::memberships::access::PlanAccess;
 use mesto_booking::rules::memberships::balance;
 use mesto_booking::rules::memberships::terms::team_grant;
 use mesto_booking::rules::statements::closed::{first_to_close, next_payer};
 use mesto_booking::rules::statements::pricing;
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::instant::DAY_MS;
-use mesto_booking::values::month::Month;
+use mesto_booking::values::{DAY_MS, LocalDate, Month};
 use mesto_booking::{Actor, Overlay, Stamp, Store, query};
 
 use super::bookings::AffectedBookings;

@@ -1,15 +1,11 @@
 //! The contents of a review.
 
-use mesto_booking::model::bookings::series::record::Series;
-use mesto_booking::model::memberships::timeline::Period;
-use mesto_booking::model::statements::line::Payer;
+use mesto_booking::model::{Payer, Period, Series};
 use mesto_booking::query::terms::MemberTimeline;
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::month::Month;
+use mesto_booking::values::{LocalDate, Month};
 
-use crate::shared::shown_booking::ShownBooking;
-use crate::use_cases::statements::read::PayerStatement;
-use crate::use_cases::statements::row::StatementRow;
+use crate::shared::ShownBooking;
+use crate::use_cases::{PayerStatement, StatementRow};
 
 /// The difference that a change makes.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]

@@ -2,11 +2,11 @@
 
 use std::fmt::Debug;
 
-use mesto_booking::model::memberships::timeline::Period;
+use mesto_booking::model::Period;
 use mesto_booking::query::terms::{MemberTimeline, Term};
 
 use super::{PayerChange, Review};
-use crate::use_cases::statements::row::StatementRow;
+use crate::use_cases::StatementRow;
 
 /// With more payers than this, one of them is always booking, and a review could never be
 /// confirmed. Time that costs nothing is then left out of the digest.

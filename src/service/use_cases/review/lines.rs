@@ -2,16 +2,15 @@
 
 use std::collections::BTreeSet;
 
-use mesto_booking::model::statements::line::Payer;
-use mesto_booking::model::statements::prices::PriceList;
+use mesto_booking::model::{Payer, PriceList};
 use mesto_booking::query::terms::eventful_months;
-use mesto_booking::values::month::Month;
+use mesto_booking::values::Month;
 
 use super::MonthChange;
 use super::compare::Comparison;
 use crate::shared::ReadView;
+use crate::use_cases::PayerStatement;
 use crate::use_cases::statements::itemised::as_in_statement;
-use crate::use_cases::statements::read::PayerStatement;
 
 impl Comparison<'_> {
     /// `eventful` are the payer's [eventful months](eventful_months) after the change.

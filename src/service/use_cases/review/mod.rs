@@ -26,11 +26,8 @@ pub use self::difference::{
     TimelineChange, Warning,
 };
 pub use self::undo::UndoToken;
-use crate::shared::replica::OverlayReplica;
-use crate::shared::{Admin, Failure, Indexed, boxed};
-use crate::use_cases::accounts::passwords::PasswordCost;
-use crate::use_cases::mail::MailQueue;
-use crate::use_cases::{Service, ServiceParts};
+use crate::shared::{Admin, Failure, Indexed, OverlayReplica, boxed};
+use crate::use_cases::{MailQueue, PasswordCost, Service, ServiceParts};
 
 /// Each dry run holds a snapshot and its own writes in memory.
 pub(crate) const MAX_DRY_RUNS: usize = 4;

@@ -5,17 +5,14 @@ use std::fmt;
 use std::ops::RangeInclusive;
 use std::str::FromStr;
 
-use mesto_booking::model::ledger::EventKind;
-use mesto_booking::model::memberships::MembershipCommand;
-use mesto_booking::model::refusal::Invalid;
-use mesto_booking::values::format::Since;
-use mesto_booking::values::ids::{BookingId, UserId, index_of};
+use mesto_booking::model::{EventKind, Invalid, MembershipCommand};
+use mesto_booking::values::ids::index_of;
+use mesto_booking::values::{BookingId, Since, UserId};
 use mesto_booking::{Actor, Command, Refusal, query};
 
 use crate::shared::{Admin, Context, Failure, Indexed, ReadView, Write, boxed};
-use crate::use_cases::Service;
 use crate::use_cases::memberships::command;
-use crate::use_cases::memberships::restore::Restored;
+use crate::use_cases::{Restored, Service};
 
 /// More entries than a cluster decides during the largest import.
 const MAX_ENTRIES: u64 = 1_000_000;

@@ -11,22 +11,18 @@ use std::{
     sync::Arc,
 };
 
-use mesto_booking::model::spaces::desk::RulesKey;
-use mesto_booking::model::spaces::layout::{Desk, DeskKind, Hall, Space};
-use mesto_booking::values::calendar::{DAY_MINUTES, LocalDate};
-use mesto_booking::values::ids::{HallId, ZoneId};
-use mesto_booking::values::instant::MINUTE_MS;
-use mesto_booking::values::text::Amenity;
+use mesto_booking::model::{Desk, DeskKind, Hall, RulesKey, Space};
+use mesto_booking::values::{Amenity, DAY_MINUTES, HallId, LocalDate, MINUTE_MS, ZoneId};
 use mesto_booking::{Instant, Interval, query};
 use quick_cache::{Weighter, sync::Cache};
 
 use super::layout::WholeSpace;
 use super::names::{halls_named, zones_named};
 use super::occupancy::{Occupancy, taken_at};
-use crate::shared::cache::{Cached, Validity};
-use crate::shared::schedule::{Schedule, Slot};
 use crate::shared::text::has_amenity;
-use crate::shared::{CachedBody, Consistency, Failure, Indexed, ReadView, Viewer};
+use crate::shared::{
+    Cached, CachedBody, Consistency, Failure, Indexed, ReadView, Schedule, Slot, Validity, Viewer,
+};
 use crate::use_cases::Service;
 
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]

@@ -1,11 +1,9 @@
 //! Desk blocks: creating, listing and removing them, for administrators and the front desk.
 
-use mesto_booking::Command;
-use mesto_booking::model::spaces::block::{Block, BlockDraft};
-use mesto_booking::model::spaces::layout::Space;
-use mesto_booking::query::{self, BlockCursor, Page};
-use mesto_booking::values::ids::BlockId;
-use mesto_booking::values::text::TimeZoneName;
+use mesto_booking::model::{Block, BlockDraft, Space};
+use mesto_booking::query::{BlockCursor, Page};
+use mesto_booking::values::{BlockId, TimeZoneName};
+use mesto_booking::{Command, query};
 
 use crate::shared::{Consistency, Failure, Indexed, Proposed, Staff, Write, boxed};
 use crate::use_cases::Service;

@@ -6,19 +6,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::spaces::layout::{Desk, DeskKind, Space};
-use mesto_booking::query::{self, MAX_ATTENDED, Taken};
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::ids::{BookingId, DeskId, HallId, ZoneId};
-use mesto_booking::values::text::{Label, Reason, Title};
-use mesto_booking::{Instant, Interval};
+use mesto_booking::model::{Booking, Desk, DeskKind, Space};
+use mesto_booking::query::{MAX_ATTENDED, Taken};
+use mesto_booking::values::{BookingId, DeskId, HallId, Label, LocalDate, Reason, Title, ZoneId};
+use mesto_booking::{Instant, Interval, query};
 
 use super::layout::WholeSpace;
 use super::occupancy::{Occupancy, taken_at};
 use crate::shared::collation::{sorted_by_floor, sorted_by_name};
-use crate::shared::schedule::{Schedule, Slot};
-use crate::shared::{Caller, Consistency, Failure, Indexed, ReadView, boxed};
+use crate::shared::{Caller, Consistency, Failure, Indexed, ReadView, Schedule, Slot, boxed};
 use crate::use_cases::Service;
 use crate::use_cases::accounts::directory::shown_name;
 

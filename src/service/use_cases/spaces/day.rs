@@ -6,25 +6,22 @@
 
 use std::collections::{BTreeMap, BTreeSet, btree_map::Entry};
 
-use mesto_booking::model::spaces::desk_kind::DeskKind;
-use mesto_booking::model::spaces::layout::{Desk, Hall, Rules, Space, ZoneRules};
-use mesto_booking::query::{self, Blocked};
+use mesto_booking::model::{Desk, DeskKind, Hall, Rules, Space, ZoneRules};
+use mesto_booking::query::Blocked;
 use mesto_booking::rules::memberships::team::is_reserved_for_other_teams;
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::gate;
-use mesto_booking::values::ids::{BlockId, BookingId, DeskId, SpaceId, UserId, ZoneId};
-use mesto_booking::values::instant::MINUTE_MS;
-use mesto_booking::values::text::Reason;
-use mesto_booking::{Instant, Interval};
+use mesto_booking::values::{
+    BlockId, BookingId, DeskId, LocalDate, MINUTE_MS, Reason, SpaceId, UserId, ZoneId, gate,
+};
+use mesto_booking::{Instant, Interval, query};
 
 use super::availability::{ZoneSlots, span};
 use super::grids::Grids;
 use super::layout::WholeSpace;
 use super::occupancy::{DeskOccupancy, Obstacle, Occupancy};
-use crate::shared::collation::{self, sorted_by_name};
-use crate::shared::local_time::LocalTime;
-use crate::shared::schedule::{Schedule, Slot};
-use crate::shared::{Caller, Consistency, Failure, Indexed, ReadView, boxed};
+use crate::shared::collation::sorted_by_name;
+use crate::shared::{
+    Caller, Consistency, Failure, Indexed, LocalTime, ReadView, Schedule, Slot, boxed, collation,
+};
 use crate::use_cases::Service;
 use crate::use_cases::memberships::balances::time_that_fits_ms;
 

@@ -20,15 +20,16 @@ use std::{
 };
 
 use futures_util::{Stream, stream};
-use mesto_booking::model::ledger::{Event, EventKind};
-use mesto_booking::values::ids::SpaceId;
-use mesto_booking::values::text::TimeZoneName;
+use mesto_booking::model::{Event, EventKind};
+use mesto_booking::values::{SpaceId, TimeZoneName};
 use mesto_booking::{Instant, query};
 use parking_lot::Mutex;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, broadcast, watch};
 
-use crate::shared::limits::{EVENT_BACKLOG_ITEMS, EVENT_PAGE_ITEMS, EVENT_RESUME_ENTRIES};
-use crate::shared::{Consistency, Failure, Indexed, Viewer, boxed};
+use crate::shared::{
+    Consistency, EVENT_BACKLOG_ITEMS, EVENT_PAGE_ITEMS, EVENT_RESUME_ENTRIES, Failure, Indexed,
+    Viewer, boxed,
+};
 use crate::use_cases::Service;
 
 /// How often a feeder checks whether anyone still listens.

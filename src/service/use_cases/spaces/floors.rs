@@ -5,12 +5,10 @@
 
 use std::collections::BTreeMap;
 
-use mesto_booking::model::spaces::layout::{
-    Desk, FloorDraft, Hall, Space, SpaceDetails, ZoneRules,
-};
-use mesto_booking::query::{self, Page};
-use mesto_booking::values::ids::{DeskId, SpaceId, ZoneId};
-use mesto_booking::{Command, Refusal};
+use mesto_booking::model::{Desk, FloorDraft, Hall, Space, SpaceDetails, ZoneRules};
+use mesto_booking::query::Page;
+use mesto_booking::values::{DeskId, SpaceId, ZoneId};
+use mesto_booking::{Command, Refusal, query};
 
 use super::{
     layout::{WholeSpace, whole},
@@ -19,9 +17,8 @@ use super::{
 use crate::shared::{
     Admin, Consistency, Failure, Indexed, Proposed, ReadView, Staff, Write, boxed, text,
 };
-use crate::use_cases::Service;
-use crate::use_cases::bookings::channel::Channel;
 use crate::use_cases::write::{into_proposed, outcome};
+use crate::use_cases::{Channel, Service};
 
 /// How often a change of a space is retried after a concurrent change.
 const ATTEMPTS: u8 = 8;

@@ -7,12 +7,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use mesto_booking::Instant;
-use mesto_booking::model::spaces::layout::{Desk, DeskKind};
-use mesto_booking::values::ids::ZoneId;
+use mesto_booking::model::{Desk, DeskKind};
+use mesto_booking::values::ZoneId;
 
 use super::day::{Day, SlotEnd};
 use super::layout::WholeSpace;
-use crate::shared::schedule::Slot;
+use crate::shared::Slot;
 
 /// The grids of a [`Day`].
 #[derive(Debug, Clone, Default, PartialEq, Eq)]

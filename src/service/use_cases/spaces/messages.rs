@@ -1,8 +1,7 @@
 //! A space's arrival instructions: setting them, and showing them with a booking.
 
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::values::format::Since;
-use mesto_booking::values::text::Description;
+use mesto_booking::model::Booking;
+use mesto_booking::values::{Description, Since};
 use mesto_booking::{Command, query};
 
 use crate::shared::{Admin, Caller, Consistency, Failure, Indexed, ReadView, Staff, Write, boxed};

@@ -5,14 +5,11 @@
 //! `apply` refuses it if they have changed since.
 
 use mesto_booking::Refusal;
-use mesto_booking::model::spaces::layout::{Desk, FloorDraft, Hall, MAX_HALLS_PER_SPACE, Zone};
-use mesto_booking::values::format::Added;
-use mesto_booking::values::gate;
-use mesto_booking::values::ids::{HallId, ZoneId};
+use mesto_booking::model::{Desk, FloorDraft, Hall, MAX_HALLS_PER_SPACE, Zone};
+use mesto_booking::values::{Added, HallId, ZoneId, gate};
 
 use super::layout::HallPlan;
-use crate::shared::text::{self, Names};
-use crate::shared::{Failure, FieldError};
+use crate::shared::{Failure, FieldError, Names, text};
 use crate::use_cases::Service;
 
 /// How often a command is prepared again because the names have changed. Each time, another command

@@ -7,12 +7,10 @@
 
 use std::collections::BTreeMap;
 
-use mesto_booking::model::spaces::layout::{Desk, MAX_BUFFER_MINUTES};
-use mesto_booking::query::{self, Blocked, Taken};
-use mesto_booking::values::gate;
-use mesto_booking::values::ids::{BookingId, DeskId, SpaceId, UserId};
-use mesto_booking::values::instant::MINUTE_MS;
-use mesto_booking::{Instant, Interval};
+use mesto_booking::model::{Desk, MAX_BUFFER_MINUTES};
+use mesto_booking::query::{Blocked, Taken};
+use mesto_booking::values::{BookingId, DeskId, MINUTE_MS, SpaceId, UserId, gate};
+use mesto_booking::{Instant, Interval, query};
 
 use crate::shared::ReadView;
 

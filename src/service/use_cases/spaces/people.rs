@@ -2,16 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use mesto_booking::Interval;
-use mesto_booking::model::spaces::layout::{Desk, Space};
-use mesto_booking::query::{self, Page, Presence};
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::ids::{DeskId, HallId};
-use mesto_booking::values::text::Name;
+use mesto_booking::model::{Desk, Space};
+use mesto_booking::query::{Page, Presence};
+use mesto_booking::values::{DeskId, HallId, LocalDate, Name};
+use mesto_booking::{Interval, query};
 
 use super::day::Day;
-use crate::shared::schedule::Schedule;
-use crate::shared::{Caller, Consistency, Failure, Indexed, boxed};
+use crate::shared::{Caller, Consistency, Failure, Indexed, Schedule, boxed};
 use crate::use_cases::Service;
 
 /// A page of the people in a space on one local day.

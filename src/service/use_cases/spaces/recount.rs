@@ -5,16 +5,14 @@
 //! The request that changes the time zone takes the first steps, which in most clusters are all.
 //! The leader takes the rest.
 
-use mesto_booking::model::spaces::recount::{MAX_STEP_BOOKINGS, RecountProgress, RecountStep};
+use mesto_booking::model::{MAX_STEP_BOOKINGS, RecountProgress, RecountStep};
 use mesto_booking::rules::spaces::keeps_date;
-use mesto_booking::values::format::Since;
+use mesto_booking::values::Since;
 use mesto_booking::{Command, query};
 
-use crate::shared::schedule::Schedule;
-use crate::shared::{ReadView, boxed};
-use crate::use_cases::Service;
-use crate::use_cases::set_aside::Item;
+use crate::shared::{ReadView, Schedule, boxed};
 use crate::use_cases::steps::STEPS_IN_A_ROW;
+use crate::use_cases::{Item, Service};
 
 /// How many bookings, of any space, one step examines.
 const STEP_RECORDS: usize = 1_000;

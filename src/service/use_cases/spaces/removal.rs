@@ -3,13 +3,10 @@
 //! A large removal takes several log entries. With a client's key, each has a key derived from it,
 //! so a retry gets the same result.
 
-use mesto_booking::model::spaces::layout::{Desk, Hall, Space};
-use mesto_booking::model::spaces::removal::{
-    Removal, RemovalProgress, RemovalState, RemovalTarget,
+use mesto_booking::model::{
+    Desk, Hall, Removal, RemovalProgress, RemovalState, RemovalTarget, Space,
 };
-use mesto_booking::values::format::Since;
-use mesto_booking::values::ids::DeskId;
-use mesto_booking::values::text::Notice;
+use mesto_booking::values::{DeskId, Notice, Since};
 use mesto_booking::{Command, query};
 
 use super::{floors::hall_named, layout::whole_with_archived};

@@ -1,18 +1,12 @@
 //! One room: reading it with its rules and its photo, and changing them.
 
 use bytes::Bytes;
-use mesto_booking::model::branding::image::ImageOwner;
-use mesto_booking::model::spaces::layout::{Desk, DeskKind, Hall, Rules, Space};
-use mesto_booking::model::spaces::room::RoomChange;
-use mesto_booking::values::change::{AddedChange, Change};
-use mesto_booking::values::format::{Added, Since};
-use mesto_booking::values::ids::{DeskId, SpaceId};
-use mesto_booking::values::text::Code;
+use mesto_booking::model::{Desk, DeskKind, Hall, ImageOwner, RoomChange, Rules, Space};
+use mesto_booking::values::{Added, AddedChange, Change, Code, DeskId, Since, SpaceId};
 use mesto_booking::{Command, query};
 
 use crate::shared::{Admin, Consistency, Failure, Indexed, ReadView, Viewer, Write, boxed};
-use crate::use_cases::Service;
-use crate::use_cases::branding::images::Image;
+use crate::use_cases::{Image, Service};
 
 #[derive(Debug, Clone)]
 pub struct ShownRoom {

@@ -2,21 +2,17 @@
 
 use std::time::Duration;
 
-use mesto_booking::model::statements::StatementCommand;
-use mesto_booking::model::statements::closed::ClosedMonths;
+use mesto_booking::model::{ClosedMonths, StatementCommand};
 use mesto_booking::rules::statements::closed::{first_to_close, next_payer, payer_month};
 use mesto_booking::rules::statements::sales::{self, USERS_PER_STEP};
-use mesto_booking::values::format::Since;
-use mesto_booking::values::gate;
-use mesto_booking::values::month::Month;
+use mesto_booking::values::{Month, Since, gate};
 use mesto_booking::{Actor, Command, Refusal, query};
 
 use super::read::{Statement, unrecorded_passes};
 use crate::shared::{Admin, Consistency, Failure, Indexed, ReadView, Write, boxed};
-use crate::use_cases::Service;
 use crate::use_cases::memberships::local_dates;
-use crate::use_cases::set_aside::Item;
 use crate::use_cases::steps::STEPS_IN_A_ROW;
+use crate::use_cases::{Item, Service};
 
 /// How many payers are read to learn whether a month has anything to invoice. With more, it is
 /// taken to have.

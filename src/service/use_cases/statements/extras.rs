@@ -1,27 +1,19 @@
 //! Extras: staff record, list, end and remove them.
 
-use mesto_booking::model::accounts::account::Role;
-use mesto_booking::model::memberships::timeline::Period;
-use mesto_booking::model::statements::StatementCommand;
-use mesto_booking::model::statements::extras::{Buyer, Extra, ExtraDates, NewExtra};
-use mesto_booking::model::statements::line::Payer;
+use mesto_booking::model::{
+    Buyer, Extra, ExtraDates, NewExtra, Payer, Period, Role, StatementCommand,
+};
 use mesto_booking::query;
 use mesto_booking::rules::statements::extras;
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::change::Change;
-use mesto_booking::values::format::Since;
-use mesto_booking::values::ids::{BookingId, ExtraId};
-use mesto_booking::values::month::Month;
-use mesto_booking::values::text::Code;
+use mesto_booking::values::{BookingId, Change, Code, ExtraId, LocalDate, Month, Since};
 
 use super::prices::{Prices, codes_of_plans_and_teams};
 use crate::shared::{Consistency, Failure, Indexed, ReadView, Staff, Write, boxed};
-use crate::use_cases::Service;
 use crate::use_cases::accounts::directory::{member_named, require_directory};
 use crate::use_cases::memberships::balances::today_for;
-use crate::use_cases::memberships::dates::RequestedDates;
 use crate::use_cases::memberships::teams::team_named;
 use crate::use_cases::write::outcome;
+use crate::use_cases::{RequestedDates, Service};
 
 /// No extra can be recorded for a month that is further away, so no list looks further.
 const MAX_MONTHS_AWAY: u32 = 13;

@@ -2,11 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use mesto_booking::model::statements::line::{Line, Payer};
-use mesto_booking::model::statements::prices::{Owed, PriceList};
-use mesto_booking::values::money::Amount;
-use mesto_booking::values::month::Month;
-use mesto_booking::values::text::{Code, Email};
+use mesto_booking::model::{Line, Owed, Payer, PriceList};
+use mesto_booking::values::{Amount, Code, Email, Month};
 
 use super::read::{PayerStatement, Statement};
 

@@ -1,10 +1,9 @@
 //! The itemised rows of a statement: each line, divided among its bookings.
 
-use mesto_booking::model::statements::itemised::Row;
-use mesto_booking::model::statements::line::{Item, Line, Payer};
+use mesto_booking::model::{Item, Line, Payer, Row};
 use mesto_booking::query;
 use mesto_booking::rules::statements::itemised::shared;
-use mesto_booking::values::month::Month;
+use mesto_booking::values::Month;
 
 use super::read::{PayerStatement, Statement, payer_statement};
 use crate::shared::ReadView;

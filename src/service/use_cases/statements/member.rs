@@ -2,21 +2,15 @@
 
 use std::collections::BTreeSet;
 
-use mesto_booking::model::accounts::account::User;
-use mesto_booking::model::memberships::charges::DayCharges;
-use mesto_booking::model::statements::itemised::Row;
-use mesto_booking::model::statements::line::{Payer, PayerMonth};
-use mesto_booking::model::statements::prices::PriceList;
+use mesto_booking::model::{DayCharges, Payer, PayerMonth, PriceList, Row, User};
 use mesto_booking::query;
 use mesto_booking::rules::memberships::balance::charged_days;
 use mesto_booking::rules::memberships::month;
 use mesto_booking::rules::statements::closed;
-use mesto_booking::values::ids::{TeamId, UserId};
-use mesto_booking::values::month::Month;
+use mesto_booking::values::{Month, TeamId, UserId};
 
 use super::read::{PAYERS_PER_VIEW, Statement, payer_statement};
-use crate::shared::shown_booking::ShownBooking;
-use crate::shared::{Admin, Caller, Consistency, Failure, Indexed, ReadView, boxed};
+use crate::shared::{Admin, Caller, Consistency, Failure, Indexed, ReadView, ShownBooking, boxed};
 use crate::use_cases::Service;
 use crate::use_cases::accounts::user_list::user_named;
 use crate::use_cases::memberships::balances::today_for;

@@ -2,15 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use mesto_booking::model::statements::StatementCommand;
-use mesto_booking::model::statements::closed::ClosedMonths;
-use mesto_booking::model::statements::codes::Codes;
-use mesto_booking::model::statements::prices::{InvoicingChange, Price, PriceList, PricePeriod};
-use mesto_booking::values::change::Change;
-use mesto_booking::values::format::Since;
-use mesto_booking::values::money::Currency;
-use mesto_booking::values::month::Month;
-use mesto_booking::values::text::{Code, Name, Title};
+use mesto_booking::model::{
+    ClosedMonths, Codes, InvoicingChange, Price, PriceList, PricePeriod, StatementCommand,
+};
+use mesto_booking::values::{Change, Code, Currency, Month, Name, Since, Title};
 use mesto_booking::{Store, query};
 
 use crate::shared::{Admin, Consistency, Failure, Indexed, ReadView, Write, boxed, money};

@@ -4,25 +4,18 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use mesto_booking::model::accounts::account::{User, UserStatus};
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::memberships::pass::Pass;
-use mesto_booking::model::memberships::team::Team;
-use mesto_booking::model::statements::line::{Contact, Item, Line, Payer, PayerMonth};
-use mesto_booking::model::statements::prices::PriceList;
-use mesto_booking::model::statements::sales::SoldPass;
-use mesto_booking::model::statements::used::Used;
+use mesto_booking::model::{
+    Booking, Contact, Item, Line, Pass, Payer, PayerMonth, PriceList, SoldPass, Team, Used, User,
+    UserStatus,
+};
 use mesto_booking::rules::statements::closed::{closed_at, next_payer, payer_month};
-use mesto_booking::rules::statements::customer::{self, UNNAMED};
-use mesto_booking::rules::statements::{member, names, sales, team};
-use mesto_booking::values::ids::{BookingId, CustomerId, SpaceId, TeamId};
-use mesto_booking::values::month::Month;
-use mesto_booking::values::text::{Code, TimeZoneName};
+use mesto_booking::rules::statements::customer::UNNAMED;
+use mesto_booking::rules::statements::{customer, member, names, sales, team};
+use mesto_booking::values::{BookingId, Code, CustomerId, Month, SpaceId, TeamId, TimeZoneName};
 use mesto_booking::{Instant, query};
 
 use super::closing::has_ended;
-use crate::shared::local_time::LocalTime;
-use crate::shared::{Admin, Consistency, Failure, Indexed, ReadView, boxed};
+use crate::shared::{Admin, Consistency, Failure, Indexed, LocalTime, ReadView, boxed};
 use crate::use_cases::Service;
 use crate::use_cases::memberships::all_spaces;
 use crate::use_cases::memberships::balances::{current_month, time_zone_for};

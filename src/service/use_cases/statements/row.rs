@@ -1,9 +1,7 @@
 //! A line to invoice with its payer, as both the file and the API have it.
 
-use mesto_booking::model::memberships::allowance::Unit;
-use mesto_booking::model::statements::line::{Item, Line, Payer};
-use mesto_booking::values::ids::TeamId;
-use mesto_booking::values::text::{Code, DisplayName, Email, Name, Slug};
+use mesto_booking::model::{Item, Line, Payer, Unit};
+use mesto_booking::values::{Code, DisplayName, Email, Name, Slug, TeamId};
 
 use super::read::{PayerStatement, Statement};
 

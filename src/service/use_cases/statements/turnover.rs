@@ -2,11 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use mesto_booking::model::accounts::account::User;
+use mesto_booking::model::User;
 use mesto_booking::query::turnover::{self, Turn, TurnKind};
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::month::Month;
-use mesto_booking::values::text::Name;
+use mesto_booking::values::{LocalDate, Month, Name};
 
 use crate::shared::{Admin, Consistency, Failure, boxed};
 use crate::use_cases::Service;

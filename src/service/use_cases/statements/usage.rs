@@ -5,19 +5,14 @@
 
 use std::collections::{BTreeMap, HashSet};
 
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::memberships::counted_booking::CountedBooking;
-use mesto_booking::model::spaces::layout::Space;
-use mesto_booking::model::statements::line::{Contact, Item, Line, Overage, Payer};
-use mesto_booking::model::statements::used::Used;
+use mesto_booking::model::{
+    Booking, Contact, CountedBooking, Item, Line, Overage, Payer, Space, Used,
+};
 use mesto_booking::rules::memberships::charged_time::parts;
 use mesto_booking::rules::memberships::month::in_utc;
 use mesto_booking::rules::statements::closed::used_anonymously;
 use mesto_booking::rules::statements::sales;
-use mesto_booking::values::ids::{TeamId, UserId};
-use mesto_booking::values::instant::DAY_MS;
-use mesto_booking::values::month::Month;
-use mesto_booking::values::text::Name;
+use mesto_booking::values::{DAY_MS, Month, Name, TeamId, UserId};
 use mesto_booking::{Interval, query};
 
 use super::read::Statement;

@@ -1,11 +1,9 @@
 //! Waiving a booking, and taking that back.
 
-use mesto_booking::model::statements::StatementCommand;
-use mesto_booking::values::ids::BookingId;
-use mesto_booking::values::text::Notice;
+use mesto_booking::model::StatementCommand;
+use mesto_booking::values::{BookingId, Notice};
 
-use crate::shared::shown_booking::ShownBooking;
-use crate::shared::{Failure, Indexed, Staff, Write, boxed};
+use crate::shared::{Failure, Indexed, ShownBooking, Staff, Write, boxed};
 use crate::use_cases::Service;
 
 impl Service {

@@ -1,13 +1,8 @@
 //! Webhook administration: creating, changing, testing and deleting them, and replaying messages.
 
-use mesto_booking::model::webhooks::{
-    EventKinds, SigningSecret, Webhook, WebhookCommand, WebhookUrl,
-};
+use mesto_booking::model::{EventKinds, SigningSecret, Webhook, WebhookCommand, WebhookUrl};
 use mesto_booking::query::{self, Page};
-use mesto_booking::values::change::Change;
-use mesto_booking::values::ids::{MessageId, SpaceId, WebhookId};
-use mesto_booking::values::instant::HOUR_MS;
-use mesto_booking::values::secret::KeySecret;
+use mesto_booking::values::{Change, HOUR_MS, KeySecret, MessageId, SpaceId, WebhookId};
 use url::Url;
 
 use super::ssrf::could_ever_call;

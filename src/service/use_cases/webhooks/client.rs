@@ -18,18 +18,17 @@ use std::{
 };
 
 use futures_util::{FutureExt, future::BoxFuture};
-use mesto_booking::model::webhooks::DeliveryFailure;
+use mesto_booking::model::DeliveryFailure;
 use parking_lot::Mutex;
 use reqwest::{Client, Response, dns, header::CONTENT_TYPE};
 use tokio::time::timeout;
 use url::{Host, Origin, Url};
 
 use super::{DeliveryError, Post, WebhookClient, retry_after, ssrf::may_call};
-use crate::shared::http_client;
-use crate::shared::limits::{
-    WEBHOOK_ANSWER_BYTES, WEBHOOK_ATTEMPT_MS, WEBHOOK_CONNECT_MS, WEBHOOK_IDLE_MS, WEBHOOK_REST_MS,
+use crate::shared::{
+    IpNetwork, WEBHOOK_ANSWER_BYTES, WEBHOOK_ATTEMPT_MS, WEBHOOK_CONNECT_MS, WEBHOOK_IDLE_MS,
+    WEBHOOK_REST_MS, http_client,
 };
-use crate::shared::network::IpNetwork;
 
 const IDLE: Duration = Duration::from_millis(WEBHOOK_IDLE_MS);
 

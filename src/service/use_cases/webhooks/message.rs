@@ -3,9 +3,8 @@
 use base64::{Engine, engine::general_purpose::STANDARD};
 use hmac::{Hmac, KeyInit, Mac};
 use mesto_booking::Actor;
-use mesto_booking::model::ledger::{Event, EventKind};
-use mesto_booking::model::webhooks::SigningSecret;
-use mesto_booking::values::ids::{MessageId, UserId};
+use mesto_booking::model::{Event, EventKind, SigningSecret};
+use mesto_booking::values::{MessageId, UserId};
 use serde_json::{Value, json};
 use sha2::Sha256;
 
@@ -78,9 +77,8 @@ pub fn secret_text(secret: &SigningSecret) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use mesto_booking::model::webhooks::{WebhookAction, WebhookEvent};
-    use mesto_booking::values::ids::{BookingId, DeskId, SpaceId, WebhookId};
-    use mesto_booking::values::secret::KeySecret;
+    use mesto_booking::model::{WebhookAction, WebhookEvent};
+    use mesto_booking::values::{BookingId, DeskId, KeySecret, SpaceId, WebhookId};
     use mesto_booking::{Instant, Interval};
 
     fn event(kind: EventKind) -> Event {

@@ -20,8 +20,8 @@ use futures_util::future::BoxFuture;
 pub use client::{HttpWebhookClient, Resolve, SystemResolver};
 pub use message::{Signed, secret_text, sign, write};
 
-use mesto_booking::model::webhooks::{DeliveryFailure, WebhookUrl};
-use mesto_booking::values::ids::MessageId;
+use mesto_booking::model::{DeliveryFailure, WebhookUrl};
+use mesto_booking::values::MessageId;
 
 /// A delivery, ready to send.
 #[derive(Clone, PartialEq, Eq)]

@@ -11,7 +11,7 @@ use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 use ipnet::{Ipv4Net, Ipv6Net};
 use url::{Host, Url};
 
-use crate::shared::network::IpNetwork;
+use crate::shared::IpNetwork;
 
 /// IPv4 networks that are not the public Internet (the IANA registry of special-purpose addresses,
 /// multicast, and reserved ranges).

@@ -7,8 +7,8 @@ use std::{
 
 use axum::http::StatusCode;
 use futures_util::future::join_all;
-use mesto_service::shared::limits::Limits;
-use mesto_service::use_cases::accounts::passwords::PasswordCost;
+use mesto_service::shared::Limits;
+use mesto_service::use_cases::PasswordCost;
 use serde_json::{Value, json};
 
 use crate::api::fixture::{Fixture, PASSWORD, at, delete, get, patch, post, put};

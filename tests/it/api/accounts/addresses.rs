@@ -1,6 +1,6 @@
 //! Changing an account's address, by its member and by staff.
 
-use mesto_service::use_cases::mail::EmailKind;
+use mesto_service::use_cases::EmailKind;
 use serde_json::{Value, json};
 
 use super::credentials::turn_on;

@@ -2,7 +2,7 @@
 
 use axum::http::StatusCode;
 use hmac::{Hmac, KeyInit, Mac};
-use mesto_service::shared::limits::Limits;
+use mesto_service::shared::Limits;
 use serde_json::{Value, json};
 use sha1::Sha1;
 
@@ -25,7 +25,7 @@ async fn sign_in(app: &Fixture, code: Option<&str>) -> Response {
 }
 
 pub(crate) fn code(app: &Fixture, secret: &str) -> String {
-    use mesto_service::shared::clock::Clock;
+    use mesto_service::shared::Clock;
     code_at(app.clock.now_ms(), secret)
 }
 

@@ -1,8 +1,8 @@
 //! Forgotten passwords and verified addresses, over HTTP.
 
 use axum::http::StatusCode;
-use mesto_service::shared::limits::Limits;
-use mesto_service::use_cases::mail::EmailKind;
+use mesto_service::shared::Limits;
+use mesto_service::use_cases::EmailKind;
 use serde_json::{Value, json};
 
 use super::credentials::turn_on;

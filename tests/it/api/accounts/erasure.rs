@@ -1,8 +1,8 @@
 //! Erased and anonymous data stays out of the state and out of lists, also while nobody writes.
 
 use axum::http::StatusCode;
-use mesto_booking::{Order, values::instant::DAY_MS};
-use mesto_service::shared::limits::Limits;
+use mesto_booking::{Order, values::DAY_MS};
+use mesto_service::shared::Limits;
 use serde_json::{Value, json};
 
 use crate::api::fixture::{Fixture, OPERATOR, delete, get, nevsky, patch, post, put};

@@ -1,6 +1,6 @@
 //! Copied invitation links and webhooks end with their administrator's right.
 
-use mesto_booking::model::accounts::token::MAX_COPIED_INVITATIONS;
+use mesto_booking::model::MAX_COPIED_INVITATIONS;
 use mesto_booking::{Actor, query};
 use mesto_service::{Admin, Context};
 use serde_json::{Value, json};

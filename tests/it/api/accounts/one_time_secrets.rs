@@ -5,11 +5,9 @@
 //! something new.
 
 use axum::http::StatusCode;
-use mesto_booking::{query, values::instant::DAY_MS};
-use mesto_service::shared::clock::ManualClock;
-use mesto_service::shared::limits::Limits;
-use mesto_service::shared::replica::Replica;
-use mesto_service::use_cases::accounts::passwords::PasswordCost;
+use mesto_booking::{query, values::DAY_MS};
+use mesto_service::shared::{Limits, ManualClock, Replica};
+use mesto_service::use_cases::PasswordCost;
 use serde_json::{Value, json};
 
 use super::credentials::code;

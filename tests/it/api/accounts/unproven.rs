@@ -1,6 +1,6 @@
 //! An unproven address gives nothing that is meant for its owner.
 
-use mesto_service::use_cases::spaces::events::StreamItem;
+use mesto_service::use_cases::StreamItem;
 use mesto_service::{Consistency, Viewer};
 use serde_json::{Value, json};
 

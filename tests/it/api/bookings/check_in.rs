@@ -1,10 +1,8 @@
 //! Tests of check-in, no-shows and timers.
 
 use axum::http::StatusCode;
-use mesto_service::shared::clock::ManualClock;
-use mesto_service::shared::limits::Limits;
-use mesto_service::shared::replica::Replica;
-use mesto_service::use_cases::accounts::passwords::PasswordCost;
+use mesto_service::shared::{Limits, ManualClock, Replica};
+use mesto_service::use_cases::PasswordCost;
 use serde_json::{Value, json};
 
 use crate::api::fixture::{Fixture, OPERATOR, Response, START_MS, at, get, nevsky, post, put};

@@ -1,7 +1,7 @@
 //! Tests of the dry run of a booking.
 
 use axum::http::StatusCode;
-use mesto_service::shared::replica::Fault;
+use mesto_service::shared::Fault;
 use serde_json::{Value, json};
 
 use crate::api::fixture::{Call, Fixture, OPERATOR, Response, at, nevsky, patch, post, put};

@@ -1,7 +1,7 @@
 //! Tests of calendar feeds (iCalendar).
 
 use axum::http::StatusCode;
-use mesto_service::shared::replica::Fault;
+use mesto_service::shared::Fault;
 use serde_json::json;
 
 use crate::api::fixture::{

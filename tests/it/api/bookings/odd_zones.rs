@@ -6,9 +6,9 @@ use jiff::{Timestamp, ToSpan, civil::Date, tz::TimeZone};
 use mesto_api::wire::show_utc;
 use mesto_booking::{
     Instant, Interval,
-    values::{calendar::LocalDate, instant::MINUTE_MS},
+    values::{LocalDate, MINUTE_MS},
 };
-use mesto_service::shared::schedule::Schedule;
+use mesto_service::shared::Schedule;
 
 use super::{
     intervals::{always_open, column, import, statistics},

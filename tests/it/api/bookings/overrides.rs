@@ -1,6 +1,6 @@
 //! "Book anyway": staff override the rules of the space's routine, and never a taken place.
 
-use mesto_service::use_cases::bookings::channel::Channel;
+use mesto_service::use_cases::Channel;
 use mesto_service::{Context, Write};
 use serde_json::{Value, json};
 

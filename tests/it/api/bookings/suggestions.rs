@@ -1,7 +1,7 @@
 //! Tests of suggestions of desks near each other.
 
 use axum::http::StatusCode;
-use mesto_service::shared::replica::Fault;
+use mesto_service::shared::Fault;
 use serde_json::{Value, json};
 
 use crate::api::fixture::{Call, Fixture, OPERATOR, Response, at, nevsky, post, put};

@@ -2,13 +2,10 @@
 
 use axum::http::StatusCode;
 use jiff::Timestamp;
-use mesto_booking::model::bookings::placement::GridRefusal;
-use mesto_booking::model::spaces::layout::{Rules, Space, SpaceDetails};
-use mesto_booking::values::calendar::{LocalDate, Opening, OpeningHours};
-use mesto_booking::values::format::Added;
-use mesto_booking::values::ids::SpaceId;
+use mesto_booking::model::{GridRefusal, Rules, Space, SpaceDetails};
+use mesto_booking::values::{Added, LocalDate, Opening, OpeningHours, SpaceId};
 use mesto_booking::{Instant, Interval};
-use mesto_service::shared::schedule::{Schedule, Slot};
+use mesto_service::shared::{Schedule, Slot};
 use serde_json::{Value, json};
 
 use crate::api::fixture::{Fixture, OPERATOR, get, post, put};

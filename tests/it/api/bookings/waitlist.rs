@@ -1,9 +1,9 @@
 //! Tests of waitlists, waitlist promotion and holds.
 
 use axum::http::StatusCode;
-use mesto_booking::model::spaces::layout::Space;
+use mesto_booking::model::Space;
 use mesto_booking::{Actor, Command, DedupKey, Envelope, Fingerprint, query};
-use mesto_service::shared::replica::Replica;
+use mesto_service::shared::Replica;
 use serde_json::{Value, json};
 
 use crate::api::fixture::{Fixture, OPERATOR, Response, START_MS, at, delete, get, post};

@@ -12,7 +12,7 @@ mod request;
 use std::collections::{BTreeMap, BTreeSet};
 
 use mesto_api::openapi_document;
-use mesto_booking::values::meter::Meter;
+use mesto_booking::values::Meter;
 use serde_json::{Value, json};
 
 use self::{

@@ -10,11 +10,10 @@ use std::{
 };
 
 use futures_util::{FutureExt, future::BoxFuture};
-use mesto_booking::values::{instant::DAY_MS, meter::Meter};
+use mesto_booking::values::{DAY_MS, Meter};
 use mesto_service::Admin;
 use mesto_service::tasks::webhooks::dispatcher::Dispatcher;
-use mesto_service::use_cases::mail::{Email, SendError, Transport};
-use mesto_service::use_cases::webhooks::{DeliveryError, Post, WebhookClient};
+use mesto_service::use_cases::{DeliveryError, Email, Post, SendError, Transport, WebhookClient};
 use serde_json::Value;
 use tokio::{sync::watch, time};
 

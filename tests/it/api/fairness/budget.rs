@@ -4,8 +4,8 @@
 
 use std::collections::BTreeSet;
 
-use mesto_booking::values::instant::{DAY_MS, HOUR_MS, MINUTE_MS};
-use mesto_service::shared::replica::Fault;
+use mesto_booking::values::{DAY_MS, HOUR_MS, MINUTE_MS};
+use mesto_service::shared::Fault;
 use serde_json::{Value, json};
 
 use super::{club, created, limited, plain, series, single, with_budget};

@@ -3,7 +3,7 @@
 mod budget;
 mod turns;
 
-use mesto_service::shared::limits::Limits;
+use mesto_service::shared::Limits;
 use serde_json::{Value, json};
 
 use super::{

@@ -8,9 +8,9 @@ use futures_util::{
     future::{BoxFuture, join_all},
 };
 use mesto_booking::{Command, Envelope, Store};
-use mesto_service::shared::limits::{Limits, QUEUED_PER_ACCOUNT};
-use mesto_service::shared::replica::{
-    ClusterView, Decided, LocalReplica, ProposeError, ReadError, Replica, ViewPosition,
+use mesto_service::shared::{
+    ClusterView, Decided, Limits, LocalReplica, ProposeError, QUEUED_PER_ACCOUNT, ReadError,
+    Replica, ViewPosition,
 };
 use serde_json::json;
 use tokio::{

@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use mesto_booking::model::imports::MAX_MEMBER_ROWS;
+use mesto_booking::model::MAX_MEMBER_ROWS;
 use serde_json::{Value, json};
 
 use super::import;

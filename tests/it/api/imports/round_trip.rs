@@ -1,7 +1,7 @@
 //! Export, then import: that changes nothing, and into an empty space it gives an equal one.
 
 use mesto_service::Admin;
-use mesto_service::use_cases::exports::{ExportFormat, ExportKind, Selection};
+use mesto_service::use_cases::{ExportFormat, ExportKind, Selection};
 use serde_json::{Value, json};
 
 use super::{berlin, counts, import, problems, read};

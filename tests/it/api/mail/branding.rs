@@ -1,6 +1,6 @@
 //! Branding in emails.
 
-use mesto_service::use_cases::mail::Transport;
+use mesto_service::use_cases::Transport;
 use serde_json::json;
 
 use super::{Leader, mock_server::MockServer, smtp::shown_subject, until};

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use icalendar::parser::{Component, read_calendar, unfold};
 use jiff::{Timestamp, civil::DateTime};
-use mesto_service::use_cases::mail::Email;
+use mesto_service::use_cases::Email;
 
 /// How many dates of an event without an end are shown.
 const MAX_DATES: u16 = 400;

@@ -5,7 +5,7 @@ use std::{collections::BTreeSet, sync::Arc};
 use icalendar::parser::{read_calendar, unfold};
 use jiff::Timestamp;
 use mesto_booking::query;
-use mesto_service::use_cases::mail::Email;
+use mesto_service::use_cases::Email;
 use serde_json::{Value, json};
 
 use super::{

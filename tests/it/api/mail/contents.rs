@@ -5,9 +5,9 @@
 
 use std::sync::Arc;
 
-use mesto_booking::model::bookings::info::MAX_GUEST_EMAILS_PER_DAY;
-use mesto_service::shared::limits::Limits;
-use mesto_service::use_cases::mail::Email;
+use mesto_booking::model::MAX_GUEST_EMAILS_PER_DAY;
+use mesto_service::shared::Limits;
+use mesto_service::use_cases::Email;
 use serde_json::json;
 
 use super::{Leader, MockTransport, pass, until};

@@ -2,7 +2,7 @@
 
 use std::{sync::Arc, time::Duration};
 
-use mesto_service::use_cases::mail::Email;
+use mesto_service::use_cases::Email;
 use serde_json::{Value, json};
 
 use super::{Leader, MockTransport, pass, settled};

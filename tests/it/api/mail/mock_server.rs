@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use mesto_service::use_cases::mail::{SmtpLogin, SmtpOptions, SmtpTls, SmtpTransport};
+use mesto_service::use_cases::{SmtpLogin, SmtpOptions, SmtpTls, SmtpTransport};
 use parking_lot::Mutex;
 use tokio::{
     io::{AsyncBufReadExt, AsyncWriteExt, BufReader},

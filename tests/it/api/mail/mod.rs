@@ -22,10 +22,10 @@ use std::{
 
 use axum::http::StatusCode;
 use futures_util::{FutureExt, future::BoxFuture};
-use mesto_booking::model::mail::MailFailure;
-use mesto_service::shared::replica::Fault;
+use mesto_booking::model::MailFailure;
+use mesto_service::shared::Fault;
 use mesto_service::tasks::mail::mailer::Mailer;
-use mesto_service::use_cases::mail::{Email, SendError, StatedOrigin, Transport};
+use mesto_service::use_cases::{Email, SendError, StatedOrigin, Transport};
 use parking_lot::Mutex;
 use serde_json::{Value, json};
 use tokio::{sync::watch, task::JoinHandle};

@@ -8,8 +8,8 @@ use axum::{
     routing::post,
 };
 use base64::{Engine, prelude::BASE64_STANDARD};
-use mesto_booking::model::mail::{OutageCause, OutageReason};
-use mesto_service::use_cases::mail::{
+use mesto_booking::model::{OutageCause, OutageReason};
+use mesto_service::use_cases::{
     SendError, SmtpLogin, SmtpOptions, SmtpProblem, SmtpTransport, Transport,
 };
 use parking_lot::Mutex;

@@ -4,10 +4,11 @@ use std::{collections::BTreeSet, sync::Arc, time::Duration};
 
 use axum::http::StatusCode;
 use futures_util::{FutureExt, future::BoxFuture};
-use mesto_booking::model::mail::{MAX_RETRY_MS, NO_REPLY, OutageCause, OutageReason};
-use mesto_booking::values::instant::DAY_MS;
-use mesto_service::shared::limits::Limits;
-use mesto_service::use_cases::mail::{Email, SendError, Transport};
+use mesto_booking::model::mail::MAX_RETRY_MS;
+use mesto_booking::model::{NO_REPLY, OutageCause, OutageReason};
+use mesto_booking::values::DAY_MS;
+use mesto_service::shared::Limits;
+use mesto_service::use_cases::{Email, SendError, Transport};
 use parking_lot::Mutex;
 use serde_json::json;
 

@@ -4,8 +4,8 @@ use std::{sync::Arc, time::Duration};
 
 use base64::{Engine, prelude::BASE64_STANDARD};
 use mesto_booking::Instant;
-use mesto_booking::model::mail::{MailFailure, NO_REPLY, OutageCause, OutageReason};
-use mesto_service::use_cases::mail::{Email, SendError, Transport, helo_name};
+use mesto_booking::model::{MailFailure, NO_REPLY, OutageCause, OutageReason};
+use mesto_service::use_cases::{Email, SendError, Transport, mail::helo_name};
 
 use super::{
     Leader, metric,

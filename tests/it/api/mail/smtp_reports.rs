@@ -4,9 +4,9 @@ use std::time::Duration;
 
 use base64::{Engine, prelude::BASE64_STANDARD};
 use mesto_booking::Instant;
-use mesto_service::use_cases::mail::{
-    Email, SendError, SmtpOptions, SmtpProblem, SmtpTls, SmtpTransport, Transport, outage_advice,
-    outage_reply_code,
+use mesto_service::use_cases::{
+    Email, SendError, SmtpOptions, SmtpProblem, SmtpTls, SmtpTransport, Transport,
+    mail::{outage_advice, outage_reply_code},
 };
 
 use super::{

@@ -6,9 +6,9 @@ use std::time::Duration;
 
 use axum::http::StatusCode;
 use futures_util::future::BoxFuture;
-use mesto_booking::model::mail::MailFailure;
+use mesto_booking::model::MailFailure;
 use mesto_service::Service;
-use mesto_service::use_cases::mail::{MailQueue, QueueHost, SendError, TokenEmail, Transport as _};
+use mesto_service::use_cases::{MailQueue, QueueHost, SendError, TokenEmail, Transport as _};
 use serde_json::json;
 
 use super::{

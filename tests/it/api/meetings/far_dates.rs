@@ -2,15 +2,11 @@
 
 use std::time::Duration;
 
-use mesto_booking::model::bookings::series::IntentChange;
-use mesto_booking::model::bookings::series::record::SeriesChange;
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::change::{AddedChange, Change};
-use mesto_booking::values::format::{Added, Since};
-use mesto_booking::values::meter::Meter;
+use mesto_booking::model::{IntentChange, SeriesChange};
+use mesto_booking::values::{Added, AddedChange, Change, LocalDate, Meter, Since};
 use mesto_booking::{Actor, Command, DedupKey, Envelope, Fingerprint, UtcDay, decode_reply, query};
-use mesto_service::shared::replica::Replica;
-use mesto_service::use_cases::mail::Email;
+use mesto_service::shared::Replica;
+use mesto_service::use_cases::Email;
 use serde_json::{Value, json};
 
 use super::{calendar_of, people, rolling::days, to, weekly::series_path};

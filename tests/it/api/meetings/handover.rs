@@ -1,6 +1,6 @@
 //! Handing a series to another member.
 
-use mesto_service::shared::replica::report::MailRoute;
+use mesto_service::shared::MailRoute;
 use serde_json::{Value, json};
 
 use super::{

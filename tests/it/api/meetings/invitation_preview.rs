@@ -1,12 +1,10 @@
 //! The preview of invitations, compared with the emails that are then sent.
 
-use mesto_booking::model::meetings::attendee::Person;
-use mesto_booking::model::meetings::invitation::LinkAction;
-use mesto_booking::values::format::Added;
-use mesto_service::use_cases::bookings::booking::{NewBooking, NewDetails};
-use mesto_service::use_cases::bookings::channel::Channel;
-use mesto_service::use_cases::meetings::invitation_preview::{
-    Delivery, InvitationDraft, InvitationPreviews, WithheldBecause,
+use mesto_booking::model::{LinkAction, Person};
+use mesto_booking::values::Added;
+use mesto_service::use_cases::meetings::invitation_preview::Delivery;
+use mesto_service::use_cases::{
+    Channel, InvitationDraft, InvitationPreviews, NewBooking, NewDetails, WithheldBecause,
 };
 use mesto_service::{Caller, Context, Failure, Write};
 

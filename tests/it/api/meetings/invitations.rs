@@ -1,6 +1,6 @@
 //! Invitations have the shapes that Outlook documents, and everybody sees the same meeting.
 
-use mesto_service::use_cases::mail::Email;
+use mesto_service::use_cases::Email;
 use serde_json::json;
 
 use super::{

@@ -10,7 +10,7 @@ use jiff::{
     Timestamp, ToSpan,
     civil::{Date, date},
 };
-use mesto_booking::model::spaces::rules::Rules;
+use mesto_booking::model::Rules;
 use mesto_booking::query;
 use mesto_testing::rng::Rng;
 use serde_json::{Value, json};

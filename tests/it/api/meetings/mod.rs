@@ -34,7 +34,7 @@ mod weekly;
 use std::{sync::Arc, time::Duration};
 
 use mesto_booking::query;
-use mesto_service::use_cases::mail::Email;
+use mesto_service::use_cases::Email;
 use serde_json::{Value, json};
 
 use super::{

@@ -10,7 +10,7 @@ use jiff::{
     civil::{Date, date},
 };
 use mesto_booking::values::format::NEWEST;
-use mesto_service::shared::replica::Replica;
+use mesto_service::shared::Replica;
 use mesto_testing::rng::Rng;
 use serde_json::{Value, json};
 

@@ -1,6 +1,6 @@
 //! A series that rolls on with the booking window: skipped dates, limits, approval and stops.
 
-use mesto_service::use_cases::mail::Email;
+use mesto_service::use_cases::Email;
 use serde_json::{Value, json};
 
 use super::{

@@ -1,6 +1,6 @@
 //! Bookings keep their local times when a release changes the rules of their time zone.
 
-use mesto_service::use_cases::mail::Email;
+use mesto_service::use_cases::Email;
 use serde_json::{Value, json};
 
 use super::{

@@ -1,9 +1,9 @@
 //! Waitlist entries with a title, a description and attendees.
 
 use mesto_api::bookings::wire::waitlist::WaitRequest;
-use mesto_booking::model::meetings::attendee::Person;
-use mesto_booking::values::format::Added;
-use mesto_service::use_cases::bookings::channel::Channel;
+use mesto_booking::model::Person;
+use mesto_booking::values::Added;
+use mesto_service::use_cases::Channel;
 use mesto_service::{Context, Write};
 use serde_json::{Value, json};
 

@@ -1,6 +1,6 @@
 //! A series is one meeting: one email for each action and person, and one recurring event.
 
-use mesto_service::use_cases::mail::Email;
+use mesto_service::use_cases::Email;
 use serde_json::{Value, json};
 
 use super::{calendar_of, path, people, to};

@@ -1,7 +1,7 @@
 //! Tests of private spaces, of the list of people, and of users who may not be booked for.
 
 use axum::http::StatusCode;
-use mesto_service::use_cases::spaces::events::StreamItem;
+use mesto_service::use_cases::StreamItem;
 use mesto_service::{Consistency, Viewer};
 use serde_json::{Value, json};
 

@@ -1,6 +1,6 @@
 //! The lines of outside customers, and the codes of corrections.
 
-use mesto_booking::values::ids::UserId;
+use mesto_booking::values::UserId;
 use serde_json::json;
 
 use super::cells;

@@ -8,7 +8,7 @@ use crate::api::{
     fixture::{OPERATOR, get},
     imports,
 };
-use mesto_booking::values::ids::UserId;
+use mesto_booking::values::UserId;
 
 #[tokio::test]
 async fn a_room_weighs_charged_hours_and_a_booking_keeps_its_weight() {

@@ -31,7 +31,7 @@ use super::{
     club::{Club, email, local, succeeded},
     fixture::{OPERATOR, Response, get, patch, post, put},
 };
-use mesto_booking::values::ids::UserId;
+use mesto_booking::values::UserId;
 
 /// A row of a CSV file, by the names of its columns.
 pub(crate) type Row = BTreeMap<String, String>;

@@ -8,7 +8,7 @@ use crate::api::{
     club::{Club, local, succeeded},
     fixture::{OPERATOR, delete, patch, post},
 };
-use mesto_booking::values::ids::MessageId;
+use mesto_booking::values::MessageId;
 
 fn findings(club: &Club) -> Vec<String> {
     let diagnosis = club.app.service.diagnosis(&mesto_service::Admin::Operator);

@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use mesto_service::shared::data_keys::DataKeys;
+use mesto_service::shared::DataKeys;
 
 use super::{TO_DIRECTORY, text};
 use crate::cluster::processes::Cluster;

@@ -7,10 +7,8 @@ use std::fs;
 use std::path::Path;
 use std::time::{Duration, Instant};
 
-use mesto_booking::model::acme::PrivateKey;
-use mesto_booking::model::data_key::{Wrappable, Wrapped};
-use mesto_service::shared::clock::{Clock as _, SystemClock};
-use mesto_service::shared::data_keys::DataKeys;
+use mesto_booking::model::{PrivateKey, Wrappable, Wrapped};
+use mesto_service::shared::{Clock as _, DataKeys, SystemClock};
 use mesto_service::use_cases::accounts::tokens;
 use serde_json::{Value, json};
 

@@ -1,7 +1,7 @@
 //! What happens in the owner's spaces, and how the book records it.
 
 use jiff::{SignedDuration, Timestamp};
-use mesto_booking::{query, values::ids::UserId};
+use mesto_booking::{query, values::UserId};
 use serde_json::{Value, json};
 
 use super::{

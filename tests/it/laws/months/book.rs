@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::{SignedDuration, Timestamp};
-use mesto_service::shared::clock::Clock;
+use mesto_service::shared::Clock;
 use serde_json::{Value, json};
 
 use super::super::{

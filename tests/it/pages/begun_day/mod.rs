@@ -5,7 +5,7 @@ mod closing;
 mod ending;
 mod waiting;
 
-use mesto_booking::{Instant, query, values::instant::MINUTE_MS};
+use mesto_booking::{Instant, query, values::MINUTE_MS};
 use serde_json::{Value, json};
 
 use super::{browser::Browser, calendar::browser};

@@ -1,6 +1,6 @@
 //! Staff see whom an edit affects before it is saved, and members see the result.
 
-use mesto_service::shared::replica::report::MailRoute;
+use mesto_service::shared::MailRoute;
 
 use crate::{
     api::club::{Club, email},

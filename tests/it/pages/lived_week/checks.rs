@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::values::instant::{HOUR_MS, MINUTE_MS};
+use mesto_booking::model::Booking;
+use mesto_booking::values::{HOUR_MS, MINUTE_MS};
 use mesto_booking::{Instant, Interval, query};
 
 use super::{DESKS, MEMBERS, Week, name};

@@ -1,6 +1,6 @@
 //! The members' steps. Each presses only what a page or an email offers, and that must work.
 
-use mesto_booking::values::instant::{HOUR_MS, MINUTE_MS};
+use mesto_booking::values::{HOUR_MS, MINUTE_MS};
 
 use super::{CLOSES_HOUR, DESKS, OPENS_HOUR, Stay, Step, Week, Wish, ms_of, timestamp};
 use crate::{api::fixture::Response, pages::browser::Form};

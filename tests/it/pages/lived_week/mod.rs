@@ -12,7 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use mesto_booking::{
     Instant, query,
-    values::instant::{DAY_MS, HOUR_MS, MINUTE_MS},
+    values::{DAY_MS, HOUR_MS, MINUTE_MS},
 };
 use mesto_testing::rng::Rng;
 use serde_json::{Value, json};

@@ -1,6 +1,6 @@
 //! How long sessions, API tokens and calendar feeds outlast a sign-in through a provider.
 
-use mesto_booking::values::instant::{DAY_MS, HOUR_MS};
+use mesto_booking::values::{DAY_MS, HOUR_MS};
 use serde_json::{Value, json};
 
 use super::{ANNA, Browser, OPERATOR, START_MS, Setup, anna_with, delete, get, patch, post, put};

@@ -6,16 +6,12 @@
 use std::ops::RangeInclusive;
 
 use crate::apply::Applier;
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::series::record::Series;
-use crate::model::bookings::series::{
-    Cancellation, Intent, Interruption, MAX_GAPS, PartNews, SkipReason, StopReason,
+use crate::model::{
+    Booking, Cancellation, Intent, Interruption, MAX_GAPS, PartNews, Refusal, Series, SkipReason,
+    StopReason,
 };
-use crate::model::refusal::Refusal;
 use crate::store::keys;
-use crate::values::calendar::LocalDate;
-use crate::values::format::{Added, Since};
-use crate::values::instant::Instant;
+use crate::values::{Added, Instant, LocalDate, Since};
 
 /// A pause with more dates than this interrupts the series, which keeps room for other gaps.
 const MAX_PAUSED_DATES: usize = MAX_GAPS / 3;

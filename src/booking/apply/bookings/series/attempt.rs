@@ -3,21 +3,16 @@
 
 use super::dates::{Booker, has_to_wait};
 use crate::apply::Applier;
-use crate::model::accounts::account::User;
-use crate::model::actor::Actor;
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::series::record::{MAX_OCCURRENCES, MAX_SERIES_BOOKINGS, Series};
-use crate::model::bookings::series::{
-    Intent, MAX_GAPS, NewDate, SeriesAttendee, SkipReason, StopReason,
+use crate::model::memberships::charges::quantities;
+use crate::model::{
+    Actor, AllowanceSource, Booking, Cover, Intent, MAX_GAPS, MAX_OCCURRENCES, MAX_SERIES_BOOKINGS,
+    NewDate, Refusal, Series, SeriesAttendee, SkipReason, StopReason, User,
 };
-use crate::model::memberships::charges::{AllowanceSource, Cover, quantities};
-use crate::model::refusal::Refusal;
 use crate::rules::authorization::{Authority, account_booked_for};
 use crate::rules::bookings::series::rivals::has_earlier_claim;
 use crate::rules::memberships::balance;
 use crate::store::keys::{self, series_details};
-use crate::values::format::Since;
-use crate::values::month::Month;
+use crate::values::{Month, Since};
 
 /// Why a date was not booked.
 pub(super) enum Obstacle {

@@ -1,22 +1,15 @@
 //! The attendees of a whole series: whom each new date invites, and their replies to all dates.
 
 use crate::apply::Applier;
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::series::record::{Series, SeriesChange, SeriesDetails};
-use crate::model::bookings::series::{Intent, SeriesAttendee};
-use crate::model::mail::Topic;
-use crate::model::meetings::attendee::{
-    Attendance, Attendee, MAX_ATTENDEES_EVER, Person, Response, check_people, edited_list,
-    find_listed,
+use crate::model::meetings::attendee::{check_people, edited_list, find_listed};
+use crate::model::{
+    Attendance, Attendee, Booking, Intent, Limited, MAX_ATTENDEES_EVER, Person, RecipientKind,
+    Refusal, Response, Series, SeriesAttendee, SeriesChange, SeriesDetails, Topic,
 };
-use crate::model::meetings::recipients::RecipientKind;
-use crate::model::refusal::{Limited, Refusal};
 use crate::query;
 use crate::store::keys::{self, series_details};
 use crate::store::lookups::account_of;
-use crate::values::calendar::LocalDate;
-use crate::values::format::Added;
-use crate::values::ids::SeriesId;
+use crate::values::{Added, LocalDate, SeriesId};
 
 impl Applier<'_> {
     /// The attendees of a new series. Those of an adopted booking keep their numbers.

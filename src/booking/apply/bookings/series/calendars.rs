@@ -8,15 +8,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::notes::{DateEmail, PartEmail};
 use crate::apply::Applier;
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::series::record::Series;
-use crate::model::bookings::series::{CalendarEvent, Intent, PartNews, SeriesDate, Template};
-use crate::model::ledger::EventKind;
-use crate::model::mail::Topic;
+use crate::model::{
+    Booking, CalendarEvent, EventKind, Intent, PartNews, Series, SeriesDate, Template, Topic,
+};
 use crate::store::keys::{self, series_details};
-use crate::values::format::{Added, Since};
-use crate::values::gate;
-use crate::values::ids::{BookingId, SeriesId};
+use crate::values::{Added, BookingId, SeriesId, Since, gate};
 
 /// A calendar event of one series. Parts come first, so that a date leaves its recurring event
 /// before it arrives as its own.

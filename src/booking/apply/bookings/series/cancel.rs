@@ -2,20 +2,11 @@
 
 use crate::apply::Applier;
 use crate::apply::bookings::batch::refuse_all;
-use crate::model::actor::Actor;
-use crate::model::bookings::batch::Conflict;
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::placement::MoveTo;
-use crate::model::bookings::series::record::Series;
-use crate::model::bookings::series::{Cancellation, Intent, MAX_GAPS, PartNews, SkipReason};
-use crate::model::memberships::saved::SavedAction;
-use crate::model::refusal::Refusal;
-use crate::model::reply::Outcome;
-use crate::values::calendar::LocalDate;
-use crate::values::format::Added;
-use crate::values::gate;
-use crate::values::ids::{BookingId, SeriesId};
-use crate::values::instant::Instant;
+use crate::model::{
+    Actor, Booking, Cancellation, Conflict, Intent, MAX_GAPS, MoveTo, Outcome, PartNews, Refusal,
+    SavedAction, Series, SkipReason,
+};
+use crate::values::{Added, BookingId, Instant, LocalDate, SeriesId, gate};
 use std::ops::RangeInclusive;
 
 impl Applier<'_> {

@@ -4,23 +4,17 @@ use super::dates::{Booker, may_be_refused_by_staff};
 use crate::apply::Applier;
 use crate::apply::bookings::Patch;
 use crate::apply::bookings::batch::refuse_all;
-use crate::model::actor::Actor;
-use crate::model::bookings::batch::Conflict;
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::series::record::{MAX_OCCURRENCES, Series, SeriesChange};
-use crate::model::bookings::series::{Intent, IntentChange, Part, PartNews, SkipReason};
-use crate::model::bookings::undo::{FormerReply, SeriesMove};
 use crate::model::meetings::question::check_answers;
-use crate::model::refusal::{RecordKind, Refusal};
+use crate::model::{
+    Actor, Booking, Conflict, FormerReply, Intent, IntentChange, MAX_OCCURRENCES, Part, PartNews,
+    RecordKind, Refusal, Series, SeriesChange, SeriesMove, SkipReason,
+};
 use crate::rules::authorization::account_to_seat;
 use crate::rules::bookings::series::rivals::first_contested;
 use crate::rules::memberships::balance;
-use crate::store::Store;
-use crate::store::keys::{self, series_details};
-use crate::values::calendar::LocalDate;
-use crate::values::format::Added;
-use crate::values::gate;
-use crate::values::ids::BookingId;
+use crate::store::keys::series_details;
+use crate::store::{Store, keys};
+use crate::values::{Added, BookingId, LocalDate, gate};
 
 impl Applier<'_> {
     /// Applies a change whose bookings are known to be the present ones. It writes even if it

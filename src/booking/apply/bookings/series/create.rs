@@ -4,24 +4,17 @@ use super::dates::Booker;
 use crate::apply::Applier;
 use crate::apply::bookings::batch::refuse_all;
 use crate::apply::bookings::{Details, Patch};
-use crate::model::actor::Actor;
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::placement::{MoveTo, Placement};
-use crate::model::bookings::series::record::{MAX_OCCURRENCES, Series, SeriesDetails};
-use crate::model::bookings::series::{
-    Intent, MAX_GAPS, NewDate, NewIntent, PartNews, PartText, SeriesDate,
-};
 use crate::model::meetings::attendee::check_people;
-use crate::model::meetings::question::{Answer, check_answers};
-use crate::model::refusal::{Invalid, RecordKind, Refusal};
-use crate::model::reply::Outcome;
+use crate::model::meetings::question::check_answers;
+use crate::model::{
+    Actor, Answer, Booking, Intent, Invalid, MAX_GAPS, MAX_OCCURRENCES, MoveTo, NewDate, NewIntent,
+    Outcome, PartNews, PartText, Placement, RecordKind, Refusal, Series, SeriesDate, SeriesDetails,
+};
 use crate::rules::authorization::{account_to_seat, own_booking};
 use crate::rules::bookings::judge::guests::check_capacity;
 use crate::rules::bookings::judge::may_change;
 use crate::store::keys;
-use crate::values::change::Change;
-use crate::values::format::Added;
-use crate::values::ids::{BookingId, SeriesId, UserId};
+use crate::values::{Added, BookingId, Change, SeriesId, UserId};
 
 impl Applier<'_> {
     /// Makes a series, and books its dates within the booking window. It writes even if it refuses,

@@ -2,12 +2,10 @@
 
 use crate::apply::Applier;
 use crate::apply::bookings::Draft;
-use crate::model::bookings::batch::Conflict;
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::info::NewInfo;
-use crate::model::bookings::series::record::Series;
-use crate::model::bookings::series::{Intent, NewDate, SeriesAttendee, SeriesDate, SkipReason};
-use crate::model::refusal::{Quota, Refusal};
+use crate::model::{
+    Booking, Conflict, Intent, NewDate, NewInfo, Quota, Refusal, Series, SeriesAttendee,
+    SeriesDate, SkipReason,
+};
 use crate::rules::authorization::Authority;
 use crate::rules::bookings::admission::Admission;
 use crate::rules::bookings::judge::check_coherent;
@@ -15,11 +13,7 @@ use crate::rules::bookings::judge::guests::check_capacity;
 use crate::rules::bookings::series::rivals::has_earlier_claim;
 use crate::rules::memberships::balance;
 use crate::store::keys;
-use crate::values::calendar::LocalDate;
-use crate::values::format::Added;
-use crate::values::gate;
-use crate::values::ids::BookingId;
-use crate::values::instant::DAY_MS;
+use crate::values::{Added, BookingId, DAY_MS, LocalDate, gate};
 
 /// A date that starts this soon may take its user's last open booking.
 const URGENT_MS: u64 = 2 * DAY_MS;

@@ -2,16 +2,10 @@
 
 use crate::apply::Applier;
 use crate::apply::bookings::guests::over_at;
-use crate::model::bookings::series::record::Series;
-use crate::model::bookings::series::{Intent, Part, PartText, StopReason};
-use crate::model::mail::MAX_AGE_MS;
+use crate::model::{Intent, MAX_AGE_MS, Part, PartText, Series, StopReason};
 use crate::store::keys::timer::{Timer, TimerKind};
 use crate::store::keys::{self, series_details};
-use crate::values::calendar::LocalDate;
-use crate::values::gate;
-use crate::values::ids::{SeriesId, UserId};
-use crate::values::instant::{DAY_MS, Instant};
-use crate::values::text::Email;
+use crate::values::{DAY_MS, Email, Instant, LocalDate, SeriesId, UserId, gate};
 
 /// The most series of an account that one entry erases.
 const MAX_OWN_SERIES: usize = 20;

@@ -5,25 +5,17 @@
 
 use crate::apply::Applier;
 use crate::apply::bookings::batch::refuse_all;
-use crate::model::accounts::account::User;
-use crate::model::bookings::batch::Conflict;
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::placement::Placement;
-use crate::model::bookings::series::record::{Series, SeriesChange};
-use crate::model::bookings::series::{CalendarEvent, Handover, Intent, NewDate, PartNews};
-use crate::model::ledger::EventKind;
-use crate::model::mail::Topic;
-use crate::model::refusal::{RecordKind, Refusal};
-use crate::model::reply::Outcome;
+use crate::model::{
+    Booking, CalendarEvent, Conflict, EventKind, Handover, Intent, NewDate, Outcome, PartNews,
+    Placement, RecordKind, Refusal, Series, SeriesChange, Topic, User,
+};
 use crate::rules::bookings::admission::Admission;
 use crate::rules::bookings::judge::check_coherent;
 use crate::rules::bookings::origin::Origin;
 use crate::rules::memberships::settlement::SettlementCause;
 use crate::store::keys::{self, series_details};
 use crate::store::lookups::is_stranger;
-use crate::values::format::{Added, Since};
-use crate::values::ids::{BookingId, UserId};
-use crate::values::instant::Instant;
+use crate::values::{Added, BookingId, Instant, Since, UserId};
 
 impl Applier<'_> {
     /// Hands over all upcoming dates, or none. It writes even if it refuses, so it must run

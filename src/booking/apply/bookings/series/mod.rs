@@ -25,21 +25,14 @@ mod without_intent;
 pub(in crate::apply) use notes::SeriesNotes;
 
 use crate::apply::Applier;
-use crate::model::accounts::account::UserStatus;
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::series::record::{MAX_SERIES_BOOKINGS, Series};
-use crate::model::bookings::series::recurrence::Recurrence;
-use crate::model::bookings::series::{Intent, NextRoll, PartText, SeriesCommand};
-use crate::model::refusal::{RecordKind, Refusal};
-use crate::model::reply::Outcome;
+use crate::model::{
+    Booking, Intent, MAX_SERIES_BOOKINGS, NextRoll, Outcome, PartText, RecordKind, Recurrence,
+    Refusal, Series, SeriesCommand, UserStatus,
+};
 use crate::query;
 use crate::rules::bookings::series::derived;
 use crate::store::keys;
-use crate::values::calendar::LocalDate;
-use crate::values::format::Added;
-use crate::values::gate;
-use crate::values::ids::{SeriesId, SpaceId};
-use crate::values::instant::Instant;
+use crate::values::{Added, Instant, LocalDate, SeriesId, SpaceId, gate};
 
 impl Applier<'_> {
     pub(in crate::apply) fn decide_series_command(

@@ -6,19 +6,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::apply::Applier;
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::series::record::Series;
-use crate::model::bookings::series::{Intent, PartNews, SeriesAttendee};
-use crate::model::ledger::EventKind;
-use crate::model::mail::Topic;
-use crate::model::meetings::attendee::{Attendee, Person};
-use crate::model::meetings::recipients::RecipientKind;
+use crate::model::{
+    Attendee, Booking, EventKind, Intent, PartNews, Person, RecipientKind, Series, SeriesAttendee,
+    Topic,
+};
 use crate::query;
 use crate::store::keys::{self, series_details};
-use crate::values::calendar::LocalDate;
-use crate::values::format::{Added, Since};
-use crate::values::gate;
-use crate::values::ids::{BookingId, SeriesId, SpaceId};
+use crate::values::{Added, BookingId, LocalDate, SeriesId, Since, SpaceId, gate};
 
 #[derive(Clone, Default)]
 pub(in crate::apply) struct SeriesNotes {

@@ -4,22 +4,16 @@
 use crate::apply::Applier;
 use crate::apply::bookings::batch::{PlannedBooking, refuse_all};
 use crate::apply::bookings::{Details, Draft, Patch};
-use crate::model::bookings::batch::Conflict;
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::info::NewInfo;
-use crate::model::bookings::placement::MoveTo;
-use crate::model::bookings::series::record::{MAX_SERIES_BOOKINGS, NewDates, Series, SeriesChange};
-use crate::model::bookings::series::recurrence::Weekdays;
-use crate::model::meetings::attendee::{Attendance, Attendee, Person, edited_list};
-use crate::model::refusal::{Limited, Refusal};
-use crate::model::reply::Outcome;
+use crate::model::meetings::attendee::edited_list;
+use crate::model::{
+    Attendance, Attendee, Booking, Conflict, Limited, MAX_SERIES_BOOKINGS, MoveTo, NewDates,
+    NewInfo, Outcome, Person, Refusal, Series, SeriesChange, Weekdays,
+};
 use crate::query;
 use crate::rules::authorization::account_to_seat;
 use crate::rules::bookings::judge::guests::check_capacity;
 use crate::store::keys;
-use crate::values::change::Change;
-use crate::values::format::Added;
-use crate::values::ids::BookingId;
+use crate::values::{Added, BookingId, Change};
 
 impl Applier<'_> {
     pub(in crate::apply) fn change_series(

@@ -8,16 +8,12 @@ use std::collections::BTreeSet;
 use super::attempt::Obstacle;
 use super::dates::add_date;
 use crate::apply::Applier;
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::series::record::Series;
-use crate::model::bookings::series::{
-    Intent, NewDate, PartNews, RetryStep, SeriesAttendee, SkipReason, StopReason,
+use crate::model::{
+    Booking, Intent, NewDate, Outcome, PartNews, RecordKind, Refusal, RetryStep, Series,
+    SeriesAttendee, SkipReason, StopReason,
 };
-use crate::model::refusal::{RecordKind, Refusal};
-use crate::model::reply::Outcome;
 use crate::store::keys;
-use crate::values::calendar::LocalDate;
-use crate::values::format::Added;
+use crate::values::{Added, LocalDate};
 
 impl Applier<'_> {
     /// It writes even if it refuses, so it must run atomically.

@@ -6,18 +6,12 @@
 use super::attempt::Obstacle;
 use super::dates::add_date;
 use crate::apply::Applier;
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::series::record::Series;
-use crate::model::bookings::series::{
-    Intent, Interruption, NewDate, NextRoll, PartNews, RollStep, SkipReason, StopReason,
+use crate::model::{
+    Booking, Intent, Interruption, NewDate, NextRoll, Outcome, PartNews, RecordKind, Refusal,
+    RollStep, Series, SkipReason, StopReason,
 };
-use crate::model::refusal::{RecordKind, Refusal};
-use crate::model::reply::Outcome;
 use crate::store::keys;
-use crate::values::calendar::LocalDate;
-use crate::values::format::{Added, Since};
-use crate::values::gate;
-use crate::values::instant::{DAY_MS, Instant};
+use crate::values::{Added, DAY_MS, Instant, LocalDate, Since, gate};
 
 /// After this many no-shows in a row, a series stops.
 const NO_SHOWS_TO_STOP: usize = 3;

@@ -5,19 +5,15 @@
 use super::attempt::months_of;
 use super::dates::{Booker, add_date, has_to_wait};
 use crate::apply::Applier;
-use crate::model::accounts::account::User;
-use crate::model::actor::Actor;
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::series::record::Series;
-use crate::model::bookings::series::{
-    Intent, NewDate, NextRoll, PartNews, RollStep, SkipReason, StopReason,
+use crate::model::memberships::charges::quantities;
+use crate::model::{
+    Actor, Booking, Cover, Intent, NewDate, NextRoll, PartNews, Refusal, RollStep, Series,
+    SkipReason, StopReason, User,
 };
-use crate::model::memberships::charges::{Cover, quantities};
-use crate::model::refusal::Refusal;
 use crate::rules::authorization::{Authority, account_booked_for};
 use crate::rules::memberships::balance;
 use crate::store::keys;
-use crate::values::instant::{DAY_MS, HOUR_MS};
+use crate::values::{DAY_MS, HOUR_MS};
 
 /// How long a date waits before it is tried again, if a limit holds it back for now.
 const RETRY_MS: u64 = 6 * HOUR_MS;

@@ -4,13 +4,10 @@
 //! work for ever.
 
 use crate::apply::Applier;
-use crate::model::bookings::series::Intent;
-use crate::model::bookings::series::record::Series;
-use crate::model::refusal::{Limited, Refusal};
+use crate::model::{Intent, Limited, Refusal, Series};
 use crate::rules::bookings::series::rivals::{COMPARED_DAYS, wants};
 use crate::store::keys;
-use crate::values::calendar::LocalDate;
-use crate::values::gate;
+use crate::values::{LocalDate, gate};
 
 const MAX_ROLLING_SERIES: usize = 100;
 /// The most that want one desk at one time. A second one may fill a break of the first, or meet it

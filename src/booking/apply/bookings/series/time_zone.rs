@@ -4,9 +4,8 @@
 //! dates that no longer fit the part get events of their own.
 
 use crate::apply::Applier;
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::series::{Intent, PartNews};
-use crate::values::calendar::LocalStart;
+use crate::model::{Booking, Intent, PartNews};
+use crate::values::LocalStart;
 
 impl Applier<'_> {
     /// Call this when a recount gives a booking this local start.

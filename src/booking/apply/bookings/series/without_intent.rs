@@ -3,22 +3,17 @@
 use crate::apply::Applier;
 use crate::apply::bookings::Draft;
 use crate::apply::bookings::batch::{PlannedBooking, size_of};
-use crate::model::bookings::info::NewInfo;
-use crate::model::bookings::placement::Placement;
-use crate::model::bookings::series::record::{Series, SeriesDetails, max_occurrences};
-use crate::model::bookings::series::recurrence::Recurrence;
+use crate::model::bookings::series::record::max_occurrences;
 use crate::model::meetings::attendee::check_people;
-use crate::model::meetings::question::{Answer, check_answers};
-use crate::model::refusal::{Invalid, RecordKind, Refusal};
-use crate::model::reply::Outcome;
+use crate::model::meetings::question::check_answers;
+use crate::model::{
+    Answer, Invalid, NewInfo, Outcome, Placement, RecordKind, Recurrence, Refusal, Series,
+    SeriesDetails,
+};
 use crate::rules::authorization::account_to_seat;
 use crate::rules::bookings::judge::guests::check_capacity;
 use crate::store::keys;
-use crate::values::calendar::LocalDate;
-use crate::values::format::Added;
-use crate::values::gate;
-use crate::values::ids::{DeskId, SeriesId, UserId};
-use crate::values::instant::Instant;
+use crate::values::{Added, DeskId, Instant, LocalDate, SeriesId, UserId, gate};
 
 impl Applier<'_> {
     /// Books one desk for several times, all or none, as a series without an intent.

@@ -4,18 +4,11 @@
 //! booking, and are invited then.
 
 use crate::apply::Applier;
-use crate::model::actor::Actor;
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::waitlist::Wait;
-use crate::model::meetings::attendee::Person;
-use crate::model::refusal::Refusal;
-use crate::model::spaces::layout::Desk;
+use crate::model::{Actor, Booking, Desk, Person, Refusal, Wait};
 use crate::rules::bookings::judge::guests::Party;
 use crate::store::keys::wait_details::AttendeeKey;
 use crate::store::{Store, View, keys};
-use crate::values::gate;
-use crate::values::ids::{UserId, WaitId};
-use crate::values::text::Email;
+use crate::values::{Email, UserId, WaitId, gate};
 
 /// The most entries from which one log entry erases an attendee.
 const MAX_ERASED: usize = 400;

@@ -4,14 +4,11 @@
 
 use super::promotion::PromotionCache;
 use crate::apply::Applier;
-use crate::model::bookings::waitlist::Wait;
-use crate::model::ledger::{EventKind, WaitNews};
-use crate::model::spaces::layout::Desk;
+use crate::model::{Desk, EventKind, Wait, WaitNews};
 use crate::query::fallback::{fallback_of, fulfils};
 use crate::rules::bookings::judge::Rule;
 use crate::store::keys;
-use crate::values::format::{Added, Since};
-use crate::values::ids::{DeskId, WaitId};
+use crate::values::{Added, DeskId, Since, WaitId};
 
 impl Applier<'_> {
     /// Notes the first of these desks that only its user's fallback keeps an entry from. If there

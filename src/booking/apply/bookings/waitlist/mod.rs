@@ -4,7 +4,7 @@
 //!
 //! An entry depends on the schedule by which it was placed. When that changes, the leader
 //! re-resolves the list
-//! ([`Command::ResolveWaitlist`](crate::model::command::Command::ResolveWaitlist)); until then such
+//! ([`Command::ResolveWaitlist`](crate::model::Command::ResolveWaitlist)); until then such
 //! entries are skipped.
 
 mod details;
@@ -14,29 +14,23 @@ pub(in crate::apply) mod promotion;
 mod timers;
 
 use crate::apply::Applier;
-use crate::model::actor::Actor;
-use crate::model::bookings::booking::{Booking, Hold};
-use crate::model::bookings::waitlist::{
-    MAX_RESOLVED, MAX_WAITS_PER_SPACE, MAX_WAITS_PER_USER, Wait, WaitDetails, WantedDesks,
-    ZonePlacements, is_within_bounds,
-};
-use crate::model::ledger::{EndOfWait, EventKind};
+use crate::model::bookings::waitlist::is_within_bounds;
 use crate::model::meetings::attendee::check_people;
-use crate::model::meetings::question::{Answer, check_shared_answers};
-use crate::model::refusal::{Invalid, Limited, RecordKind, Refusal};
-use crate::model::reply::Outcome;
-use crate::model::spaces::layout::{Desk, Hall};
+use crate::model::meetings::question::check_shared_answers;
+use crate::model::{
+    Actor, Answer, Booking, Desk, EndOfWait, EventKind, Hall, Hold, Invalid, Limited, MAX_RESOLVED,
+    MAX_WAITS_PER_SPACE, MAX_WAITS_PER_USER, Outcome, RecordKind, Refusal, Wait, WaitDetails,
+    WantedDesks, ZonePlacements,
+};
 use crate::query::fallback::{fallback_of, fulfils};
 use crate::rules::authorization::{authority, user_booked_for};
 use crate::rules::bookings::judge::check_coherent;
 use crate::rules::bookings::judge::guests::Party;
 use crate::rules::bookings::origin::Origin;
 use crate::store::keys;
-use crate::values::calendar::LocalStart;
-use crate::values::format::Added;
-use crate::values::gate;
-use crate::values::ids::{BookingId, SpaceId, UserId, WaitId, ZoneId};
-use crate::values::instant::Interval;
+use crate::values::{
+    Added, BookingId, Interval, LocalStart, SpaceId, UserId, WaitId, ZoneId, gate,
+};
 use details::{DueInvitations, keep_desks_for};
 use promotion::{DeskSearchResult, PromotionCache, Seeker};
 use timers::{ends, expires};

@@ -4,14 +4,10 @@
 
 use super::promotion::PromotionCache;
 use crate::apply::Applier;
-use crate::model::bookings::waitlist::Wait;
-use crate::model::ledger::{EventKind, WaitNews};
-use crate::model::spaces::layout::Desk;
+use crate::model::{Desk, EventKind, Wait, WaitNews};
 use crate::rules::bookings::judge::Rule;
 use crate::store::{Store, keys};
-use crate::values::format::{Added, Since};
-use crate::values::ids::{DeskId, WaitId};
-use crate::values::instant::Interval;
+use crate::values::{Added, DeskId, Interval, Since, WaitId};
 use std::collections::BTreeMap;
 
 /// The most users who are told of one desk at once. Only one of them can have it.

@@ -25,14 +25,10 @@ use super::details::DueInvitations;
 use super::timers::{check_in_after_hold, expires, gives_begun_time};
 use crate::apply::Applier;
 use crate::apply::bookings::Draft;
-use crate::model::accounts::account::User;
-use crate::model::actor::Actor;
-use crate::model::bookings::booking::{Booking, Hold};
-use crate::model::bookings::info::NewInfo;
-use crate::model::bookings::waitlist::{Held, MAX_WAITS_PER_SPACE, Wait, ZonePlacements};
-use crate::model::ledger::EventKind;
-use crate::model::refusal::Refusal;
-use crate::model::spaces::layout::{Desk, Rules};
+use crate::model::{
+    Actor, Booking, Desk, EventKind, Held, Hold, MAX_WAITS_PER_SPACE, NewInfo, Refusal, Rules,
+    User, Wait, ZonePlacements,
+};
 use crate::query::fallback::fallback_to_move;
 use crate::rules::authorization::Authority;
 use crate::rules::bookings::admission::Admission;
@@ -44,12 +40,10 @@ use crate::store::keys::timer::{Timer, TimerKind};
 use crate::store::lookups::is_stranger;
 use crate::store::read_cache::ReadCache;
 use crate::store::{View, keys};
-use crate::values::format::Added;
-use crate::values::gate;
-use crate::values::ids::{
-    DeskId, HallId, MembershipPlanId, SpaceId, TeamId, UserId, WaitId, ZoneId,
+use crate::values::{
+    Added, DeskId, HallId, Interval, MINUTE_MS, MembershipPlanId, SpaceId, TeamId, UserId, WaitId,
+    ZoneId, gate,
 };
-use crate::values::instant::{Interval, MINUTE_MS};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 

@@ -5,17 +5,11 @@
 
 use super::promotion::PromotionCache;
 use crate::apply::Applier;
-use crate::model::bookings::booking::Hold;
-use crate::model::bookings::waitlist::{HOLD_MS, Held, Wait};
-use crate::model::ledger::{EndOfWait, EventKind};
-use crate::model::spaces::layout::Rules;
+use crate::model::{EndOfWait, EventKind, HOLD_MS, Held, Hold, Rules, Wait};
 use crate::query::fallback::has_wanted_desk;
 use crate::store::keys;
 use crate::store::keys::timer::{Timer, TimerKind};
-use crate::values::format::Added;
-use crate::values::gate;
-use crate::values::ids::{BookingId, WaitId};
-use crate::values::instant::{HOUR_MS, Instant, Interval};
+use crate::values::{Added, BookingId, HOUR_MS, Instant, Interval, WaitId, gate};
 
 impl Applier<'_> {
     /// When a hold that begins now expires.

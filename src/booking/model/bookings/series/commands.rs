@@ -3,11 +3,8 @@
 //! The proposer has the time-zone data, so it works out the dates and places them.
 
 use super::{Intent, NextRoll, Template};
-use crate::model::bookings::placement::{MoveTo, Placement};
-use crate::model::meetings::question::Answer;
-use crate::values::calendar::LocalDate;
-use crate::values::format::{AddedFlag, Since};
-use crate::values::ids::{BookingId, SeriesId, UserId};
+use crate::model::{Answer, MoveTo, Placement};
+use crate::values::{AddedFlag, BookingId, LocalDate, SeriesId, Since, UserId};
 use serde::{Deserialize, Serialize};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

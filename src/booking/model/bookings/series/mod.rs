@@ -27,17 +27,12 @@ pub use commands::{
 pub use obstacles::Interruption;
 
 use super::booking::Booking;
-use crate::model::actor::Actor;
-use crate::model::meetings::attendee::Attendee;
-use crate::model::meetings::question::Answer;
-use crate::model::refusal::{Limited, Refusal};
-use crate::values::calendar::LocalDate;
-use crate::values::format::{Added, AddedFlag, Since};
-use crate::values::ids::{BookingId, DeskId, SpaceId};
-use crate::values::instant::{Instant, MINUTE_MS};
+use crate::model::{Actor, Answer, Attendee, Limited, Refusal};
 use crate::values::named::named;
-use crate::values::stamp::Stamp;
-use crate::values::text::{Description, Title};
+use crate::values::{
+    Added, AddedFlag, BookingId, Description, DeskId, Instant, LocalDate, MINUTE_MS, Since,
+    SpaceId, Stamp, Title,
+};
 use record::Series;
 use recurrence::Recurrence;
 use serde::{Deserialize, Serialize};
@@ -562,8 +557,7 @@ mod tests {
     use super::record::MAX_SERIES_BOOKINGS;
     use super::recurrence::*;
     use super::*;
-    use crate::values::codec::{self, MAX_VALUE_BYTES};
-    use crate::values::ids::{SeriesId, UserId};
+    use crate::values::{MAX_VALUE_BYTES, SeriesId, UserId, codec};
     use proptest::prelude::*;
 
     fn any_template() -> impl Strategy<Value = Template> {

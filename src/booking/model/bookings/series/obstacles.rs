@@ -11,8 +11,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::{Gap, Intent, SkipReason, StopReason};
-use crate::values::calendar::LocalDate;
-use crate::values::ids::BookingId;
+use crate::values::{BookingId, LocalDate};
 
 /// After this many days, an interruption is taken to be final.
 pub const MAX_INTERRUPTION_DAYS: u32 = 366;

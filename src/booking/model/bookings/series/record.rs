@@ -6,17 +6,11 @@
 use super::recurrence::Recurrence;
 use super::{Intent, IntentChange, NewIntent};
 use crate::model::bookings::batch::ids_after;
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::placement::{MoveTo, Placement};
-use crate::model::meetings::attendee::Person;
-use crate::model::meetings::question::Answer;
-use crate::values::calendar::LocalDate;
-use crate::values::change::{AddedChange, Change};
-use crate::values::format::Added;
-use crate::values::gate;
-use crate::values::ids::{BookingId, DeskId, SeriesId, SpaceId, UserId};
-use crate::values::instant::Instant;
-use crate::values::text::{Description, Title};
+use crate::model::{Answer, Booking, MoveTo, Person, Placement};
+use crate::values::{
+    Added, AddedChange, BookingId, Change, Description, DeskId, Instant, LocalDate, SeriesId,
+    SpaceId, Title, UserId, gate,
+};
 use serde::{Deserialize, Serialize};
 
 /// The most dates that a series is made with: a year of two weekdays.

@@ -4,9 +4,7 @@
 //!
 //! As text it is a recurrence rule of iCalendar (RFC 5545, section 3.3.10).
 
-use crate::values::calendar::LocalDate;
-use crate::values::format::{Added, Since};
-use crate::values::month::Month;
+use crate::values::{Added, LocalDate, Month, Since};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 

@@ -1,7 +1,7 @@
 //! Tests of timelines.
 
 use super::*;
-use crate::values::change::Change;
+use crate::values::Change;
 
 /// A day of March 2027.
 fn day(number: u8) -> DayStart {

@@ -1,16 +1,10 @@
 //! The rules for giving up a booking's place, by cancelling, declining or moving it.
 
 use super::{Case, Moving, Verdict, require};
-use crate::model::actor::Actor;
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::waitlist::HOLD_MS;
-use crate::model::ledger::EventKind;
-use crate::model::meetings::approval::Approval;
-use crate::model::refusal::Refusal;
+use crate::model::{Actor, Approval, Booking, EventKind, HOLD_MS, Refusal};
 use crate::store::{Store, View, keys, lookups};
-use crate::values::gate;
 use crate::values::ids::index_of;
-use crate::values::instant::{Instant, MINUTE_MS};
+use crate::values::{Instant, MINUTE_MS, gate};
 
 /// How long after its start a booking can be declined where nobody checks in. Otherwise a desk
 /// could be used and then given back.

@@ -4,13 +4,9 @@
 //! on, its user may still shorten it, and may change it in any way that breaks the rule no further.
 
 use super::{Case, Rule};
-use crate::model::bookings::booking::Booking;
-use crate::model::spaces::layout::Rules;
+use crate::model::{Booking, Rules};
 use crate::store::keys;
-use crate::values::format::Added;
-use crate::values::gate;
-use crate::values::ids::DeskId;
-use crate::values::instant::Interval;
+use crate::values::{Added, DeskId, Interval, gate};
 
 /// Whether a booking that moves to this desk and interval only gives time back.
 pub(crate) fn only_shrinks(booking: &Booking, desk: DeskId, interval: Interval) -> bool {

@@ -1,10 +1,9 @@
 //! The rules against double booking: the desk is available (rule 6), and so is the user (rule 7).
 
 use super::{Case, MAX_DAYS_TOUCHED, Verdict, require};
-use crate::model::bookings::timetable::Taken;
-use crate::model::refusal::Refusal;
+use crate::model::{Refusal, Taken};
 use crate::store::keys;
-use crate::values::instant::{MINUTE_MS, UtcDay};
+use crate::values::{MINUTE_MS, UtcDay};
 
 impl Case<'_> {
     pub(super) fn not_blocked(&self) -> Verdict {

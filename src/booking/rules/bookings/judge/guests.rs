@@ -1,17 +1,12 @@
 //! The rules for guests and attendees: who may host a guest, how many, and whether a room is full.
 
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::info::MAX_OPEN_GUESTS;
-use crate::model::meetings::attendee::{Attendee, Person};
-use crate::model::refusal::{Invalid, Quota, RecordKind, Refusal};
-use crate::model::spaces::desk_kind::DeskKind;
-use crate::model::spaces::layout::Desk;
+use crate::model::{
+    Attendee, Booking, Desk, DeskKind, Invalid, MAX_OPEN_GUESTS, Person, Quota, RecordKind, Refusal,
+};
 use crate::rules::memberships::access;
 use crate::rules::memberships::team::is_reserved_for_other_teams;
 use crate::store::{View, keys, lookups};
-use crate::values::calendar::LocalDate;
-use crate::values::gate;
-use crate::values::ids::{BookingId, DeskId, UserId};
+use crate::values::{BookingId, DeskId, LocalDate, UserId, gate};
 
 /// A host who wants a desk for a guest.
 pub(crate) struct Hosting {

@@ -1,26 +1,19 @@
 //! The rules of memberships (rule 5): the user's plan, team and allowances.
 
 use super::{Case, MAX_DAYS_TOUCHED, Verdict, charge_percent_after, only_shrinks, require};
-use crate::model::accounts::account::User;
 use crate::model::meetings::approval::charged_while_waiting;
-use crate::model::memberships::charges::{AllowanceKey, Cover};
-use crate::model::memberships::counted_booking::{CountedBooking, part_in};
-use crate::model::memberships::plan::MembershipPlan;
-use crate::model::refusal::{Quota, Refusal};
+use crate::model::memberships::counted_booking::part_in;
+use crate::model::{AllowanceKey, CountedBooking, Cover, MembershipPlan, Quota, Refusal, User};
 use crate::rules::bookings::origin::Applies;
 use crate::rules::memberships::access::{PlanAccess, is_own_desk};
-use crate::rules::memberships::balance::{self, PROPOSED, Proposal};
+use crate::rules::memberships::balance::{PROPOSED, Proposal};
 use crate::rules::memberships::month::booked_ms;
-use crate::rules::memberships::settlement;
 use crate::rules::memberships::team::is_reserved_for_other_teams;
 use crate::rules::memberships::terms::plan_in_force;
+use crate::rules::memberships::{balance, settlement};
 use crate::store::keys;
 use crate::store::scratch_store::ScratchStore;
-use crate::values::format::Added;
-use crate::values::gate;
-use crate::values::ids::UserId;
-use crate::values::instant::{HOUR_MS, Interval};
-use crate::values::month::Month;
+use crate::values::{Added, HOUR_MS, Interval, Month, UserId, gate};
 use std::cell::OnceCell;
 
 /// The membership of a user who has a plan or a team.

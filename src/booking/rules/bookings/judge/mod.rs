@@ -57,14 +57,9 @@ pub(crate) use running::used_before;
 pub(crate) use time::{MAX_BOOKING_MS, MAX_DAYS_TOUCHED, check_coherent};
 
 use super::origin::Policy;
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::overrides::Overrides;
-use crate::model::bookings::placement::Placement;
-use crate::model::refusal::Refusal;
-use crate::model::spaces::layout::{Desk, Rules, Space, ZoneRules};
+use crate::model::{Booking, Desk, Overrides, Placement, Refusal, Rules, Space, ZoneRules};
 use crate::store::{Store, View, keys};
-use crate::values::ids::{BookingId, SpaceId, UserId};
-use crate::values::instant::{Instant, Interval};
+use crate::values::{BookingId, Instant, Interval, SpaceId, UserId};
 use rule::require;
 use std::{
     cell::{Cell, OnceCell},

@@ -4,13 +4,9 @@
 //! charged, from 10:00, but it has the desk from 10:20. So two bookings of a desk never overlap.
 
 use super::Case;
-use crate::model::bookings::booking::MIN_BOOKING_MS;
-use crate::model::refusal::Refusal;
-use crate::model::spaces::layout::{Desk, DeskKind};
+use crate::model::{Desk, DeskKind, MIN_BOOKING_MS, Refusal};
 use crate::store::{Store, keys};
-use crate::values::gate;
-use crate::values::ids::UserId;
-use crate::values::instant::{Instant, Interval, MINUTE_MS, UtcDay};
+use crate::values::{Instant, Interval, MINUTE_MS, UserId, UtcDay, gate};
 
 /// How many bookings below [`MIN_BOOKING_MS`] a desk or a user can have on a day. With them, a
 /// timetable still fits one value of the store.

@@ -5,11 +5,8 @@
 //! an allowance.
 
 use super::{Case, MAX_DAYS_TOUCHED, Rule, Verdict, require};
-use crate::model::bookings::overrides::Overrides;
-use crate::model::bookings::placement::GridRefusal;
-use crate::model::refusal::Refusal;
-use crate::model::spaces::layout::MAX_DAYS_AHEAD;
-use crate::values::instant::{DAY_MS, MINUTE_MS};
+use crate::model::{GridRefusal, MAX_DAYS_AHEAD, Overrides, Refusal};
+use crate::values::{DAY_MS, MINUTE_MS};
 
 /// The rules that staff can override. A rule's position is its stored bit, so a new one goes last.
 const OVERRIDABLE: [Rule; 10] = [

@@ -4,14 +4,10 @@
 //! desks of the space share the space's quota.
 
 use super::{Case, Rule, Verdict, require, time::WEEK_MS};
-use crate::model::bookings::booking::Booking;
-use crate::model::refusal::{Quota, Refusal};
-use crate::model::spaces::layout::{MAX_DAYS_AHEAD, ZoneRules};
+use crate::model::{Booking, MAX_DAYS_AHEAD, Quota, Refusal, ZoneRules};
 use crate::store::keys;
 use crate::store::keys::user_timetable::Stay;
-use crate::values::gate;
-use crate::values::ids::{BookingId, ZoneId};
-use crate::values::instant::{HOUR_MS, Interval, UtcDay};
+use crate::values::{BookingId, HOUR_MS, Interval, UtcDay, ZoneId, gate};
 
 /// The most timetables read to count a user's open bookings.
 const MAX_OPEN_TIMETABLES: usize = MAX_DAYS_AHEAD as usize + 31;

@@ -2,7 +2,7 @@
 //!
 //! The number before a rule is its step in the table of the [parent module](super).
 
-use crate::model::refusal::Refusal;
+use crate::model::Refusal;
 
 /// Declares [`Rule`], [`Rule::ALL`] and [`Rule::name`] from one list, so that they cannot disagree.
 macro_rules! rules {

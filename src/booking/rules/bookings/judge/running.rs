@@ -6,11 +6,9 @@
 //! time*, stays at the old desk as a booking of its own.
 
 use super::{Case, Verdict, require};
-use crate::model::bookings::booking::{Booking, MIN_BOOKING_MS};
-use crate::model::refusal::Refusal;
+use crate::model::{Booking, MIN_BOOKING_MS, Refusal};
 use crate::rules::bookings::origin::Applies;
-use crate::values::gate;
-use crate::values::instant::{Instant, Interval, MINUTE_MS};
+use crate::values::{Instant, Interval, MINUTE_MS, gate};
 
 /// A new booking that has started needs no check-in if less than this is left of it.
 const MIN_LEFT_TO_CHECK_IN_MS: u64 = 5 * MINUTE_MS;

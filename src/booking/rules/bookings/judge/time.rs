@@ -4,11 +4,8 @@
 //! schedule, and sends what it finds as a [`Placement`].
 
 use super::{Case, Rule, Verdict, require};
-use crate::model::bookings::booking::MIN_BOOKING_MS;
-use crate::model::bookings::placement::{GridRefusal, Placement};
-use crate::model::refusal::Refusal;
-use crate::values::gate;
-use crate::values::instant::{DAY_MS, HOUR_MS, MINUTE_MS};
+use crate::model::{GridRefusal, MIN_BOOKING_MS, Placement, Refusal};
+use crate::values::{DAY_MS, HOUR_MS, MINUTE_MS, gate};
 use std::cmp::Ordering;
 
 /// The longest booking in a week without a clock change, in milliseconds.

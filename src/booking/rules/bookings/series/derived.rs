@@ -3,13 +3,11 @@
 //! It is derived from the bookings whenever it is needed, and stored at the first change under
 //! format 10. The most common desk, time and title make a part.
 
-use crate::model::bookings::booking::Booking;
-use crate::model::bookings::series::record::Series;
-use crate::model::bookings::series::recurrence::{Frequency, Recurrence, Weekdays};
-use crate::model::bookings::series::{Intent, MAX_GAPS, Part, SeriesDate, Template};
+use crate::model::{
+    Booking, Frequency, Intent, MAX_GAPS, Part, Recurrence, Series, SeriesDate, Template, Weekdays,
+};
 use crate::store::{Store, keys, lookups};
-use crate::values::calendar::LocalDate;
-use crate::values::instant::{Instant, MINUTE_MS};
+use crate::values::{Instant, LocalDate, MINUTE_MS};
 
 pub struct Derived {
     pub intent: Intent,

@@ -3,11 +3,10 @@
 //! An undecided date holds no desk, so the booking rules cannot tell them apart. The series that
 //! has wanted the place first gets it.
 
-use crate::model::bookings::series::record::Series;
-use crate::model::bookings::series::{Intent, Template};
+use crate::model::{Intent, Series, Template};
 use crate::store::{Store, keys};
-use crate::values::calendar::LocalDate;
-use crate::values::ids::{DeskId, index_of};
+use crate::values::ids::index_of;
+use crate::values::{DeskId, LocalDate};
 
 /// For how many days after its booked dates a series is compared with the others.
 pub(crate) const COMPARED_DAYS: u32 = 366;

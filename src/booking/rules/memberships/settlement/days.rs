@@ -1,14 +1,9 @@
 //! Charging the days of a month to its allowances, in order. Nothing here reads the store.
 
 use super::{SettlementCause, new_dates};
-use crate::model::memberships::charges::{
-    AllowanceSource, DayStanding, MinutesByKind, MonthAllowances,
-};
-use crate::model::memberships::terms::Terms;
-use crate::model::spaces::desk_kind::DeskKind;
+use crate::model::{AllowanceSource, DayStanding, DeskKind, MinutesByKind, MonthAllowances, Terms};
 use crate::rules::memberships::charged_time::DayToCharge;
-use crate::values::gate;
-use crate::values::stamp::Stamp;
+use crate::values::{Stamp, gate};
 
 /// Charges the days of a month to a budget.
 ///

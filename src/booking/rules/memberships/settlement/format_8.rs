@@ -8,15 +8,12 @@ use super::{
     Occasion, Settlement, budget, days_of, saved, store_days, store_terms, terms_to_charge,
     update_sums,
 };
-use crate::model::bookings::booking::Booking;
 use crate::model::memberships::charges::quantities;
-use crate::model::memberships::counted_booking::CountedBooking;
-use crate::model::memberships::settlement::SettledMonth;
+use crate::model::{Booking, CountedBooking, SettledMonth};
 use crate::rules::memberships::anonymous::bookings;
 use crate::rules::memberships::month;
 use crate::store::{StoreMut, keys};
-use crate::values::ids::UserId;
-use crate::values::month::Month;
+use crate::values::{Month, UserId};
 
 /// As [`super::settle`], while the cluster has format 8.
 pub(super) fn settle(

@@ -3,20 +3,16 @@
 //! Their time stays with that team, and its allowance says how much is overage.
 
 use super::{Occasion, SettlementCause, days};
-use crate::model::memberships::allowance::Unit;
-use crate::model::memberships::charges::{
-    AllowanceKey, AllowanceSource, Charge, Cover, DayCharges, MonthAllowances, Quantities,
+use crate::model::{
+    AllowanceKey, AllowanceSource, Charge, Cover, DayCharges, DeskKind, MonthAllowances,
+    Quantities, Terms, UNDO_TERMS_WITHIN_MS, Unit,
 };
-use crate::model::memberships::saved::UNDO_TERMS_WITHIN_MS;
-use crate::model::memberships::terms::Terms;
-use crate::model::spaces::desk_kind::DeskKind;
 use crate::rules::memberships::charged_time::DayToCharge;
 use crate::rules::memberships::settlement;
 use crate::rules::memberships::terms::team_grant;
 use crate::store::{Store, keys};
-use crate::values::ids::{TeamId, UserId, index_of};
-use crate::values::instant::Instant;
-use crate::values::month::Month;
+use crate::values::ids::index_of;
+use crate::values::{Instant, Month, TeamId, UserId};
 use std::collections::BTreeSet;
 
 /// The teams that a member has left in a month.

@@ -12,23 +12,13 @@ mod saved;
 
 use super::anonymous;
 use super::charged_time::{DayToCharge, parts, wanted_days};
-use crate::model::memberships::allowance::{Allowance, Unit};
-use crate::model::memberships::charges::{
-    AllowanceKey, AllowanceSource, Available, Charge, Cover, DayCharges, MonthAllowances,
-    Quantities, quantities,
+use crate::model::memberships::charges::quantities;
+use crate::model::{
+    Allowance, AllowanceKey, AllowanceSource, Available, Charge, CountedBooking, Cover, DayCharges,
+    DaysOfMonth, DeskKind, MonthAllowances, Pass, Quantities, SavedDay, SettledMonth, Terms, Unit,
 };
-use crate::model::memberships::counted_booking::CountedBooking;
-use crate::model::memberships::pass::Pass;
-use crate::model::memberships::saved::SavedDay;
-use crate::model::memberships::settlement::SettledMonth;
-use crate::model::memberships::terms::{DaysOfMonth, Terms};
-use crate::model::spaces::desk_kind::DeskKind;
 use crate::store::{Store, StoreMut, keys};
-use crate::values::format::Added;
-use crate::values::gate;
-use crate::values::ids::UserId;
-use crate::values::month::Month;
-use crate::values::stamp::Stamp;
+use crate::values::{Added, Month, Stamp, UserId, gate};
 use days::charge_all;
 use former_teams::FormerTeams;
 

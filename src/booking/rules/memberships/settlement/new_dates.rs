@@ -6,19 +6,14 @@
 //! No earlier charge counts, so the result does not depend on when anything was entered.
 
 use super::days::standing;
-use crate::model::memberships::charges::{
-    AllowanceSource, Available, Charge, Cover, DayCharges, MonthAllowances,
+use crate::model::{
+    AllowanceSource, Available, Charge, Cover, DayCharges, DaysOfMonth, DeskKind, MonthAllowances,
+    Pass, Period, SettledMonth, Terms,
 };
-use crate::model::memberships::pass::Pass;
-use crate::model::memberships::settlement::SettledMonth;
-use crate::model::memberships::terms::{DaysOfMonth, Terms};
-use crate::model::memberships::timeline::Period;
-use crate::model::spaces::desk_kind::DeskKind;
 use crate::rules::memberships::charged_time::DayToCharge;
 use crate::store::{Store, keys};
-use crate::values::gate;
-use crate::values::ids::{UserId, index_of};
-use crate::values::month::Month;
+use crate::values::ids::index_of;
+use crate::values::{Month, UserId, gate};
 
 /// Whether dates decide a month, and it was charged under another plan or other teams.
 pub(crate) fn applies(

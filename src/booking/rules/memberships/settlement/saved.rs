@@ -1,8 +1,6 @@
 //! Restoring the [saved charges](crate::model::memberships::saved) for an Undo.
 
-use crate::model::memberships::charges::{MinutesByKind, MonthAllowances};
-use crate::model::memberships::saved::SavedDay;
-use crate::model::memberships::terms::Terms;
+use crate::model::{MinutesByKind, MonthAllowances, SavedDay, Terms};
 use crate::rules::memberships::charged_time::DayToCharge;
 
 /// Gives back their former charges to the days that have the same bookings and terms as then, as

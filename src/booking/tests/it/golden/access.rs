@@ -2,15 +2,11 @@
 //!
 //! See [`crate::golden`].
 
-use mesto_booking::model::accounts::access::AccessCommand;
-use mesto_booking::model::accounts::account::Role;
-use mesto_booking::model::accounts::second_factor::{FactorProof, STEP_MS};
-use mesto_booking::model::accounts::token::Scope;
-use mesto_booking::model::command::Command;
-use mesto_booking::model::refusal::{Invalid, RecordKind};
-use mesto_booking::model::settings::{Language, Registration};
-use mesto_booking::values::ids::{ApiTokenId, InviteId, SpaceId, UserId};
-use mesto_booking::values::secret::{TokenHash, TotpSecret};
+use mesto_booking::model::{
+    AccessCommand, Command, FactorProof, Invalid, Language, RecordKind, Registration, Role,
+    STEP_MS, Scope,
+};
+use mesto_booking::values::{ApiTokenId, InviteId, SpaceId, TokenHash, TotpSecret, UserId};
 use mesto_booking::{Actor, Refusal};
 
 use crate::{golden::password, world::moment};

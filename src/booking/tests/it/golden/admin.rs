@@ -1,12 +1,10 @@
 //! The commands and refusals of administrators, for the golden bytes: see [`crate::golden`].
 
-use mesto_booking::model::accounts::account::Role;
-use mesto_booking::model::bookings::bulk_cancel::BulkCancel;
-use mesto_booking::model::command::{Command, ImportRow};
-use mesto_booking::model::refusal::Invalid;
-use mesto_booking::model::spaces::layout::{FloorDesk, FloorDraft, Point, ZoneDraft, ZoneRules};
-use mesto_booking::values::change::{AddedChange, Change};
-use mesto_booking::values::ids::{DeskId, HallId, SpaceId, UserId, ZoneId};
+use mesto_booking::model::{
+    BulkCancel, Command, FloorDesk, FloorDraft, ImportRow, Invalid, Point, Role, ZoneDraft,
+    ZoneRules,
+};
+use mesto_booking::values::{AddedChange, Change, DeskId, HallId, SpaceId, UserId, ZoneId};
 use mesto_booking::{Actor, Interval, Refusal};
 
 use crate::world::{hall_draft, local_of, moment};

@@ -1,26 +1,14 @@
 //! Golden bytes of allowances, passes and teams.
 
-use mesto_booking::model::accounts::identity::AccountEvent;
-use mesto_booking::model::memberships::MembershipCommand;
-use mesto_booking::model::memberships::allowance::{Allowance, Unit};
-use mesto_booking::model::memberships::charges::{
-    AllowanceKey, AllowanceSource, Charge, Cover, Left,
+use mesto_booking::model::{
+    AccountEvent, Allowance, AllowanceKey, AllowanceSource, Charge, Cover, DeskKind, EventKinds,
+    Grant, Left, MembershipChange, MembershipCommand, NextPlan, Pass, PlanChange, Quota, Team,
+    TeamChange, TeamInvitation, TeamMembership, Terms, Unit,
 };
-use mesto_booking::model::memberships::pass::Pass;
-use mesto_booking::model::memberships::plan::PlanChange;
-use mesto_booking::model::memberships::team::{Team, TeamChange, TeamInvitation, TeamMembership};
-use mesto_booking::model::memberships::terms::{Grant, MembershipChange, NextPlan, Terms};
-use mesto_booking::model::refusal::Quota;
-use mesto_booking::model::spaces::desk_kind::DeskKind;
-use mesto_booking::model::webhooks::EventKinds;
-use mesto_booking::values::calendar::{ClockChange, LocalStart};
-use mesto_booking::values::change::{AddedChange, Change};
-use mesto_booking::values::format::{Added, Since};
-use mesto_booking::values::ids::{
-    MembershipPlanId, PassId, TeamId, TeamInvitationId, UserId, ZoneId,
+use mesto_booking::values::{
+    Added, AddedChange, Change, ClockChange, Email, LocalStart, MembershipPlanId, Month, Name,
+    PassId, Since, TeamId, TeamInvitationId, UserId, ZoneId,
 };
-use mesto_booking::values::month::Month;
-use mesto_booking::values::text::{Email, Name};
 use mesto_booking::{Instant, Refusal};
 
 use super::Golden;

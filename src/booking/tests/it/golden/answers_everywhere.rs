@@ -1,12 +1,8 @@
 //! Golden bytes of what format 9 adds for answers and attendees.
 
 use mesto_booking::Command;
-use mesto_booking::model::bookings::series::record::SeriesChange;
-use mesto_booking::model::meetings::attendee::{Attendance, Attendee, Person};
-use mesto_booking::model::meetings::question::{Answer, AnswerValue};
-use mesto_booking::values::change::Change;
-use mesto_booking::values::format::{Added, Since};
-use mesto_booking::values::ids::{DeskId, SeriesId};
+use mesto_booking::model::{Answer, AnswerValue, Attendance, Attendee, Person, SeriesChange};
+use mesto_booking::values::{Added, Change, DeskId, SeriesId, Since};
 
 use super::{Golden, placement};
 

@@ -1,10 +1,9 @@
 //! Golden bytes of what format 10 adds for ending at once, late check-in and closings.
 
-use mesto_booking::model::ledger::{EventKind, WaitNews};
-use mesto_booking::model::meetings::device::DeviceAction;
-use mesto_booking::model::spaces::block::{Block, ClosedArea};
-use mesto_booking::values::format::{Added, Since};
-use mesto_booking::values::ids::{BlockId, BookingId, DeskId, HallId, SpaceId, UserId, WaitId};
+use mesto_booking::model::{Block, ClosedArea, DeviceAction, EventKind, WaitNews};
+use mesto_booking::values::{
+    Added, BlockId, BookingId, DeskId, HallId, Since, SpaceId, UserId, WaitId,
+};
 use mesto_booking::{Command, Instant};
 
 use super::{Golden, interval, placement};

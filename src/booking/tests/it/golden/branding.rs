@@ -1,12 +1,11 @@
 //! Golden bytes of what format 7 adds for branding and images.
 
 use mesto_booking::Instant;
-use mesto_booking::model::branding::image::{
-    ImageFormat, ImageId, ImageInfo, ImageOwner, ImagePart, ImageRecord,
+use mesto_booking::model::{
+    Branding, BrandingChange, Color, ImageFormat, ImageId, ImageInfo, ImageOwner, ImagePart,
+    ImageRecord,
 };
-use mesto_booking::model::branding::{Branding, BrandingChange, Color};
-use mesto_booking::values::change::Change;
-use mesto_booking::values::ids::HallId;
+use mesto_booking::values::{Change, HallId};
 
 use super::Golden;
 

@@ -1,15 +1,11 @@
 //! The golden commands and refusals of check-in and waitlists.
 
-use mesto_booking::model::bookings::desk_code::DeskCode;
-use mesto_booking::model::bookings::placement::Grid;
-use mesto_booking::model::bookings::waitlist::{WantedDesks, ZonePlacements};
-use mesto_booking::model::command::Command;
-use mesto_booking::model::refusal::{Invalid, RecordKind};
-use mesto_booking::model::spaces::block::BlockDraft;
-use mesto_booking::model::spaces::layout::CheckIn;
-use mesto_booking::values::format::Added;
-use mesto_booking::values::ids::{BlockId, BookingId, DeskId, HallId, SpaceId, UserId, WaitId};
-use mesto_booking::values::secret::KeySecret;
+use mesto_booking::model::{
+    BlockDraft, CheckIn, Command, DeskCode, Grid, Invalid, RecordKind, WantedDesks, ZonePlacements,
+};
+use mesto_booking::values::{
+    Added, BlockId, BookingId, DeskId, HallId, KeySecret, SpaceId, UserId, WaitId,
+};
 use mesto_booking::{Actor, Interval, Placement, Refusal};
 
 use crate::world::{local_of, moment, space_details};

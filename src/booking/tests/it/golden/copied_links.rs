@@ -1,10 +1,8 @@
 //! Golden bytes of copied invitation links.
 
 use mesto_booking::Instant;
-use mesto_booking::model::accounts::identity::AccountEvent;
-use mesto_booking::model::accounts::token::{Copier, OneTimeToken, Purpose};
-use mesto_booking::values::format::Added;
-use mesto_booking::values::ids::UserId;
+use mesto_booking::model::{AccountEvent, Copier, OneTimeToken, Purpose};
+use mesto_booking::values::{Added, UserId};
 
 use super::Golden;
 

@@ -1,10 +1,7 @@
 //! Golden bytes of the events of dated changes.
 
-use mesto_booking::model::accounts::identity::{AccountEvent, NewTerm};
-use mesto_booking::model::memberships::timeline::Period;
-use mesto_booking::model::webhooks::EventKinds;
-use mesto_booking::values::format::{Added, Since};
-use mesto_booking::values::ids::{DeskId, MembershipPlanId, TeamId, UserId};
+use mesto_booking::model::{AccountEvent, EventKinds, NewTerm, Period};
+use mesto_booking::values::{Added, DeskId, MembershipPlanId, Since, TeamId, UserId};
 
 use super::Golden;
 use crate::released::dates::day;

@@ -1,10 +1,8 @@
 //! Golden bytes of titles, guests and retention.
 
 use mesto_booking::Instant;
-use mesto_booking::model::bookings::info::{BookingInfo, Guest, StoredGuest};
-use mesto_booking::model::settings::RetentionChange;
-use mesto_booking::values::change::Change;
-use mesto_booking::values::format::Added;
+use mesto_booking::model::{BookingInfo, Guest, RetentionChange, StoredGuest};
+use mesto_booking::values::{Added, Change};
 
 use super::Golden;
 

@@ -1,17 +1,13 @@
 //! Golden bytes of what format 9 adds for recurring meetings, replies and the feeds of rooms.
 
 use mesto_booking::Command;
-use mesto_booking::model::bookings::series::record::{NewDates, SeriesChange, SeriesDetails};
-use mesto_booking::model::branding::image::ImageId;
-use mesto_booking::model::meetings::attendee::{Person, Response};
-use mesto_booking::model::meetings::device::DeviceAction;
-use mesto_booking::model::meetings::invitation::{InvitationToken, LinkAction, Meeting};
-use mesto_booking::model::meetings::{Dates, Decision, MeetingCommand};
-use mesto_booking::model::spaces::room::RoomChange;
-use mesto_booking::values::change::{AddedChange, Change};
-use mesto_booking::values::format::{Added, Since};
-use mesto_booking::values::ids::{BookingId, DeskId, SeriesId};
-use mesto_booking::values::secret::TokenHash;
+use mesto_booking::model::{
+    Dates, Decision, DeviceAction, ImageId, InvitationToken, LinkAction, Meeting, MeetingCommand,
+    NewDates, Person, Response, RoomChange, SeriesChange, SeriesDetails,
+};
+use mesto_booking::values::{
+    Added, AddedChange, BookingId, Change, DeskId, SeriesId, Since, TokenHash,
+};
 
 use super::{Golden, placement};
 use crate::scenario::group_and_series::daily;

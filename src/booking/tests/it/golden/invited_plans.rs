@@ -1,11 +1,7 @@
 //! Golden bytes of an invitation that gives a plan.
 
-use mesto_booking::model::accounts::access::AccessCommand;
-use mesto_booking::model::accounts::account::Role;
-use mesto_booking::model::accounts::invite::{Invite, InvitedPlan};
-use mesto_booking::values::format::Added;
-use mesto_booking::values::ids::{InviteId, MembershipPlanId};
-use mesto_booking::values::secret::TokenHash;
+use mesto_booking::model::{AccessCommand, Invite, InvitedPlan, Role};
+use mesto_booking::values::{Added, InviteId, MembershipPlanId, TokenHash};
 
 use super::Golden;
 use crate::released::dates::day;

@@ -1,6 +1,6 @@
 //! Golden bytes of the refusal that names its limit.
 
-use mesto_booking::model::refusal::Limited;
+use mesto_booking::model::Limited;
 
 use super::Golden;
 

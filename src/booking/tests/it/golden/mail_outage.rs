@@ -1,8 +1,8 @@
 //! Golden bytes of what format 7 adds to the mail outbox.
 
 use mesto_booking::Instant;
-use mesto_booking::model::mail::{MailCommand, MailOutbox, Outage, OutageCause, OutageReason};
-use mesto_booking::values::format::{Added, Since};
+use mesto_booking::model::{MailCommand, MailOutbox, Outage, OutageCause, OutageReason};
+use mesto_booking::values::{Added, Since};
 
 use super::Golden;
 

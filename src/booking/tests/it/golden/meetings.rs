@@ -1,28 +1,15 @@
 //! Golden bytes of meetings, and of changed and monthly series.
 
-use mesto_booking::model::bookings::info::{Guest, NewInfo};
-use mesto_booking::model::bookings::placement::MoveTo;
-use mesto_booking::model::bookings::series::record::SeriesChange;
-use mesto_booking::model::bookings::series::recurrence::{Frequency, MonthDay};
-use mesto_booking::model::ledger::EventKind;
-use mesto_booking::model::mail::Topic;
-use mesto_booking::model::meetings::approval::Approval;
-use mesto_booking::model::meetings::attendee::{Attendance, Attendee, Person};
-use mesto_booking::model::meetings::device::{
-    Device, DeviceAction, DeviceKind, DeviceSettings, Pairing,
+use mesto_booking::model::{
+    Answer, AnswerValue, Approval, Attendance, Attendee, DetailsChange, Device, DeviceAction,
+    DeviceKind, DeviceSettings, EventKind, EventKinds, Frequency, Guest, MeetingCommand, MonthDay,
+    MoveTo, NewInfo, Pairing, Person, Question, QuestionKind, SeriesChange, Topic, Visitor,
+    ZoneRules,
 };
-use mesto_booking::model::meetings::question::{Answer, AnswerValue, Question, QuestionKind};
-use mesto_booking::model::meetings::visitor::Visitor;
-use mesto_booking::model::meetings::{DetailsChange, MeetingCommand};
-use mesto_booking::model::spaces::rules::ZoneRules;
-use mesto_booking::model::webhooks::EventKinds;
-use mesto_booking::values::change::Change;
-use mesto_booking::values::format::{Added, Since};
-use mesto_booking::values::ids::{
-    BookingId, DeskId, DeviceId, SeriesId, SpaceId, UserId, VisitorId,
+use mesto_booking::values::{
+    Added, BookingId, Change, DeskId, DeviceId, Email, SeriesId, Since, SpaceId, Title, TokenHash,
+    UserId, VisitorId,
 };
-use mesto_booking::values::secret::TokenHash;
-use mesto_booking::values::text::{Email, Title};
 use mesto_booking::{Actor, Command, Instant, Outcome, Refusal};
 
 use super::Golden;

@@ -1,12 +1,7 @@
 //! Golden bytes of membership plans and assigned desks.
 
-use mesto_booking::model::memberships::MembershipCommand;
-use mesto_booking::model::memberships::assignment::Assignment;
-use mesto_booking::model::memberships::plan::{MembershipPlan, PlanChange};
-use mesto_booking::model::spaces::desk_kind::DeskKind;
-use mesto_booking::values::change::Change;
-use mesto_booking::values::format::Added;
-use mesto_booking::values::ids::{DeskId, MembershipPlanId, SpaceId, UserId, ZoneId};
+use mesto_booking::model::{Assignment, DeskKind, MembershipCommand, MembershipPlan, PlanChange};
+use mesto_booking::values::{Added, Change, DeskId, MembershipPlanId, SpaceId, UserId, ZoneId};
 use mesto_booking::{Instant, Interval};
 
 use super::Golden;

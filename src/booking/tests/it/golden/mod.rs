@@ -41,27 +41,15 @@ mod suspensions;
 mod undo_and_recount;
 mod wait_details;
 
-use mesto_booking::model::accounts::account::Role;
-use mesto_booking::model::bookings::batch::Conflict;
-use mesto_booking::model::bookings::groups::Seat;
-use mesto_booking::model::bookings::placement::Grid;
-use mesto_booking::model::bookings::series::recurrence::{Frequency, Recurrence, Weekdays};
-use mesto_booking::model::command::{Command, Draw, ImportRow};
-use mesto_booking::model::mail::{MailCommand, MailFailure, Preferences, SendAttempt, Topic};
-use mesto_booking::model::refusal::{Invalid, Quota, RecordKind};
-use mesto_booking::model::settings::Language;
-use mesto_booking::model::spaces::block::{BlockDraft, InTheWay};
-use mesto_booking::model::spaces::layout::{
-    DeskDraft, PlanLabel, Point, Wall, ZoneDraft, ZoneRules,
+use mesto_booking::model::{
+    BlockDraft, Command, Conflict, DeskDraft, Draw, Frequency, Grid, ImportRow, InTheWay, Invalid,
+    Language, MailCommand, MailFailure, PlanLabel, Point, Preferences, Quota, RecordKind,
+    Recurrence, Role, Seat, SendAttempt, Topic, Wall, Weekdays, ZoneDraft, ZoneRules,
 };
-use mesto_booking::values::calendar::Closure;
-use mesto_booking::values::codec;
-use mesto_booking::values::format::Added;
-use mesto_booking::values::ids::{
-    BlockId, BookingId, DeskId, EmailId, GroupId, HallId, KeyId, SeriesId, SessionId, SpaceId,
-    UserId, WaitId, ZoneId,
+use mesto_booking::values::{
+    Added, BlockId, BookingId, Closure, DeskId, EmailId, GroupId, HallId, KeyId, KeySecret,
+    PasswordHash, Seed, SeriesId, SessionId, SpaceId, TokenHash, UserId, WaitId, ZoneId, codec,
 };
-use mesto_booking::values::secret::{KeySecret, PasswordHash, Seed, TokenHash};
 use mesto_booking::{
     Actor, DedupKey, Envelope, Fingerprint, Interval, MemoryStore, Placement, Refusal, Reply,
     Stamp, apply, decode_reply, query,

@@ -1,9 +1,7 @@
 //! Golden bytes of pauses, and of the terms that are kept for an Undo.
 
-use mesto_booking::model::accounts::identity::AccountEvent;
-use mesto_booking::model::memberships::MembershipCommand;
-use mesto_booking::values::format::Since;
-use mesto_booking::values::ids::UserId;
+use mesto_booking::model::{AccountEvent, MembershipCommand};
+use mesto_booking::values::{Since, UserId};
 
 use super::Golden;
 use crate::released::dates::{day, pause, world_with_pauses};

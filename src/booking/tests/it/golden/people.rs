@@ -1,18 +1,12 @@
 //! Golden bytes of format 8's account details, changes of address and the front desk's Undo.
 
-use mesto_booking::model::accounts::access::AccessCommand;
-use mesto_booking::model::accounts::account::{AccountDetailsChange, Role, User, UserStatus};
-use mesto_booking::model::accounts::identity::AccountEvent;
-use mesto_booking::model::accounts::second_factor::SecondFactor;
-use mesto_booking::model::accounts::token::Purpose;
-use mesto_booking::model::imports::MemberRow;
-use mesto_booking::model::ledger::EventKind;
-use mesto_booking::model::settings::Settings;
-use mesto_booking::values::change::{AddedChange, Change};
-use mesto_booking::values::format::{Added, Since};
-use mesto_booking::values::ids::{BookingId, UserId};
-use mesto_booking::values::secret::{TokenHash, TotpSecret};
-use mesto_booking::values::text::Email;
+use mesto_booking::model::{
+    AccessCommand, AccountDetailsChange, AccountEvent, EventKind, MemberRow, Purpose, Role,
+    SecondFactor, Settings, User, UserStatus,
+};
+use mesto_booking::values::{
+    Added, AddedChange, BookingId, Change, Email, Since, TokenHash, TotpSecret, UserId,
+};
 use mesto_booking::{Command, Instant};
 
 use super::Golden;

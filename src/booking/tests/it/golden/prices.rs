@@ -1,22 +1,13 @@
 //! Golden bytes of prices, the settings of invoices, and extras.
 
 use mesto_booking::Command;
-use mesto_booking::model::accounts::identity::AccountEvent;
-use mesto_booking::model::memberships::paying::{PayingChange, PayingMonths};
-use mesto_booking::model::memberships::team::TeamChange;
-use mesto_booking::model::statements::StatementCommand;
-use mesto_booking::model::statements::extras::{Buyer, Extra, ExtraDates, NewExtra};
-use mesto_booking::model::statements::line::{Item, Payer};
-use mesto_booking::model::statements::prices::{
-    Invoicing, InvoicingChange, InvoicingHistory, Price, PricePeriod,
+use mesto_booking::model::{
+    AccountEvent, Buyer, Extra, ExtraDates, Invoicing, InvoicingChange, InvoicingHistory, Item,
+    NewExtra, Payer, PayingChange, PayingMonths, Price, PricePeriod, StatementCommand, TeamChange,
 };
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::change::{AddedChange, Change};
-use mesto_booking::values::format::{Added, Since};
-use mesto_booking::values::ids::{ExtraId, UserId};
-use mesto_booking::values::money::Amount;
-use mesto_booking::values::month::Month;
-use mesto_booking::values::text::Code;
+use mesto_booking::values::{
+    Added, AddedChange, Amount, Change, Code, ExtraId, LocalDate, Month, Since, UserId,
+};
 
 use super::Golden;
 

@@ -1,12 +1,10 @@
 //! Golden bytes of what format 7 adds for privacy and for removing spaces, halls and desks.
 
-use mesto_booking::model::accounts::account::{Privacy, ProfileChange};
-use mesto_booking::model::spaces::layout::Visibility;
-use mesto_booking::model::spaces::removal::{
-    Archived, Removal, RemovalProgress, RemovalState, RemovalTarget,
+use mesto_booking::model::{
+    Archived, Privacy, ProfileChange, Removal, RemovalProgress, RemovalState, RemovalTarget,
+    Visibility,
 };
-use mesto_booking::values::change::Change;
-use mesto_booking::values::ids::{DeskId, UserId};
+use mesto_booking::values::{Change, DeskId, UserId};
 use mesto_booking::{Instant, UtcDay};
 
 use super::Golden;

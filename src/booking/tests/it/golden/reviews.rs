@@ -1,15 +1,11 @@
 //! Golden bytes of what format 9 adds for rechecks, history, former layouts and lockouts.
 
-use mesto_booking::model::accounts::access::AccessCommand;
-use mesto_booking::model::accounts::account::Role;
-use mesto_booking::model::bookings::recheck::{
-    RecheckFinding, RecheckProgress, RecheckStep, Unavailable,
+use mesto_booking::model::{
+    AccessCommand, EventKind, RecheckFinding, RecheckProgress, RecheckStep, Role, Unavailable,
 };
-use mesto_booking::model::ledger::EventKind;
-use mesto_booking::values::calendar::{Opening, OpeningHours};
-use mesto_booking::values::format::{Added, Since};
-use mesto_booking::values::ids::{BookingId, DeskId, GroupId, SpaceId};
-use mesto_booking::values::secret::TokenHash;
+use mesto_booking::values::{
+    Added, BookingId, DeskId, GroupId, Opening, OpeningHours, Since, SpaceId, TokenHash,
+};
 use mesto_booking::{Actor, Command, query};
 
 use super::{Golden, interval};

@@ -1,8 +1,7 @@
 //! Golden bytes of a room's own limits.
 
-use mesto_booking::model::spaces::room::{Room, RoomChange, RoomLimits};
-use mesto_booking::model::spaces::rules::CheckIn;
-use mesto_booking::values::format::Added;
+use mesto_booking::model::{CheckIn, Room, RoomChange, RoomLimits};
+use mesto_booking::values::Added;
 
 use super::Golden;
 

@@ -1,10 +1,7 @@
 //! Golden bytes of what format 7 adds for rooms and amenities.
 
-use mesto_booking::model::spaces::layout::{DeskKind, DeskSpec, Size};
-use mesto_booking::values::change::{AddedChange, Change};
-use mesto_booking::values::codec;
-use mesto_booking::values::format::Added;
-use mesto_booking::values::text::{Amenity, Slug};
+use mesto_booking::model::{DeskKind, DeskSpec, Size};
+use mesto_booking::values::{Added, AddedChange, Amenity, Change, Slug, codec};
 
 use super::Golden;
 

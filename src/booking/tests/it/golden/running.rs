@@ -1,8 +1,7 @@
 //! Golden bytes of what format 7 adds for running bookings.
 
-use mesto_booking::model::spaces::layout::Rules;
-use mesto_booking::values::format::{Added, Since};
-use mesto_booking::values::ids::{BookingId, DeskId};
+use mesto_booking::model::Rules;
+use mesto_booking::values::{Added, BookingId, DeskId, Since};
 use mesto_booking::{Command, Instant};
 
 use super::{Golden, placement};

@@ -1,21 +1,12 @@
 //! Golden bytes of what format 10 adds for series, and for the Undo of a move.
 
-use mesto_booking::model::bookings::placement::MoveTo;
-use mesto_booking::model::bookings::series::recurrence::{Frequency, Recurrence, Weekdays};
-use mesto_booking::model::bookings::series::{
-    CalendarEvent, Cancellation, Gap, Handover, Intent, IntentChange, Interruption, NewDate,
-    NewIntent, NextRoll, PartNews, RetryStep, RollStep, SeriesCommand, SeriesDate, SkipReason,
-    StopReason, Template,
+use mesto_booking::model::{
+    CalendarEvent, Cancellation, DetailsChange, EventKind, Frequency, Gap, Handover, Intent,
+    IntentChange, Interruption, LinkAction, MoveTo, NewDate, NewIntent, NextRoll, PartNews,
+    Recurrence, Refusal, RetryStep, RollStep, SeriesCommand, SeriesDate, Shift, SkipReason,
+    StopReason, Template, Topic, WaitNews, Weekdays,
 };
-use mesto_booking::model::bookings::shift::Shift;
-use mesto_booking::model::ledger::{EventKind, WaitNews};
-use mesto_booking::model::mail::Topic;
-use mesto_booking::model::meetings::DetailsChange;
-use mesto_booking::model::meetings::invitation::LinkAction;
-use mesto_booking::model::refusal::Refusal;
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::format::{Added, Since};
-use mesto_booking::values::ids::{BookingId, DeskId, SeriesId, UserId};
+use mesto_booking::values::{Added, BookingId, DeskId, LocalDate, SeriesId, Since, UserId};
 use mesto_booking::{Actor, Command};
 
 use super::{Golden, placement};

@@ -1,10 +1,8 @@
 //! Golden bytes of a space's arrival instructions.
 
 use mesto_booking::Command;
-use mesto_booking::model::spaces::messages::SpaceMessages;
-use mesto_booking::values::format::Since;
-use mesto_booking::values::ids::SpaceId;
-use mesto_booking::values::text::Description;
+use mesto_booking::model::SpaceMessages;
+use mesto_booking::values::{Description, Since, SpaceId};
 
 use super::Golden;
 

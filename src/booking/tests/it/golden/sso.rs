@@ -1,14 +1,13 @@
 //! Golden bytes of single sign-on.
 
 use mesto_booking::Instant;
-use mesto_booking::model::accounts::account::{Role, Session};
-use mesto_booking::model::accounts::sso::{
-    Assertion, LinkedIdentity, Provider, ProviderSettings, ProviderSignIn, SsoCommand,
+use mesto_booking::model::{
+    Assertion, LinkedIdentity, Provider, ProviderSettings, ProviderSignIn, Role, Session,
+    SsoCommand,
 };
-use mesto_booking::values::change::Change;
-use mesto_booking::values::format::Added;
-use mesto_booking::values::ids::{MembershipPlanId, ProviderId, SessionId, UserId};
-use mesto_booking::values::secret::TokenHash;
+use mesto_booking::values::{
+    Added, Change, MembershipPlanId, ProviderId, SessionId, TokenHash, UserId,
+};
 
 use super::Golden;
 

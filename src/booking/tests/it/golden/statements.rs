@@ -1,15 +1,10 @@
 //! Golden bytes of statements, and of the exceptions that staff make.
 
-use mesto_booking::model::accounts::identity::AccountEvent;
-use mesto_booking::model::bookings::overrides::Overrides;
-use mesto_booking::model::ledger::EventKind;
-use mesto_booking::model::memberships::terms::ProposerCalendar;
-use mesto_booking::model::statements::{Exception, StatementCommand};
+use mesto_booking::model::{
+    AccountEvent, EventKind, Exception, Overrides, ProposerCalendar, StatementCommand,
+};
 use mesto_booking::rules::bookings::judge::Rule;
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::format::{Added, Since};
-use mesto_booking::values::ids::{BookingId, PassId, TeamId, UserId};
-use mesto_booking::values::month::Month;
+use mesto_booking::values::{Added, BookingId, LocalDate, Month, PassId, Since, TeamId, UserId};
 use mesto_booking::{Instant, Placement, Refusal};
 
 use super::Golden;

@@ -1,7 +1,7 @@
 //! Golden bytes of the record that keeps a suspension off earlier months.
 
-use mesto_booking::values::change::{AddedChange, Change};
-use mesto_booking::values::format::{Added, NEWEST};
+use mesto_booking::values::format::NEWEST;
+use mesto_booking::values::{Added, AddedChange, Change};
 use mesto_booking::{Actor, Command};
 
 use super::Golden;

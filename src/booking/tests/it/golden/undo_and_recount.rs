@@ -1,11 +1,7 @@
 //! Golden bytes of what format 8 adds for Undo, recounts and imported guests.
 
-use mesto_booking::model::bookings::info::Guest;
-use mesto_booking::model::command::ImportRow;
-use mesto_booking::model::imports::{Batch, BookingRow};
-use mesto_booking::model::spaces::recount::{RecountProgress, RecountStep};
-use mesto_booking::values::format::{Added, Since};
-use mesto_booking::values::ids::{BookingId, DeskId, SpaceId, UserId};
+use mesto_booking::model::{Batch, BookingRow, Guest, ImportRow, RecountProgress, RecountStep};
+use mesto_booking::values::{Added, BookingId, DeskId, Since, SpaceId, UserId};
 use mesto_booking::{Command, Instant, Interval};
 
 use super::{Golden, placement};

@@ -1,10 +1,8 @@
 //! Golden bytes of the details of waitlist entries.
 
 use mesto_booking::Command;
-use mesto_booking::model::bookings::waitlist::{Wait, WaitDetails, WantedDesks, ZonePlacements};
-use mesto_booking::model::meetings::attendee::Person;
-use mesto_booking::values::format::Added;
-use mesto_booking::values::ids::{HallId, UserId, WaitId};
+use mesto_booking::model::{Person, Wait, WaitDetails, WantedDesks, ZonePlacements};
+use mesto_booking::values::{Added, HallId, UserId, WaitId};
 
 use super::{Golden, placement};
 

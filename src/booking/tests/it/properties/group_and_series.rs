@@ -2,12 +2,8 @@
 //!
 //! The model books the parts one by one, and undoes all if one is refused.
 
-use mesto_booking::model::bookings::batch::Conflict;
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::bookings::groups::Seat;
-use mesto_booking::model::command::Command;
-use mesto_booking::model::refusal::{Invalid, RecordKind};
-use mesto_booking::values::ids::{BookingId, DeskId, GroupId, SeriesId, SpaceId, UserId};
+use mesto_booking::model::{Booking, Command, Conflict, Invalid, RecordKind, Seat};
+use mesto_booking::values::{BookingId, DeskId, GroupId, SeriesId, SpaceId, UserId};
 use mesto_booking::{Actor, Instant, Placement, Refusal, query};
 
 use crate::{

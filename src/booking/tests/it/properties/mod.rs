@@ -14,17 +14,13 @@ mod statistics;
 pub(crate) mod steps;
 mod waitlist;
 
-use mesto_booking::model::accounts::account::Role;
-use mesto_booking::model::bookings::booking::{Booking, BookingStatus};
-use mesto_booking::model::bookings::placement::Grid;
-use mesto_booking::model::command::Command;
-use mesto_booking::model::spaces::block::BlockDraft;
-use mesto_booking::model::spaces::layout::{DeskDraft, Rules, ZoneDraft, ZoneRules};
+use mesto_booking::model::{
+    BlockDraft, Booking, BookingStatus, Command, DeskDraft, Grid, Role, Rules, ZoneDraft, ZoneRules,
+};
 use mesto_booking::rules::bookings::dry_run::{DeskFilter, DryRun, RuleResult, check};
 use mesto_booking::rules::bookings::judge::{Rule, Verdict};
 use mesto_booking::values::format::NEWEST;
-use mesto_booking::values::ids::{BookingId, DeskId, HallId, UserId, ZoneId};
-use mesto_booking::values::instant::{DAY_MS, MINUTE_MS};
+use mesto_booking::values::{BookingId, DAY_MS, DeskId, HallId, MINUTE_MS, UserId, ZoneId};
 use mesto_booking::{
     Actor, DedupKey, Envelope, Fingerprint, Instant, Interval, MemoryStore, Outcome, Placement,
     Refusal, Stamp, apply, decode_reply, query,

@@ -2,17 +2,13 @@
 //!
 //! It is slow, and plain enough to be compared with the specification by eye.
 
-use mesto_booking::model::accounts::account::Role;
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::bookings::placement::GridRefusal;
-use mesto_booking::model::refusal::{Quota, RecordKind};
-use mesto_booking::model::spaces::block::InTheWay;
-use mesto_booking::model::spaces::layout::{Rules, ZoneRules};
-use mesto_booking::values::format::Added;
-use mesto_booking::values::ids::{
-    BlockId, BookingId, DeskId, GroupId, HallId, SpaceId, UserId, ZoneId,
+use mesto_booking::model::{
+    Booking, GridRefusal, InTheWay, Quota, RecordKind, Role, Rules, ZoneRules,
 };
-use mesto_booking::values::instant::{DAY_MS, HOUR_MS, MINUTE_MS};
+use mesto_booking::values::{
+    Added, BlockId, BookingId, DAY_MS, DeskId, GroupId, HOUR_MS, HallId, MINUTE_MS, SpaceId,
+    UserId, ZoneId,
+};
 use mesto_booking::{Actor, Instant, Interval, Placement, Refusal};
 
 use crate::world::week_of;

@@ -1,9 +1,7 @@
 //! A naive recount of the statistics from the bookings, minute by minute.
 
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::statistics::Counts;
-use mesto_booking::values::ids::{DeskId, SpaceId};
-use mesto_booking::values::month::Month;
+use mesto_booking::model::{Booking, Counts};
+use mesto_booking::values::{DeskId, Month, SpaceId};
 use mesto_booking::{Interval, MemoryStore, query};
 
 use crate::world::{World, import_row, moment};

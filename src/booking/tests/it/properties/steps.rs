@@ -1,9 +1,8 @@
 //! The steps of random histories, and their generators.
 
 use mesto_booking::Interval;
-use mesto_booking::model::bookings::placement::GridRefusal;
-use mesto_booking::model::spaces::layout::{CheckIn, Rules, ZoneRules};
-use mesto_booking::values::format::Added;
+use mesto_booking::model::{CheckIn, GridRefusal, Rules, ZoneRules};
+use mesto_booking::values::Added;
 
 use crate::world::moment;
 use proptest::prelude::*;

@@ -6,11 +6,10 @@
 //! The model does not track skipped entries: when a user gives up a booking, it rechecks all their
 //! entries. The test shows that the domain checks fewer entries and still gets the same result.
 
-use mesto_booking::model::bookings::booking::BookingStatus;
-use mesto_booking::model::bookings::waitlist::HOLD_MS;
-use mesto_booking::model::command::Command;
-use mesto_booking::values::ids::{BookingId, DeskId, HallId, SpaceId, UserId, WaitId};
-use mesto_booking::values::instant::{HOUR_MS, MINUTE_MS};
+use mesto_booking::model::{BookingStatus, Command, HOLD_MS};
+use mesto_booking::values::{
+    BookingId, DeskId, HOUR_MS, HallId, MINUTE_MS, SpaceId, UserId, WaitId,
+};
 use mesto_booking::{Actor, Instant, Interval, Outcome, Refusal, query};
 
 use crate::{

@@ -1,16 +1,10 @@
 //! A history for a trace with the commands and refusals of teams, passes and allowances.
 
-use mesto_booking::model::accounts::access::AccessCommand;
-use mesto_booking::model::accounts::account::AccountDetailsChange;
-use mesto_booking::model::memberships::MembershipCommand;
-use mesto_booking::model::memberships::allowance::{Allowance, Unit};
-use mesto_booking::model::memberships::plan::PlanChange;
-use mesto_booking::model::memberships::team::TeamChange;
-use mesto_booking::model::memberships::terms::MembershipChange;
-use mesto_booking::model::spaces::desk_kind::DeskKind;
-use mesto_booking::model::spaces::layout::{Point, ZoneDraft};
-use mesto_booking::values::change::{AddedChange, Change};
-use mesto_booking::values::format::{Added, Since};
+use mesto_booking::model::{
+    AccessCommand, AccountDetailsChange, Allowance, DeskKind, MembershipChange, MembershipCommand,
+    PlanChange, Point, TeamChange, Unit, ZoneDraft,
+};
+use mesto_booking::values::{Added, AddedChange, Change, Since};
 use mesto_booking::{Actor, Command, Outcome, Refusal};
 
 use crate::{

@@ -1,18 +1,11 @@
 //! A history with the commands and records of membership dates and amendments.
 
-use mesto_booking::model::accounts::account::AccountDetailsChange;
-use mesto_booking::model::memberships::MembershipCommand;
-use mesto_booking::model::memberships::assignment::DeskChange;
-use mesto_booking::model::memberships::dates::DatedChange;
-use mesto_booking::model::memberships::plan::PlanChange;
-use mesto_booking::model::memberships::terms::MembershipChange;
-use mesto_booking::model::memberships::timeline::{DayStart, PeriodChange};
-use mesto_booking::model::statements::codes::CodesChange;
-use mesto_booking::model::statements::{Amendment, StatementCommand};
-use mesto_booking::values::change::{AddedChange, Change};
-use mesto_booking::values::format::{Added, NEWEST, Since};
-use mesto_booking::values::ids::UserId;
-use mesto_booking::values::month::Month;
+use mesto_booking::model::{
+    AccountDetailsChange, Amendment, CodesChange, DatedChange, DayStart, DeskChange,
+    MembershipChange, MembershipCommand, PeriodChange, PlanChange, StatementCommand,
+};
+use mesto_booking::values::format::NEWEST;
+use mesto_booking::values::{Added, AddedChange, Change, Month, Since, UserId};
 use mesto_booking::{Actor, Command, Outcome, Refusal};
 
 use crate::{

@@ -1,13 +1,13 @@
 //! Histories that no scenario script has: bytes that are no command, and values at their limits.
 
-use mesto_booking::model::bookings::bulk_cancel::BulkCancel;
-use mesto_booking::model::command::{Command, MAX_COMMAND_BYTES};
-use mesto_booking::model::spaces::block::BlockDraft;
-use mesto_booking::model::spaces::layout::{CheckIn, MAX_HALLS_PER_SPACE, PlanLabel, Point};
-use mesto_booking::values::codec;
+use mesto_booking::model::{
+    BlockDraft, BulkCancel, CheckIn, Command, MAX_COMMAND_BYTES, MAX_HALLS_PER_SPACE, PlanLabel,
+    Point,
+};
 use mesto_booking::values::format::NEWEST;
-use mesto_booking::values::secret::TokenHash;
-use mesto_booking::values::text::{ClientLabel, DisplayName, Label, Name, Notice, Reason};
+use mesto_booking::values::{
+    ClientLabel, DisplayName, Label, Name, Notice, Reason, TokenHash, codec,
+};
 use mesto_booking::{Actor, DedupKey};
 
 use crate::{

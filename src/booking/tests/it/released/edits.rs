@@ -2,37 +2,19 @@
 //!
 //! Keeping and clearing differ in one byte, and only a field that has a value shows the difference.
 
-use mesto_booking::model::accounts::access::AccessCommand;
-use mesto_booking::model::accounts::account::{AccountDetailsChange, ProfileChange};
-use mesto_booking::model::accounts::sso::{Assertion, ProviderSignIn, SsoCommand};
-use mesto_booking::model::acme::PrivateKey;
-use mesto_booking::model::bookings::placement::MoveTo;
-use mesto_booking::model::bookings::series::record::SeriesChange;
-use mesto_booking::model::branding::image::ImageOwner;
-use mesto_booking::model::branding::{BrandingChange, Color};
-use mesto_booking::model::data_key::Wrappable;
-use mesto_booking::model::meetings::{DetailsChange, MeetingCommand};
-use mesto_booking::model::memberships::MembershipCommand;
-use mesto_booking::model::memberships::assignment::DeskChange;
-use mesto_booking::model::memberships::dates::DatedChange;
-use mesto_booking::model::memberships::plan::PlanChange;
-use mesto_booking::model::memberships::team::TeamChange;
-use mesto_booking::model::memberships::terms::{MembershipChange, NextPlan, NextTeam};
-use mesto_booking::model::memberships::timeline::PeriodChange;
-use mesto_booking::model::rotation::RotationCommand;
-use mesto_booking::model::settings::RetentionChange;
-use mesto_booking::model::spaces::layout::{
-    CheckIn, DeskDraft, DeskKind, Point, Size, ZoneDraft, ZoneRules,
+use mesto_booking::model::{
+    AccessCommand, AccountDetailsChange, Assertion, BrandingChange, CheckIn, CodesChange, Color,
+    DatedChange, DeskChange, DeskDraft, DeskKind, DetailsChange, EventKinds, ImageOwner,
+    MeetingCommand, MembershipChange, MembershipCommand, MoveTo, NextPlan, NextTeam, PeriodChange,
+    PlanChange, Point, PrivateKey, ProfileChange, ProviderSignIn, RetentionChange, RoomChange,
+    RoomLimits, RotationCommand, SeriesChange, Size, SsoCommand, TeamChange, WebhookCommand,
+    Wrappable, ZoneDraft, ZoneRules,
 };
-use mesto_booking::model::spaces::room::{RoomChange, RoomLimits};
-use mesto_booking::model::statements::codes::CodesChange;
-use mesto_booking::model::webhooks::{EventKinds, WebhookCommand};
 use mesto_booking::rules::memberships::month;
-use mesto_booking::values::change::{AddedChange, Change};
-use mesto_booking::values::format::{Added, Since};
-use mesto_booking::values::ids::{DeskId, HallId, MembershipPlanId, SpaceId, TeamId, UserId};
-use mesto_booking::values::month::Month;
-use mesto_booking::values::secret::{KeySecret, TokenHash};
+use mesto_booking::values::{
+    Added, AddedChange, Change, DeskId, HallId, KeySecret, MembershipPlanId, Month, Since, SpaceId,
+    TeamId, TokenHash, UserId,
+};
 use mesto_booking::{Actor, Command, Outcome, query};
 
 use super::dates::{day, membership};

@@ -1,32 +1,18 @@
 //! Histories for a trace with the commands and refusals that no scenario script has.
 
-use mesto_booking::model::accounts::access::AccessCommand;
-use mesto_booking::model::accounts::account::{ProfileChange, Role};
-use mesto_booking::model::accounts::sso::{Assertion, ProviderSignIn, SsoCommand};
-use mesto_booking::model::acme::{
-    Account, AcmeRecord, Attempt, Certificate, Challenge, PrivateKey,
+use mesto_booking::model::bookings::recheck;
+use mesto_booking::model::{
+    AccessCommand, Account, AcmeRecord, Assertion, Attempt, Batch, BookingRow, BrandingChange,
+    Certificate, Challenge, Color, ConfigChange, DataKeyId, DeskKind, ImageFormat, ImageId,
+    ImageInfo, ImageOwner, ImagePart, MemberRow, MembershipCommand, MoveTo, PENDING_MS, PlanChange,
+    Point, PrivateKey, ProfileChange, ProviderSignIn, RecheckFinding, RecountStep, Removal,
+    RemovalProgress, RemovalTarget, Rewrapped, Role, RotationCommand, Shift, SsoCommand,
+    Unavailable, Wrappable, Wrapped,
 };
-use mesto_booking::model::bookings::placement::MoveTo;
-use mesto_booking::model::bookings::recheck::{self, RecheckFinding, Unavailable};
-use mesto_booking::model::bookings::shift::Shift;
-use mesto_booking::model::branding::image::{
-    ImageFormat, ImageId, ImageInfo, ImageOwner, ImagePart, PENDING_MS,
+use mesto_booking::values::format::NEWEST;
+use mesto_booking::values::{
+    Added, AddedChange, Change, DeskId, KeySecret, Since, TokenHash, UserId,
 };
-use mesto_booking::model::branding::{BrandingChange, Color};
-use mesto_booking::model::cluster_config::ConfigChange;
-use mesto_booking::model::data_key::{DataKeyId, Wrappable, Wrapped};
-use mesto_booking::model::imports::{Batch, BookingRow, MemberRow};
-use mesto_booking::model::memberships::MembershipCommand;
-use mesto_booking::model::memberships::plan::PlanChange;
-use mesto_booking::model::rotation::{Rewrapped, RotationCommand};
-use mesto_booking::model::spaces::desk_kind::DeskKind;
-use mesto_booking::model::spaces::layout::Point;
-use mesto_booking::model::spaces::recount::RecountStep;
-use mesto_booking::model::spaces::removal::{Removal, RemovalProgress, RemovalTarget};
-use mesto_booking::values::change::{AddedChange, Change};
-use mesto_booking::values::format::{Added, NEWEST, Since};
-use mesto_booking::values::ids::{DeskId, UserId};
-use mesto_booking::values::secret::{KeySecret, TokenHash};
 use mesto_booking::{Actor, Command, Interval, Outcome, Placement, query};
 
 use crate::{

@@ -1,25 +1,15 @@
 //! A history for a trace with the commands and refusals of meetings.
 
-use mesto_booking::model::bookings::info::Guest;
-use mesto_booking::model::bookings::placement::MoveTo;
-use mesto_booking::model::bookings::series::record::{SeriesChange, SeriesDetails};
-use mesto_booking::model::bookings::series::recurrence::Recurrence;
-use mesto_booking::model::bookings::series::{
-    NewDate, NewIntent, RollStep, SeriesCommand, Template,
+use mesto_booking::model::{
+    CheckIn, Dates, Decision, DeskKind, DetailsChange, DeviceAction, DeviceKind, DeviceSettings,
+    Guest, LinkAction, Meeting, MeetingCommand, MoveTo, NewDate, NewIntent, Person, Point,
+    Recurrence, Response, RollStep, RoomChange, RotationCommand, SeriesChange, SeriesCommand,
+    SeriesDetails, Template,
 };
-use mesto_booking::model::meetings::attendee::{Person, Response};
-use mesto_booking::model::meetings::device::{DeviceAction, DeviceKind, DeviceSettings};
-use mesto_booking::model::meetings::invitation::{LinkAction, Meeting};
-use mesto_booking::model::meetings::{Dates, Decision, DetailsChange, MeetingCommand};
-use mesto_booking::model::rotation::RotationCommand;
-use mesto_booking::model::spaces::desk_kind::DeskKind;
-use mesto_booking::model::spaces::layout::{CheckIn, Point};
-use mesto_booking::model::spaces::room::RoomChange;
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::change::{AddedChange, Change};
-use mesto_booking::values::format::{Added, Since};
-use mesto_booking::values::ids::{BookingId, DeskId, SpaceId, UserId};
-use mesto_booking::values::secret::{KeySecret, TokenHash};
+use mesto_booking::values::{
+    Added, AddedChange, BookingId, Change, DeskId, KeySecret, LocalDate, Since, SpaceId, TokenHash,
+    UserId,
+};
 use mesto_booking::{Actor, Command, Outcome, Refusal, query};
 
 use crate::{

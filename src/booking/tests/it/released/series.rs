@@ -3,20 +3,13 @@
 //! It changes its attendees, skips a date, is restored, gets that date back, is handed over and
 //! stops.
 
-use mesto_booking::model::bookings::placement::MoveTo;
-use mesto_booking::model::bookings::series::record::{SeriesChange, SeriesDetails};
-use mesto_booking::model::bookings::series::recurrence::Recurrence;
-use mesto_booking::model::bookings::series::{
-    Handover, Intent, IntentChange, NewDate, NewIntent, RetryStep, RollStep, SeriesCommand,
-    Template,
+use mesto_booking::model::{
+    DeskKind, Handover, Intent, IntentChange, MoveTo, NewDate, NewIntent, Person, Point,
+    Recurrence, RetryStep, RollStep, SeriesChange, SeriesCommand, SeriesDetails, Template,
 };
-use mesto_booking::model::meetings::attendee::Person;
-use mesto_booking::model::spaces::desk_kind::DeskKind;
-use mesto_booking::model::spaces::layout::Point;
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::change::{AddedChange, Change};
-use mesto_booking::values::format::{Added, Since};
-use mesto_booking::values::ids::{BookingId, DeskId, SeriesId};
+use mesto_booking::values::{
+    Added, AddedChange, BookingId, Change, DeskId, LocalDate, SeriesId, Since,
+};
 use mesto_booking::{Actor, Command, Outcome, query};
 
 use crate::{

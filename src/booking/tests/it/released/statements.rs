@@ -1,24 +1,14 @@
 //! A history with every command and record of statements.
 
-use mesto_booking::model::accounts::account::AccountDetailsChange;
-use mesto_booking::model::bookings::info::{Guest, NewInfo};
-use mesto_booking::model::memberships::MembershipCommand;
-use mesto_booking::model::memberships::allowance::{Allowance, Unit};
-use mesto_booking::model::memberships::pass::PassDetails;
-use mesto_booking::model::memberships::plan::PlanChange;
-use mesto_booking::model::memberships::team::TeamChange;
-use mesto_booking::model::memberships::terms::{MembershipChange, NextTeam};
-use mesto_booking::model::statements::StatementCommand;
-use mesto_booking::model::statements::extras::{Buyer, ExtraDates, NewExtra};
-use mesto_booking::model::statements::prices::{InvoicingChange, Price};
+use mesto_booking::model::{
+    AccountDetailsChange, Allowance, Buyer, ExtraDates, Guest, InvoicingChange, MembershipChange,
+    MembershipCommand, NewExtra, NewInfo, NextTeam, PassDetails, PlanChange, Price,
+    StatementCommand, TeamChange, Unit,
+};
 use mesto_booking::rules::memberships::month;
-use mesto_booking::values::change::{AddedChange, Change};
-use mesto_booking::values::format::{Added, Since};
-use mesto_booking::values::ids::UserId;
-use mesto_booking::values::instant::DAY_MS;
-use mesto_booking::values::money::Amount;
-use mesto_booking::values::month::Month;
-use mesto_booking::values::text::Code;
+use mesto_booking::values::{
+    Added, AddedChange, Amount, Change, Code, DAY_MS, Month, Since, UserId,
+};
 use mesto_booking::{Actor, Command, Outcome};
 
 use crate::{

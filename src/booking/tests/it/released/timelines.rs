@@ -1,25 +1,15 @@
 //! A history with the fields and decisions that format 11 adds to older commands.
 
-use mesto_booking::model::accounts::access::AccessCommand;
-use mesto_booking::model::accounts::account::Role;
-use mesto_booking::model::accounts::invite::InvitedPlan;
-use mesto_booking::model::bookings::info::{Guest, NewInfo};
-use mesto_booking::model::imports::{Batch, FurtherPeriod, ImportedDates, MemberRow, PeriodKind};
-use mesto_booking::model::meetings::attendee::Person;
-use mesto_booking::model::meetings::{DetailsChange, MeetingCommand};
-use mesto_booking::model::memberships::MembershipCommand;
-use mesto_booking::model::memberships::paying::PayingChange;
-use mesto_booking::model::memberships::plan::PlanChange;
-use mesto_booking::model::memberships::team::TeamChange;
-use mesto_booking::model::memberships::timeline::PeriodChange;
-use mesto_booking::model::spaces::layout::{CheckIn, DeskKind, Point};
-use mesto_booking::model::spaces::room::{RoomChange, RoomLimits};
-use mesto_booking::model::statements::StatementCommand;
-use mesto_booking::values::change::{AddedChange, Change};
-use mesto_booking::values::format::{Added, Since};
-use mesto_booking::values::ids::{DeskId, MembershipPlanId, SpaceId, TeamId, UserId};
-use mesto_booking::values::month::Month;
-use mesto_booking::values::secret::TokenHash;
+use mesto_booking::model::{
+    AccessCommand, Batch, CheckIn, DeskKind, DetailsChange, FurtherPeriod, Guest, ImportedDates,
+    InvitedPlan, MeetingCommand, MemberRow, MembershipCommand, NewInfo, PayingChange, PeriodChange,
+    PeriodKind, Person, PlanChange, Point, Role, RoomChange, RoomLimits, StatementCommand,
+    TeamChange,
+};
+use mesto_booking::values::{
+    Added, AddedChange, Change, DeskId, MembershipPlanId, Month, Since, SpaceId, TeamId, TokenHash,
+    UserId,
+};
 use mesto_booking::{Actor, Command, Outcome, Placement, query};
 
 use super::dates::{day, membership};

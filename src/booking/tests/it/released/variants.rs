@@ -1,16 +1,9 @@
 //! The variants of the command enums, as serde knows them. The simulator includes this file too.
 
-use mesto_booking::model::accounts::access::AccessCommand;
-use mesto_booking::model::accounts::sso::SsoCommand;
-use mesto_booking::model::acme::AcmeRecord;
-use mesto_booking::model::bookings::series::SeriesCommand;
-use mesto_booking::model::imports::Batch;
-use mesto_booking::model::mail::MailCommand;
-use mesto_booking::model::meetings::MeetingCommand;
-use mesto_booking::model::memberships::MembershipCommand;
-use mesto_booking::model::rotation::RotationCommand;
-use mesto_booking::model::statements::StatementCommand;
-use mesto_booking::model::webhooks::WebhookCommand;
+use mesto_booking::model::{
+    AccessCommand, AcmeRecord, Batch, MailCommand, MeetingCommand, MembershipCommand,
+    RotationCommand, SeriesCommand, SsoCommand, StatementCommand, WebhookCommand,
+};
 use mesto_booking::values::codec;
 use mesto_booking::values::format::OLDEST;
 use serde::{

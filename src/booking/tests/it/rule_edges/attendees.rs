@@ -1,10 +1,8 @@
 //! A room's capacity, as `docs/api/meetings.md` describes it.
 
 use mesto_booking::Refusal;
-use mesto_booking::model::bookings::info::NewInfo;
-use mesto_booking::model::meetings::attendee::Person;
-use mesto_booking::model::spaces::layout::{Rules, ZoneRules};
-use mesto_booking::values::format::Added;
+use mesto_booking::model::{NewInfo, Person, Rules, ZoneRules};
+use mesto_booking::values::Added;
 
 use super::office::{Office, hours};
 

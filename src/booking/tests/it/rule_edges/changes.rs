@@ -1,7 +1,7 @@
 //! Changes of a booking that is older than a rule: only what they add is checked.
 
 use mesto_booking::Refusal;
-use mesto_booking::model::spaces::layout::Rules;
+use mesto_booking::model::Rules;
 
 use super::office::{Office, hours, hours_on};
 

@@ -1,9 +1,7 @@
 //! Declining a seat of a group, or a desk that the waitlist gave too late to cancel.
 
-use mesto_booking::model::bookings::groups::Seat;
-use mesto_booking::model::spaces::layout::{CheckIn, Rules};
-use mesto_booking::values::format::Added;
-use mesto_booking::values::ids::BookingId;
+use mesto_booking::model::{CheckIn, Rules, Seat};
+use mesto_booking::values::{Added, BookingId};
 use mesto_booking::{Actor, Command, Instant, Outcome, Refusal, query};
 
 use super::office::{Office, at, hours};

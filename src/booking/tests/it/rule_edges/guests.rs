@@ -1,13 +1,9 @@
 //! Where a member can seat guests, and how many.
 
-use mesto_booking::model::memberships::MembershipCommand;
-use mesto_booking::model::memberships::plan::PlanChange;
-use mesto_booking::model::memberships::team::TeamChange;
-use mesto_booking::model::memberships::terms::MembershipChange;
-use mesto_booking::model::refusal::Quota;
-use mesto_booking::model::spaces::layout::{Rules, ZoneRules};
-use mesto_booking::values::change::{AddedChange, Change};
-use mesto_booking::values::format::{self, Added, Since};
+use mesto_booking::model::{
+    MembershipChange, MembershipCommand, PlanChange, Quota, Rules, TeamChange, ZoneRules,
+};
+use mesto_booking::values::{Added, AddedChange, Change, Since, format};
 use mesto_booking::{Outcome, Refusal};
 
 use super::office::{Office, hours};

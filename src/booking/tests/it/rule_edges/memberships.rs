@@ -1,14 +1,11 @@
 //! The desks and the monthly hours of a membership plan.
 
-use mesto_booking::model::memberships::plan::PlanChange;
-use mesto_booking::model::memberships::terms::{MembershipChange, NextPlan};
-use mesto_booking::model::refusal::Quota;
-use mesto_booking::model::spaces::desk_kind::DeskKind;
-use mesto_booking::model::spaces::layout::{Rules, ZoneRules};
+use mesto_booking::model::{
+    DeskKind, MembershipChange, NextPlan, PlanChange, Quota, Rules, ZoneRules,
+};
 use mesto_booking::rules::bookings::dry_run::{self, DryRun};
 use mesto_booking::rules::memberships::terms::default_plan;
-use mesto_booking::values::change::Change;
-use mesto_booking::values::month::Month;
+use mesto_booking::values::{Change, Month};
 use mesto_booking::{Actor, MemoryStore, Order, Pair, Refusal, Store, View};
 use std::{cell::RefCell, collections::BTreeSet};
 

@@ -1,17 +1,12 @@
 //! The fixture of these tests: one space with one zone, two members and an administrator.
 
-use mesto_booking::model::accounts::account::{AccountDetailsChange, Role};
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::bookings::info::{Guest, NewInfo};
-use mesto_booking::model::memberships::MembershipCommand;
-use mesto_booking::model::memberships::plan::PlanChange;
-use mesto_booking::model::memberships::terms::MembershipChange;
-use mesto_booking::model::spaces::desk_kind::DeskKind;
-use mesto_booking::model::spaces::layout::{Point, Rules, SpaceDetails, ZoneDraft, ZoneRules};
-use mesto_booking::values::change::{AddedChange, Change};
-use mesto_booking::values::format::{self, Added, Since};
-use mesto_booking::values::ids::{
-    BookingId, DeskId, HallId, MembershipPlanId, SpaceId, UserId, ZoneId,
+use mesto_booking::model::{
+    AccountDetailsChange, Booking, DeskKind, Guest, MembershipChange, MembershipCommand, NewInfo,
+    PlanChange, Point, Role, Rules, SpaceDetails, ZoneDraft, ZoneRules,
+};
+use mesto_booking::values::{
+    Added, AddedChange, BookingId, Change, DeskId, HallId, MembershipPlanId, Since, SpaceId,
+    UserId, ZoneId, format,
 };
 use mesto_booking::{Actor, Command, Instant, Interval, Outcome, Refusal, query};
 

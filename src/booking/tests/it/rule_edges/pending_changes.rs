@@ -4,15 +4,8 @@
 //! approved time.
 
 use mesto_booking::Refusal;
-use mesto_booking::model::memberships::allowance::{Allowance, Unit};
-use mesto_booking::model::memberships::charges::Left;
-use mesto_booking::model::memberships::plan::PlanChange;
-use mesto_booking::model::refusal::Quota;
-use mesto_booking::model::spaces::desk_kind::DeskKind;
-use mesto_booking::model::spaces::layout::{Rules, ZoneRules};
-use mesto_booking::values::format::Added;
-use mesto_booking::values::ids::BookingId;
-use mesto_booking::values::month::Month;
+use mesto_booking::model::{Allowance, DeskKind, Left, PlanChange, Quota, Rules, Unit, ZoneRules};
+use mesto_booking::values::{Added, BookingId, Month};
 
 use super::office::{Office, at, hours};
 

@@ -1,8 +1,7 @@
 //! The hours of a week.
 
 use mesto_booking::Refusal;
-use mesto_booking::model::refusal::Quota;
-use mesto_booking::model::spaces::layout::Rules;
+use mesto_booking::model::{Quota, Rules};
 
 use super::office::{Office, hours_on};
 

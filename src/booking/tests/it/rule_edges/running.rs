@@ -1,7 +1,7 @@
 //! Booking the running slot, and changing a running booking.
 
-use mesto_booking::model::spaces::layout::{CheckIn, Rules, ZoneRules};
-use mesto_booking::values::format::{self, Added};
+use mesto_booking::model::{CheckIn, Rules, ZoneRules};
+use mesto_booking::values::{Added, format};
 use mesto_booking::{Interval, Refusal};
 
 use super::office::{Office, at, hours};

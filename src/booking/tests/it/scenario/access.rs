@@ -1,17 +1,12 @@
 //! Scenario commands and output for settings, invitations, tokens and second factors.
 
-use mesto_booking::model::accounts::access::AccessCommand;
-use mesto_booking::model::accounts::account::Role;
-use mesto_booking::model::accounts::invite::Invite;
-use mesto_booking::model::accounts::second_factor::{FactorProof, STEP_MS};
-use mesto_booking::model::accounts::token::{ApiToken, Scope, Scopes};
-use mesto_booking::model::command::Command;
-use mesto_booking::model::ledger::{EventKind, LedgerRecord};
-use mesto_booking::model::settings::{Registration, Settings};
-use mesto_booking::values::ids::{ApiTokenId, InviteId};
-use mesto_booking::values::instant::{DAY_MS, HOUR_MS};
-use mesto_booking::values::secret::{TokenHash, TotpSecret};
-use mesto_booking::values::text::MailDomain;
+use mesto_booking::model::{
+    AccessCommand, ApiToken, Command, EventKind, FactorProof, Invite, LedgerRecord, Registration,
+    Role, STEP_MS, Scope, Scopes, Settings,
+};
+use mesto_booking::values::{
+    ApiTokenId, DAY_MS, HOUR_MS, InviteId, MailDomain, TokenHash, TotpSecret,
+};
 use mesto_booking::{Actor, query};
 
 use crate::{

@@ -1,14 +1,12 @@
 //! Scenario commands and output for admins.
 
-use mesto_booking::Actor;
-use mesto_booking::model::accounts::account::{Role, UserStatus};
-use mesto_booking::model::bookings::booking::BookingStatus;
-use mesto_booking::model::bookings::bulk_cancel::BulkCancel;
-use mesto_booking::model::command::Command;
-use mesto_booking::model::spaces::layout::{FloorDesk, FloorDraft, Point, ZoneDraft, ZoneRules};
-use mesto_booking::query::{self, BookingFilter, UserFilter};
-use mesto_booking::values::change::{AddedChange, Change};
-use mesto_booking::values::ids::{DeskId, HallId, ZoneId};
+use mesto_booking::model::{
+    BookingStatus, BulkCancel, Command, FloorDesk, FloorDraft, Point, Role, UserStatus, ZoneDraft,
+    ZoneRules,
+};
+use mesto_booking::query::{BookingFilter, UserFilter};
+use mesto_booking::values::{AddedChange, Change, DeskId, HallId, ZoneId};
+use mesto_booking::{Actor, query};
 
 use crate::{
     scenario::story::{Line, Story},

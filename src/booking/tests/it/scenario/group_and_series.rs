@@ -1,15 +1,10 @@
 //! Scenario commands for groups and series, and tests of the largest of each.
 
-use mesto_booking::model::bookings::groups::{MAX_SEATS, Seat};
-use mesto_booking::model::bookings::series::record::MAX_OCCURRENCES;
-use mesto_booking::model::bookings::series::recurrence::{Frequency, Recurrence, Weekdays};
-use mesto_booking::model::command::{Command, MAX_COMMAND_BYTES};
-use mesto_booking::model::spaces::block::BlockDraft;
-use mesto_booking::model::spaces::layout::{Point, ZoneDraft, ZoneRules};
-use mesto_booking::model::spaces::rules::CheckIn;
-use mesto_booking::values::ids::{DeskId, GroupId, SeriesId};
-use mesto_booking::values::instant::DAY_MS;
-use mesto_booking::values::text::Email;
+use mesto_booking::model::{
+    BlockDraft, CheckIn, Command, Frequency, MAX_COMMAND_BYTES, MAX_OCCURRENCES, MAX_SEATS, Point,
+    Recurrence, Seat, Weekdays, ZoneDraft, ZoneRules,
+};
+use mesto_booking::values::{DAY_MS, DeskId, Email, GroupId, SeriesId};
 use mesto_booking::{Actor, DedupKey, Interval, Outcome, Placement, Refusal, query};
 
 use crate::{

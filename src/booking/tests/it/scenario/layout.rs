@@ -1,10 +1,9 @@
 //! Scenario commands for spaces, halls, desks and blocks.
 
-use mesto_booking::model::command::Command;
-use mesto_booking::model::spaces::block::BlockDraft;
-use mesto_booking::model::spaces::layout::{CheckIn, Point, SpaceDetails, ZoneDraft, ZoneRules};
-use mesto_booking::values::format::Added;
-use mesto_booking::values::ids::{HallId, ZoneId};
+use mesto_booking::model::{
+    BlockDraft, CheckIn, Command, Point, SpaceDetails, ZoneDraft, ZoneRules,
+};
+use mesto_booking::values::{Added, HallId, ZoneId};
 use mesto_booking::{Actor, query};
 
 use crate::{

@@ -1,13 +1,11 @@
 //! Scenario commands for the mail outbox: pending and failed emails.
 
-use mesto_booking::model::ledger::EventKind;
-use mesto_booking::model::mail::{
-    FailedEmail, MailCommand, MailFailure, OutageCause, OutageReason, Preferences, SendAttempt,
-    Topic,
+use mesto_booking::model::{
+    EventKind, FailedEmail, MailCommand, MailFailure, OutageCause, OutageReason, Preferences,
+    SendAttempt, Topic,
 };
 use mesto_booking::rules::mail::notification::{Notification, Subject, notification, subject};
-use mesto_booking::values::format::Since;
-use mesto_booking::values::ids::EmailId;
+use mesto_booking::values::{EmailId, Since};
 use mesto_booking::{Actor, Command, query};
 
 use crate::{

@@ -1,15 +1,9 @@
 //! Scenario output: replies and query results as text.
 
-use mesto_booking::model::bookings::batch::Conflict;
-use mesto_booking::model::bookings::booking::{Booking, BookingStatus};
-use mesto_booking::model::ledger::EventKind;
-use mesto_booking::model::refusal::Quota;
-use mesto_booking::model::spaces::block::Block;
+use mesto_booking::model::{Block, Booking, BookingStatus, Conflict, EventKind, Quota};
 use mesto_booking::rules::bookings::dry_run::{DryRun, check};
 use mesto_booking::rules::bookings::judge::Verdict;
-use mesto_booking::values::ids::{DeskId, EmailId, SessionId};
-use mesto_booking::values::instant::{DAY_MS, MINUTE_MS};
-use mesto_booking::values::secret::TokenHash;
+use mesto_booking::values::{DAY_MS, DeskId, EmailId, MINUTE_MS, SessionId, TokenHash};
 use mesto_booking::{Instant, Interval, Outcome, Placement, Refusal, Reply, query};
 
 use crate::{

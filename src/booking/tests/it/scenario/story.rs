@@ -1,16 +1,12 @@
 //! The scenario interpreter: turns the lines of a script into commands.
 
-use mesto_booking::model::bookings::placement::{Grid, GridRefusal};
-use mesto_booking::model::command::{Command, ImportRow};
+use mesto_booking::model::{Command, Grid, GridRefusal, ImportRow};
 use mesto_booking::rules::bookings::dry_run::DryRun;
-use mesto_booking::values::format::Added;
-use mesto_booking::values::ids::{
-    ApiTokenId, BlockId, BookingId, DeskId, GroupId, HallId, InviteId, KeyId, SeriesId, SessionId,
-    SpaceId, UserId, WaitId, WebhookId,
+use mesto_booking::values::{
+    Added, Amenity, ApiTokenId, BlockId, BookingId, DeskId, Email, GroupId, HOUR_MS, HallId,
+    InviteId, KeyId, KeySecret, PasswordHash, SeriesId, SessionId, SpaceId, TokenHash, UserId,
+    WaitId, WebhookId,
 };
-use mesto_booking::values::instant::HOUR_MS;
-use mesto_booking::values::secret::{KeySecret, PasswordHash, TokenHash};
-use mesto_booking::values::text::{Amenity, Email};
 use mesto_booking::{Actor, DedupKey, Instant, Interval, Outcome, Placement, Reply, query};
 
 use crate::world::{World, import_row, moment};

@@ -1,12 +1,9 @@
 //! Scenario commands and output for waitlists.
 
-use mesto_booking::model::bookings::placement::GridRefusal;
-use mesto_booking::model::bookings::waitlist::{Wait, WantedDesks, ZonePlacements};
-use mesto_booking::model::command::Command;
-use mesto_booking::model::ledger::EventKind;
-use mesto_booking::query::{self, WaitlistPosition};
-use mesto_booking::values::ids::{DeskId, HallId, WaitId};
-use mesto_booking::{Actor, Interval, Placement};
+use mesto_booking::model::{Command, EventKind, GridRefusal, Wait, WantedDesks, ZonePlacements};
+use mesto_booking::query::WaitlistPosition;
+use mesto_booking::values::{DeskId, HallId, WaitId};
+use mesto_booking::{Actor, Interval, Placement, query};
 
 use crate::{
     scenario::output::{show, show_time},

@@ -1,14 +1,10 @@
 //! Webhooks in scenarios, and their golden commands and refusals.
 
-use mesto_booking::model::data_key::Wrappable;
-use mesto_booking::model::ledger::Event;
-use mesto_booking::model::refusal::{Invalid, RecordKind};
-use mesto_booking::model::webhooks::{
-    DeliveryFailure, DeliveryProgress, EventKinds, Failing, Webhook, WebhookCommand, WebhookState,
+use mesto_booking::model::{
+    DeliveryFailure, DeliveryProgress, Event, EventKinds, Failing, Invalid, RecordKind, Webhook,
+    WebhookCommand, WebhookState, Wrappable,
 };
-use mesto_booking::values::change::Change;
-use mesto_booking::values::ids::{MessageId, SpaceId, WebhookId};
-use mesto_booking::values::instant::HOUR_MS;
+use mesto_booking::values::{Change, HOUR_MS, MessageId, SpaceId, WebhookId};
 use mesto_booking::{Actor, Command, Refusal, query};
 
 use crate::{

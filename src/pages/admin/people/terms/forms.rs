@@ -5,10 +5,9 @@ use std::collections::BTreeMap;
 use maud::{Markup, html};
 use mesto_api::problem::{Code, Problem};
 use mesto_booking::query::terms::Term;
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::month::Month;
+use mesto_booking::values::{LocalDate, Month};
 use mesto_service::Failure;
-use mesto_service::use_cases::accounts::directory::MemberDetails;
+use mesto_service::use_cases::MemberDetails;
 
 use super::Action;
 use crate::admin::context::AdminContext;

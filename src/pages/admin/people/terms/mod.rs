@@ -11,8 +11,8 @@ use axum::extract::{Path, RawQuery};
 use axum::response::Response;
 use maud::html;
 use mesto_api::problem::Problem;
-use mesto_booking::model::accounts::account::User;
-use mesto_service::use_cases::review::Reviewed;
+use mesto_booking::model::User;
+use mesto_service::use_cases::Reviewed;
 use mesto_service::{Failure, Service};
 
 use self::request::TermsRequest;

@@ -4,14 +4,9 @@ use maud::{Markup, html};
 use mesto_api::memberships::wire::leaving::MembershipEndRequest;
 use mesto_api::memberships::wire::pause::{PauseRequest, ResumeRequest};
 use mesto_api::wire::Fields;
-use mesto_booking::model::accounts::account::User;
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::change::Change;
-use mesto_service::use_cases::accounts::user_list::UserChange;
-use mesto_service::use_cases::memberships::leaving::MembershipEnd;
-use mesto_service::use_cases::memberships::pauses::Pause;
-use mesto_service::use_cases::memberships::periods::DeskMove;
-use mesto_service::use_cases::memberships::planned::Planned;
+use mesto_booking::model::User;
+use mesto_booking::values::{Change, LocalDate};
+use mesto_service::use_cases::{DeskMove, MembershipEnd, Pause, Planned, UserChange};
 use mesto_service::{Admin, Failure, Service, Write};
 
 use super::Action;

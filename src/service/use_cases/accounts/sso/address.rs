@@ -1,6 +1,6 @@
 //! The email address that a provider vouches for, or the claim that keeps it from counting.
 
-use mesto_booking::values::text::Email;
+use mesto_booking::values::Email;
 use serde_json::Value;
 
 use super::claims::{IdentityClaims, is_true};

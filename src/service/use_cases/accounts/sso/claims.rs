@@ -1,10 +1,7 @@
 //! Reading a provider's claims: the name, and the mappings to a role, a plan and a team.
 
-use mesto_booking::model::accounts::account::Role;
-use mesto_booking::model::accounts::sso::{Assertion, Provider, ProviderSettings};
-use mesto_booking::model::memberships::team::Team;
-use mesto_booking::values::change::{AddedChange, Change};
-use mesto_booking::values::ids::{TeamId, UserId};
+use mesto_booking::model::{Assertion, Provider, ProviderSettings, Role, Team};
+use mesto_booking::values::{AddedChange, Change, TeamId, UserId};
 use serde_json::Value;
 
 use crate::shared::text;

@@ -1,19 +1,14 @@
 //! The signed, expiring cookie that carries a sign-in from one node to any other.
 
 use base64::{Engine, prelude::BASE64_URL_SAFE_NO_PAD};
-use mesto_booking::model::accounts::account::SigningKey;
-use mesto_booking::model::accounts::sso::Assertion;
-use mesto_booking::values::codec;
-use mesto_booking::values::format::Added;
-use mesto_booking::values::ids::{KeyId, ProviderId};
-use mesto_booking::values::secret::{KeySecret, TokenHash};
+use mesto_booking::model::{Assertion, SigningKey};
+use mesto_booking::values::{Added, KeyId, KeySecret, ProviderId, TokenHash, codec};
 use mesto_booking::{Instant, query};
 use serde::{Deserialize, Serialize};
 
 use super::sign_in::SIGN_IN_TTL_S;
 use crate::shared::{Consistency, Context, Failure, Viewer, boxed};
-use crate::use_cases::Service;
-use crate::use_cases::accounts::sessions::Secret;
+use crate::use_cases::{Secret, Service};
 
 /// A sign-in that has begun. Only the browser's `HttpOnly` cookie holds it.
 #[derive(Clone, Serialize, Deserialize)]

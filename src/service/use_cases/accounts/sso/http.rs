@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use futures_util::future::BoxFuture;
-use mesto_booking::model::accounts::sso::MAX_ISSUER_BYTES;
+use mesto_booking::model::MAX_ISSUER_BYTES;
 use openidconnect::{AsyncHttpClient, HttpRequest, HttpResponse};
 use url::{Host, Url};
 

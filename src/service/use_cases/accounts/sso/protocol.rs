@@ -3,7 +3,7 @@
 use std::sync::{Arc, OnceLock};
 
 use base64::{Engine, prelude::BASE64_URL_SAFE_NO_PAD};
-use mesto_booking::model::accounts::sso::{MAX_ISSUER_BYTES, MAX_PROVIDERS, ProviderSettings};
+use mesto_booking::model::{MAX_ISSUER_BYTES, MAX_PROVIDERS, ProviderSettings};
 use openidconnect::{
     AdditionalClaims, AuthType, AuthorizationCode, ClaimsVerificationError, ClientId, ClientSecret,
     CsrfToken, DiscoveryError, EndpointMaybeSet, EndpointNotSet, EndpointSet, IssuerUrl, Nonce,

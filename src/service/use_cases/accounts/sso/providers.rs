@@ -1,22 +1,14 @@
 //! Administration of single sign-on: providers, turning passwords off, and unlinking identities.
 
-use mesto_booking::model::accounts::account::Role;
-use mesto_booking::model::accounts::sso::{
-    DEFAULT_SESSION_HOURS, Provider, ProviderSettings, SsoCommand,
+use mesto_booking::model::{
+    DEFAULT_SESSION_HOURS, PrivateKey, Provider, ProviderSettings, Role, SsoCommand,
 };
-use mesto_booking::model::acme::PrivateKey;
 use mesto_booking::query;
-use mesto_booking::values::change::Change;
-use mesto_booking::values::format::Added;
-use mesto_booking::values::gate;
-use mesto_booking::values::ids::{MembershipPlanId, ProviderId};
-use mesto_booking::values::text::{MailDomain, Name};
+use mesto_booking::values::{Added, Change, MailDomain, MembershipPlanId, Name, ProviderId, gate};
 
 use crate::shared::{Admin, Consistency, Failure, Indexed, Write, boxed};
-use crate::use_cases::Service;
-use crate::use_cases::accounts::invites::RequestedRole;
-use crate::use_cases::accounts::sessions::Secret;
 use crate::use_cases::write::outcome;
+use crate::use_cases::{RequestedRole, Secret, Service};
 
 pub const DEFAULT_SCOPES: [&str; 2] = ["email", "profile"];
 

@@ -4,18 +4,12 @@
 
 use std::net::IpAddr;
 
-use mesto_booking::model::accounts::account::Role;
-use mesto_booking::model::accounts::second_factor::FactorProof;
-use mesto_booking::model::accounts::sso::{
-    Assertion, Denial, MAX_SUBJECT_BYTES, Provider, ProviderSignIn, SsoCommand,
+use mesto_booking::model::{
+    Assertion, Denial, FactorProof, MAX_SUBJECT_BYTES, Provider, ProviderSignIn, Role, SsoCommand,
 };
-use mesto_booking::query::{self, MAX_PAGE_ITEMS, SsoAccount};
-use mesto_booking::values::change::AddedChange;
-use mesto_booking::values::format::Added;
-use mesto_booking::values::gate;
-use mesto_booking::values::ids::UserId;
-use mesto_booking::values::text::{ClientLabel, Email, Name};
-use mesto_booking::{Actor, DedupKey, Fingerprint, Refusal};
+use mesto_booking::query::{MAX_PAGE_ITEMS, SsoAccount};
+use mesto_booking::values::{Added, AddedChange, ClientLabel, Email, Name, UserId, gate};
+use mesto_booking::{Actor, DedupKey, Fingerprint, Refusal, query};
 use subtle::ConstantTimeEq;
 
 pub use super::cookie::Started;
@@ -23,12 +17,10 @@ use super::{NoAddress, ProviderError, callback_path, claims::IdentityClaims};
 use crate::shared::entropy::random;
 use crate::shared::rate_limiter::too_many;
 use crate::shared::{Caller, Consistency, Context, Failure, Indexed, boxed};
-use crate::use_cases::Service;
 use crate::use_cases::accounts::email_links;
 use crate::use_cases::accounts::second_factor::{prove, wrong_codes_key};
-use crate::use_cases::accounts::sessions::SignedIn;
-use crate::use_cases::accounts::tokens::SecretToken;
 use crate::use_cases::write::{into_proposed, outcome};
+use crate::use_cases::{SecretToken, Service, SignedIn};
 
 /// How long a person has from the button to the session.
 pub const SIGN_IN_TTL_S: u64 = 15 * 60;

@@ -7,25 +7,23 @@ pub mod suggestions;
 
 use std::collections::BTreeMap;
 
-use mesto_booking::model::bookings::groups::{Group, Seat};
-use mesto_booking::query::{self, DetailsReader};
-use mesto_booking::values::ids::{DeskId, GroupId, UserId};
-use mesto_booking::values::text::{Email, Name, TimeZoneName};
-use mesto_booking::{Command, Instant, Interval, Placement};
+use mesto_booking::model::{Group, Seat};
+use mesto_booking::query::DetailsReader;
+use mesto_booking::values::{DeskId, Email, GroupId, Name, TimeZoneName, UserId};
+use mesto_booking::{Command, Instant, Interval, Placement, query};
 
 use super::batch::{PreparedCommand, RequestedPart, may_see};
 use super::channel::Channel;
 use super::placement::place_on;
 use super::proposal::forbidden_first;
-use crate::shared::confirmation::GivenAnswers;
 use crate::shared::failure::unexpected;
-use crate::shared::shown_booking::ShownBooking;
-use crate::shared::turns::WorkKind;
-use crate::shared::{Caller, Consistency, Failure, Indexed, Proposed, ReadView, Write, boxed};
-use crate::use_cases::Service;
+use crate::shared::{
+    Caller, Consistency, Failure, GivenAnswers, Indexed, Proposed, ReadView, ShownBooking,
+    WorkKind, Write, boxed,
+};
 use crate::use_cases::accounts::directory;
-use crate::use_cases::meetings::questions::Asking;
 use crate::use_cases::write::outcome;
+use crate::use_cases::{Asking, Service};
 
 /// A group to be made.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -7,20 +7,18 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use mesto_booking::model::spaces::layout::{Desk, DeskKind, Hall, Space};
+use mesto_booking::model::{Desk, DeskKind, Hall, Space};
 use mesto_booking::rules::bookings::dry_run::DeskFilter;
 use mesto_booking::rules::bookings::nearby::clusters;
-use mesto_booking::values::ids::{UserId, ZoneId};
-use mesto_booking::values::text::{Amenity, Name};
+use mesto_booking::values::{Amenity, Name, UserId, ZoneId};
 use mesto_booking::{Instant, Interval, Placement, query};
 
-use crate::shared::limits::MAX_SUGGESTIONS;
-use crate::shared::schedule::Schedule;
-use crate::shared::turns::WorkKind;
-use crate::shared::{Caller, Consistency, Context, Failure, Indexed, ReadView, boxed};
-use crate::use_cases::Service;
+use crate::shared::{
+    Caller, Consistency, Context, Failure, Indexed, MAX_SUGGESTIONS, ReadView, Schedule, WorkKind,
+    boxed,
+};
 use crate::use_cases::bookings::placement::{beyond_the_calendar, interval};
-use crate::use_cases::spaces::availability::AvailabilityQuery;
+use crate::use_cases::{AvailabilityQuery, Service};
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SuggestionQuery {

@@ -1,25 +1,15 @@
 //! Cancelling a range of a series' dates, and restoring them.
 
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::bookings::placement::MoveTo;
-use mesto_booking::model::bookings::series::SeriesCommand;
-use mesto_booking::model::bookings::series::record::Series;
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::format::Added;
-use mesto_booking::values::gate;
-use mesto_booking::values::ids::{BookingId, SeriesId};
-use mesto_booking::values::instant::DAY_MS;
-use mesto_booking::values::text::TimeZoneName;
+use mesto_booking::model::{Booking, MoveTo, Series, SeriesCommand};
+use mesto_booking::values::{Added, BookingId, DAY_MS, LocalDate, SeriesId, TimeZoneName, gate};
 use mesto_booking::{Command, Instant, query};
 
 use super::ShownSeries;
 use super::change::{Bound, first_date_from, own_series};
-use crate::shared::turns::WorkKind;
-use crate::shared::{Caller, Consistency, Failure, Indexed, ReadView, Write, boxed};
-use crate::use_cases::Service;
+use crate::shared::{Caller, Consistency, Failure, Indexed, ReadView, WorkKind, Write, boxed};
 use crate::use_cases::bookings::batch::RequestedPart;
-use crate::use_cases::bookings::channel::Channel;
 use crate::use_cases::bookings::placement::place_own_time;
+use crate::use_cases::{Channel, Service};
 
 impl Service {
     /// Cancels the dates of a series within a range, as far as they can still be given up. That

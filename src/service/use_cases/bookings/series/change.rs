@@ -2,25 +2,17 @@
 
 use std::collections::BTreeSet;
 
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::bookings::placement::MoveTo;
-use mesto_booking::model::bookings::series::record::{
-    MAX_OCCURRENCES, NewDates, Series, SeriesChange,
+use mesto_booking::model::{
+    Answer, Booking, Frequency, Intent, IntentChange, MAX_OCCURRENCES, MoveTo, NewDate, NewDates,
+    PartText, Person, Recurrence, Series, SeriesChange, Template, Weekdays,
 };
-use mesto_booking::model::bookings::series::recurrence::{Frequency, Recurrence, Weekdays};
-use mesto_booking::model::bookings::series::{Intent, IntentChange, NewDate, PartText, Template};
-use mesto_booking::model::meetings::attendee::Person;
-use mesto_booking::model::meetings::question::Answer;
-use mesto_booking::query::{self, BookingDetails};
+use mesto_booking::query::BookingDetails;
 use mesto_booking::rules::bookings::series::{derived, rivals};
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::change::{AddedChange, Change};
-use mesto_booking::values::format::{Added, Since};
-use mesto_booking::values::gate;
-use mesto_booking::values::ids::{BookingId, DeskId, SeriesId};
-use mesto_booking::values::instant::{DAY_MS, MINUTE_MS};
-use mesto_booking::values::text::{Description, TimeZoneName, Title};
-use mesto_booking::{Command, Instant, Interval, Placement, UtcDay};
+use mesto_booking::values::{
+    Added, AddedChange, BookingId, Change, DAY_MS, Description, DeskId, LocalDate, MINUTE_MS,
+    SeriesId, Since, TimeZoneName, Title, gate,
+};
+use mesto_booking::{Command, Instant, Interval, Placement, UtcDay, query};
 
 use super::dates::{
     DatePlan, MAX_CHANGE_AHEAD_DAYS, MAX_OVERNIGHT_MINUTES, Planner, interval_on, is_far_ahead,
@@ -28,19 +20,18 @@ use super::dates::{
 use super::may_see_date;
 use super::own_texts::own_texts;
 use super::{ShownSeries, intent_of};
-use crate::shared::confirmation::GivenAnswers;
-use crate::shared::local_time::LocalTime;
-use crate::shared::schedule::{Schedule, at_clock};
-use crate::shared::turns::WorkKind;
-use crate::shared::{Caller, Consistency, Failure, Indexed, ReadView, Write, boxed};
-use crate::use_cases::Service;
+use crate::shared::schedule::at_clock;
+use crate::shared::{
+    Caller, Consistency, Failure, GivenAnswers, Indexed, LocalTime, ReadView, Schedule, WorkKind,
+    Write, boxed,
+};
 use crate::use_cases::bookings::batch::RequestedPart;
-use crate::use_cases::bookings::channel::Channel;
 use crate::use_cases::bookings::placement::{
     beyond_the_calendar, for_move, interval, place_in, space_at,
 };
 use crate::use_cases::bookings::series::dates::place_date;
-use crate::use_cases::meetings::questions::{Asking, new_questions, resolve};
+use crate::use_cases::meetings::questions::{new_questions, resolve};
+use crate::use_cases::{Asking, Channel, Service};
 
 /// One end of a range of a series' bookings. It is part of the range.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

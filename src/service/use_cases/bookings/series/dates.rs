@@ -12,20 +12,16 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::mem::discriminant;
 
 use mesto_booking::Interval;
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::bookings::series::record::MAX_OCCURRENCES;
-use mesto_booking::model::bookings::series::recurrence::{Frequency, Recurrence, Weekdays};
-use mesto_booking::model::bookings::series::{Intent, NewDate, Part, SeriesDate, Template};
-use mesto_booking::values::calendar::{DAY_MINUTES, LocalDate};
-use mesto_booking::values::format::Added;
-use mesto_booking::values::ids::BookingId;
-use mesto_booking::values::instant::MINUTE_MS;
+use mesto_booking::model::{
+    Booking, Frequency, Intent, MAX_OCCURRENCES, NewDate, Part, Recurrence, SeriesDate, Template,
+    Weekdays,
+};
+use mesto_booking::values::{Added, BookingId, DAY_MINUTES, LocalDate, MINUTE_MS};
 
 use super::change::{Rhythm, SeriesEdit};
 use super::recurrence::{Ends, MAX_SPAN_DAYS, Pattern};
 use super::too_many_dates;
-use crate::shared::schedule::Schedule;
-use crate::shared::{Failure, ReadView};
+use crate::shared::{Failure, ReadView, Schedule};
 use crate::use_cases::bookings::placement::{beyond_the_calendar, interval, place_in, space_at};
 
 /// The longest booking that an end before its start is taken to mean. A longer one is a mistyped

@@ -9,23 +9,19 @@
 use std::collections::BTreeSet;
 
 use jiff::{civil::DateTime, tz::TimeZone};
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::bookings::series::record::Series;
-use mesto_booking::model::bookings::series::recurrence::{
-    Frequency, MonthDay, Recurrence, Weekdays,
+use mesto_booking::model::{
+    Attendee, Booking, Frequency, Intent, MonthDay, Part, Recurrence, Series, SeriesAttendee,
+    Template, Weekdays,
 };
-use mesto_booking::model::bookings::series::{Intent, Part, SeriesAttendee, Template};
-use mesto_booking::model::meetings::attendee::Attendee;
-use mesto_booking::values::calendar::{LocalDate, LocalStart};
-use mesto_booking::values::format::Added;
-use mesto_booking::values::instant::MINUTE_MS;
+use mesto_booking::values::{Added, LocalDate, LocalStart, MINUTE_MS};
 use mesto_booking::{Instant, Interval, query};
 
 use super::dates::{interval_on, is_far_ahead};
 use crate::shared::ReadView;
 use crate::shared::json::timestamp;
 use crate::use_cases::bookings::feeds::uid;
-use crate::use_cases::bookings::ical::{EventStatus, IcalEvent, Recurring};
+use crate::use_cases::bookings::ical::Recurring;
+use crate::use_cases::{EventStatus, IcalEvent};
 
 /// For how long an event without an end excludes the last days of short months.
 const SHORT_MONTHS_DAYS: u32 = 3 * 366;

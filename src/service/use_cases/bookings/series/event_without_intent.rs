@@ -12,16 +12,16 @@ use jiff::{
     civil::{Date, DateTime, Time},
     tz::TimeZone,
 };
-use mesto_booking::model::bookings::series::record::Series;
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::instant::HOUR_MS;
+use mesto_booking::model::Series;
+use mesto_booking::values::{HOUR_MS, LocalDate};
 use mesto_booking::{Instant, Interval, query};
 
 use super::recurrence::Pattern;
 use crate::shared::ReadView;
 use crate::shared::json::timestamp;
 use crate::use_cases::bookings::feeds::uid;
-use crate::use_cases::bookings::ical::{EventStatus, IcalEvent, Recurring};
+use crate::use_cases::bookings::ical::Recurring;
+use crate::use_cases::{EventStatus, IcalEvent};
 
 /// The parts of a series' event, the rule first. `dates` are the events of the person's active bookings; without any, the result is
 /// `fallback` as the cancelled series.

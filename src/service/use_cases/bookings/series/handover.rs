@@ -1,21 +1,16 @@
 //! Handing a series to another member.
 
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::bookings::series::record::{Series, SeriesChange};
-use mesto_booking::model::bookings::series::{Handover, SeriesCommand};
-use mesto_booking::model::meetings::attendee::Attendee;
-use mesto_booking::model::refusal::RecordKind;
-use mesto_booking::values::format::Since;
-use mesto_booking::values::ids::{SeriesId, UserId};
+use mesto_booking::model::{
+    Attendee, Booking, Handover, RecordKind, Series, SeriesChange, SeriesCommand,
+};
+use mesto_booking::values::{SeriesId, Since, UserId};
 use mesto_booking::{Actor, Command, Instant, Refusal, query};
 
 use super::cancel::place_again;
 use super::change::own_series;
 use super::{ShownSeries, may_see_date, next_unbooked};
-use crate::shared::turns::WorkKind;
-use crate::shared::{Caller, Failure, Indexed, ReadView, Write, boxed};
-use crate::use_cases::Service;
-use crate::use_cases::bookings::channel::Channel;
+use crate::shared::{Caller, Failure, Indexed, ReadView, WorkKind, Write, boxed};
+use crate::use_cases::{Channel, Service};
 
 impl Service {
     /// Makes the member with this id or address the user of a series and its upcoming bookings.

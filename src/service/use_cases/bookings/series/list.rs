@@ -1,9 +1,8 @@
 //! A member's series, whether or not they have a booked date.
 
-use mesto_booking::model::bookings::series::record::Series;
+use mesto_booking::model::Series;
 use mesto_booking::query;
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::ids::{SeriesId, UserId};
+use mesto_booking::values::{LocalDate, SeriesId, UserId};
 
 use super::{ShownSeries, shown};
 use crate::shared::{Caller, Consistency, Failure, Indexed, ReadView, boxed};

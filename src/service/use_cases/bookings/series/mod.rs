@@ -19,31 +19,25 @@ pub(crate) mod retries;
 
 use std::collections::BTreeSet;
 
-use mesto_booking::model::bookings::booking::{Booking, BookingStatus};
-use mesto_booking::model::bookings::info::NewInfo;
-use mesto_booking::model::bookings::series::Intent;
-use mesto_booking::model::bookings::series::record::SeriesChange;
-use mesto_booking::model::bookings::series::record::{MAX_OCCURRENCES, Series};
-use mesto_booking::query::{self, BookingDetails, DetailsReader};
+use mesto_booking::model::{
+    Booking, BookingStatus, Intent, MAX_OCCURRENCES, NewInfo, Series, SeriesChange,
+};
+use mesto_booking::query::{BookingDetails, DetailsReader};
 use mesto_booking::rules::bookings::series::derived;
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::ids::{BookingId, DeskId, SeriesId, UserId, index_of};
-use mesto_booking::values::text::TimeZoneName;
-use mesto_booking::{Actor, Command, Instant};
+use mesto_booking::values::ids::index_of;
+use mesto_booking::values::{BookingId, DeskId, LocalDate, SeriesId, TimeZoneName, UserId};
+use mesto_booking::{Actor, Command, Instant, query};
 
 use super::batch::{RequestedPart, may_see};
 use super::booking::forbidden_first;
 use super::channel::Channel;
-use crate::shared::confirmation::GivenAnswers;
 use crate::shared::failure::unexpected;
-use crate::shared::shown_booking::ShownBooking;
-use crate::shared::text::Expected;
-use crate::shared::turns::WorkKind;
 use crate::shared::{
-    Caller, Consistency, Failure, FieldError, Indexed, Proposed, ReadView, Write, boxed,
+    Caller, Consistency, Expected, Failure, FieldError, GivenAnswers, Indexed, Proposed, ReadView,
+    ShownBooking, WorkKind, Write, boxed,
 };
-use crate::use_cases::Service;
-use crate::use_cases::write::{Scheduled, outcome};
+use crate::use_cases::write::outcome;
+use crate::use_cases::{Scheduled, Service};
 use change::own_series;
 use event::future_booking;
 use new::prepare_series;

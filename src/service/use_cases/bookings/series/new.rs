@@ -1,31 +1,22 @@
 //! Builds the command for a new series: its dates, their placements, and its intent.
 
-use mesto_booking::model::bookings::info::NewInfo;
-use mesto_booking::model::bookings::placement::MoveTo;
-use mesto_booking::model::bookings::series::record::{SeriesDetails, max_occurrences};
-use mesto_booking::model::bookings::series::{NewIntent, Template};
-use mesto_booking::query::{self, BookingDetails};
-use mesto_booking::values::calendar::{DAY_MINUTES, LocalDate};
-use mesto_booking::values::format::Added;
-use mesto_booking::values::gate;
-use mesto_booking::values::ids::BookingId;
-use mesto_booking::values::instant::{DAY_MS, MINUTE_MS};
-use mesto_booking::values::text::TimeZoneName;
-use mesto_booking::{Command, Instant, Interval, Placement, Refusal};
+use mesto_booking::model::bookings::series::record::max_occurrences;
+use mesto_booking::model::{MoveTo, NewInfo, NewIntent, SeriesDetails, Template};
+use mesto_booking::query::BookingDetails;
+use mesto_booking::values::{
+    Added, BookingId, DAY_MINUTES, DAY_MS, LocalDate, MINUTE_MS, TimeZoneName, gate,
+};
+use mesto_booking::{Command, Instant, Interval, Placement, Refusal, query};
 
 use super::dates::check_can_roll;
 use super::recurrence::{Ends, MAX_SPAN_DAYS};
 use super::{Adoption, NewSeries, too_many_dates};
-use crate::shared::confirmation::GivenAnswers;
-use crate::shared::local_time::LocalTime;
-use crate::shared::schedule::Schedule;
-use crate::shared::{Caller, Failure, ReadView};
+use crate::shared::{Caller, Failure, GivenAnswers, LocalTime, ReadView, Schedule};
 use crate::use_cases::bookings::batch::{PreparedCommand, RequestedPart};
-use crate::use_cases::bookings::channel::Channel;
 use crate::use_cases::bookings::placement::{
     beyond_the_calendar, for_move, interval, place_in, space_at,
 };
-use crate::use_cases::meetings::questions::Asking;
+use crate::use_cases::{Asking, Channel};
 
 /// Within how many days the `COUNT` of a rolling series must be reached.
 const MAX_COUNTED_DAYS: u32 = 10 * MAX_SPAN_DAYS;

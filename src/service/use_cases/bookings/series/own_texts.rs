@@ -1,9 +1,7 @@
 //! The dates that keep a title or an agenda of their own when a form changes their series.
 
 use mesto_booking::Actor;
-use mesto_booking::model::bookings::booking::Booking;
-use mesto_booking::model::bookings::series::Intent;
-use mesto_booking::model::bookings::series::record::{OwnTexts, Series};
+use mesto_booking::model::{Booking, Intent, OwnTexts, Series};
 use mesto_booking::values::gate;
 
 use super::change::{SeriesEdit, text_of};

@@ -14,11 +14,8 @@ use std::str::FromStr;
 
 use chrono::{DateTime, Weekday};
 use mesto_booking::Instant;
-use mesto_booking::model::bookings::series::recurrence::{
-    Frequency, MonthDay, Recurrence, Weekdays,
-};
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::format::{Added, Since};
+use mesto_booking::model::{Frequency, MonthDay, Recurrence, Weekdays};
+use mesto_booking::values::{Added, LocalDate, Since};
 use rrule::{NWeekday, RRule, Tz, Unvalidated};
 
 /// The most days, weeks or months from one time to the next.

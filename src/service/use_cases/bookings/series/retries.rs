@@ -3,8 +3,7 @@
 //! It is not replicated: a new leader simply begins a pass.
 
 use mesto_booking::Instant;
-use mesto_booking::values::calendar::LocalDate;
-use mesto_booking::values::ids::SeriesId;
+use mesto_booking::values::{LocalDate, SeriesId};
 
 /// A pass over the series that have refused dates, or the pause after it.
 #[derive(Clone, Copy)]

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use mesto_booking::values::calendar::LocalDate;
+use mesto_booking::values::LocalDate;
 
 use super::{Field, Moment, RowProblem, rows::Values, times::Spelling};
 

@@ -26,8 +26,7 @@ mod workbook;
 mod zones;
 
 use jiff::{Timestamp, civil::DateTime};
-use mesto_booking::model::accounts::account::RoleKind;
-use mesto_booking::model::spaces::desk_kind::DeskKind;
+use mesto_booking::model::{DeskKind, RoleKind};
 
 pub use self::member_dates::{ListedPeriod, MemberDates};
 pub use self::{error::FileError, rows::Rows, table::FileTable, typed_date::TypedDate};

@@ -2,8 +2,7 @@
 
 use std::sync::Arc;
 
-use mesto_booking::model::accounts::account::RoleKind;
-use mesto_booking::model::spaces::desk_kind::DeskKind;
+use mesto_booking::model::{DeskKind, RoleKind};
 
 use super::{
     BookingValues, Column, DeskRow, Field, FileError, FileKind, FileRow, GuestCells, MemberValues,

@@ -12,7 +12,7 @@ use super::{
     workbook::{self, Worksheets},
 };
 use crate::shared::text;
-use crate::use_cases::exports::csv::{Csv, Dialect};
+use crate::use_cases::{Csv, Dialect};
 
 const PREVIEW_CELL_CHARS: usize = 200;
 

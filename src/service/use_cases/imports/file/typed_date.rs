@@ -1,6 +1,6 @@
 //! One date that a person has typed, in the spellings that files may use.
 
-use mesto_booking::values::calendar::LocalDate;
+use mesto_booking::values::LocalDate;
 
 use super::{DateOrder, dates};
 

@@ -1,6 +1,6 @@
 //! The translations of emails: every `<tag>/*.ftl` of this folder, compiled in.
 
-use mesto_booking::model::settings::Language;
+use mesto_booking::model::Language;
 
 pub(crate) use crate::shared::i18n::Texts;
 

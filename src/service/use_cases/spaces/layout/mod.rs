@@ -9,17 +9,16 @@ use parking_lot::Mutex;
 use quick_cache::{Weighter, unsync::Cache};
 
 pub use self::put::{DeskPlan, HallPlan, OptionalSetting, SpacePlan, ZonePlan};
-use mesto_booking::model::spaces::layout::{
-    Desk, Hall, MAX_DESKS_PER_HALL, MAX_HALLS_PER_SPACE, Space, ZoneRules,
+use mesto_booking::model::{
+    Desk, Hall, MAX_DESKS_PER_HALL, MAX_HALLS_PER_SPACE, Room, Rules, Space, ZoneRules,
 };
-use mesto_booking::model::spaces::room::Room;
-use mesto_booking::model::spaces::rules::Rules;
 use mesto_booking::query;
-use mesto_booking::values::ids::{HallId, SpaceId, ZoneId};
+use mesto_booking::values::{HallId, SpaceId, ZoneId};
 
 use crate::shared::collation::sort_by_name;
-use crate::shared::limits::LAYOUT_CACHE_BYTES;
-use crate::shared::{Admin, Consistency, Failure, Indexed, ReadView, Staff, Viewer, boxed};
+use crate::shared::{
+    Admin, Consistency, Failure, Indexed, LAYOUT_CACHE_BYTES, ReadView, Staff, Viewer, boxed,
+};
 use crate::use_cases::Service;
 
 /// A space with its halls and their desks, normally without the archived ones.

@@ -3,13 +3,11 @@
 //! The checks repeat the state machine's checks of each step, so only a concurrent change can still
 //! make a step fail.
 
-use mesto_booking::model::command::{MAX_COMMAND_BYTES, MAX_DESKS_PER_COMMAND};
-use mesto_booking::model::refusal::{Invalid, Limited, RecordKind};
-use mesto_booking::model::spaces::layout::{
-    Desk, Hall, MAX_DESKS_PER_HALL, MAX_HALLS_PER_SPACE, ZoneRules,
+use mesto_booking::model::{
+    Desk, Hall, Invalid, Limited, MAX_COMMAND_BYTES, MAX_DESKS_PER_COMMAND, MAX_DESKS_PER_HALL,
+    MAX_HALLS_PER_SPACE, RecordKind, ZoneRules,
 };
-use mesto_booking::values::format::Added;
-use mesto_booking::values::ids::{HallId, SpaceId, ZoneId};
+use mesto_booking::values::{Added, HallId, SpaceId, ZoneId};
 use mesto_booking::{Command, Refusal};
 
 use super::{

@@ -13,15 +13,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use mesto_booking::model::command::MAX_DESKS_PER_COMMAND;
-use mesto_booking::model::refusal::Invalid;
-use mesto_booking::model::spaces::layout::{
-    Desk, DeskDraft, FloorPlan, Hall, HallDraft, SpaceDetails, Zone, ZoneDraft, ZoneRules,
-    digest_of_names,
+use mesto_booking::model::spaces::layout::digest_of_names;
+use mesto_booking::model::{
+    Desk, DeskDraft, FloorPlan, Hall, HallDraft, Invalid, MAX_DESKS_PER_COMMAND, SpaceDetails,
+    Zone, ZoneDraft, ZoneRules,
 };
-use mesto_booking::values::format::Added;
-use mesto_booking::values::ids::{HallId, SpaceId, ZoneId};
-use mesto_booking::values::text::{Label, Name, Slug};
+use mesto_booking::values::{Added, HallId, Label, Name, Slug, SpaceId, ZoneId};
 use mesto_booking::{Command, Refusal, query};
 
 use super::{WholeSpace, preflight, whole, whole_with_archived};

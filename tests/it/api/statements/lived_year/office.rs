@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use jiff::{ToSpan, civil::Date};
-use mesto_booking::values::ids::UserId;
+use mesto_booking::values::UserId;
 use mesto_testing::rng::Rng;
 use serde_json::{Value, json};
 

@@ -4,7 +4,7 @@
 //! line fails all that it is given.
 
 use super::time_zones::Zones;
-use crate::use_cases::imports::file::{FileError, MAX_ROWS};
+use crate::use_cases::{FileError, imports::file::MAX_ROWS};
 
 /// The properties of an event that are read.
 const READ_PROPERTIES: &str = "UID SEQUENCE DTSTAMP LAST-MODIFIED DTSTART DTEND DURATION \

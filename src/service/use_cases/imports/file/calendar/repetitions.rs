@@ -1,11 +1,12 @@
 //! The dates on which a recurring event of a calendar falls.
 
 use jiff::{Span, Timestamp, civil::Date, tz::TimeZone};
-use mesto_booking::values::calendar::LocalDate;
+use mesto_booking::values::LocalDate;
 
 use super::{problem, unsupported, when::EventTime};
-use crate::use_cases::bookings::series::recurrence::{Ends, MAX_SPAN_DAYS, Pattern, RuleError};
+use crate::use_cases::bookings::series::recurrence::MAX_SPAN_DAYS;
 use crate::use_cases::imports::file::RowProblem;
+use crate::use_cases::{Ends, Pattern, RuleError};
 
 const WEEKDAYS: [&str; 7] = ["MO", "TU", "WE", "TH", "FR", "SA", "SU"];
 

@@ -3,7 +3,7 @@
 use proptest::prelude::*;
 
 use super::*;
-use crate::use_cases::exports::csv::{Csv, Dialect};
+use crate::use_cases::{Csv, Dialect};
 
 /// Russian letters in Windows-1251, and the others in Windows-1252.
 fn legacy(letter: char) -> u8 {

@@ -7,7 +7,8 @@ use calamine::{Reader, SheetType, SheetVisible};
 use super::{Workbook, worksheet::WorksheetLayout};
 use crate::shared::text;
 use crate::use_cases::imports::file::cells::Cells;
-use crate::use_cases::imports::file::{FileError, FileKind, Options, excerpt, headers};
+use crate::use_cases::imports::file::{excerpt, headers};
+use crate::use_cases::{FileError, FileKind, Options};
 
 /// How many worksheets are searched for the list.
 const MAX_WORKSHEETS: usize = 64;

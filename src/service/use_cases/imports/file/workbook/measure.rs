@@ -5,7 +5,7 @@ use std::io::{self, Cursor, Read};
 use zip::ZipArchive;
 
 use super::damaged;
-use crate::use_cases::imports::file::{FileError, MAX_UNPACKED_BYTES};
+use crate::use_cases::{FileError, imports::file::MAX_UNPACKED_BYTES};
 
 const MAX_PARTS: usize = 2_000;
 /// The library keeps a worksheet's merged ranges in memory.

@@ -10,7 +10,8 @@ use calamine::DataRef;
 use super::{Workbook, damaged, measure::Counter};
 use crate::use_cases::exports::csv::unguarded;
 use crate::use_cases::imports::file::cells::{Cells, HEAD_ROWS};
-use crate::use_cases::imports::file::{Column, Field, FileError, MAX_COLUMNS, RowProblem, times};
+use crate::use_cases::imports::file::{MAX_COLUMNS, RowProblem, times};
+use crate::use_cases::{Column, Field, FileError};
 
 /// A worksheet's header is searched for among this many cells, with the empty ones.
 const MAX_HEAD_CELLS: usize = 100_000;
