@@ -127,7 +127,6 @@ impl Backup {
     }
 
     /// The whole file, for a caller that may block on the disk.
-    #[must_use]
     pub fn into_reader(self) -> Arc<dyn SnapshotReader> {
         self.reader
     }

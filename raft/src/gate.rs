@@ -9,13 +9,11 @@ pub struct Gate(u32);
 
 impl Gate {
     /// Whether a cluster, a log entry or a disk in `format` has reached this gate.
-    #[must_use]
     pub const fn is_enabled(self, format: u32) -> bool {
         format >= self.0
     }
 
     /// The first format in which the gate is enabled.
-    #[must_use]
     pub const fn format(self) -> u32 {
         self.0
     }

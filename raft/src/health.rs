@@ -77,7 +77,6 @@ impl ProblemKind {
     ];
 
     /// Its name in logs and metrics.
-    #[must_use]
     pub const fn name(self) -> &'static str {
         Self::ALL[self as usize].1
     }
@@ -105,7 +104,6 @@ pub enum Severity {
 }
 
 /// A length of time in the largest unit of which it has at least two.
-#[must_use]
 pub fn describe_ms(ms: u64) -> String {
     let units =
         [(86_400_000, "days"), (3_600_000, "hours"), (60_000, "minutes"), (1_000, "seconds")];

@@ -139,7 +139,6 @@ impl MemberList {
 
     /// The peer addresses of the members, and of the clusters whose place they have taken. Those of
     /// a copy's ancestor are not among them.
-    #[must_use]
     pub fn peer_addresses(&self) -> BTreeSet<String> {
         let replaced = self.predecessors.iter().filter(|earlier| earlier.overlaps(&self.members));
         let all =

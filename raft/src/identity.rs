@@ -69,7 +69,6 @@ pub(crate) enum IdentityError {
 }
 
 /// The formats of a build in words, such as "formats 6 to 7".
-#[must_use]
 pub fn describe_formats(formats: &RangeInclusive<u32>) -> String {
     match (formats.start(), formats.end()) {
         (lowest, highest) if lowest == highest => format!("format {lowest} only"),

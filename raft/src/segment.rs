@@ -35,30 +35,25 @@ impl LogSegment {
     /// No encoded segment is longer.
     pub const MAX_BYTES: usize = 2 * MAX_ENTRIES_BYTES;
 
-    #[must_use]
     pub fn cluster(&self) -> String {
         self.cluster.to_string()
     }
 
-    #[must_use]
     pub fn first(&self) -> u64 {
         self.first
     }
 
-    #[must_use]
     pub fn last(&self) -> u64 {
         self.first + (self.entries.len() as u64 - 1)
     }
 
     /// The entry at `index` as the log stores it, which is the same on all nodes.
-    #[must_use]
     pub fn entry(&self, index: u64) -> Option<&[u8]> {
         let position = usize::try_from(index.checked_sub(self.first)?).ok()?;
         self.entries.get(position).map(|entry| &entry[..])
     }
 
     /// A short hash of `previous` and the entries.
-    #[must_use]
     pub fn hash_after(&self, previous: u64) -> u64 {
         let hash = blake3::hash(&codec::encode(&(previous, self.first, &self.entries)));
         u64::from_be_bytes(*hash.as_bytes().first_chunk().expect("a hash has 32 bytes"))
@@ -79,7 +74,6 @@ impl LogSegment {
         entries.map(|(bytes, index)| decode_entry(index, bytes).map_err(io::Error::other)).collect()
     }
 
-    #[must_use]
     pub fn encode(&self) -> Vec<u8> {
         with_checksum(&codec::encode(self))
     }

@@ -267,7 +267,6 @@ pub(crate) async fn own_charges(
 }
 
 /// Responds with an export as a download.
-#[must_use]
 pub fn response(export: Indexed<Export>) -> Response {
     let Export { name, content_type, bytes } = export.value;
 

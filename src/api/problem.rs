@@ -128,7 +128,6 @@ impl Problem {
     }
 
     /// Whether the refused request was made for another user.
-    #[must_use]
     pub fn is_anothers(&self) -> bool {
         self.is_anothers
     }
@@ -168,35 +167,29 @@ impl Problem {
         self
     }
 
-    #[must_use]
     pub fn code(&self) -> Code {
         self.code
     }
 
-    #[must_use]
     pub fn outcome(&self) -> Outcome {
         self.outcome
     }
 
     /// The seconds after which the client may retry.
-    #[must_use]
     pub fn retry_after(&self) -> Option<u64> {
         self.retry_after_s
     }
 
-    #[must_use]
     pub fn errors(&self) -> &[FieldError] {
         &self.errors
     }
 
     /// The extension member of this name.
-    #[must_use]
     pub fn member(&self, name: &str) -> Option<&Value> {
         self.members.get(name)
     }
 
     /// Returns the problem for a status that the framework generated.
-    #[must_use]
     pub fn of_status(status: StatusCode) -> Self {
         match status {
             StatusCode::NOT_FOUND => Self::new(Code::NotFound, "there is nothing at this path"),

@@ -28,7 +28,6 @@ pub(crate) fn api() -> Router<Arc<App>> {
 
 /// The OpenAPI document, as JSON. It is built on first use, because that would be most of the work
 /// of a node's start.
-#[must_use]
 pub fn openapi_document() -> &'static str {
     static DOCUMENT: LazyLock<String> = LazyLock::new(|| {
         let mut document = openapi::base();

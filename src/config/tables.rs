@@ -117,13 +117,11 @@ pub struct StorageSettings {
 
 impl StorageSettings {
     /// The quarter of `cache_mb` that is for the pages of the database.
-    #[must_use]
     pub fn page_cache_bytes(&self) -> u64 {
         (self.cache_mb << 20) / 4
     }
 
     /// Returns the rest of the cache memory, which is for the state's read cache.
-    #[must_use]
     pub fn state_cache_bytes(&self) -> usize {
         usize::try_from(3 * self.page_cache_bytes()).unwrap_or(usize::MAX)
     }

@@ -226,7 +226,6 @@ fn minify(style: &str) -> String {
 ///
 /// # Panics
 /// Panics if the asset does not exist.
-#[must_use]
 pub fn address(name: &str) -> &'static str {
     let asset = ASSETS.by_name.get(name);
     &asset.expect("pages name assets that exist").address

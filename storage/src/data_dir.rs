@@ -103,13 +103,11 @@ impl DataDir {
     }
 
     /// Returns whether a store was ever created in `path`.
-    #[must_use]
     pub fn exists(path: &Path) -> bool {
         path.join(MARKER_FILE).exists()
     }
 
     /// Returns the id of the store in `path`, if it has a readable marker.
-    #[must_use]
     pub fn storage_id_in(path: &Path) -> Option<u128> {
         let marker = read_marker(path).ok().flatten()?;
         Some(marker.storage_id)
@@ -118,7 +116,6 @@ impl DataDir {
     /// Looks for the files of the log and the state, and returns the first that was ever found gone
     /// from its path. From then on [`Engine::is_lost`] holds, and the store leaves whatever is at
     /// this directory's path alone.
-    #[must_use]
     pub fn find_lost_file(&self) -> Option<PathBuf> {
         self.engine.find_lost_file()
     }
@@ -249,23 +246,19 @@ impl DataDir {
     }
 
     /// Returns the random number that was drawn when the store was created.
-    #[must_use]
     pub fn storage_id(&self) -> u128 {
         self.storage_id
     }
 
     /// Returns whether this open created the store.
-    #[must_use]
     pub fn created(&self) -> bool {
         self.created
     }
 
-    #[must_use]
     pub fn engine(&self) -> Arc<dyn Engine> {
         Arc::clone(&self.engine) as Arc<dyn Engine>
     }
 
-    #[must_use]
     pub fn snapshots(&self) -> Arc<dyn SnapshotFiles> {
         Arc::clone(&self.snapshots) as Arc<dyn SnapshotFiles>
     }

@@ -35,7 +35,6 @@ impl Tree {
     /// Every tree, in the order of their numbers.
     pub const ALL: [Tree; 3] = [Tree::Log, Tree::Meta, Tree::State];
 
-    #[must_use]
     pub fn name(self) -> &'static str {
         match self {
             Tree::Log => "log",
@@ -58,12 +57,10 @@ impl Tree {
 pub struct Value(Vec<u8>);
 
 impl Value {
-    #[must_use]
     pub fn as_bytes(&self) -> &[u8] {
         &self.0
     }
 
-    #[must_use]
     pub fn into_bytes(self) -> Vec<u8> {
         self.0
     }

@@ -84,7 +84,6 @@ impl StorageError {
     }
 
     /// Returns whether the disk is full, or the quota is used up.
-    #[must_use]
     pub fn is_full(&self) -> bool {
         let full = [io::ErrorKind::StorageFull, io::ErrorKind::QuotaExceeded];
         matches!(self, StorageError::Io { source, .. } if full.contains(&source.kind()))

@@ -28,7 +28,6 @@ pub const TARGETS: [(&str, Target); 6] = [
 ];
 
 /// Examples to begin with, for the target `name`: bytes that are decoded.
-#[must_use]
 pub fn examples(name: &str) -> Vec<Vec<u8>> {
     match name {
         "log_chunk" => {

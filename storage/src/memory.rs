@@ -69,7 +69,6 @@ pub struct TailLoss {
 
 impl TailLoss {
     /// Returns whether some unflushed writes were lost and some survived.
-    #[must_use]
     pub fn is_torn(&self) -> bool {
         0 < self.lost && self.lost < self.unflushed
     }
@@ -103,7 +102,6 @@ struct Undo {
 }
 
 impl MemoryDisk {
-    #[must_use]
     pub fn new() -> MemoryDisk {
         MemoryDisk::default()
     }
@@ -112,7 +110,6 @@ impl MemoryDisk {
     ///
     /// The first call after a crash opens the database, which makes everything in it durable, as
     /// the flush of the real engine's open does.
-    #[must_use]
     pub fn engine(&self) -> Arc<dyn Engine> {
         let mut disk = self.inner.lock();
         if !disk.opened && !disk.lying {
@@ -123,7 +120,6 @@ impl MemoryDisk {
     }
 
     /// Returns the snapshot files on this disk. The handle fails after the next cut or crash.
-    #[must_use]
     pub fn snapshots(&self) -> Arc<dyn SnapshotFiles> {
         Arc::new(Handle { inner: Arc::clone(&self.inner), life: self.inner.lock().life })
     }
@@ -146,7 +142,6 @@ impl MemoryDisk {
     }
 
     /// Returns another disk with all that was written to this one, like a copy of its directory.
-    #[must_use]
     pub fn copy(&self) -> MemoryDisk {
         let disk = self.inner.lock();
         let copy = Disk { trees: disk.trees.clone(), files: disk.files.clone(), ..Disk::default() };
@@ -208,7 +203,6 @@ impl MemoryDisk {
         Some(name)
     }
 
-    #[must_use]
     pub fn counts(&self) -> DiskCounts {
         self.inner.lock().counts
     }

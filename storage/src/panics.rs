@@ -17,7 +17,6 @@ thread_local! {
 }
 
 /// Returns whether a panic of this thread, at this moment, would become an error of the store.
-#[must_use]
 pub fn panic_is_caught() -> bool {
     CATCHING.get()
 }

@@ -115,7 +115,6 @@ impl DirSnapshots {
     }
 
     /// Sets the space that large files must leave free on the disk.
-    #[must_use]
     pub fn leaving(mut self, reserve_bytes: u64) -> DirSnapshots {
         self.reserve_bytes = reserve_bytes;
         self

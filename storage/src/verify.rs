@@ -56,7 +56,6 @@ pub struct VerifyReport {
 }
 
 impl VerifyReport {
-    #[must_use]
     pub fn is_sound(&self) -> bool {
         self.damages.is_empty()
     }

@@ -157,7 +157,6 @@ impl JoinToken {
     }
 
     /// The text that an operator passes on.
-    #[must_use]
     pub fn expose(&self) -> String {
         let mut bytes = codec::encode(self);
         bytes.extend(&blake3::hash(&bytes).as_bytes()[..CHECKSUM_BYTES]);
@@ -165,7 +164,6 @@ impl JoinToken {
     }
 
     /// The peer addresses of the nodes that a newcomer asks.
-    #[must_use]
     pub fn addresses(&self) -> &[String] {
         &self.addresses
     }

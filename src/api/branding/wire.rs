@@ -95,7 +95,6 @@ pub struct BrandingBody {
 }
 
 impl BrandingBody {
-    #[must_use]
     pub fn show(branding: Branding) -> Self {
         Self {
             name: branding.name.map(String::from),
@@ -138,7 +137,6 @@ impl ImageBody {
 #[schema(value_type = String, format = Binary)]
 pub struct ImageFile(pub Bytes);
 
-#[must_use]
 pub fn logo_url(logo: ImageId) -> String {
     format!("/api/v1/branding/logo?v={logo}")
 }
@@ -163,7 +161,6 @@ impl Parameters for ImageVersion {
 
 /// Responds with the image, or with 304 if the client has it. If the URL names the image's id, the
 /// client may cache it for good.
-#[must_use]
 pub fn image_response(
     image: Indexed<Image>,
     version: &ImageVersion,

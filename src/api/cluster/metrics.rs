@@ -22,7 +22,6 @@ use crate::{
 pub struct MetricsToken(Arc<RwLock<Option<blake3::Hash>>>);
 
 impl MetricsToken {
-    #[must_use]
     pub fn is_set(&self) -> bool {
         self.0.read().is_some()
     }

@@ -75,7 +75,6 @@ impl<S: Sync> FromRequestParts<S> for IfMatch {
 }
 
 impl IfMatch {
-    #[must_use]
     pub fn of(headers: &HeaderMap) -> Self {
         Self(headers.get_all(header::IF_MATCH).iter().cloned().collect())
     }

@@ -159,7 +159,6 @@ impl RawQuery {
 
 /// An email address from a query. A `+` that was not escaped has been decoded as a space, which no
 /// address contains.
-#[must_use]
 pub fn address_in_query(decoded: &str) -> String {
     // A domain has no `+`, so a space after it was pasted.
     let has_domain = decoded.contains('@');
@@ -168,7 +167,6 @@ pub fn address_in_query(decoded: &str) -> String {
 }
 
 /// A time from a query. The `+` of its offset, if it was not escaped, has been decoded as a space.
-#[must_use]
 pub fn time_in_query(decoded: &str) -> String {
     match decoded.rsplit_once(' ') {
         Some((local, offset)) if offset.len() == "03:00".len() => format!("{local}+{offset}"),

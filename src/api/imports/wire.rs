@@ -142,7 +142,6 @@ pub struct ImportProblemBody {
 }
 
 impl ImportReportBody {
-    #[must_use]
     pub fn show(report: ImportReport) -> Self {
         // `problems` begins with the ignored sheets and columns, which do not count towards the
         // limit.
@@ -183,7 +182,6 @@ pub struct ImportProgressBody {
 }
 
 impl ImportProgressBody {
-    #[must_use]
     pub fn show(progress: Option<ImportProgress>) -> Self {
         Self {
             kind: progress.map(|running| running.kind.name().to_owned()),
@@ -216,7 +214,6 @@ pub struct InvitedMembersBody {
 }
 
 impl InvitedMembersBody {
-    #[must_use]
     pub fn show(report: InvitationReport) -> Self {
         Self {
             invited: report.sent,

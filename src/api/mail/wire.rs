@@ -115,7 +115,6 @@ fn yes() -> bool {
 }
 
 impl NotificationsBody {
-    #[must_use]
     pub fn parse(&self) -> Preferences {
         let wanted = |topic: &Topic| match topic {
             Topic::Booked => self.booked,
@@ -135,7 +134,6 @@ impl NotificationsBody {
         Preferences { language, silent: silent.collect(), reminder_minutes: self.reminder_minutes }
     }
 
-    #[must_use]
     pub fn show(preferences: &Preferences) -> Self {
         let wanted = |topic| !preferences.silent.contains(&topic);
         Self {
@@ -154,7 +152,6 @@ impl NotificationsBody {
 }
 
 impl OutboxBody {
-    #[must_use]
     pub fn show(state: &MailState) -> Self {
         let MailStatus { outbox, queue, outage } = state.status;
         Self {

@@ -49,7 +49,6 @@ impl SlowBodies {
 
 impl RequestLimiter {
     /// Admits `limit` requests at once, and `streams` event streams, of which one client gets half.
-    #[must_use]
     pub(crate) fn new(limit: usize, streams: usize) -> Self {
         Self {
             permits: Arc::new(Semaphore::new(limit)),
@@ -63,7 +62,6 @@ impl RequestLimiter {
         }
     }
 
-    #[must_use]
     pub(crate) fn in_flight(&self) -> usize {
         self.limit.saturating_sub(self.permits.available_permits())
     }

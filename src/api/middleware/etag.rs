@@ -6,7 +6,6 @@ use axum::http::{HeaderMap, HeaderValue, header};
 ///
 /// The comparison is the weak one: `W/"a"` and `"a"` are the same content. A malformed list is read
 /// up to the first error.
-#[must_use]
 pub fn is_known(headers: &HeaderMap, tag: &HeaderValue) -> bool {
     let Some((wanted, _)) = next_tag(tag.as_bytes()) else {
         return false;

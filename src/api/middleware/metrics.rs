@@ -52,7 +52,6 @@ struct Kind {
 
 impl Metrics {
     /// Adds the HTTP metrics to `registry`.
-    #[must_use]
     pub fn new(mut registry: Registry) -> Self {
         let requests = Family::default();
         registry.register("mesto_http_requests", "Requests by route and status", requests.clone());

@@ -209,7 +209,6 @@ impl RotateBody {
 }
 
 impl WebhookBody {
-    #[must_use]
     pub fn show(hook: &Webhook) -> Self {
         Self {
             id: hook.id.to_string(),
@@ -231,7 +230,6 @@ impl WebhookBody {
 }
 
 impl FailingBody {
-    #[must_use]
     pub fn show(failing: &Failing) -> Self {
         let (trouble, status) = match failing.trouble {
             DeliveryFailure::Answered { status } => ("answered", Some(status)),
@@ -252,7 +250,6 @@ impl FailingBody {
 }
 
 impl MadeWebhookBody {
-    #[must_use]
     pub fn show(hook: &Webhook, secret: &SigningSecret) -> Self {
         Self { secret: secret_text(secret), shown: WebhookBody::show(hook) }
     }

@@ -39,7 +39,6 @@ pub struct Fields {
 const MAX_ERRORS: usize = 32;
 
 impl Fields {
-    #[must_use]
     pub fn new() -> Self {
         Self::default()
     }

@@ -21,14 +21,12 @@ pub struct Overlay {
 
 impl Overlay {
     /// Begins after the entry with the stamp's index, at the stamp's time.
-    #[must_use]
     pub fn new(snapshot: &dyn Store, mut stamp: Stamp) -> Overlay {
         let mut store = ScratchStore::over(snapshot);
         fire_timers(&mut store, &mut stamp);
         Overlay { caught_up: store.into_writes(), written: Writes::new(), stamp }
     }
 
-    #[must_use]
     pub fn stamp(&self) -> Stamp {
         self.stamp
     }
@@ -72,7 +70,6 @@ impl Overlay {
     }
 
     /// The records that the commands may have affected.
-    #[must_use]
     pub fn changed(&self, snapshot: &dyn Store) -> Changed {
         self.read(snapshot, |before, after| changed::by_writes(&self.written, before, after))
     }

@@ -22,7 +22,6 @@ pub struct Preview {
 
 /// Decides a command as the entry after `index`, and discards the result. A command that would be
 /// refused does nothing.
-#[must_use]
 pub fn preview(view: View<'_>, index: u64, actor: Actor, command: Command) -> Preview {
     on_scratch(view, index, actor, |applier, before| applier.preview(before, command))
 }

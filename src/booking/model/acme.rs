@@ -27,12 +27,10 @@ pub enum AcmeRecord {
 pub struct PrivateKey(Vec<u8>);
 
 impl PrivateKey {
-    #[must_use]
     pub const fn new(bytes: Vec<u8>) -> Self {
         Self(bytes)
     }
 
-    #[must_use]
     pub fn expose(&self) -> &[u8] {
         &self.0
     }

@@ -43,7 +43,6 @@ impl ConfigSecret {
     pub const ALL: [Self; 4] =
         [Self::SmtpPassword, Self::SmtpClientSecret, Self::S3AccessKeyId, Self::S3SecretAccessKey];
 
-    #[must_use]
     pub const fn key(self) -> &'static str {
         match self {
             Self::SmtpPassword => "mail.smtp_password",
@@ -53,14 +52,12 @@ impl ConfigSecret {
         }
     }
 
-    #[must_use]
     pub fn of_key(key: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|secret| secret.key() == key)
     }
 
     /// The keys that say who receives this secret, or a token that is fetched with it. When an
     /// administrator changes one of them, the stored secret is removed.
-    #[must_use]
     pub const fn recipients(self) -> &'static [&'static str] {
         match self {
             Self::SmtpPassword => &["mail.smtp_host"],

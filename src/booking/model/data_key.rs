@@ -91,7 +91,6 @@ impl<T> From<T> for Wrappable<T> {
 
 impl<T: KeyBytes> Wrappable<T> {
     /// The data key that wraps it; `None` if it is in clear.
-    #[must_use]
     pub fn data_key(&self) -> Option<DataKeyId> {
         match self {
             Self::Clear(_) => None,
@@ -100,7 +99,6 @@ impl<T: KeyBytes> Wrappable<T> {
     }
 
     /// A hash of the stored value, by which a command names it without repeating it in the log.
-    #[must_use]
     pub fn digest(&self) -> [u8; 32] {
         let bytes = match self {
             Self::Clear(clear) => clear.as_bytes(),

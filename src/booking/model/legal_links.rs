@@ -18,7 +18,6 @@ impl LegalPage {
     pub const ALL: [Self; 3] = [Self::Privacy, Self::Imprint, Self::HouseRules];
 
     /// The name of its setting in the API and in forms.
-    #[must_use]
     pub const fn setting(self) -> &'static str {
         match self {
             Self::Privacy => "privacy_url",
@@ -36,12 +35,10 @@ pub struct LegalLinks(BTreeMap<LegalPage, WebAddress>);
 pub type LegalLinksChange = BTreeMap<LegalPage, Option<WebAddress>>;
 
 impl LegalLinks {
-    #[must_use]
     pub fn get(&self, page: LegalPage) -> Option<&WebAddress> {
         self.0.get(&page)
     }
 
-    #[must_use]
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }

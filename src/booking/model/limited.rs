@@ -15,7 +15,6 @@ macro_rules! limited {
 
         impl Limited {
             /// The stable name on the wire.
-            #[must_use]
             pub const fn name(self) -> &'static str {
                 match self {
                     $(Self::$variant => $name,)*
@@ -71,7 +70,6 @@ limited! {
 
 impl Limited {
     /// The refusal of more than `max` of these, as `format` can store it.
-    #[must_use]
     pub fn refusal(self, max: usize, format: u32) -> Refusal {
         let max = u32::try_from(max).unwrap_or(u32::MAX);
         Refusal::Full { max, of: Added(gate::NAMES_LIMITS.is_enabled(format).then_some(self)) }

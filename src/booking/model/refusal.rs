@@ -315,7 +315,6 @@ pub enum Refusal {
 impl Refusal {
     /// Whether the command was not decided: its proposer sends it again, and the refusal is not
     /// stored.
-    #[must_use]
     pub fn is_transient(&self) -> bool {
         matches!(
             self,
@@ -337,7 +336,6 @@ impl Refusal {
 
     /// The stable code, in snake case. Not-found kinds share `not_found`, fields out of bounds
     /// share `invalid`.
-    #[must_use]
     pub fn code(&self) -> &'static str {
         match self {
             Refusal::BadCommand => "bad_command",

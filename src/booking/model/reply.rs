@@ -34,7 +34,6 @@ pub struct Reply {
 
 impl Reply {
     /// The bytes that apply returns.
-    #[must_use]
     pub fn encode(&self) -> Vec<u8> {
         codec::encode_with(self, self.draw.as_ref())
     }

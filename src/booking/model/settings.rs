@@ -114,7 +114,6 @@ impl RetentionChange {
 
 impl Settings {
     /// The default plan in the current month or a later one.
-    #[must_use]
     pub fn default_plan_in(&self, month: Month) -> Option<MembershipPlanId> {
         match self.former_default_plan.get() {
             Some((last, former)) if month <= last => former,
@@ -122,12 +121,10 @@ impl Settings {
         }
     }
 
-    #[must_use]
     pub fn guest_retention_days(&self) -> u16 {
         self.guest_retention_days.unwrap_or(DEFAULT_GUEST_RETENTION_DAYS)
     }
 
-    #[must_use]
     pub fn refuses_common_passwords(&self) -> bool {
         self.refuse_common_passwords.get() == Some(true)
     }

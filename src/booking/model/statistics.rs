@@ -39,7 +39,6 @@ pub struct Counts {
 
 impl Counts {
     /// Returns the counts that one booking contributes.
-    #[must_use]
     pub fn of(booking: &Booking) -> Counts {
         let mut counts = Counts::default();
         if booking.cancelled_at.is_some() {

@@ -167,7 +167,6 @@ impl EventKinds {
     }
 
     /// Whether the kind of this name is among them.
-    #[must_use]
     pub fn contains(self, name: &str) -> bool {
         self.names().any(|own| own == name)
     }
@@ -203,7 +202,6 @@ pub struct WebhookUrl(String);
 pub struct WebhookUrlError;
 
 impl WebhookUrl {
-    #[must_use]
     pub fn as_str(&self) -> &str {
         &self.0
     }
@@ -258,7 +256,6 @@ pub struct SigningSecret([u8; 32]);
 
 impl SigningSecret {
     /// Derives a webhook's secret for a generation from a key in the state.
-    #[must_use]
     pub fn of(key: &KeySecret, webhook: WebhookId, generation: u16) -> SigningSecret {
         let mut hasher = blake3::Hasher::new_keyed(key.expose());
         hasher.update(&codec::encode(&(webhook, generation)));
@@ -266,7 +263,6 @@ impl SigningSecret {
     }
 
     /// The bytes, for the signer.
-    #[must_use]
     pub const fn expose(&self) -> &[u8; 32] {
         &self.0
     }
@@ -358,7 +354,6 @@ pub enum DeliveryFailure {
 
 impl DeliveryFailure {
     /// Whether the receiver said that it will never take anything again (`410 Gone`).
-    #[must_use]
     pub fn is_final(self) -> bool {
         self == DeliveryFailure::Answered { status: 410 }
     }
@@ -472,7 +467,6 @@ pub struct DeliveryProgress {
 
 impl Webhook {
     /// The administrator or operator by whose right the webhook gets events.
-    #[must_use]
     pub fn owner(&self) -> Actor {
         self.taken_over_by.unwrap_or_else(|| self.creator())
     }
@@ -486,7 +480,6 @@ impl Webhook {
     }
 
     /// Whether the webhook subscribes to this event.
-    #[must_use]
     pub fn wants(&self, event: &Event) -> bool {
         // Of the events about webhooks, it gets only its own pings.
         if let EventKind::Webhook(WebhookEvent { webhook, what }) = event.kind {
@@ -505,7 +498,6 @@ impl Webhook {
     }
 
     /// The secrets that sign now, the newest first. `key` is the cluster's webhook key.
-    #[must_use]
     pub fn secrets(&self, key: &KeySecret, now: Instant) -> Vec<SigningSecret> {
         let is_overlapping = self.old_secret_until.is_some_and(|until| until > now);
         let old_generation = is_overlapping.then(|| self.generation - 1);
@@ -516,7 +508,6 @@ impl Webhook {
     }
 
     /// Whether pending messages may be delivered now.
-    #[must_use]
     pub fn is_ready(&self, now: Instant) -> bool {
         let retry_at = self.failing.and_then(|failing| failing.retry_at);
         self.state == WebhookState::Active && retry_at.is_none_or(|at| at <= now)

@@ -12,26 +12,22 @@ use crate::values::{
 };
 
 /// Accounts, oldest first; `after` is the last one of the page before.
-#[must_use]
 pub fn users(store: &dyn Store, after: Option<UserId>, limit: usize) -> Page<User, UserId> {
     page(limit, |limit| keys::USER.list(store, after, limit), |user| user.id)
 }
 
 /// Returns a user's password credential, or `None` if the account is erased or has no password.
-#[must_use]
 pub fn credential(store: &dyn Store, user: UserId) -> Option<Credential> {
     keys::CREDENTIAL.get(store, user)
 }
 
 /// Invitations, oldest first, including those that were recently used or expired; `after` is the
 /// last one of the page before.
-#[must_use]
 pub fn invites(store: &dyn Store, after: Option<InviteId>, limit: usize) -> Page<Invite, InviteId> {
     page(limit, |limit| keys::INVITE.list(store, after, limit), |invite| invite.id)
 }
 
 /// The invitations that a user has made or used, or that were sent to their address.
-#[must_use]
 pub fn invites_about(store: &dyn Store, user: &User) -> Vec<Invite> {
     let is_about = |invite: &Invite| {
         invite.created_by == Some(user.id)
@@ -45,26 +41,22 @@ pub fn invites_about(store: &dyn Store, user: &User) -> Vec<Invite> {
 }
 
 /// An API token, whether or not it has expired.
-#[must_use]
 pub fn api_token(store: &dyn Store, id: ApiTokenId) -> Option<ApiToken> {
     keys::API_TOKEN.get(store, id)
 }
 
 /// A user's API tokens, oldest first.
-#[must_use]
 pub fn api_tokens_of_user(store: &dyn Store, user: UserId) -> Vec<ApiToken> {
     let tokens = keys::API_TOKEN_OF_USER.all_of(store, user);
     tokens.into_iter().filter_map(|id| api_token(store, id)).collect()
 }
 
 /// A user's second factor, even if it is not confirmed yet.
-#[must_use]
 pub fn second_factor(store: &dyn Store, user: UserId) -> Option<SecondFactor> {
     keys::SECOND_FACTOR.get(store, user)
 }
 
 /// The unused tokens that were emailed to a user.
-#[must_use]
 pub fn one_time_tokens_of_user(store: &dyn Store, user: UserId) -> Vec<OneTimeToken> {
     let hashes = Purpose::ALL
         .into_iter()
@@ -73,13 +65,11 @@ pub fn one_time_tokens_of_user(store: &dyn Store, user: UserId) -> Vec<OneTimeTo
 }
 
 /// The address that a user has asked for, and not confirmed yet.
-#[must_use]
 pub fn requested_email(store: &dyn Store, user: UserId) -> Option<Email> {
     keys::REQUESTED_EMAIL.get(store, user)
 }
 
 /// The active user of a token that has this purpose and is still valid.
-#[must_use]
 pub fn token_owner(
     store: &dyn Store,
     now: Instant,
@@ -94,14 +84,12 @@ pub fn token_owner(
 }
 
 /// The emailed token that has this hash, whether or not it has expired.
-#[must_use]
 pub fn one_time_token(store: &dyn Store, hash: TokenHash) -> Option<OneTimeToken> {
     keys::ONE_TIME_TOKEN.get(store, hash)
 }
 
 /// The invitation links of a member that `maker` has copied and still backs, whether or not they
 /// have expired.
-#[must_use]
 pub fn copied_invitations(
     store: &dyn Store,
     user: UserId,
@@ -132,38 +120,32 @@ fn is_backed_by_its_maker(store: &dyn Store, token: &OneTimeToken) -> bool {
 }
 
 /// A session, whether or not it has expired.
-#[must_use]
 pub fn session(store: &dyn Store, id: SessionId) -> Option<Session> {
     keys::SESSION.get(store, id)
 }
 
 /// The session that a refresh token belongs, or belonged, to. Only a hint: exchanging the token
 /// decides.
-#[must_use]
 pub fn session_by_token(store: &dyn Store, hash: TokenHash) -> Option<Session> {
     session(store, keys::session_by_token::get(store, hash)?)
 }
 
 /// A user's sessions, oldest first.
-#[must_use]
 pub fn sessions_of_user(store: &dyn Store, user: UserId) -> Vec<Session> {
     let sessions = keys::SESSION_OF_USER.all_of(store, user);
     sessions.into_iter().filter_map(|id| session(store, id)).collect()
 }
 
 /// The keys that access tokens are verified with, oldest first; the last one signs.
-#[must_use]
 pub fn signing_keys(store: &dyn Store) -> Vec<SigningKey> {
     keys::SIGNING_KEY.all(store)
 }
 
-#[must_use]
 pub fn signing_key(store: &dyn Store, id: KeyId) -> Option<SigningKey> {
     keys::SIGNING_KEY.get(store, id)
 }
 
 /// The log index from which an account's failed sign-ins are counted.
-#[must_use]
 pub fn lockout_ended(store: &dyn Store, user: UserId) -> u64 {
     let created = || ids::index_of(user.number());
     keys::LOCKOUT_ENDED.get(store, user).unwrap_or_else(created)

@@ -50,7 +50,6 @@ pub type LedgerPosition = (u64, u16);
 
 /// The records that match a filter, newest first; `before` is the last one examined for the page
 /// before.
-#[must_use]
 pub fn audit(
     store: &dyn Store,
     filter: &AuditFilter,
@@ -112,7 +111,6 @@ pub fn walk(store: &dyn Store, from: Walked, limit: usize) -> Result<(Walked, bo
 }
 
 /// The last record up to a log index, for comparing its hash with one that was saved earlier.
-#[must_use]
 pub fn last_record_upto(store: &dyn Store, index: u64) -> Option<LedgerRecord> {
     keys::ledger::before(store, (index.saturating_add(1), 0), 1).pop()
 }

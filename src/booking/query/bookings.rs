@@ -12,7 +12,6 @@ use std::collections::BTreeSet;
 
 /// Returns a user's stays within a span of time, in order of start. Stays of different kinds may
 /// overlap.
-#[must_use]
 pub fn stays(store: &dyn Store, user: UserId, span: Interval) -> Vec<Stay> {
     let mut stays: Vec<Stay> = Vec::new();
     for kind in DeskKind::ALL {
@@ -32,14 +31,12 @@ pub fn stays(store: &dyn Store, user: UserId, span: Interval) -> Vec<Stay> {
 }
 
 /// A group with its bookings, in the order of its seats.
-#[must_use]
 pub fn group(store: &dyn Store, id: GroupId) -> Option<(Group, Vec<Booking>)> {
     let group = keys::GROUP.get(store, id)?;
     Some((group, read_bookings(store, group.bookings())))
 }
 
 /// The time for which a group was booked. Its seats may have moved since.
-#[must_use]
 pub fn group_interval(store: &dyn Store, group: &Group) -> Option<Interval> {
     let first = group.bookings().next()?;
     super::events_of_entry(store, index_of(first.number())).find_map(|event| match event.kind {
@@ -49,7 +46,6 @@ pub fn group_interval(store: &dyn Store, group: &Group) -> Option<Interval> {
 }
 
 /// The groups that a user has booked and that have not ended, in order of end.
-#[must_use]
 pub fn groups_of_organiser(store: &dyn Store, user: UserId, now: Instant) -> Vec<GroupId> {
     let past = (now, GroupId::from_number(u64::MAX));
     keys::GROUP_OF_ORGANISER.list_of(store, user, Some(past), MAX_PAGE_ITEMS)
@@ -57,7 +53,6 @@ pub fn groups_of_organiser(store: &dyn Store, user: UserId, now: Instant) -> Vec
 
 /// The booking behind a row of a desk's timetable. If the row is approved time that a waiting
 /// change keeps reserved, the booking is returned with its approved place and the row's interval.
-#[must_use]
 pub fn booking_on_timetable(store: &dyn Store, desk: DeskId, taken: &Taken) -> Option<Booking> {
     let booking = booking(store, taken.booking)?;
     match booking.as_approved() {
@@ -70,7 +65,6 @@ pub fn booking_on_timetable(store: &dyn Store, desk: DeskId, taken: &Taken) -> O
 
 /// A user's bookings, newest first; `before` is the last one looked at for the page before.
 /// At most [`MAX_PAGE_ITEMS`] items, and at most [`MAX_EXAMINED`] bookings are looked at.
-#[must_use]
 pub fn bookings_of_user(
     store: &dyn Store,
     user: UserId,

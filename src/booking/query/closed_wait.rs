@@ -5,7 +5,6 @@ use crate::store::{View, keys};
 use crate::values::Interval;
 
 /// Whether each desk that an entry would take is blocked within the time that is left of it.
-#[must_use]
 pub fn is_wait_blocked(View { store, now, .. }: View<'_>, wait: &Wait) -> bool {
     let wanted = wait.placements.interval();
     let Ok(to_come) = Interval::new(wanted.starts().max(now), wanted.ends()) else {

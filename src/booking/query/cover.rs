@@ -11,7 +11,6 @@ use crate::values::{BookingId, Instant, Interval, Month, UserId};
 use std::collections::BTreeSet;
 
 /// The bookings that a member is charged for, from a month on.
-#[must_use]
 pub fn bookings_of_member(view: View<'_>, user: UserId, first: Month) -> Vec<Booking> {
     let near = month::near_or_after(view.store, user, first);
     let ids: BTreeSet<_> = near.into_iter().map(|(id, _)| id).collect();
@@ -28,7 +27,6 @@ pub fn bookings_of_member(view: View<'_>, user: UserId, first: Month) -> Vec<Boo
 }
 
 /// The bookings of a desk from today on.
-#[must_use]
 pub fn bookings_of_desk(view: View<'_>, desk: &Desk) -> BTreeSet<BookingId> {
     let Ok(ahead) = Interval::new(view.now, Instant::MAX) else {
         return BTreeSet::new();
@@ -44,7 +42,6 @@ pub fn bookings_of_desk(view: View<'_>, desk: &Desk) -> BTreeSet<BookingId> {
 
 /// Whether the terms of its member and of its desk allow a booking. One that is over only needs to
 /// be within the membership.
-#[must_use]
 pub fn is_covered(view: View<'_>, booking: &Booking) -> bool {
     let Some(desk) = keys::DESK.get(view.store, booking.desk) else {
         return true;

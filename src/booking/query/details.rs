@@ -78,7 +78,6 @@ pub struct BookingDetails {
 
 /// A booking as `reader` may see it now. The booking may be newer than the state, so the result is
 /// `None` if the state lacks its desk or space.
-#[must_use]
 pub fn booking_details(
     store: &dyn Store,
     booking: Booking,
@@ -91,7 +90,6 @@ pub fn booking_details(
 
 /// As [`booking_details`], with the texts and the attendees that a part of the booking's series
 /// gives to its dates. The booking need not be stored.
-#[must_use]
 pub fn part_details(
     store: &dyn Store,
     mut booking: Booking,

@@ -29,7 +29,6 @@ impl DoorRights {
     }
 
     /// The bookings whose Undo, or that of their move, ends when the person comes in.
-    #[must_use]
     pub fn undoable(&self, view: View<'_>) -> Vec<BookingId> {
         let can_be_undone = |booking: &&Booking| {
             undo::is_open(view, booking) || keys::LAST_MOVE.get(view.store, booking.id).is_some()
@@ -51,7 +50,6 @@ impl DoorRights {
 
 /// The rights of an address at a door. A booking counts if it is not pending, and runs or starts
 /// soon. A suspended account has no rights.
-#[must_use]
 pub fn door_rights(store: &dyn Store, now: Instant, door: &Device, email: &Email) -> DoorRights {
     let mut rights = DoorRights::default();
     let account = super::user_by_email(store, email);

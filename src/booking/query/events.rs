@@ -21,7 +21,6 @@ pub struct SpaceEvents {
 /// Returns the events of a space after a log index, except for personal events. Examines `limit`
 /// ledger records of any space, plus the remaining records at the last one's index, whose number is
 /// bounded for one entry.
-#[must_use]
 pub fn changes_of(
     store: &dyn Store,
     space: SpaceId,
@@ -57,25 +56,21 @@ pub fn changes_of(
 }
 
 /// At most `limit` records of the ledger, in order, from the one at this log index and ordinal on.
-#[must_use]
 pub fn ledger(store: &dyn Store, from: (u64, u16), limit: usize) -> Vec<LedgerRecord> {
     keys::ledger::from(store, from, limit)
 }
 
 /// At most `limit` records of the ledger before this log index and ordinal, the newest first.
-#[must_use]
 pub fn ledger_before(store: &dyn Store, before: (u64, u16), limit: usize) -> Vec<LedgerRecord> {
     keys::ledger::before(store, before, limit)
 }
 
-#[must_use]
 pub fn head(store: &dyn Store) -> LedgerHead {
     keys::HEAD.get_or_default(store)
 }
 
 /// Whether a person has changed something after this log index. What timers and background work do
 /// by themselves does not count.
-#[must_use]
 pub fn is_used_after(store: &dyn Store, index: u64) -> bool {
     const PAGE_RECORDS: usize = 256;
 
@@ -113,19 +108,16 @@ fn is_by_person(store: &dyn Store, event: &Event) -> bool {
 }
 
 /// The event that caused an email.
-#[must_use]
 pub fn event_of_email(store: &dyn Store, email: EmailId) -> Option<Event> {
     event_at(store, email.origin())
 }
 
 /// The event that caused a webhook message.
-#[must_use]
 pub fn event_of_message(store: &dyn Store, message: MessageId) -> Option<Event> {
     event_at(store, message.origin())
 }
 
 /// Returns the event that created a waitlist entry, even if the entry has ended.
-#[must_use]
 pub fn event_of_wait(store: &dyn Store, wait: WaitId) -> Option<Event> {
     let mut events = events_of_entry(store, index_of(wait.number()));
     events.find(

@@ -17,7 +17,6 @@ pub enum Fallback {
 }
 
 /// Returns `None` if the entry's user has no other booking at that time.
-#[must_use]
 pub fn fallback(view: View<'_>, wait: &Wait) -> Option<Fallback> {
     let kind = wait.wanted.kind();
     fallback_of(view, wait, kind)?;

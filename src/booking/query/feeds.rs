@@ -6,29 +6,24 @@ use crate::values::{BookingId, Instant, Interval, TokenHash, UserId, gate};
 use std::collections::BTreeSet;
 
 /// A user's feed, if it is open.
-#[must_use]
 pub fn feed(store: &dyn Store, user: UserId) -> Option<Feed> {
     keys::FEED.get(store, user)
 }
 
 /// Returns the user whose feed the token opens.
-#[must_use]
 pub fn feed_by_token(store: &dyn Store, hash: TokenHash) -> Option<UserId> {
     keys::FEED_BY_TOKEN.get(store, hash)
 }
 
-#[must_use]
 pub fn room_feed_by_token(store: &dyn Store, hash: TokenHash) -> Option<RoomFeed> {
     keys::ROOM_FEED_BY_TOKEN.get(store, hash)
 }
 
-#[must_use]
 pub fn room_feeds(store: &dyn Store, user: UserId) -> Vec<RoomFeed> {
     keys::ROOM_FEED.all_of(store, user)
 }
 
 /// Whether a user may see when a desk is busy.
-#[must_use]
 pub fn may_follow_room(View { store, format, .. }: View<'_>, user: UserId, desk: &Desk) -> bool {
     let account = super::user(store, user);
     let space = super::space(store, desk.space);
@@ -42,7 +37,6 @@ pub fn may_follow_room(View { store, format, .. }: View<'_>, user: UserId, desk:
 }
 
 /// Returns the bookings of a host's guests that hold a desk in a window, at most `limit`.
-#[must_use]
 pub fn guests_within(
     store: &dyn Store,
     host: UserId,
@@ -57,7 +51,6 @@ pub fn guests_within(
 /// Returns a user's bookings that overlap a window, in order of start: those that hold a desk, and
 /// those of the newest cancelled bookings that would have. `limit` applies separately to the user's
 /// own bookings, those of their guests, and the cancelled ones.
-#[must_use]
 pub fn bookings_within(
     store: &dyn Store,
     user: UserId,
@@ -86,7 +79,6 @@ pub fn bookings_within(
 }
 
 /// The blocks of a desk, in order of start; some that have ended may be among them.
-#[must_use]
 pub fn blocks_of_desk(store: &dyn Store, desk: &Desk) -> Vec<Block> {
     let blocked = keys::block_timetable::get(store, desk.space, desk.id);
     blocked
@@ -96,7 +88,6 @@ pub fn blocks_of_desk(store: &dyn Store, desk: &Desk) -> Vec<Block> {
 }
 
 /// When a booking was last changed.
-#[must_use]
 pub fn changed_at(store: &dyn Store, booking: &Booking) -> Instant {
     if let Some(cancelled_at) = booking.cancelled_at {
         return cancelled_at;

@@ -15,7 +15,6 @@ const CHUNK: usize = 32;
 
 /// A page of the bookings of the filter's user, cancelled ones too. `past` is the last one that was
 /// examined for the page before.
-#[must_use]
 pub fn history(
     store: &dyn Store,
     filter: &BookingFilter,

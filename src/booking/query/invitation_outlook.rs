@@ -23,7 +23,6 @@ pub enum InvitationOutlook {
 
 /// The outlook of each person, in order. `booking` is the one that changes, if it is no new one.
 /// Staff have no limit.
-#[must_use]
 pub fn invitation_outlooks(
     view: View<'_>,
     host: UserId,
@@ -121,7 +120,6 @@ impl DailyLimit {
 }
 
 /// For each person, whether they are a member who is picked by name, now or in `booking` before.
-#[must_use]
 pub fn picked_members(
     store: &dyn Store,
     booking: Option<&Booking>,

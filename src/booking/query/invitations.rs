@@ -7,7 +7,6 @@ use crate::values::UserId;
 
 /// The dates that list the holder of a link, in any state. There are none for a forged link, or for
 /// a suspended member's.
-#[must_use]
 pub fn invitation(store: &dyn Store, token: InvitationToken) -> Vec<InvitedDate> {
     let Some(secret) = keys::CHECK_IN_SECRET.get(store) else {
         return Vec::new();
@@ -23,7 +22,6 @@ pub fn invitation(store: &dyn Store, token: InvitationToken) -> Vec<InvitedDate>
 }
 
 /// The token of an attendee's link; `None` for an attendee without an address.
-#[must_use]
 pub fn invitation_token(
     store: &dyn Store,
     booking: &Booking,
@@ -35,7 +33,6 @@ pub fn invitation_token(
 }
 
 /// Whether the address that this link has opted out still is; `None` if it has opted out none.
-#[must_use]
 pub fn is_opted_out_by(store: &dyn Store, token: InvitationToken) -> Option<bool> {
     let address = keys::OPT_OUT_LINK.get(store, token.digest())?;
     Some(keys::OPTED_OUT.contains(store, address))
@@ -43,7 +40,6 @@ pub fn is_opted_out_by(store: &dyn Store, token: InvitationToken) -> Option<bool
 
 /// Whether outsiders may be sent a host's own text. Anybody can register, so only staff may send
 /// it, and verified members whom staff gave a plan or a team.
-#[must_use]
 pub fn is_trusted_host(store: &dyn Store, host: UserId) -> bool {
     super::user(store, host).is_some_and(|user| {
         let is_customer =
@@ -54,7 +50,6 @@ pub fn is_trusted_host(store: &dyn Store, host: UserId) -> bool {
 
 /// Whether an attendee may be sent a host's own text. `to_verified` says that their address is
 /// proven to be a member's.
-#[must_use]
 pub fn may_send_own_text(store: &dyn Store, host: UserId, to_verified: bool) -> bool {
     to_verified || is_trusted_host(store, host)
 }

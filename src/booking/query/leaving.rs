@@ -13,7 +13,6 @@ pub const MAX_CANCELLED: usize = 500;
 
 /// The bookings of a member and of their guests that reach a date or a later one, and have not
 /// started; in order of start.
-#[must_use]
 pub fn bookings_from(view: View<'_>, user: UserId, date: LocalDate) -> Vec<Booking> {
     let mut found = BTreeMap::new();
     for month in month::booked_from(view.store, user, Month::of(date)) {
@@ -32,7 +31,6 @@ pub fn bookings_from(view: View<'_>, user: UserId, date: LocalDate) -> Vec<Booki
 }
 
 /// A member's series that have one of these bookings, or would roll on to a date.
-#[must_use]
 pub fn series_from(
     view: View<'_>,
     user: UserId,
@@ -52,14 +50,12 @@ pub fn series_from(
 }
 
 /// A member's series, as long as they have an intent.
-#[must_use]
 pub fn series_of(store: &dyn Store, user: UserId) -> Vec<Series> {
     let ids = keys::SERIES_OF_USER.all_of(store, user);
     ids.into_iter().filter_map(|id| keys::SERIES.get(store, id)).collect()
 }
 
 /// The desks that are assigned to a member on a date or later, with those dates.
-#[must_use]
 pub fn assignments_from(store: &dyn Store, user: UserId, date: LocalDate) -> Vec<(Desk, Period)> {
     let records = keys::ASSIGNED_DESK.all_of(store, user).into_iter();
     let with_period = records.map(|record| (record.desk, record.period.dates()));
@@ -70,7 +66,6 @@ pub fn assignments_from(store: &dyn Store, user: UserId, date: LocalDate) -> Vec
 }
 
 /// The member's passes whose first day is a date or a later one.
-#[must_use]
 pub fn passes_from(store: &dyn Store, user: UserId, date: LocalDate) -> Vec<Pass> {
     let mut passes = keys::PASS.all_of(store, user);
     passes.retain(|pass| pass.covers_from.is_some_and(|first| first >= date));
@@ -78,13 +73,11 @@ pub fn passes_from(store: &dyn Store, user: UserId, date: LocalDate) -> Vec<Pass
 }
 
 /// The member's last dated change, while it can be undone.
-#[must_use]
 pub fn last_change(store: &dyn Store, user: UserId) -> Option<LastChange> {
     keys::LAST_MEMBERSHIP_CHANGE.get(store, user)
 }
 
 /// The log indexes of the endings that the entry at `index` has undone.
-#[must_use]
 pub fn undone_endings(store: &dyn Store, user: UserId, index: u64) -> Vec<u64> {
     let undone = keys::UNDONE_ENDINGS.get(store, user).filter(|(undo, _)| *undo == index);
     undone.map(|(_, endings)| endings).unwrap_or_default()
@@ -97,7 +90,6 @@ pub(crate) fn cut_off(store: &dyn Store, user: UserId, dates: &MembershipDates) 
 }
 
 /// For a member who ends with their team: the last day for which they had given notice before.
-#[must_use]
 pub fn own_last_day(store: &dyn Store, user: &User) -> Option<LocalDate> {
     cut_off(store, user.id, user.dates.as_deref()?)?.own_last_day
 }

@@ -35,7 +35,6 @@ pub struct BookingFilter {
 
 impl BookingFilter {
     /// Whether a booking matches.
-    #[must_use]
     pub fn takes(&self, booking: &Booking, now: Instant) -> bool {
         self.space.is_none_or(|space| booking.space == space)
             && self.hall.is_none_or(|hall| booking.hall == hall)
@@ -52,7 +51,6 @@ impl BookingFilter {
 
 /// Bookings, newest first, the cancelled ones too; `before` is the last one looked at for the page
 /// before.
-#[must_use]
 pub fn bookings_newest(
     store: &dyn Store,
     filter: &BookingFilter,
@@ -105,7 +103,6 @@ fn newest_candidates(
 /// Lists the bookings of a space that hold a desk, in order of start; cancelled bookings are
 /// excluded. `after` is the last booking examined for the previous page. The filter's space is
 /// ignored.
-#[must_use]
 pub fn bookings_by_start(
     store: &dyn Store,
     space: SpaceId,
@@ -197,7 +194,6 @@ pub struct UserFilter {
 
 impl UserFilter {
     /// Whether the role and the status match.
-    #[must_use]
     pub fn takes(&self, user: &User) -> bool {
         self.role.is_none_or(|role| user.role.kind() == role)
             && self.status.is_none_or(|status| user.status == status)
@@ -216,7 +212,6 @@ pub enum UserCursor {
 /// The accounts that match a filter: by address if the filter has a prefix, else oldest first.
 /// `after` is the last one examined for the page before; a cursor from a list in the other order
 /// starts at the beginning.
-#[must_use]
 pub fn users_filtered(
     store: &dyn Store,
     filter: &UserFilter,

@@ -5,13 +5,11 @@ use crate::model::{FailedEmail, Preferences};
 use crate::store::{Store, keys};
 use crate::values::{EmailId, UserId};
 
-#[must_use]
 pub fn preferences(store: &dyn Store, user: UserId) -> Preferences {
     keys::PREFERENCES.get(store, user).unwrap_or_default()
 }
 
 /// Emails that could not be handed over, oldest first; `after` is the last one of the page before.
-#[must_use]
 pub fn failed_emails(
     store: &dyn Store,
     after: Option<EmailId>,

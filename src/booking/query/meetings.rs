@@ -19,19 +19,16 @@ use super::Page;
 /// The most invitations of one member that are read at once.
 pub const MAX_ATTENDED: usize = 1_000;
 
-#[must_use]
 pub fn is_invited(store: &dyn Store, booking: &Booking, user: UserId) -> bool {
     invited(store, booking).iter().any(|attendee| attendee.user == Some(user))
 }
 
-#[must_use]
 pub fn attendee(store: &dyn Store, booking: BookingId, number: u16) -> Option<Attendee> {
     keys::ATTENDEE.get(store, (booking, number))
 }
 
 /// The bookings that a user is invited to and has not declined, newest first. A page may be short
 /// though more follow.
-#[must_use]
 pub fn attended_by(
     store: &dyn Store,
     user: UserId,
@@ -45,7 +42,6 @@ pub fn attended_by(
 
 /// A member's record on the list of a booking, unless they were removed. After a change of address
 /// they can have two, and the one that is invited counts.
-#[must_use]
 pub fn own_attendee(store: &dyn Store, booking: &Booking, user: UserId) -> Option<Attendee> {
     let listed = attendees(store, booking).into_iter();
     let own = listed.filter(|one| one.user == Some(user) && one.state != Attendance::Removed);
@@ -53,7 +49,6 @@ pub fn own_attendee(store: &dyn Store, booking: &Booking, user: UserId) -> Optio
 }
 
 /// As [`attended_by`], with the bookings that the user has declined or was removed from.
-#[must_use]
 pub fn listing_attendee(
     store: &dyn Store,
     user: UserId,
@@ -75,13 +70,11 @@ pub fn listing_attendee(
     Page { items, next }
 }
 
-#[must_use]
 pub fn visitor(store: &dyn Store, id: VisitorId) -> Option<Visitor> {
     keys::VISITOR.get(store, id)
 }
 
 /// The visitors who are expected within an interval, in order of time.
-#[must_use]
 pub fn visitors_within(store: &dyn Store, space: SpaceId, within: Interval) -> Vec<Visitor> {
     let ids = within.days().flat_map(|day| keys::VISITOR_OF_DAY.all_of(store, (space, day)));
     let mut visitors = visitors(store, ids);
@@ -90,7 +83,6 @@ pub fn visitors_within(store: &dyn Store, space: SpaceId, within: Interval) -> V
 }
 
 /// A host's visitors in all spaces, in order of time.
-#[must_use]
 pub fn visitors_of(store: &dyn Store, host: UserId) -> Vec<Visitor> {
     visitors(store, keys::VISITOR_OF_HOST.all_of(store, host))
 }
@@ -102,19 +94,16 @@ fn visitors(store: &dyn Store, ids: impl IntoIterator<Item = VisitorId>) -> Vec<
 }
 
 /// The booking that a requester's token has made, until their data is erased.
-#[must_use]
 pub fn booking_of_request(store: &dyn Store, token: TokenHash) -> Option<Booking> {
     super::booking(store, keys::BOOKING_BY_REQUEST.get(store, token)?)
 }
 
 /// Whether a desk is in a zone that is kept for teams.
-#[must_use]
 pub fn is_kept_for_teams(store: &dyn Store, desk: &Desk) -> bool {
     desk.zone.is_some_and(|zone| keys::TEAMS_OF_ZONE.get(store, zone).is_some())
 }
 
 /// Whether the public may ask for a desk.
-#[must_use]
 pub fn is_open_to_requests(store: &dyn Store, desk: &Desk) -> bool {
     let context = ZoneContext::of_desk(store, desk);
     desk.kind() == DeskKind::Room
@@ -178,19 +167,16 @@ pub fn check_request(
     admit_request(view, desk, placement, address).map(drop)
 }
 
-#[must_use]
 pub fn device(store: &dyn Store, id: DeviceId) -> Option<Device> {
     keys::DEVICE.get(store, id)
 }
 
 /// Every device, oldest first.
-#[must_use]
 pub fn devices(store: &dyn Store) -> Vec<Device> {
     keys::DEVICE.all(store)
 }
 
 /// The device whose token this is, if the token works.
-#[must_use]
 pub fn device_by_token(store: &dyn Store, token: TokenHash) -> Option<Device> {
     let device = device(store, keys::DEVICE_BY_SECRET.get(store, token)?)?;
     let has_space =
@@ -221,7 +207,6 @@ pub fn check_extension(
 }
 
 /// Whether the rules let a booking's user extend it, whatever that costs.
-#[must_use]
 pub fn may_extend(view: View<'_>, booking: &Booking, placement: &Placement) -> bool {
     check_rules_of_extension(view, booking, placement).is_ok()
 }

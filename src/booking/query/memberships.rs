@@ -7,30 +7,25 @@ use crate::store::{Store, keys};
 use crate::values::{Email, MembershipPlanId, Month, PassId, TeamId, TeamInvitationId, UserId};
 use std::collections::BTreeSet;
 
-#[must_use]
 pub fn membership_plan(store: &dyn Store, id: MembershipPlanId) -> Option<MembershipPlan> {
     keys::MEMBERSHIP_PLAN.get(store, id)
 }
 
 /// All plans, oldest first.
-#[must_use]
 pub fn membership_plans(store: &dyn Store) -> Vec<MembershipPlan> {
     keys::MEMBERSHIP_PLAN.all(store)
 }
 
 /// The plan that was given to a user, and not the default plan.
-#[must_use]
 pub fn plan_of_user(store: &dyn Store, user: UserId) -> Option<MembershipPlan> {
     membership_plan(store, keys::USER.get(store, user)?.plan.get()?)
 }
 
 /// The time that counts against a user's allowance in a local month.
-#[must_use]
 pub fn booked_in_month_ms(store: &dyn Store, user: UserId, month: Month) -> u64 {
     month::booked_ms(store, user, month)
 }
 
-#[must_use]
 pub fn desks_of_owner(store: &dyn Store, user: UserId) -> Vec<Desk> {
     let desks = keys::DESK_OF_OWNER.all_of(store, user).into_iter();
     desks.filter_map(|id| keys::DESK.get(store, id)).collect()
@@ -38,7 +33,6 @@ pub fn desks_of_owner(store: &dyn Store, user: UserId) -> Vec<Desk> {
 
 /// The plan that a user books under in the current month or a later one: their own, their next or
 /// the default plan.
-#[must_use]
 pub fn plan_in_month(
     store: &dyn Store,
     user: UserId,
@@ -49,74 +43,62 @@ pub fn plan_in_month(
     plan_in_force(store, own.or_else(|| default_plan(store, month))?, month, format)
 }
 
-#[must_use]
 pub fn team(store: &dyn Store, id: TeamId) -> Option<Team> {
     keys::TEAM.get(store, id)
 }
 
 /// All teams, oldest first.
-#[must_use]
 pub fn teams(store: &dyn Store) -> Vec<Team> {
     keys::TEAM.all(store)
 }
 
 /// The members of a team, oldest account first.
-#[must_use]
 pub fn members_of_team(store: &dyn Store, team: TeamId) -> Vec<User> {
     let ids = keys::MEMBER_OF_TEAM.all_of(store, team).into_iter();
     ids.filter_map(|id| keys::USER.get(store, id)).collect()
 }
 
-#[must_use]
 pub fn team_invitation(store: &dyn Store, id: TeamInvitationId) -> Option<TeamInvitation> {
     keys::TEAM_INVITATION.get(store, id)
 }
 
 /// A team's invitations, oldest first.
-#[must_use]
 pub fn invitations_of_team(store: &dyn Store, team: TeamId) -> Vec<TeamInvitation> {
     let ids = keys::INVITATION_OF_TEAM.all_of(store, team).into_iter();
     ids.filter_map(|id| team_invitation(store, id)).collect()
 }
 
 /// The invitations of all teams to an address, oldest first.
-#[must_use]
 pub fn team_invitations_to(store: &dyn Store, email: &Email) -> Vec<TeamInvitation> {
     let ids = keys::TEAM_INVITATIONS_TO.get(store, email).unwrap_or_default();
     ids.into_iter().filter_map(|id| team_invitation(store, id)).collect()
 }
 
-#[must_use]
 pub fn pass(store: &dyn Store, user: UserId, id: PassId) -> Option<Pass> {
     keys::PASS.get(store, (user, id))
 }
 
 /// A user's passes, oldest first.
-#[must_use]
 pub fn passes(store: &dyn Store, user: UserId) -> Vec<Pass> {
     keys::PASS.all_of(store, user)
 }
 
 /// Whether a member's month has charges.
-#[must_use]
 pub fn has_charges(store: &dyn Store, user: UserId, month: Month) -> bool {
     keys::SETTLED_MONTH.get(store, (month, user)).is_some()
 }
 
 /// The users who have left a team. Some may have joined it again.
-#[must_use]
 pub fn former_members(store: &dyn Store, team: TeamId) -> Vec<FormerMember> {
     keys::FORMER_MEMBER.all_of(store, team)
 }
 
 /// The users who join a team on a later date.
-#[must_use]
 pub fn future_members(store: &dyn Store, team: TeamId) -> Vec<UserId> {
     keys::FUTURE_MEMBER.all_of(store, team)
 }
 
 /// A team's former, present and future members.
-#[must_use]
 pub fn members_at_any_time(store: &dyn Store, team: TeamId) -> BTreeSet<UserId> {
     let former = former_members(store, team).into_iter().map(|former| former.user);
     former

@@ -149,20 +149,17 @@ pub struct Page<T, C> {
     pub next: Option<C>,
 }
 
-#[must_use]
 pub fn settings(store: &dyn Store) -> Settings {
     keys::SETTINGS.get_or_default(store)
 }
 
 /// The owner's legal links. Every page reads them, so they come from the cache of the settings.
-#[must_use]
 pub fn legal_links(store: &dyn Store) -> LegalLinks {
     keys::settings::read(store, |settings| settings.legal_links.cloned().unwrap_or_default())
 }
 
 /// The settings with the defaults of a new cluster. A cluster is new if it has format 7 before it
 /// has an account.
-#[must_use]
 pub fn settings_in_force(store: &dyn Store, format: u32) -> Settings {
     let mut settings = keys::SETTINGS.get_or_default(store);
     if gate::HAS_DEFAULTS_OF_NEW_CLUSTERS.is_enabled(format)
@@ -178,7 +175,6 @@ pub fn settings_in_force(store: &dyn Store, format: u32) -> Settings {
 
 /// The reply that a command under this key would get without being decided: the stored one, or a
 /// refusal if the key was used for another request. `None` if the command would be decided.
-#[must_use]
 pub fn stored_reply(
     store: &dyn Store,
     dedup: DedupKey,
@@ -191,12 +187,10 @@ pub fn stored_reply(
 
 /// Returns the counts of each desk of a space for a local month, ordered by desk. Desks without
 /// counts are omitted.
-#[must_use]
 pub fn desk_months(store: &dyn Store, space: SpaceId, month: Month) -> Vec<(DeskId, Counts)> {
     keys::desk_month::of_month(store, space, month)
 }
 
-#[must_use]
 pub fn totals(store: &dyn Store) -> Totals {
     head(store).totals
 }
@@ -218,35 +212,29 @@ fn page<T, C>(
 }
 
 /// At most `limit` bookings that are newer than `after`, oldest first.
-#[must_use]
 pub fn bookings_oldest(store: &dyn Store, after: BookingId, limit: usize) -> Vec<Booking> {
     keys::BOOKING.list(store, Some(after), limit)
 }
 
-#[must_use]
 pub fn branding(store: &dyn Store) -> Branding {
     keys::BRANDING.get_or_default(store)
 }
 
-#[must_use]
 pub fn image(store: &dyn Store, id: ImageId) -> Option<ImageRecord> {
     keys::IMAGE.get(store, id)
 }
 
 /// `None` if the cluster stores its keys in clear.
-#[must_use]
 pub fn data_key(store: &dyn Store) -> Option<ActiveDataKey> {
     keys::DATA_KEY.get(store)
 }
 
 /// The key that signs access tokens.
-#[must_use]
 pub fn newest_signing_key(store: &dyn Store) -> Option<SigningKey> {
     keys::SIGNING_KEY.newest(store, None, 1).pop()
 }
 
 /// `None` before there is a webhook or a data key.
-#[must_use]
 pub fn webhook_key(store: &dyn Store) -> Option<Wrappable<KeySecret>> {
     keys::WEBHOOK_KEY.get(store)
 }

@@ -15,7 +15,6 @@ pub struct Presence {
 /// Lists the people who have agreed to be shown, at the wanted desks of a space within a time, in
 /// order of desk and start. A page examines about [`MAX_EXAMINED`] bookings; `from` is the first
 /// desk of the page.
-#[must_use]
 pub fn people(
     store: &dyn Store,
     space: SpaceId,

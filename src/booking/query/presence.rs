@@ -9,7 +9,6 @@ const OVERNIGHT_MS: u64 = 12 * HOUR_MS;
 
 /// Whether the same person has checked in to a booking of this desk that ends at this one's start,
 /// or starts at its end.
-#[must_use]
 pub fn is_present_beside(store: &dyn Store, booking: &Booking) -> bool {
     // Nobody is expected at a desk that cannot be used.
     if booking.unavailable.is_some() {

@@ -17,7 +17,6 @@ pub struct PublicStore<'a> {
 }
 
 impl<'a> PublicStore<'a> {
-    #[must_use]
     pub fn over(under: &'a dyn Store) -> Self {
         PublicStore { under, user: None, last: Cell::new(None) }
     }

@@ -6,7 +6,6 @@ use crate::store::{Store, keys};
 use crate::values::{Instant, LocalDate, SeriesId};
 
 /// A series without its bookings.
-#[must_use]
 pub fn series_record(store: &dyn Store, id: SeriesId) -> Option<Series> {
     keys::SERIES.get(store, id)
 }
@@ -25,7 +24,6 @@ pub fn due_rolls(store: &dyn Store, now: Instant) -> impl Iterator<Item = Series
 
 /// The series with refused dates that follows this key. A key begins with the last day on which a
 /// date can return.
-#[must_use]
 pub fn next_to_retry(
     store: &dyn Store,
     after: (LocalDate, SeriesId),
@@ -34,13 +32,11 @@ pub fn next_to_retry(
 }
 
 /// The texts of a part. The result must be shown only to the series' user and to staff.
-#[must_use]
 pub fn series_text(store: &dyn Store, series: SeriesId, part: u16) -> PartText {
     series_details::text(store, series, part)
 }
 
 /// The attendees of a series, removed ones too. The result must not be shown to anybody.
-#[must_use]
 pub fn series_attendees(store: &dyn Store, series: SeriesId) -> Vec<SeriesAttendee> {
     series_details::attendees(store, series)
 }

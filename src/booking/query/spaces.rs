@@ -12,13 +12,11 @@ use crate::values::{
 };
 use std::{collections::BTreeMap, ops::RangeInclusive, sync::Arc};
 
-#[must_use]
 pub fn space(store: &dyn Store, id: SpaceId) -> Option<Space> {
     keys::SPACE.get(store, id)
 }
 
 /// A desk's space, with the hours and rules of the desk's zone.
-#[must_use]
 pub fn space_at_desk(store: &dyn Store, desk: &Desk) -> Option<Arc<Space>> {
     let space = keys::space::get_shared(store, desk.space)?;
     Some(match zone_rules(store, desk) {
@@ -28,7 +26,6 @@ pub fn space_at_desk(store: &dyn Store, desk: &Desk) -> Option<Arc<Space>> {
 }
 
 /// A digest of the names of a space's halls, and of the labels of a hall's desks.
-#[must_use]
 pub fn names_digest(store: &dyn Store, halls_of: Option<SpaceId>, desks_of: Option<HallId>) -> u64 {
     let halls = halls_of.map_or_else(Vec::new, |space| halls(store, space));
     let desks = desks_of
@@ -40,26 +37,22 @@ pub fn names_digest(store: &dyn Store, halls_of: Option<SpaceId>, desks_of: Opti
 }
 
 /// The space that a path names, by id or by slug.
-#[must_use]
 pub fn space_by_id_or_slug(store: &dyn Store, name: &str) -> Option<Space> {
     space(store, space_id(store, name)?)
 }
 
 /// Parses `name` as a space id, whether or not that space exists, or else looks it up as a slug.
-#[must_use]
 pub fn space_id(store: &dyn Store, name: &str) -> Option<SpaceId> {
     let by_slug = || keys::SPACE_BY_SLUG.get(store, &name.parse::<Slug>().ok()?);
     name.parse().ok().or_else(by_slug)
 }
 
 /// Spaces, oldest first; `after` is the last one of the page before.
-#[must_use]
 pub fn spaces(store: &dyn Store, after: Option<SpaceId>, limit: usize) -> Page<Space, SpaceId> {
     page(limit, |limit| keys::SPACE.list(store, after, limit), |space| space.id)
 }
 
 /// As [`spaces`], without the archived ones.
-#[must_use]
 pub fn spaces_in_use(
     store: &dyn Store,
     mut after: Option<SpaceId>,
@@ -83,54 +76,45 @@ pub fn spaces_in_use(
 }
 
 /// The rules that a desk has in place of its space's, if any.
-#[must_use]
 pub fn zone_rules(store: &dyn Store, desk: &Desk) -> Option<ZoneRules> {
     keys::zone_rules::of_desk(store, desk)
 }
 
 /// The own rules of all zones of a space that have some.
-#[must_use]
 pub fn zone_rules_of_space(store: &dyn Store, space: SpaceId) -> BTreeMap<ZoneId, ZoneRules> {
     keys::zone_rules::of_space(store, space)
 }
 
-#[must_use]
 pub fn hall(store: &dyn Store, id: HallId) -> Option<Hall> {
     keys::HALL.get(store, (keys::HALL_BY_ID.get(store, id)?, id))
 }
 
 /// The halls of a space, oldest first.
-#[must_use]
 pub fn halls(store: &dyn Store, space: SpaceId) -> Vec<Hall> {
     keys::HALL.all_of(store, space)
 }
 
-#[must_use]
 pub fn desk(store: &dyn Store, id: DeskId) -> Option<Desk> {
     keys::DESK.get(store, id)
 }
 
 /// Returns the code in a desk's QR code, or `None` before the cluster's first sign-in.
-#[must_use]
 pub fn desk_code(store: &dyn Store, desk: DeskId) -> Option<DeskCode> {
     Some(DeskCode::of(&keys::CHECK_IN_SECRET.get(store)?, desk))
 }
 
 /// The desks of a space, hall by hall, the inactive ones included.
-#[must_use]
 pub fn desks_of_space(store: &dyn Store, space: SpaceId) -> Vec<Desk> {
     let desks = keys::DESK_OF_SPACE.all_under(store, space);
     desks.into_iter().filter_map(|id| desk(store, id)).collect()
 }
 
 /// How many desks a space has, the inactive ones included.
-#[must_use]
 pub fn number_of_desks(store: &dyn Store, space: SpaceId) -> usize {
     keys::DESK_OF_SPACE.all_under(store, space).len()
 }
 
 /// The desks of a hall, the inactive ones included.
-#[must_use]
 pub fn desks_of_hall(store: &dyn Store, hall: &Hall) -> Vec<Desk> {
     let desks = keys::DESK_OF_SPACE.all_of(store, (hall.space, hall.id));
     desks.into_iter().filter_map(|id| desk(store, id)).collect()
@@ -139,14 +123,12 @@ pub fn desks_of_hall(store: &dyn Store, hall: &Hall) -> Vec<Desk> {
 /// Returns the taken intervals of a space's desks within a span, ordered by desk and then by start.
 /// Each booking appears once, with its whole interval. Costs one scan for each UTC day that the
 /// span touches.
-#[must_use]
 pub fn occupied(store: &dyn Store, space: SpaceId, span: Interval) -> BTreeMap<DeskId, Vec<Taken>> {
     occupied_among(store, space, &keys::desk_timetable::ALL_DESKS, span)
 }
 
 /// Like [`occupied`], for the desks in a range of ids. Desks that were created together, as most of
 /// a hall's are, have adjacent ids.
-#[must_use]
 pub fn occupied_among(
     store: &dyn Store,
     space: SpaceId,
@@ -170,7 +152,6 @@ pub fn occupied_among(
 
 /// Returns the log index of the last change that affects a space's availability `around` some time,
 /// or a later index. Returns `None` if the store does not track changes.
-#[must_use]
 pub fn free_desks_changed_at(
     store: &dyn Store,
     space: SpaceId,
@@ -184,13 +165,11 @@ pub fn free_desks_changed_at(
 
 /// Returns the log index of the last change to the layout of any space, or a later index. Returns
 /// `None` if the store does not track changes.
-#[must_use]
 pub fn layouts_changed_at(store: &dyn Store) -> Option<u64> {
     store.changed_at(keys::LAYOUT_MARK)
 }
 
 /// When a desk is taken within a span of time, in order.
-#[must_use]
 pub fn desk_occupied(store: &dyn Store, desk: &Desk, span: Interval) -> Vec<Taken> {
     let mut rows: Vec<Taken> = Vec::new();
     for day in span.days() {
@@ -207,19 +186,16 @@ pub fn desk_occupied(store: &dyn Store, desk: &Desk, span: Interval) -> Vec<Take
 
 /// Returns the blocked intervals of a space's desks, in order of start. Blocks that have ended may
 /// be included.
-#[must_use]
 pub fn blocked(store: &dyn Store, space: SpaceId) -> BTreeMap<DeskId, Vec<Blocked>> {
     keys::block_timetable::of_space(store, space)
 }
 
 /// A block of a space.
-#[must_use]
 pub fn block(store: &dyn Store, space: SpaceId, id: BlockId) -> Option<Block> {
     keys::BLOCK.get(store, (space, id))
 }
 
 /// The explanation of a block for those whose plans it ends: its notice, or else its reason.
-#[must_use]
 pub fn reason_of_block(store: &dyn Store, space: SpaceId, id: BlockId) -> Option<String> {
     let notice = keys::notice::of_entry(store, ids::index_of(id.number()));
     notice.map(String::from).or_else(|| block(store, space, id)?.reason.map(String::from))
@@ -227,7 +203,6 @@ pub fn reason_of_block(store: &dyn Store, space: SpaceId, id: BlockId) -> Option
 
 /// The blocks of a space, oldest first, including those that ended recently; `after` is the last
 /// one of the page before.
-#[must_use]
 pub fn blocks(
     store: &dyn Store,
     space: SpaceId,
@@ -239,7 +214,6 @@ pub fn blocks(
 
 /// The blocks of a space that have not ended, in order of end; `after` is the last one of the page
 /// before.
-#[must_use]
 pub fn blocks_by_end(
     store: &dyn Store,
     space: SpaceId,
@@ -302,7 +276,6 @@ pub fn alternatives<'a>(
 }
 
 /// The questions of a desk's zone, or else of its space.
-#[must_use]
 pub fn questions_at(store: &dyn Store, desk: &Desk) -> Vec<Question> {
     let own = zone_rules(store, desk).and_then(|rules| rules.own_questions().cloned());
     let of_space =
@@ -311,7 +284,6 @@ pub fn questions_at(store: &dyn Store, desk: &Desk) -> Vec<Question> {
 }
 
 /// When a desk is blocked, in order of start; some blocks that have ended may be among them.
-#[must_use]
 pub fn desk_blocked(store: &dyn Store, desk: &Desk) -> Vec<Blocked> {
     keys::block_timetable::get(store, desk.space, desk.id)
 }
@@ -326,25 +298,21 @@ fn distance_squared(a: &Desk, b: &Desk) -> u64 {
 pub type BlockCursor = (Instant, BlockId);
 
 /// The former states of a space's layout, in the order in which they ended.
-#[must_use]
 pub fn former_layouts(store: &dyn Store, space: SpaceId) -> Vec<FormerLayout> {
     keys::FORMER_LAYOUT.all_of(store, space)
 }
 
 /// The unfinished recheck of a space.
-#[must_use]
 pub fn recheck(store: &dyn Store, space: SpaceId) -> Option<recheck::RecheckProgress> {
     keys::RECHECK.get(store, space)
 }
 
 /// The unfinished rechecks, in order of space.
-#[must_use]
 pub fn rechecks(store: &dyn Store, limit: usize) -> Vec<recheck::RecheckProgress> {
     keys::RECHECK.list(store, None, limit)
 }
 
 /// Whether a booking's desk has got another label or kind since the booking last changed.
-#[must_use]
 pub fn is_renamed_since(store: &dyn Store, booking: &Booking) -> bool {
     keys::RENAMED_DESK.get(store, booking.desk) > Some(booking.index)
 }

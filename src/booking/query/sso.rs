@@ -30,7 +30,6 @@ impl SsoAccount {
     /// Returns the account whose second factor must be proven. An unproven member's second factor
     /// may belong to a stranger, so it is removed instead. Staff are exempt, because a person who
     /// knew them gave them their role.
-    #[must_use]
     pub fn guarded_by_second_factor(&self) -> Option<&User> {
         match self {
             Self::Linked(user) => Some(user),
@@ -41,7 +40,6 @@ impl SsoAccount {
         }
     }
 
-    #[must_use]
     pub fn existing(&self) -> Option<&User> {
         match self {
             Self::Linked(user) | Self::SameAddress { user, .. } => Some(user),
@@ -51,27 +49,22 @@ impl SsoAccount {
 }
 
 /// Identity providers, oldest first.
-#[must_use]
 pub fn providers(store: &dyn Store) -> Vec<Provider> {
     keys::PROVIDER.all(store)
 }
 
-#[must_use]
 pub fn provider(store: &dyn Store, id: ProviderId) -> Option<Provider> {
     keys::PROVIDER.get(store, id)
 }
 
-#[must_use]
 pub fn client_secret(store: &dyn Store, id: ProviderId) -> Option<Wrappable<PrivateKey>> {
     keys::CLIENT_SECRET.get(store, id)
 }
 
-#[must_use]
 pub fn identities_of_user(store: &dyn Store, user: UserId) -> Vec<LinkedIdentity> {
     keys::identity_of_user::all(store, user)
 }
 
-#[must_use]
 pub fn allows_passwords(store: &dyn Store) -> bool {
     !keys::passwords_off::get(store)
 }

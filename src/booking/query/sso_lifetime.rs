@@ -28,7 +28,6 @@ pub(crate) fn session_limit(store: &dyn Store, session: &Session) -> Option<Inst
 
 /// Whether a user's API tokens and calendar feed are refused until the next sign-in through a
 /// provider.
-#[must_use]
 pub fn have_tokens_lapsed(store: &dyn Store, now: Instant, user: UserId) -> bool {
     let linked = last_sign_ins(store, user);
     linked.iter().any(|(settings, _)| settings.tokens_lapse())

@@ -21,7 +21,6 @@ pub(crate) fn stored_key(store: &dyn Store, place: KeyPlace) -> Option<Wrappable
 
 /// At most `limit` stored keys, in the order of their places; `after` is the last place of the page
 /// before.
-#[must_use]
 pub fn stored_keys(
     store: &dyn Store,
     after: Option<KeyPlace>,

@@ -33,7 +33,6 @@ pub struct MemberTimeline {
 
 impl MemberTimeline {
     /// The timeline of any account, whether its terms were entered with dates or without.
-    #[must_use]
     pub fn of(view: View<'_>, user: &User, current: Month) -> MemberTimeline {
         let store = view.store;
         let dates = dates_of(view, user, current);
@@ -66,7 +65,6 @@ impl MemberTimeline {
     }
 
     /// The days that have other terms than the day before.
-    #[must_use]
     pub fn steps(&self) -> BTreeSet<LocalDate> {
         let plans = self.plans.iter().map(|term| term.period);
         let teams = self.teams.iter().map(|term| term.period);
@@ -93,7 +91,6 @@ fn steps_of(period: Period) -> impl Iterator<Item = LocalDate> {
 
 /// The months after `current` in which something happens to a payer: a first or a last day, a
 /// booking or a pass. Between two of them, every month has the same lines.
-#[must_use]
 pub fn eventful_months(view: View<'_>, payer: Payer, current: Month) -> BTreeSet<Month> {
     let store = view.store;
     let mut months = BTreeSet::new();
@@ -127,7 +124,6 @@ pub fn eventful_months(view: View<'_>, payer: Payer, current: Month) -> BTreeSet
 
 /// The log entries within a range by which an actor has changed terms, oldest first. They are
 /// forgotten once it is too late for an Undo.
-#[must_use]
 pub fn undoable_entries(store: &dyn Store, actor: Actor, range: &RangeInclusive<u64>) -> Vec<u64> {
     let most = usize::try_from(range.end().saturating_sub(*range.start())).unwrap_or(usize::MAX);
     let after = range.start().checked_sub(1);
@@ -138,7 +134,6 @@ pub fn undoable_entries(store: &dyn Store, actor: Actor, range: &RangeInclusive<
 }
 
 /// Whether the entry at `index` has changed terms, and has been undone.
-#[must_use]
 pub fn is_undone(store: &dyn Store, index: u64) -> bool {
     keys::UNDOABLE_ENTRY.get(store, index).is_some_and(|entry| entry.undone_until.is_some())
 }

@@ -25,7 +25,6 @@ pub struct Turn {
 }
 
 /// A member's turns within some months.
-#[must_use]
 pub fn turns(view: View<'_>, user: &User, months: &RangeInclusive<Month>) -> Vec<Turn> {
     if user.status == UserStatus::Erased {
         return Vec::new();
@@ -50,7 +49,6 @@ pub fn turns(view: View<'_>, user: &User, months: &RangeInclusive<Month>) -> Vec
 }
 
 /// The name of a member's own plan on a date, or else that of their team.
-#[must_use]
 pub fn plan_or_team_on(store: &dyn Store, user: &User, date: LocalDate) -> Option<Name> {
     let month = Month::of(date);
     let (plan, team) = match user.dates.as_deref() {

@@ -19,7 +19,6 @@ pub struct WaitlistPosition {
 }
 
 /// Returns a user's waitlist entries as they see them, oldest first. A user has only a few.
-#[must_use]
 pub fn waits_of_user(store: &dyn Store, user: UserId) -> Vec<WaitlistPosition> {
     let ids = keys::WAIT_OF_USER.all_entries_of(store, user).into_iter();
     ids.filter_map(|(id, _)| wait(store, id, Actor::Member(user))).collect()
@@ -35,18 +34,15 @@ pub fn waits_of_space(
 }
 
 /// An entry as it is stored, without its position and details.
-#[must_use]
 pub fn wait_record(store: &dyn Store, id: WaitId) -> Option<Wait> {
     keys::WAIT.get(store, id)
 }
 
-#[must_use]
 pub fn wait(store: &dyn Store, id: WaitId, reader: Actor) -> Option<WaitlistPosition> {
     waiting(store, keys::WAIT.get(store, id)?, reader)
 }
 
 /// An entry with its position; `None` if this state does not have its space.
-#[must_use]
 pub fn waiting(store: &dyn Store, wait: Wait, reader: Actor) -> Option<WaitlistPosition> {
     let space = keys::SPACE.get(store, wait.space)?;
 
@@ -86,14 +82,12 @@ fn details(store: &dyn Store, wait: &Wait, reader: Actor) -> WaitDetails {
 const MAX_OUTDATED_LISTS: usize = 64;
 
 /// The first few spaces whose waitlists must be re-resolved.
-#[must_use]
 pub fn outdated_lists(store: &dyn Store) -> Vec<SpaceId> {
     keys::pending_work::stale(store, MAX_OUTDATED_LISTS)
 }
 
 /// Returns the first waitlist entries of a space that need a new placement, few enough for one
 /// command. The list may be empty.
-#[must_use]
 pub fn outdated_waits(store: &dyn Store, space: SpaceId) -> Option<(Space, Vec<Wait>)> {
     let space = keys::SPACE.get(store, space)?;
     let list = keys::wait_of_space::after(store, space.id, None, MAX_WAITS_PER_SPACE);

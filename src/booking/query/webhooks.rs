@@ -6,13 +6,11 @@ use crate::store::{Store, keys};
 use crate::values::WebhookId;
 
 /// All webhooks, oldest first.
-#[must_use]
 pub fn webhooks(store: &dyn Store) -> Vec<Webhook> {
     keys::WEBHOOK.list(store, None, MAX_WEBHOOKS)
 }
 
 /// Webhooks, oldest first; `after` is the last one of the page before.
-#[must_use]
 pub fn webhooks_page(
     store: &dyn Store,
     after: Option<WebhookId>,
@@ -21,7 +19,6 @@ pub fn webhooks_page(
     page(limit, |limit| keys::WEBHOOK.list(store, after, limit), |webhook| webhook.id)
 }
 
-#[must_use]
 pub fn webhook(store: &dyn Store, id: WebhookId) -> Option<Webhook> {
     keys::WEBHOOK.get(store, id)
 }

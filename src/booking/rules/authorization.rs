@@ -222,7 +222,6 @@ pub(crate) fn account_to_seat(
 }
 
 /// The team that the caller manages. A manager who must still verify their address manages none.
-#[must_use]
 pub fn managed_team(store: &dyn Store, actor: Actor) -> Option<TeamId> {
     let Actor::Member(id) = actor else {
         return None;
@@ -313,7 +312,6 @@ pub(crate) fn own_booking(
 
 impl Device {
     /// Whether its token works. It stops when the administrator who issued it loses that role.
-    #[must_use]
     pub fn is_active(&self, store: &dyn Store) -> bool {
         require_admin(store, self.issued_by).is_ok()
     }

@@ -5,7 +5,6 @@ use crate::store::View;
 use crate::values::gate;
 
 /// Whether a booking stays on its local date, because it has begun and may have been invoiced.
-#[must_use]
 pub fn keeps_date(booking: &Booking, view: View<'_>) -> bool {
     gate::RECOUNT_KEEPS_PAST_DATES.is_enabled(view.format) && booking.interval.starts() <= view.now
 }

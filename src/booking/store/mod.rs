@@ -68,7 +68,6 @@ pub struct MemoryStore {
 }
 
 impl MemoryStore {
-    #[must_use]
     pub fn new() -> MemoryStore {
         MemoryStore::default()
     }

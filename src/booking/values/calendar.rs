@@ -65,25 +65,21 @@ impl LocalDate {
     }
 
     /// The year, 1970 to 9999.
-    #[must_use]
     pub const fn year(self) -> u16 {
         self.year
     }
 
     /// The month, 1 to 12.
-    #[must_use]
     pub const fn month(self) -> u8 {
         self.month
     }
 
     /// The day of the month, from 1.
-    #[must_use]
     pub const fn day(self) -> u8 {
         self.day
     }
 
     /// Days since 1 January 1970.
-    #[must_use]
     pub fn days_since_epoch(self) -> u32 {
         // Years begin in March here, so that the day which a leap year adds is a year's last.
         let month = u32::from(self.month);
@@ -97,7 +93,6 @@ impl LocalDate {
     }
 
     /// Returns the date `days` days later, if it is before the year 10000.
-    #[must_use]
     pub fn plus_days(self, days: u32) -> Option<LocalDate> {
         if days == 0 {
             return Some(self);
@@ -124,19 +119,16 @@ impl LocalDate {
     }
 
     /// The date before; `None` for the first of the calendar.
-    #[must_use]
     pub fn previous(self) -> Option<LocalDate> {
         LocalDate::from_days(self.days_since_epoch().checked_sub(1)?)
     }
 
     /// The date with this [number](Self::days_since_epoch).
-    #[must_use]
     pub fn from_days(days: u32) -> Option<LocalDate> {
         LocalDate::new(1970, 1, 1).ok()?.plus_days(days)
     }
 
     /// The day of the week: 0 is Monday, 6 is Sunday.
-    #[must_use]
     pub fn weekday(self) -> u8 {
         // 1 January 1970 was a Thursday.
         let days = self.days_since_epoch() + 3;
@@ -172,13 +164,11 @@ impl LocalStart {
     /// The most local dates that a booking touches.
     pub const MAX_DAYS: u8 = 9;
 
-    #[must_use]
     pub const fn new(date: LocalDate, minute: u16) -> LocalStart {
         LocalStart { date, minute, clock_change: Added(None) }
     }
 
     /// The instant of the `number`th midnight after this start, or the start itself for 0.
-    #[must_use]
     pub fn midnight(self, starts: Instant, number: u32) -> Instant {
         // A change of the clocks moves every midnight after its day.
         let change = self.clock_change.filter(|change| u32::from(change.day) < number);
@@ -307,13 +297,11 @@ impl Opening {
     }
 
     /// When it opens, in minutes after local midnight.
-    #[must_use]
     pub const fn opens_minute(self) -> u16 {
         self.opens_minute
     }
 
     /// When it closes, in minutes after local midnight, at most 1440.
-    #[must_use]
     pub const fn closes_minute(self) -> u16 {
         self.closes_minute
     }
@@ -358,7 +346,6 @@ impl OpeningHours {
     }
 
     /// The openings of a weekday, 0 for Monday to 6 for Sunday; none for another number.
-    #[must_use]
     pub fn of_weekday(&self, days_from_monday: usize) -> &[Opening] {
         self.0.get(days_from_monday).map_or(&[], Vec::as_slice)
     }

@@ -100,7 +100,6 @@ fn write<T: Serialize>(header: &[u8], value: &T) -> Vec<u8> {
 }
 
 /// The format that an encoded value needs.
-#[must_use]
 pub fn format_of(bytes: &[u8]) -> u32 {
     match bytes {
         [WITH_FORMAT, number, ..] => u32::from(*number),

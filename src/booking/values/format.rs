@@ -62,7 +62,6 @@ pub type AddedFlag<const FORMAT: u32> = Added<FORMAT, ()>;
 
 impl<const FORMAT: u32, T> Added<FORMAT, T> {
     /// A copy of the value.
-    #[must_use]
     pub const fn get(&self) -> Option<T>
     where
         T: Copy,
@@ -71,7 +70,6 @@ impl<const FORMAT: u32, T> Added<FORMAT, T> {
     }
 
     /// A clone of the value.
-    #[must_use]
     pub fn cloned(&self) -> Option<T>
     where
         T: Clone,
@@ -79,7 +77,6 @@ impl<const FORMAT: u32, T> Added<FORMAT, T> {
         self.0.clone()
     }
 
-    #[must_use]
     pub fn into_inner(self) -> Option<T> {
         self.0
     }

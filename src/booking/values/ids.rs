@@ -15,7 +15,6 @@ const DIGITS: usize = 13;
 const ORDINAL_BITS: u32 = 16;
 
 /// The index of the log entry that assigned the id with this number.
-#[must_use]
 pub const fn index_of(number: u64) -> u64 {
     number >> ORDINAL_BITS
 }
@@ -39,19 +38,16 @@ macro_rules! id {
             ///
             /// # Panics
             /// The index has more than 48 bits, which no log reaches.
-            #[must_use]
             pub fn assigned(index: u64, ordinal: u16) -> Self {
                 Self(number(index, ordinal))
             }
 
             /// The id with this number, as [`Self::number`] gave it.
-            #[must_use]
             pub const fn from_number(number: u64) -> Self {
                 Self(number)
             }
 
             /// The number, which sorts as ids do.
-            #[must_use]
             pub const fn number(self) -> u64 {
                 self.0
             }
@@ -225,7 +221,6 @@ id!(
 
 impl EmailId {
     /// The log index and the ordinal of that record.
-    #[must_use]
     pub fn origin(self) -> (u64, u16) {
         origin(self.0)
     }
@@ -233,7 +228,6 @@ impl EmailId {
 
 impl MessageId {
     /// The log index and the ordinal of that record.
-    #[must_use]
     pub fn origin(self) -> (u64, u16) {
         origin(self.0)
     }

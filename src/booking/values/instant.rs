@@ -26,37 +26,31 @@ impl Instant {
     pub const MAX: Instant = Instant(253_402_300_799_999);
 
     /// The moment `ms` milliseconds after the epoch; [`Self::MAX`] if that is later.
-    #[must_use]
     pub const fn from_ms(ms: u64) -> Instant {
         if ms > Self::MAX.0 { Self::MAX } else { Instant(ms) }
     }
 
     /// Milliseconds since the epoch.
-    #[must_use]
     pub const fn as_ms(self) -> u64 {
         self.0
     }
 
     /// The moment `ms` milliseconds later, at most [`Self::MAX`].
-    #[must_use]
     pub const fn plus_ms(self, ms: u64) -> Instant {
         Self::from_ms(self.0.saturating_add(ms))
     }
 
     /// The moment `ms` milliseconds earlier, at least [`Self::EPOCH`].
-    #[must_use]
     pub const fn minus_ms(self, ms: u64) -> Instant {
         Instant(self.0.saturating_sub(ms))
     }
 
     /// Milliseconds from `earlier` to this moment; zero if it isn't earlier.
-    #[must_use]
     pub const fn ms_since(self, earlier: Instant) -> u64 {
         self.0.saturating_sub(earlier.0)
     }
 
     /// The UTC day this moment lies in.
-    #[must_use]
     pub fn day(self) -> UtcDay {
         UtcDay(u32::try_from(self.0 / DAY_MS).expect("an instant ends with the year 9999"))
     }
@@ -80,24 +74,20 @@ pub struct UtcDay(u32);
 
 impl UtcDay {
     /// Days since 1970-01-01.
-    #[must_use]
     pub const fn number(self) -> u32 {
         self.0
     }
 
     /// The day with this number.
-    #[must_use]
     pub const fn from_number(number: u32) -> UtcDay {
         UtcDay(number)
     }
 
     /// The midnight with which it begins.
-    #[must_use]
     pub const fn starts(self) -> Instant {
         Instant::from_ms(self.0 as u64 * DAY_MS)
     }
 
-    #[must_use]
     pub const fn next(self) -> UtcDay {
         UtcDay(self.0.saturating_add(1))
     }
@@ -125,49 +115,41 @@ impl Interval {
     }
 
     /// The first moment inside.
-    #[must_use]
     pub const fn starts(self) -> Instant {
         self.starts
     }
 
     /// The first moment after.
-    #[must_use]
     pub const fn ends(self) -> Instant {
         self.ends
     }
 
     /// How long it is, in milliseconds; never zero.
-    #[must_use]
     pub const fn length_ms(self) -> u64 {
         self.ends.ms_since(self.starts)
     }
 
     /// The interval that begins `ms` milliseconds earlier and ends as much later.
-    #[must_use]
     pub const fn widened(self, ms: u64) -> Interval {
         Interval { starts: self.starts.minus_ms(ms), ends: self.ends.plus_ms(ms) }
     }
 
     /// Whether all of `other` lies inside.
-    #[must_use]
     pub fn covers(self, other: Interval) -> bool {
         self.starts <= other.starts && other.ends <= self.ends
     }
 
     /// Whether the two share a moment. Touching ends do not overlap.
-    #[must_use]
     pub fn overlaps(self, other: Interval) -> bool {
         self.starts < other.ends && other.starts < self.ends
     }
 
     /// The part that the two share, if they overlap.
-    #[must_use]
     pub fn intersection(self, other: Interval) -> Option<Interval> {
         Interval::new(self.starts.max(other.starts), self.ends.min(other.ends)).ok()
     }
 
     /// Its parts before and after another interval.
-    #[must_use]
     pub fn without(self, other: Interval) -> [Option<Interval>; 2] {
         [
             Interval::new(self.starts(), self.ends().min(other.starts())).ok(),
@@ -175,7 +157,6 @@ impl Interval {
         ]
     }
 
-    #[must_use]
     pub fn contains(self, moment: Instant) -> bool {
         self.starts <= moment && moment < self.ends
     }

@@ -221,7 +221,6 @@ pub enum Invalid {
 
 impl Invalid {
     /// The field, as the commands name it.
-    #[must_use]
     pub fn field(self) -> &'static str {
         match self {
             Invalid::SlotMinutes => "slot_minutes",

@@ -24,7 +24,6 @@ pub enum Language {
 pub struct LanguageTag([u8; MAX_TAG_BYTES]);
 
 impl Language {
-    #[must_use]
     pub fn tag(&self) -> &str {
         match self {
             Self::English => "en",

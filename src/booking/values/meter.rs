@@ -27,7 +27,6 @@ impl Meter {
     }
 
     /// Returns the count, and starts again.
-    #[must_use]
     pub fn take(&self) -> usize {
         self.0.swap(0, Ordering::Relaxed)
     }

@@ -24,7 +24,6 @@ impl Amount {
     /// A billion, which is a plausible price in rupiah or dong.
     pub const MAX_PRICE: Amount = Amount(1_000_000_000_000);
 
-    #[must_use]
     pub const fn minus(self, other: Amount) -> Amount {
         Amount(self.0.saturating_sub(other.0))
     }
@@ -57,12 +56,10 @@ impl FromStr for Currency {
 }
 
 impl Currency {
-    #[must_use]
     pub fn code(&self) -> Option<&str> {
         std::str::from_utf8(self.0.as_ref()?).ok()
     }
 
-    #[must_use]
     pub fn decimals(self) -> u32 {
         match self.code() {
             Some(code) if WITHOUT_DECIMALS.contains(&code) => 0,
@@ -85,7 +82,6 @@ impl Currency {
 
     /// `amount × numerator / denominator`, rounded once to the minor unit. A half is rounded away
     /// from zero, so that a credit cancels its charge.
-    #[must_use]
     pub fn share(self, amount: Amount, numerator: i64, denominator: i64) -> Amount {
         let minor_unit = i128::from(self.minor_unit());
         let dividend = i128::from(amount.0) * i128::from(numerator);
@@ -96,7 +92,6 @@ impl Currency {
     }
 
     /// An amount with a point and all decimals, such as `-1234.50`.
-    #[must_use]
     pub fn text(self, amount: Amount) -> String {
         let minor_units = self.share(amount, 1, 1).0 / self.minor_unit();
         let sign = if minor_units < 0 { "-" } else { "" };

@@ -22,35 +22,29 @@ impl Month {
     pub const LAST: Month = Month(u32::MAX);
 
     /// The month in which a date lies.
-    #[must_use]
     pub fn of(date: LocalDate) -> Month {
         Month(u32::from(date.year() - 1970) * 12 + u32::from(date.month()) - 1)
     }
 
     /// The month in which a moment lies in UTC.
-    #[must_use]
     pub fn in_utc_at(moment: Instant) -> Month {
         LocalDate::from_days(moment.day().number()).map_or(Month::LAST, Month::of)
     }
 
     /// Months since January 1970.
-    #[must_use]
     pub const fn number(self) -> u32 {
         self.0
     }
 
     /// The month with this number.
-    #[must_use]
     pub const fn from_number(number: u32) -> Month {
         Month(number)
     }
 
-    #[must_use]
     pub const fn next(self) -> Month {
         Month(self.0.saturating_add(1))
     }
 
-    #[must_use]
     pub fn previous(self) -> Option<Month> {
         self.0.checked_sub(1).map(Month)
     }

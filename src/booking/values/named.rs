@@ -10,7 +10,6 @@ macro_rules! named {
             pub const NAMES: &'static [&'static str] = &[$($name,)*];
 
             /// Returns the stable snake-case name used in filters and on the wire.
-            #[must_use]
             pub const fn name(&self) -> &'static str {
                 match self {
                     $($variant => $name,)*

@@ -28,7 +28,6 @@ impl PasswordHash {
     }
 
     /// The PHC string, for the verifier.
-    #[must_use]
     pub fn expose(&self) -> &str {
         &self.0
     }
@@ -60,12 +59,10 @@ impl fmt::Debug for PasswordHash {
 pub struct TokenHash([u8; 32]);
 
 impl TokenHash {
-    #[must_use]
     pub const fn new(bytes: [u8; 32]) -> TokenHash {
         TokenHash(bytes)
     }
 
-    #[must_use]
     pub const fn expose(&self) -> &[u8; 32] {
         &self.0
     }
@@ -90,13 +87,11 @@ pub struct TotpSecret([u8; 20]);
 
 impl TotpSecret {
     /// The secret with these bytes, which the proposer drew at random.
-    #[must_use]
     pub const fn new(bytes: [u8; 20]) -> TotpSecret {
         TotpSecret(bytes)
     }
 
     /// The bytes, for checking a code.
-    #[must_use]
     pub const fn expose(&self) -> &[u8; 20] {
         &self.0
     }
@@ -114,13 +109,11 @@ pub struct KeySecret([u8; 32]);
 
 impl KeySecret {
     /// The secret with these bytes, which the proposer drew at random.
-    #[must_use]
     pub const fn new(bytes: [u8; 32]) -> KeySecret {
         KeySecret(bytes)
     }
 
     /// The bytes, for the signer.
-    #[must_use]
     pub const fn expose(&self) -> &[u8; 32] {
         &self.0
     }
@@ -138,13 +131,11 @@ impl fmt::Debug for KeySecret {
 pub struct Seed([u8; 16]);
 
 impl Seed {
-    #[must_use]
     pub const fn new(bytes: [u8; 16]) -> Seed {
         Seed(bytes)
     }
 
     /// The bytes, for deriving a secret.
-    #[must_use]
     pub const fn expose(&self) -> &[u8; 16] {
         &self.0
     }

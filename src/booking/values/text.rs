@@ -59,7 +59,6 @@ macro_rules! text {
             /// The most characters that fit.
             pub const MAX_CHARS: usize = $max_chars;
 
-            #[must_use]
             pub fn as_str(&self) -> &str {
                 &self.0
             }
@@ -231,7 +230,6 @@ text!(
 
 impl Amenity {
     /// Whether it has the form of a [`Slug`].
-    #[must_use]
     pub fn is_slug(&self) -> bool {
         is_slug(&self.0)
     }
@@ -239,14 +237,12 @@ impl Amenity {
 
 impl Email {
     /// The address without a `+tag`, which mail servers ignore.
-    #[must_use]
     pub fn mailbox(&self) -> String {
         let (name, domain) = self.0.rsplit_once('@').unwrap_or_default();
         format!("{}@{domain}", name.split('+').next().unwrap_or(name))
     }
 
     /// Whether it is an address of this domain itself, not of one below it.
-    #[must_use]
     pub fn is_of(&self, domain: &MailDomain) -> bool {
         let own = self.0.rsplit_once('@').map(|(_, own)| own);
         own == Some(domain.as_str())

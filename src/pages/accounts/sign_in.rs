@@ -186,7 +186,6 @@ fn wants_code(code: Code) -> bool {
 }
 
 /// The link to the registration page of `site` with an invitation filled in.
-#[must_use]
 pub fn invitation_link(site: &str, token: &str) -> String {
     let site = site.trim_end_matches('/');
     format!("{site}/register?invite={}", links::encoded(token))

@@ -95,7 +95,6 @@ impl PageContext {
     }
 
     /// The signed-in user, if there is one.
-    #[must_use]
     pub fn caller(&self) -> Option<&Caller> {
         match &self.visitor {
             SignInState::Member(member) => Some(&member.caller),
@@ -113,20 +112,17 @@ impl PageContext {
     }
 
     /// Whether private spaces are hidden from the visitor.
-    #[must_use]
     pub fn is_stranger(&self) -> bool {
         self.caller().is_none_or(Caller::sees_only_public)
     }
 
     /// Returns the viewer for the page's reads.
-    #[must_use]
     pub fn viewer(&self) -> Viewer {
         self.caller().into()
     }
 
     /// An interval by the clock of a place, which is named where not all places keep the same time:
     /// "Today, 16:00–20:00 (Moscow)".
-    #[must_use]
     pub fn interval(&self, interval: Interval, zone: &TimeZoneName) -> String {
         let today = dates::local_date(Instant::from_ms(self.service().now_ms()), zone);
         let formatted = self.locale.interval(interval, zone, Some(today));
@@ -138,7 +134,6 @@ impl PageContext {
         }
     }
 
-    #[must_use]
     pub fn service(&self) -> &Arc<mesto_service::Service> {
         self.app.service()
     }
@@ -148,7 +143,6 @@ impl PageContext {
     }
 
     /// The scheme and host that the browser requested.
-    #[must_use]
     pub fn origin(&self) -> String {
         let scheme = if self.secure { "https" } else { "http" };
         format!("{scheme}://{}", self.host)
@@ -156,7 +150,6 @@ impl PageContext {
 
     /// The page to return to. A form's action need not be a page, so after a submission it is the
     /// page that held the form.
-    #[must_use]
     pub fn back(&self) -> &str {
         match self.form_page.get() {
             Some(page) => page,
@@ -166,7 +159,6 @@ impl PageContext {
     }
 
     /// Returns the sign-in URL that leads back to the current page.
-    #[must_use]
     pub fn sign_in(&self) -> String {
         match self.back() {
             "/" => "/sign-in".to_owned(),
@@ -184,7 +176,6 @@ impl PageContext {
 
     /// The hidden fields of every form: the CSRF token, the idempotency key, and the page that
     /// holds it.
-    #[must_use]
     pub fn hidden_fields(&self) -> Markup {
         let key = random::<12>(self.service().entropy());
         html! {

@@ -22,19 +22,16 @@ const DASH: &str = "–\u{2060}";
 impl Locale {
     /// A date with its weekday: "Tuesday, 3 March". The year is included unless it is the current
     /// one.
-    #[must_use]
     pub fn date(&self, date: LocalDate) -> String {
         self.dated("date-long", date)
     }
 
     /// A date for where there is little room: "Tue, 3 Mar".
-    #[must_use]
     pub fn short_date(&self, date: LocalDate) -> String {
         self.dated("date-short", date)
     }
 
     /// A date for the record, without its weekday: "3 March 2027".
-    #[must_use]
     pub fn full_date(&self, date: LocalDate) -> String {
         let Some(civil) = civil(date) else {
             return date.to_string();
@@ -47,7 +44,6 @@ impl Locale {
     }
 
     /// A date as people speak of it: today, tomorrow, or its weekday and date.
-    #[must_use]
     pub fn near_date(&self, date: LocalDate, today: LocalDate) -> String {
         match days_between(today, date) {
             Some(0) => self.t("date-today"),
@@ -85,7 +81,6 @@ impl Locale {
     }
 
     /// A local time of day.
-    #[must_use]
     pub fn minute(&self, minute: u16) -> String {
         // "Friday, 12 AM" would be the start of that day.
         if self.american && minute == DAY_MINUTES {
@@ -116,7 +111,6 @@ impl Locale {
     }
 
     /// The end of a booking that starts on `date`, with its own date if that is a later one.
-    #[must_use]
     pub fn slot_end(&self, date: LocalDate, end: SlotEnd) -> String {
         let time = self.minute(end.minute);
         match plus_days(date, end.day.into()) {
@@ -126,14 +120,12 @@ impl Locale {
     }
 
     /// The local time of day of an instant.
-    #[must_use]
     pub fn time(&self, at: Instant, zone: &TimeZoneName) -> String {
         self.minute(LocalTime::of(at, zone).minute)
     }
 
     /// An interval with its dates: "Tuesday, 3 March, 10:00–12:00". Given `today`, it may start
     /// "Today" or "Tomorrow".
-    #[must_use]
     pub fn interval(
         &self,
         interval: Interval,
@@ -152,14 +144,12 @@ impl Locale {
     }
 
     /// An interval for where there is little room: "Tue, 3 Mar, 10:00–12:00".
-    #[must_use]
     pub fn short_interval(&self, interval: Interval, zone: &TimeZoneName) -> String {
         self.short(interval, zone, true)
     }
 
     /// An interval on a page that names its day: "10:00–12:00". One that ends on another day has
     /// both dates.
-    #[must_use]
     pub fn span(&self, interval: Interval, zone: &TimeZoneName) -> String {
         self.short(interval, zone, false)
     }
@@ -176,7 +166,6 @@ impl Locale {
     }
 
     /// How long: "2 h", "45 min", "1 h 30 min".
-    #[must_use]
     pub fn length(&self, length_ms: u64) -> String {
         let minutes = length_ms / MINUTE_MS;
         let hours = minutes / 60;
@@ -195,7 +184,6 @@ impl Locale {
 impl Locale {
     /// Returns the city that a time zone is named after, in the reader's language if there is a
     /// translation.
-    #[must_use]
     pub fn city(&self, zone: &TimeZoneName) -> String {
         let name = zone.as_str();
 
@@ -214,14 +202,12 @@ impl Locale {
 }
 
 /// The local date of an instant.
-#[must_use]
 pub fn local_date(at: Instant, zone: &TimeZoneName) -> LocalDate {
     LocalTime::of(at, zone).date
 }
 
 /// Parses a local date and minute as the calendar sends them: `2026-03-03T09:00`, with or without
 /// seconds.
-#[must_use]
 pub fn clock_time(text: &str) -> Option<(LocalDate, u16)> {
     let (date, time) = text.split_once('T')?;
     let minute = mesto_api::spaces::wire::parse_minute(time.get(..5)?)?;
@@ -229,7 +215,6 @@ pub fn clock_time(text: &str) -> Option<(LocalDate, u16)> {
 }
 
 /// The year of an instant, in UTC.
-#[must_use]
 pub fn year(at: Instant) -> u16 {
     let ms = i64::try_from(at.as_ms()).unwrap_or(i64::MAX);
     let stamp = Timestamp::from_millisecond(ms).unwrap_or(Timestamp::MAX);
@@ -238,7 +223,6 @@ pub fn year(at: Instant) -> u16 {
 }
 
 /// Adds a number of days, which may be negative. Returns `None` beyond the calendar.
-#[must_use]
 pub fn plus_days(date: LocalDate, days: i32) -> Option<LocalDate> {
     let date = civil(date)?.checked_add(Span::new().try_days(days).ok()?).ok()?;
     let year = u16::try_from(date.year()).ok()?;
@@ -246,7 +230,6 @@ pub fn plus_days(date: LocalDate, days: i32) -> Option<LocalDate> {
 }
 
 /// How many days from one date to another.
-#[must_use]
 pub fn days_between(from: LocalDate, to: LocalDate) -> Option<i32> {
     let span = civil(from)?.until(civil(to)?).ok()?;
     Some(span.get_days())

@@ -48,7 +48,6 @@ pub struct RetryForm {
 
 impl PageError {
     /// A failure of a form, which may be sent again where that can help.
-    #[must_use]
     pub fn of_form(failure: Failure, ctx: &PageContext, form: &Form) -> Self {
         let page = match &failure {
             Failure::Overage(uses) => overage::warning(ctx, form, uses),
@@ -286,7 +285,6 @@ fn back_link(ctx: &PageContext) -> Markup {
 }
 
 /// Returns a problem's short title.
-#[must_use]
 pub fn title(locale: &Locale, problem: &Problem) -> String {
     if is_account_limit(problem) {
         return locale.t("account-limit");
@@ -314,7 +312,6 @@ fn message_id(locale: &Locale, problem: &Problem, ending: &str) -> String {
 }
 
 /// Explains a problem in a sentence or two, with the details of this occurrence.
-#[must_use]
 pub fn explanation(locale: &Locale, problem: &Problem) -> String {
     if is_account_limit(problem) {
         return locale.t_with("account-limit-why", &[("wait", wait(locale, problem).into())]);
@@ -408,7 +405,6 @@ fn allowance_refusal(locale: &Locale, quota: &serde_json::Value) -> String {
 
 /// Why one booking of a group or series is refused. Another user's bookings and quota are reported
 /// only as a conflict.
-#[must_use]
 pub fn of_part(locale: &Locale, part: &RefusedPart) -> String {
     match &part.refusal {
         Refusal::NotFound(RecordKind::User) => locale.t("user-unknown"),
@@ -427,7 +423,6 @@ pub fn of_part(locale: &Locale, part: &RefusedPart) -> String {
 
 /// Returns a field's error in the reader's language, using the message for its code if there is
 /// one.
-#[must_use]
 pub fn field(locale: &Locale, error: &FieldError) -> String {
     let code = id_part(error.code);
     let name = error.pointer.trim_start_matches('/').replace(['_', '/'], "-");

@@ -78,13 +78,11 @@ pub struct Form {
 
 impl Form {
     /// The value of a field; empty where it was not sent.
-    #[must_use]
     pub fn text(&self, name: &str) -> String {
         self.first(name).unwrap_or_default().to_owned()
     }
 
     /// The value of a field that may be left empty.
-    #[must_use]
     pub fn optional(&self, name: &str) -> Option<String> {
         self.first(name).filter(|text| !text::clean(text).is_empty()).map(str::to_owned)
     }
@@ -95,7 +93,6 @@ impl Form {
     }
 
     /// All values of a field that may be sent several times.
-    #[must_use]
     pub fn all(&self, name: &str) -> &[String] {
         self.fields.get(name).map_or(&[], Vec::as_slice)
     }
@@ -152,7 +149,6 @@ impl Form {
     }
 
     /// Returns the path that the form was posted to.
-    #[must_use]
     pub fn path(&self) -> &str {
         &self.path
     }
@@ -186,7 +182,6 @@ impl Form {
 
     /// The channel of a form that books or affects bookings: whether it has shown its warning, and
     /// its language's decimal mark.
-    #[must_use]
     pub fn channel(&self) -> Channel {
         Channel::Form {
             is_confirmed: [OVERAGE_ACCEPTED, EDIT_CONFIRMED]
@@ -197,7 +192,6 @@ impl Form {
     }
 
     /// The answers to a desk's questions, as they were typed.
-    #[must_use]
     pub fn answers(&self) -> GivenAnswers {
         let answer = |(name, value): (&str, &str)| {
             Some((name.strip_prefix(ANSWER_PREFIX)?.to_owned(), value.into()))
@@ -206,7 +200,6 @@ impl Form {
     }
 
     /// Returns the idempotency data that makes the write safe to send twice.
-    #[must_use]
     pub fn write(&self) -> &Write {
         self.write.get_or_init(|| self.derive_write())
     }

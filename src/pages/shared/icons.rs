@@ -3,7 +3,6 @@
 use maud::{Markup, PreEscaped, html};
 
 /// The sign of Mesto: a place marked on a plan.
-#[must_use]
 pub fn mark() -> Markup {
     html! {
         svg.mark viewBox="0 0 32 32" aria-hidden="true" {
@@ -15,7 +14,6 @@ pub fn mark() -> Markup {
 }
 
 /// A small picture beside a word; it says nothing that the word does not.
-#[must_use]
 pub fn icon(name: &str) -> Markup {
     let path = match name {
         "plan" => "M3 6.5 9 4l6 2.5L21 4v13.5L15 20l-6-2.5L3 20zM9 4v13.5M15 6.5V20",

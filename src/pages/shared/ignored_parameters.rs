@@ -43,7 +43,6 @@ impl IgnoredParams {
     }
 
     /// Renders the notice above the results, or nothing if all parameters were valid.
-    #[must_use]
     pub fn show(&self, locale: &Locale) -> Markup {
         html! {
             @if !self.0.is_empty() {

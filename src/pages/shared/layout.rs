@@ -67,7 +67,6 @@ pub struct Page {
 
 impl Page {
     /// A page with this title and navigation item, and nothing special.
-    #[must_use]
     pub fn new(title: impl Into<String>, place: NavItem, main: Markup) -> Self {
         Self {
             title: title.into(),
@@ -129,7 +128,6 @@ impl Page {
         self
     }
 
-    #[must_use]
     pub fn show(self, ctx: &PageContext) -> Response<Body> {
         let links = ctx.service().local_legal_links();
         let document = document(&ctx.locale, Some(ctx), &links, &self);
@@ -165,7 +163,6 @@ pub(crate) fn html_response(status: StatusCode, markup: &Markup) -> Response<Bod
 }
 
 /// A 303 redirect, with cookies to set.
-#[must_use]
 pub fn redirect(to: &str, cookies: Vec<HeaderValue>) -> Response<Body> {
     let to = HeaderValue::try_from(to).unwrap_or(HeaderValue::from_static("/"));
     let mut response = (StatusCode::SEE_OTHER, [(header::LOCATION, to)]).into_response();

@@ -10,13 +10,11 @@ use mesto_booking::Instant;
 const TYPICAL_QUERY_BYTES: usize = 128;
 
 /// A text as a value in a query.
-#[must_use]
 pub fn encoded(text: &str) -> String {
     form_urlencoded::byte_serialize(text.as_bytes()).collect()
 }
 
 /// A path with a query of these pairs.
-#[must_use]
 pub fn with_query<'a>(path: &str, pairs: impl IntoIterator<Item = (&'a str, String)>) -> String {
     let mut url = String::with_capacity(path.len() + TYPICAL_QUERY_BYTES);
     url.extend([path, "?"]);
@@ -29,7 +27,6 @@ pub fn with_query<'a>(path: &str, pairs: impl IntoIterator<Item = (&'a str, Stri
 }
 
 /// The same URL with another value of one parameter, or without it.
-#[must_use]
 pub fn replacing(url: &str, name: &str, value: Option<&str>) -> String {
     let (path, query) = url.split_once('?').unwrap_or((url, ""));
     let others: Vec<_> =
@@ -39,32 +36,27 @@ pub fn replacing(url: &str, name: &str, value: Option<&str>) -> String {
 }
 
 /// As [`with_query`], without the pairs that have no value.
-#[must_use]
 pub fn with_given<'a>(path: &str, pairs: impl IntoIterator<Item = (&'a str, String)>) -> String {
     with_query(path, pairs.into_iter().filter(|(_, value)| !value.is_empty()))
 }
 
 /// The first value of a parameter in a query.
-#[must_use]
 pub fn parameter(query: &str, name: &str) -> Option<String> {
     let mut pairs = form_urlencoded::parse(query.as_bytes());
     pairs.find(|(own, _)| own == name).map(|(_, value)| value.into_owned())
 }
 
 /// Formats an instant for URLs and forms.
-#[must_use]
 pub fn instant(at: Instant) -> String {
     show_utc(at)
 }
 
 /// The instant in a decoded value of a query.
-#[must_use]
 pub fn instant_in_query(value: &str) -> Option<Instant> {
     parse_instant(&time_in_query(value)).ok()
 }
 
 /// `path`, if it is on this host. This prevents open redirects.
-#[must_use]
 pub fn own(path: &str) -> Option<&str> {
     let good = path.starts_with('/')
         && !path.starts_with("//")

@@ -27,7 +27,6 @@ impl Theme {
     pub const ALL: [Self; 3] = [Self::Auto, Self::Light, Self::Dark];
 
     /// The name in the cookie and in forms.
-    #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
             Self::Auto => "auto",
@@ -37,7 +36,6 @@ impl Theme {
     }
 
     /// The theme with this name.
-    #[must_use]
     pub fn parse(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|theme| theme.name() == name)
     }
@@ -59,13 +57,11 @@ pub struct Locale {
 impl Locale {
     /// The point or the comma. Spreadsheets separate columns with a semicolon exactly where it is
     /// the comma.
-    #[must_use]
     pub fn decimal_mark(&self) -> char {
         if self.t("csv-separator") == ";" { ',' } else { '.' }
     }
 
     /// The locale that a request's cookies and `Accept-Language` ask for.
-    #[must_use]
     pub fn of(headers: &HeaderMap, uri: &Uri) -> Self {
         let accepted = accepted(headers);
         // An attacker gains nothing by planting a preference cookie, so the prefix is optional.
@@ -88,7 +84,6 @@ impl Locale {
 
     /// The locale of a request for a page: one that accepts HTML and is not for the API. `None` for
     /// any other.
-    #[must_use]
     pub fn of_page(parts: &Parts) -> Option<Self> {
         let accept = parts.headers.get(header::ACCEPT);
         let html = accept

@@ -38,7 +38,6 @@ const REFRESH_COOKIE: &str = "mesto_refresh";
 
 impl PageContext {
     /// Cookies that open the session in this browser.
-    #[must_use]
     pub fn session_cookies(&self, session: &SignedIn) -> Vec<HeaderValue> {
         session_cookies(&self.app, session, self.secure)
     }
@@ -61,7 +60,6 @@ impl PageContext {
     }
 
     /// Cookies that close the session in this browser.
-    #[must_use]
     pub fn sign_out_cookies(&self) -> Vec<HeaderValue> {
         sign_out_cookies(self.secure)
     }

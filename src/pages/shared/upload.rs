@@ -50,7 +50,6 @@ struct MultipartField {
 
 impl<const MAX_BYTES: usize> Upload<MAX_BYTES> {
     /// The file of a field; `None` if none was chosen.
-    #[must_use]
     pub fn file(&self, field: &str) -> Option<&UploadedFile> {
         self.files.iter().find(|file| file.field == field)
     }

@@ -33,7 +33,6 @@ impl ViewMode {
     pub(crate) const ALL: [Self; 3] = [Self::Plan, Self::Table, Self::Timeline];
 
     /// The view of a kind, unless the reader chooses another.
-    #[must_use]
     pub(crate) const fn usual_for(kind: DeskKind) -> Self {
         match kind {
             DeskKind::Room => Self::Timeline,
@@ -42,7 +41,6 @@ impl ViewMode {
     }
 
     /// The name in URLs.
-    #[must_use]
     pub(crate) const fn name(self) -> &'static str {
         match self {
             Self::Plan => "plan",
@@ -84,7 +82,6 @@ pub(crate) struct DayParams {
 
 impl DayParams {
     /// Parses the query string of a URL.
-    #[must_use]
     pub(crate) fn parse(query: &str) -> Self {
         let mut params = Self::default();
         for (name, value) in form_urlencoded::parse(query.as_bytes()) {
@@ -145,7 +142,6 @@ impl DayParams {
 
     /// Over how many midnights the time may last. An end that is not after the start is on the next
     /// day.
-    #[must_use]
     pub(crate) fn nights(&self) -> u8 {
         let is_overnight = self.from.zip(self.to).is_some_and(|(from, to)| to <= from);
         self.end_day.max(is_overnight.into())
@@ -268,7 +264,6 @@ impl DayParams {
     }
 
     /// Returns the parameters that select a time range.
-    #[must_use]
     pub(crate) fn at(time: TimeRange, zone: &TimeZoneName) -> Self {
         let from = LocalTime::of(time.from, zone);
         let to = LocalTime::of_end(time.to, zone);
@@ -289,7 +284,6 @@ impl DayParams {
     }
 
     /// The URL of the page at `path` with these parameters.
-    #[must_use]
     pub(crate) fn link(&self, path: &str) -> String {
         links::with_query(path, self.pairs())
     }
@@ -321,7 +315,6 @@ impl DayParams {
 }
 
 /// A local minute as URLs have it.
-#[must_use]
 pub(crate) fn clock(minute: u16) -> String {
     format!("{:02}:{:02}", minute / 60, minute % 60)
 }

@@ -36,7 +36,6 @@ pub(crate) enum DeskState {
 
 impl DeskState {
     /// The name in styles and messages.
-    #[must_use]
     pub(crate) const fn name(self) -> &'static str {
         match self {
             Self::Free => "free",
@@ -52,7 +51,6 @@ impl DeskState {
 }
 
 /// A cell in one letter, for the script that keeps the plan live.
-#[must_use]
 pub(crate) const fn cell_code(cell: Cell) -> char {
     match cell {
         Cell::Free => 'f',
@@ -80,7 +78,6 @@ impl From<Interval> for TimeRange {
 impl TimeRange {
     /// The time that is asked for, or the next that is likely to be wanted. None where the day has
     /// no slots.
-    #[must_use]
     pub(crate) fn of(params: &DayParams, day: &Day) -> Option<Self> {
         let slots = day.first_slots();
         let asked_start = slots.iter().find(|slot| Some(slot.local_minute) == params.from);
@@ -109,7 +106,6 @@ impl TimeRange {
 
     /// The next likely time for a user who already has bookings at these times. `None` if the day
     /// has none left.
-    #[must_use]
     pub(crate) fn beside(day: &Day, booked: &[Interval]) -> Option<Self> {
         let open = day.first_slots().iter().filter(|slot| day.is_bookable(slot));
         Self::first_beside(day, open, booked)
@@ -164,7 +160,6 @@ impl TimeRange {
     }
 
     /// Returns the state of a desk with these cells during this time range.
-    #[must_use]
     pub(crate) fn state(&self, day: &Day, cells: &[Cell]) -> DeskState {
         let within: Vec<(Interval, Cell)> = self.within(day, cells).collect();
         let any = |wanted: fn(Cell) -> bool| within.iter().any(|(_, cell)| wanted(*cell));
@@ -192,7 +187,6 @@ impl TimeRange {
     }
 
     /// The first piece of this time for which a desk is free.
-    #[must_use]
     pub(crate) fn free_part(&self, day: &Day, cells: &[Cell]) -> Option<Interval> {
         self.free_parts(day, cells).first().copied()
     }
@@ -228,7 +222,6 @@ impl TimeRange {
 
     /// The choices for the start, in local minutes: the slots that have not started, and the chosen
     /// one.
-    #[must_use]
     pub(crate) fn starts(&self, day: &Day) -> BTreeSet<u16> {
         let starts = day.first_slots().iter().filter(|slot| day.is_bookable(slot));
         let minutes = starts.map(|slot| slot.local_minute);
@@ -236,14 +229,12 @@ impl TimeRange {
     }
 
     /// The choices for the end, on whichever day.
-    #[must_use]
     pub(crate) fn ends(&self, day: &Day) -> BTreeSet<u16> {
         let ends = day.ends.iter().filter(|end| end.at > day.bookable);
         ends.map(|end| end.minute).chain(self.params(day).to).collect()
     }
 
     /// The choices for the day of the end, as days after the start.
-    #[must_use]
     pub(crate) fn end_days(&self, day: &Day) -> BTreeSet<u8> {
         let days = day.ends.iter().map(|end| end.day);
         days.chain([self.params(day).end_day]).collect()
@@ -255,7 +246,6 @@ impl TimeRange {
     }
 
     /// From when to when, on a page that names the day.
-    #[must_use]
     pub(crate) fn span(&self, locale: &Locale, day: &Day) -> String {
         let interval = Interval::new(self.from, self.to);
         interval
@@ -263,7 +253,6 @@ impl TimeRange {
     }
 
     /// From when to when, with the date.
-    #[must_use]
     pub(crate) fn dated(&self, locale: &Locale, day: &Day) -> String {
         let interval = Interval::new(self.from, self.to);
         interval.map_or(String::new(), |interval| {
@@ -312,7 +301,6 @@ fn end_of_day(day: &Day, from: Instant) -> Instant {
 }
 
 /// The times of a day for which a desk is free, each in one piece.
-#[must_use]
 pub(crate) fn free_runs(day: &Day, cells: &[Cell]) -> Vec<Interval> {
     let free = day.slots.iter().zip(cells).filter(|(_, cell)| **cell == Cell::Free);
     joined(free.map(|(slot, _)| slot.interval))

@@ -23,13 +23,11 @@ pub struct Caller {
 
 impl Caller {
     /// Whether private spaces and colleagues are hidden from them, as from a visitor.
-    #[must_use]
     pub fn sees_only_public(&self) -> bool {
         self.is_stranger || self.is_former_member
     }
 
     /// Whether they may manage all bookings and blocks of this space.
-    #[must_use]
     pub fn manages(&self, space: SpaceId) -> bool {
         match self.role {
             Role::Admin => true,
@@ -58,7 +56,6 @@ pub enum Staff {
 }
 
 impl Staff {
-    #[must_use]
     pub fn actor(&self) -> Actor {
         match self {
             Self::User(caller) => caller.actor(),
@@ -67,7 +64,6 @@ impl Staff {
     }
 
     /// The signed-in user, if it is one.
-    #[must_use]
     pub fn caller(&self) -> Option<&Caller> {
         match self {
             Self::User(caller) => Some(caller),
@@ -96,7 +92,6 @@ pub enum Admin {
 
 impl Admin {
     /// Returns the actor for the state machine.
-    #[must_use]
     pub fn actor(&self) -> Actor {
         match self {
             Self::User(caller) => caller.actor(),
@@ -105,7 +100,6 @@ impl Admin {
     }
 
     /// The signed-in user, if it is one.
-    #[must_use]
     pub fn caller(&self) -> Option<&Caller> {
         match self {
             Self::User(caller) => Some(caller),

@@ -43,13 +43,11 @@ impl Clock for SystemClock {
 
 /// The monotonic clock, for threads whose long pauses a test must be able to skip. Async code uses
 /// tokio's clock.
-#[must_use]
 pub fn monotonic() -> Instant {
     Instant::now() + Duration::from_millis(test_offset_ms("monotonic").unsigned_abs())
 }
 
 /// The time since a reading of [`monotonic`].
-#[must_use]
 pub fn since(earlier: Instant) -> Duration {
     monotonic().saturating_duration_since(earlier)
 }
@@ -73,7 +71,6 @@ pub struct ManualClock {
 
 impl ManualClock {
     /// A clock that shows `now_ms`.
-    #[must_use]
     pub fn new(now_ms: u64) -> Self {
         Self { now_ms: Arc::new(AtomicU64::new(now_ms)) }
     }

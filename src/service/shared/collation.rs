@@ -19,7 +19,6 @@ static COLLATOR: LazyLock<CollatorBorrowed<'static>> = LazyLock::new(|| {
 });
 
 /// Compares two names in natural order.
-#[must_use]
 pub fn compare(one: &str, other: &str) -> Ordering {
     COLLATOR.compare(one, other)
 }

@@ -16,7 +16,6 @@ pub struct Context {
 }
 
 impl Context {
-    #[must_use]
     pub fn new(request_id: &str) -> Self {
         Self {
             request_id: Arc::from(request_id),

@@ -15,7 +15,6 @@ pub struct DataKeys(RwLock<Vec<(DataKeyId, [u8; 32])>>);
 
 impl DataKeys {
     /// The id of the key with this text.
-    #[must_use]
     pub fn id_of(text: &str) -> DataKeyId {
         let hash = blake3::derive_key("mesto 2026 id of a data key", text.as_bytes());
         DataKeyId(*hash.first_chunk().expect("a hash has 32 bytes"))
@@ -31,12 +30,10 @@ impl DataKeys {
         id
     }
 
-    #[must_use]
     pub fn contains(&self, id: DataKeyId) -> bool {
         self.secret(id).is_ok()
     }
 
-    #[must_use]
     pub fn newest(&self) -> Option<DataKeyId> {
         self.0.read().last().map(|(id, _)| *id)
     }

@@ -36,7 +36,6 @@ pub struct SeededEntropy(Mutex<blake3::OutputReader>);
 
 impl SeededEntropy {
     /// The stream that belongs to `seed`.
-    #[must_use]
     pub fn new(seed: u64) -> Self {
         let mut hasher = blake3::Hasher::new();
         hasher.update(&seed.to_be_bytes());

@@ -142,7 +142,6 @@ impl FieldError {
     }
 
     /// The member of a problem's `errors`.
-    #[must_use]
     pub fn to_json(&self) -> Value {
         json!({"pointer": self.pointer, "code": self.code, "detail": self.detail})
     }
@@ -166,13 +165,11 @@ impl Failure {
     }
 
     /// Whether a form is to be sent again after its user has been asked something.
-    #[must_use]
     pub fn is_question(&self) -> bool {
         matches!(self, Self::Questions(_) | Self::Overage(_) | Self::Affects(_))
     }
 
     /// The state machine's refusal, if this is one.
-    #[must_use]
     pub fn refusal(&self) -> Option<&Refusal> {
         match self {
             Self::Refused(refused) => Some(&refused.refusal),
@@ -200,7 +197,6 @@ impl Failure {
     }
 
     /// A refusal without alternatives or other details.
-    #[must_use]
     pub fn refused(refusal: Refusal, index: u64) -> Self {
         Self::Refused(Box::new(Refused {
             refusal,

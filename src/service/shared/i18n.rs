@@ -18,7 +18,6 @@ pub struct Texts {
 }
 
 impl Texts {
-    #[must_use]
     pub const fn new(
         tag: &'static str,
         fallback: Option<&'static Texts>,
@@ -45,19 +44,16 @@ impl Texts {
     }
 
     /// Whether this language or English has the message.
-    #[must_use]
     pub fn has(&self, id: &str) -> bool {
         self.bundle().has_message(id) || self.fallback.is_some_and(|texts| texts.has(id))
     }
 
     /// A message without arguments.
-    #[must_use]
     pub fn get(&self, id: &str) -> String {
         self.resolve(id, None)
     }
 
     /// A message with arguments.
-    #[must_use]
     pub fn format<'a>(
         &self,
         id: &str,

@@ -10,7 +10,6 @@ use mesto_booking::{Instant, Interval};
 use serde_json::{Value, json};
 
 /// The details of an event, with its times in `zone`.
-#[must_use]
 pub fn show_kind(kind: &EventKind, zone: &TimeZoneName) -> Value {
     let times = |interval: &Interval| {
         (show_instant(interval.starts(), zone), show_instant(interval.ends(), zone))
@@ -211,7 +210,6 @@ fn show_period(Period { from, until }: Period) -> Value {
 
 /// A moment in a zone's local time, with its offset. A zone that the compiled-in data does not know
 /// reads as UTC.
-#[must_use]
 pub fn show_instant(at: Instant, zone: &TimeZoneName) -> String {
     let zone = TimeZone::get(zone.as_str()).unwrap_or(TimeZone::UTC);
     let timestamp = timestamp(at);
@@ -220,7 +218,6 @@ pub fn show_instant(at: Instant, zone: &TimeZoneName) -> String {
 }
 
 /// A moment in UTC.
-#[must_use]
 pub fn show_utc(at: Instant) -> String {
     timestamp(at).to_string()
 }

@@ -21,7 +21,6 @@ pub struct LocalTime {
 }
 
 /// The moment at which the clocks of a zone show a time such as `09:30` on a date.
-#[must_use]
 pub fn instant_at(date: LocalDate, time: &str, zone: &TimeZoneName) -> Option<Instant> {
     let civil: jiff::civil::DateTime = format!("{date}T{time:0>5}").parse().ok()?;
     let ms = civil.in_tz(zone.as_str()).ok()?.timestamp().as_millisecond();
@@ -30,7 +29,6 @@ pub fn instant_at(date: LocalDate, time: &str, zone: &TimeZoneName) -> Option<In
 
 impl LocalTime {
     /// The local time of an instant. A local date before 1970 becomes 1 January 1970.
-    #[must_use]
     pub fn of(at: Instant, zone: &TimeZoneName) -> Self {
         Self::in_zone(at, &look_up(zone))
     }
@@ -56,7 +54,6 @@ impl LocalTime {
 
     /// Returns the local time of an end. The end of a day is 24:00, even if the clock skips the
     /// next midnight.
-    #[must_use]
     pub fn of_end(at: Instant, zone: &TimeZoneName) -> Self {
         Self::end_in_zone(at, &look_up(zone))
     }
@@ -88,7 +85,6 @@ pub struct IntervalFormat<'a> {
 impl IntervalFormat<'_> {
     /// `3 March, 10:00–12:00`, or `3 March, 22:00 – 4 March, 02:00`. If the clocks change in
     /// between, or show one of the times twice, each time has its UTC offset.
-    #[must_use]
     pub fn show(&self, interval: Interval, zone: &TimeZoneName) -> String {
         let zone = look_up(zone);
         let from = LocalTime::in_zone(interval.starts(), &zone);

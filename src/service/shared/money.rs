@@ -47,7 +47,6 @@ enum Problem {
 }
 
 /// The sign of a currency, such as `€`.
-#[must_use]
 pub fn sign(currency: Currency) -> Option<&'static str> {
     SIGNS.iter().find(|(code, _)| Some(*code) == currency.code()).map(|(_, sign)| *sign)
 }

@@ -16,7 +16,6 @@ pub struct IpNetwork(IpNet);
 pub struct NetworkError;
 
 impl IpNetwork {
-    #[must_use]
     pub fn contains(&self, address: IpAddr) -> bool {
         self.0.contains(&address.to_canonical())
     }

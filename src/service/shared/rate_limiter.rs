@@ -38,7 +38,6 @@ struct Counter {
 impl RateLimiter {
     /// Allows `limit` failures of one key within `window_ms`, and remembers up to `entries_max`
     /// keys.
-    #[must_use]
     pub fn new(limit: u32, window_ms: u64, entries_max: usize) -> Self {
         Self { limit, window_ms, entries_max: entries_max.max(1), table: Mutex::default() }
     }

@@ -56,7 +56,6 @@ pub struct AdmissionPermit(Weak<Mutex<Option<OwnedSemaphorePermit>>>);
 impl AdmissionPermit {
     /// Returns the handle for a [`Context`], and the guard that owns `permit`. A context that
     /// outlives its request holds nothing.
-    #[must_use]
     pub fn share(permit: Option<OwnedSemaphorePermit>) -> (Self, impl Send) {
         let guard = Arc::new(Mutex::new(permit));
         (Self(Arc::downgrade(&guard)), guard)

@@ -11,14 +11,12 @@ pub struct IdempotencyKey(String);
 
 impl IdempotencyKey {
     /// Parses the header's value.
-    #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
         let is_valid = (1..=IDEMPOTENCY_KEY_BYTES).contains(&text.len())
             && text.bytes().all(|byte| byte.is_ascii_graphic());
         is_valid.then(|| Self(text.to_owned()))
     }
 
-    #[must_use]
     pub fn as_str(&self) -> &str {
         &self.0
     }
@@ -44,7 +42,6 @@ pub struct Write {
 
 impl Write {
     /// A write without a client's key.
-    #[must_use]
     pub fn unkeyed(context: &Context) -> Self {
         Self {
             context: context.clone(),

@@ -7,7 +7,6 @@ use crate::use_cases::Service;
 
 impl Service {
     /// Returns the links from this node's state. It is one lookup and needs no quorum.
-    #[must_use]
     pub fn local_legal_links(&self) -> LegalLinks {
         let read = self.read_local(|view| query::legal_links(view.store));
         read.map(|indexed| indexed.value).unwrap_or_default()

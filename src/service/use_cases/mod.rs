@@ -243,7 +243,6 @@ pub struct Service {
 }
 
 impl Service {
-    #[must_use]
     pub fn new(parts: ServiceParts) -> Arc<Self> {
         let ServiceParts {
             replica,
@@ -307,39 +306,32 @@ impl Service {
         })
     }
 
-    #[must_use]
     pub fn replica(&self) -> &Arc<dyn Replica> {
         &self.replica
     }
 
-    #[must_use]
     pub fn limits(&self) -> &Limits {
         &self.limits
     }
 
-    #[must_use]
     pub fn entropy(&self) -> &dyn Entropy {
         self.entropy.as_ref()
     }
 
-    #[must_use]
     pub fn data_keys(&self) -> &DataKeys {
         &self.data_keys
     }
 
     /// The pool that hashes passwords.
-    #[must_use]
     pub fn passwords(&self) -> &Passwords {
         &self.passwords
     }
 
-    #[must_use]
     pub fn events(&self) -> &Events {
         &self.events
     }
 
     /// Whether this is the operator's token. Takes the same time whatever is wrong with it.
-    #[must_use]
     pub fn is_operator_token(&self, token: &str) -> bool {
         let known = self.operator_tokens.read();
         let shown = token_digest(token);
@@ -353,7 +345,6 @@ impl Service {
     }
 
     /// The time by this node's clock, or by the other nodes' while that clock is wrong.
-    #[must_use]
     pub fn now_ms(&self) -> u64 {
         self.replica.corrected_ms(self.clock.now_ms())
     }

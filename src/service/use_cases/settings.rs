@@ -50,14 +50,12 @@ impl Service {
     }
 
     /// For how many days after a month's end its lines keep the name of a deleted account.
-    #[must_use]
     pub fn invoice_names_days(&self) -> u16 {
         let read = self.read_local(|view| self.settings_in(view).invoice_names_days.get());
         read.ok().and_then(|indexed| indexed.value).unwrap_or(0)
     }
 
     /// Whether only invited people can register, as this node knows.
-    #[must_use]
     pub fn is_by_invitation(&self) -> bool {
         let read =
             self.read_local(|view| self.settings_in(view).registration == Registration::Invitation);

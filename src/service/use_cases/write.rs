@@ -218,7 +218,6 @@ impl Service {
     }
 
     /// Whether the cluster's format has reached a gate, as far as this node knows.
-    #[must_use]
     pub fn is_enabled(&self, gate: Gate) -> bool {
         gate.is_enabled(self.replica.format())
     }

@@ -331,32 +331,27 @@ impl Log {
     }
 
     /// Returns the index of the first record, or `None` if the log is empty.
-    #[must_use]
     pub fn first_index(&self) -> Option<u64> {
         self.shared.core.lock().first
     }
 
     /// Returns the last record, or `None` if the log is empty.
-    #[must_use]
     pub fn last(&self) -> Option<Record> {
         self.shared.core.lock().last.clone()
     }
 
     /// Returns the last record and the mark of the last purge, both from the same moment.
-    #[must_use]
     pub fn last_and_purge_mark(&self) -> (Option<Record>, Option<Vec<u8>>) {
         let core = self.shared.core.lock();
         (core.last.clone(), core.purge_mark.clone())
     }
 
     /// Returns the index of the last purged record, or `None` if the log was never purged.
-    #[must_use]
     pub fn purged_index(&self) -> Option<u64> {
         self.shared.core.lock().purged_index
     }
 
     /// Returns the `mark` of the last [`Log::purge_to`].
-    #[must_use]
     pub fn purge_mark(&self) -> Option<Vec<u8>> {
         self.shared.core.lock().purge_mark.clone()
     }
@@ -373,7 +368,6 @@ impl Log {
         }
     }
 
-    #[must_use]
     pub fn stats(&self) -> LogStats {
         let mut stats = self.shared.core.lock().stats();
         // An idle log would not otherwise notice that the engine has failed.

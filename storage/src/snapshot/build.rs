@@ -73,13 +73,11 @@ impl SnapshotBuild {
         Ok(false)
     }
 
-    #[must_use]
     pub fn header(&self) -> &SnapshotHeader {
         &self.header
     }
 
     /// Returns the bytes written so far, which is the file's length once it is complete.
-    #[must_use]
     pub fn bytes(&self) -> u64 {
         self.bytes
     }

@@ -63,12 +63,10 @@ impl SnapshotRestore {
     }
 
     /// Returns how many bytes of the file were read so far.
-    #[must_use]
     pub fn read_bytes(&self) -> u64 {
         self.pages.blocks.offset()
     }
 
-    #[must_use]
     pub fn header(&self) -> &SnapshotHeader {
         &self.header
     }

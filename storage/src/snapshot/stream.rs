@@ -53,7 +53,6 @@ impl StreamCheck {
 
     /// The stream up to the end of its header, for [`read_header`](super::read_header). Complete
     /// after [`Self::finish`].
-    #[must_use]
     pub fn head(&self) -> &dyn SnapshotReader {
         &self.head
     }

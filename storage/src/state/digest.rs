@@ -19,12 +19,10 @@ impl Digest {
     /// The digest of no entries at all.
     pub const EMPTY: Digest = Digest([0; 16]);
 
-    #[must_use]
     pub fn to_bytes(self) -> [u8; 16] {
         self.0
     }
 
-    #[must_use]
     pub fn from_bytes(bytes: [u8; 16]) -> Digest {
         Digest(bytes)
     }

@@ -68,7 +68,6 @@ impl Import {
     }
 
     /// Returns the number of entries imported so far.
-    #[must_use]
     pub fn entries(&self) -> u64 {
         self.entries
     }

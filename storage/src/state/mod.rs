@@ -267,23 +267,19 @@ impl State {
     }
 
     /// Returns the failure that has stopped the state, if there is one.
-    #[must_use]
     pub fn failure(&self) -> Option<StorageError> {
         self.shared.live.read().failed.clone()
     }
 
-    #[must_use]
     pub fn applied(&self) -> Applied {
         self.shared.live.read().head.applied.clone()
     }
 
-    #[must_use]
     pub fn digest(&self) -> Digest {
         self.shared.live.read().head.digest
     }
 
     /// Returns the applied position and the digest, both of the same commit.
-    #[must_use]
     pub fn applied_and_digest(&self) -> (Applied, Digest) {
         let live = self.shared.live.read();
         (live.head.applied.clone(), live.head.digest)
@@ -291,7 +287,6 @@ impl State {
 
     /// Begins a group of changes on top of the last commit. Use one at a time: a commit invalidates
     /// all others.
-    #[must_use]
     pub fn transaction(&self) -> Transaction {
         let live = self.shared.live.read();
         Transaction::new(Arc::clone(&self.shared), live.head.digest, live.commits)
@@ -405,7 +400,6 @@ impl State {
         self.persist_to(u64::MAX, done);
     }
 
-    #[must_use]
     pub fn stats(&self) -> StateStats {
         self.shared.stats()
     }
@@ -417,7 +411,6 @@ impl State {
 
     /// Returns a read snapshot of the state as it is now, to be read page by page while commits go
     /// on.
-    #[must_use]
     pub fn read_snapshot(&self) -> ReadSnapshot {
         ReadSnapshot::begin(&self.shared)
     }
@@ -480,17 +473,14 @@ impl StateView<'_> {
     /// result that was computed from the group's keys at that index or after it still holds.
     ///
     /// Returns `None` if [`StateOptions::mark`] is not set.
-    #[must_use]
     pub fn changed_at(&self, mark: &[u8]) -> Option<u64> {
         self.live.tracker.changed_at(mark)
     }
 
-    #[must_use]
     pub fn applied(&self) -> &Applied {
         &self.live.head.applied
     }
 
-    #[must_use]
     pub fn digest(&self) -> Digest {
         self.live.head.digest
     }

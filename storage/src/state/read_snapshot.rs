@@ -44,12 +44,10 @@ impl ReadSnapshot {
         snapshot
     }
 
-    #[must_use]
     pub fn applied(&self) -> &Applied {
         &self.head.applied
     }
 
-    #[must_use]
     pub fn digest(&self) -> Digest {
         self.head.digest
     }

@@ -93,7 +93,6 @@ impl Transaction {
 
     /// Returns the value of `key`, if it has one. After a storage error, only the transaction's own
     /// writes are found.
-    #[must_use]
     pub fn get(&self, key: &[u8]) -> Option<Vec<u8>> {
         self.get_with(key, <[u8]>::to_vec)
     }
@@ -111,7 +110,6 @@ impl Transaction {
 
     /// Returns at most `limit` entries with keys in `[from, to)`, in `order`. An empty `to` means
     /// no upper bound. Returns nothing after a storage error.
-    #[must_use]
     pub fn scan(&self, from: &[u8], to: &[u8], order: Order, limit: usize) -> Vec<KeyValue> {
         let range = Range { from, to, order };
         let found = self.read_committed(|live| {
@@ -140,7 +138,6 @@ impl Transaction {
     }
 
     /// Returns the first storage error, if there was one. The commit is then refused.
-    #[must_use]
     #[inline]
     pub fn error(&self) -> Option<StorageError> {
         self.error.get().cloned()

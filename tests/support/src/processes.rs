@@ -377,7 +377,6 @@ impl Cluster {
     }
 
     /// The user and system time of a node's process.
-    #[must_use]
     pub fn cpu_ms(&self, id: u64) -> f64 {
         let stat =
             std::fs::read_to_string(format!("/proc/{}/stat", self.pid(id))).expect("the node runs");

@@ -27,13 +27,11 @@ pub struct ClusterNotice {
 
 impl ClusterNotice {
     /// Whether the operator has decided for the writer, and against the cluster with this id.
-    #[must_use]
     pub fn overrules(&self, cluster: &str) -> bool {
         self.announcement.overruled.iter().any(|decision| decision.cluster.to_string() == cluster)
     }
 
     /// Whether both claim the same, so that this one need not replace the other.
-    #[must_use]
     pub fn repeats(&self, other: &Self) -> bool {
         let own = &self.announcement;
         let other = &other.announcement;

@@ -406,12 +406,10 @@ pub(crate) fn show_role(role: Role) -> (RoleBody, Option<String>) {
 
 impl UserBody {
     /// The account with its staff note.
-    #[must_use]
     pub fn for_staff(user: &User) -> Self {
         Self { note: user.note.as_ref().map(ToString::to_string), ..Self::show(user) }
     }
 
-    #[must_use]
     pub fn show(user: &User) -> Self {
         let status = match user.status {
             UserStatus::Active => "active",
@@ -459,7 +457,6 @@ impl UserBody {
 }
 
 impl SessionBody {
-    #[must_use]
     pub fn show(session: &SignedIn) -> Self {
         Self {
             access_token: session.access_token.reveal().to_owned(),
@@ -472,7 +469,6 @@ impl SessionBody {
 }
 
 impl ExportBody {
-    #[must_use]
     pub fn show(export: &AccountExport) -> Self {
         Self {
             user: UserBody::show(&export.user),

@@ -144,7 +144,6 @@ impl NextTeamBody {
 
 impl UserChangeRequest {
     /// Whether it changes nothing.
-    #[must_use]
     pub fn is_empty(&self) -> bool {
         let texts = [
             &self.plan,
@@ -229,7 +228,6 @@ impl UserChangeRequest {
     }
 }
 
-#[must_use]
 pub fn parse_role(text: &str) -> Option<RoleKind> {
     match serde_json::from_value(text.into()).ok()? {
         RoleBody::Member => Some(RoleKind::Member),
@@ -238,7 +236,6 @@ pub fn parse_role(text: &str) -> Option<RoleKind> {
     }
 }
 
-#[must_use]
 pub fn parse_user_status(text: &str) -> Option<UserStatus> {
     match text {
         "active" => Some(UserStatus::Active),

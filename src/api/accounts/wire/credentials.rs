@@ -177,7 +177,6 @@ pub struct EmailTokenBody {
 
 impl OpenSessionBody {
     /// Shows a session. `current` is the session of the request.
-    #[must_use]
     pub fn show(session: &Session, current: Option<SessionId>) -> Self {
         Self {
             id: session.id.to_string(),
@@ -190,7 +189,6 @@ impl OpenSessionBody {
     }
 
     /// Shows all of a user's sessions, oldest first.
-    #[must_use]
     pub fn show_all(sessions: &Sessions) -> Vec<Self> {
         let show = |session| Self::show(session, sessions.current);
         sessions.open.iter().map(show).collect()
@@ -237,7 +235,6 @@ impl NewTokenBody {
 }
 
 impl ApiTokenBody {
-    #[must_use]
     pub fn show(token: &ApiToken) -> Self {
         Self {
             id: token.id.to_string(),
@@ -251,14 +248,12 @@ impl ApiTokenBody {
 }
 
 impl MadeTokenBody {
-    #[must_use]
     pub fn show(token: &ApiToken, secret: &Secret) -> Self {
         Self { token: secret.reveal().to_owned(), shown: ApiTokenBody::show(token) }
     }
 }
 
 impl TotpBody {
-    #[must_use]
     pub fn show(factor: Option<&SecondFactor>) -> Self {
         let enabled_at = factor.and_then(|factor| factor.confirmed_at);
         Self {
@@ -271,7 +266,6 @@ impl TotpBody {
 }
 
 impl NewTotpBody {
-    #[must_use]
     pub fn show(factor: &NewFactor) -> Self {
         Self {
             secret: factor.secret.reveal().to_owned(),
@@ -281,7 +275,6 @@ impl NewTotpBody {
 }
 
 impl RecoveryBody {
-    #[must_use]
     pub fn show(codes: &[Secret]) -> Self {
         Self { recovery_codes: codes.iter().map(|code| code.reveal().to_owned()).collect() }
     }
@@ -305,7 +298,6 @@ impl PasswordResetBody {
 }
 
 impl AcceptedBody {
-    #[must_use]
     pub fn new() -> Self {
         Self { status: "accepted".to_owned() }
     }
@@ -318,7 +310,6 @@ impl Default for AcceptedBody {
 }
 
 impl EmailTokenBody {
-    #[must_use]
     pub fn show(token: &OneTimeToken) -> Self {
         let purpose = match token.purpose {
             Purpose::PasswordReset => "password_reset",

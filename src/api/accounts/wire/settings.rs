@@ -194,7 +194,6 @@ pub struct MadeInviteBody {
 }
 
 impl SettingsBody {
-    #[must_use]
     pub fn show(settings: &Settings) -> Self {
         let (policy, domains) = match &settings.registration {
             Registration::Open => (PolicyBody::Open, Vec::new()),
@@ -333,7 +332,6 @@ impl NewInviteBody {
 }
 
 impl InviteBody {
-    #[must_use]
     pub fn show(invite: &Invite) -> Self {
         let (role, space) = show_role(invite.role);
         Self {
@@ -353,7 +351,6 @@ impl InviteBody {
 }
 
 impl MadeInviteBody {
-    #[must_use]
     pub fn show(invite: &Invite, token: &Secret) -> Self {
         Self { token: token.reveal().to_owned(), shown: InviteBody::show(invite) }
     }

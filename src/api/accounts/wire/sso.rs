@@ -384,7 +384,6 @@ fn plan_mapping(
 }
 
 impl IdentityProviderBody {
-    #[must_use]
     pub fn show(provider: &Provider) -> Self {
         let settings = provider.settings.clone();
         let roles = settings.roles.into_iter().map(|(value, role)| {
@@ -421,7 +420,6 @@ impl IdentityProviderBody {
 }
 
 impl IdentityBody {
-    #[must_use]
     pub fn show(identity: &LinkedIdentity) -> Self {
         Self {
             issuer: identity.issuer.clone(),

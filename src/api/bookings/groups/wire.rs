@@ -102,7 +102,6 @@ impl SeatRequest {
 }
 
 impl GroupBody {
-    #[must_use]
     pub fn show(shown: &ShownGroup) -> Self {
         let group = &shown.group;
         Self {

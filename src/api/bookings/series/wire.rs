@@ -542,7 +542,6 @@ impl SeriesChangeRequest {
 }
 
 impl SeriesBody {
-    #[must_use]
     pub fn show(shown: &ShownSeries) -> Self {
         let series = &shown.series;
         let next = shown.details();

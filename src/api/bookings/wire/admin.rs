@@ -27,7 +27,6 @@ pub struct ListedBookingBody {
 }
 
 impl ListedBookingBody {
-    #[must_use]
     pub fn show(listed: &ListedBooking) -> Self {
         let user = listed.user.as_ref();
         Self {
@@ -130,7 +129,6 @@ impl BulkCancelRequest {
 }
 
 impl BulkCancelBody {
-    #[must_use]
     pub fn show(outcome: &BulkCancelled) -> Self {
         let resume_at = outcome.resume_at;
         Self {
@@ -234,7 +232,6 @@ impl ImportItem {
 }
 
 impl ImportBody {
-    #[must_use]
     pub fn show(imported: &Imported) -> Self {
         let first_refusals = imported
             .first_refusals

@@ -322,7 +322,6 @@ impl BookingRequest {
     }
 
     /// The exception from the rules that staff ask for. Recording a visit includes overage.
-    #[must_use]
     pub fn exception(&self) -> Option<StaffException> {
         if self.record_visit {
             Some(StaffException::Visit)
@@ -410,7 +409,6 @@ impl BookingChange {
 impl BookingBody {
     /// Converts a booking for a response, with its times in the space's time zone. The service has
     /// already left out what the reader may not see.
-    #[must_use]
     pub fn show(shown: &ShownBooking) -> Self {
         let details = &shown.details;
         let booking = &details.booking;
@@ -490,7 +488,6 @@ fn answers_by_key(answers: &[Answer]) -> GivenAnswers {
     answers.iter().map(|answer| (answer.key.to_string(), to_json(&answer.value))).collect()
 }
 
-#[must_use]
 pub fn status_text(status: BookingStatus) -> &'static str {
     match status {
         BookingStatus::Active => "active",
@@ -499,7 +496,6 @@ pub fn status_text(status: BookingStatus) -> &'static str {
     }
 }
 
-#[must_use]
 pub fn parse_status(text: &str) -> Option<BookingStatus> {
     [BookingStatus::Active, BookingStatus::Past, BookingStatus::Cancelled]
         .into_iter()

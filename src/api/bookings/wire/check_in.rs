@@ -56,7 +56,6 @@ impl DeskCheckInRequest {
 }
 
 impl DeskCodeBody {
-    #[must_use]
     pub fn show(desk: &Desk, code: DeskCode) -> Self {
         Self {
             desk: desk.id.to_string(),
@@ -68,7 +67,6 @@ impl DeskCodeBody {
 }
 
 /// Draws a QR code as SVG: one path, with a square of one unit for each dark module.
-#[must_use]
 pub fn qr_svg(text: &str) -> String {
     let code = QrCode::encode_text(text, QrCodeEcc::Medium)
         .expect("a link of some hundred characters fits a QR code");

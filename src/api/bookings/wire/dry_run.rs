@@ -168,7 +168,6 @@ impl IntervalRequest {
 }
 
 impl CheckBody {
-    #[must_use]
     pub fn show(checked: &DryRunResult) -> Self {
         let time_zone = &checked.time_zone;
         let intervals = checked

@@ -21,13 +21,11 @@ pub struct FeedBody {
 
 impl FeedBody {
     /// The feed of a user's own bookings.
-    #[must_use]
     pub fn show(feed: &OpenFeed) -> Self {
         Self::at("/api/v1/me/calendar.ics", feed)
     }
 
     /// The feed of a room's busy times.
-    #[must_use]
     pub fn of_room(desk: DeskId, feed: &OpenFeed) -> Self {
         Self::at(&format!("/api/v1/desks/{desk}/busy.ics"), feed)
     }

@@ -130,7 +130,6 @@ impl SuggestRequest {
 }
 
 impl SuggestBody {
-    #[must_use]
     pub fn show(suggested: &Suggested) -> Self {
         let time_zone = &suggested.space.details.time_zone;
         Self {

@@ -212,7 +212,6 @@ impl WaitRequest {
 }
 
 impl WaitBody {
-    #[must_use]
     pub fn show(waiting: &WaitlistPosition) -> Self {
         let WaitlistPosition { wait, position, time_zone, details } = waiting;
         let interval = wait.placements.interval();

@@ -73,7 +73,6 @@ pub struct InvitedDateBody {
     pub arrived_at: Option<String>,
 }
 
-#[must_use]
 pub fn parse_response(text: &str) -> Option<Response> {
     [Response::Accepted, Response::Declined].into_iter().find(|response| response.name() == text)
 }
@@ -101,7 +100,6 @@ impl AttendanceRequest {
 }
 
 impl AttendanceBody {
-    #[must_use]
     pub fn of_member(meeting: &MeetingOfAttendee) -> Self {
         let response = |date: &Invitation| date.response.map(|response| response.name().to_owned());
         let show_date = |date: &Invitation| {
@@ -119,7 +117,6 @@ impl AttendanceBody {
         Self { response: response(&meeting.invitation), dates }
     }
 
-    #[must_use]
     pub fn show(shown: &ShownInvitation) -> Self {
         let dates = Vec::from_iter(shown.dates.iter().map(|(date, details)| {
             let local = |instant| show_instant(instant, &details.time_zone);

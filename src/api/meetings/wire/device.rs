@@ -165,7 +165,6 @@ impl EntryRequest {
 }
 
 impl DeviceBody {
-    #[must_use]
     pub fn show(ShownDevice { device, is_active }: &ShownDevice) -> Self {
         let settings = &device.settings;
         Self {

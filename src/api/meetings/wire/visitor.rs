@@ -67,7 +67,6 @@ impl VisitorRequest {
 }
 
 impl VisitorBody {
-    #[must_use]
     pub fn show(ShownVisitor { visitor, time_zone, .. }: &ShownVisitor) -> Self {
         Self {
             id: visitor.id.to_string(),

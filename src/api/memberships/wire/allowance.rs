@@ -213,7 +213,6 @@ impl AllowanceTermsBody {
 }
 
 impl BalanceBody {
-    #[must_use]
     pub fn show(balance: &Balance) -> Self {
         let Allowance { unit, amount, kinds, overage } = balance.allowance;
         Self {
@@ -235,7 +234,6 @@ impl BalanceBody {
 }
 
 impl AllowanceUseBody {
-    #[must_use]
     pub fn show(used: &AllowanceUse) -> Self {
         Self {
             month: used.month.to_string(),

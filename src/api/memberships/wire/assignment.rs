@@ -75,7 +75,6 @@ fn parse_edge(fields: &mut Fields, pointer: &str, text: &str) -> Option<Edge> {
 }
 
 impl AssignedDeskBody {
-    #[must_use]
     pub fn show(assigned: &AssignedDesk) -> Self {
         let zone = &assigned.space.details.time_zone;
         let release = |release: &Interval| ReleaseBody {

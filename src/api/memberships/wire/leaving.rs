@@ -90,7 +90,6 @@ impl TeamEndRequest {
 }
 
 impl LeavingBody {
-    #[must_use]
     pub fn show(leaving: &Leaving) -> Self {
         Self {
             until: leaving.until.to_string(),
@@ -105,7 +104,6 @@ impl LeavingBody {
 }
 
 impl MembershipUndoBody {
-    #[must_use]
     pub fn show(undone: &Undone) -> Self {
         Self {
             user: UserBody::for_staff(&undone.user),

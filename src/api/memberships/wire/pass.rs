@@ -101,7 +101,6 @@ impl NewPass {
 }
 
 impl PassBody {
-    #[must_use]
     pub fn show(pass: &Pass) -> Self {
         let Allowance { unit, amount, kinds, overage } = pass.allowance;
         Self {

@@ -216,7 +216,6 @@ impl MembershipPlanChange {
 }
 
 impl PlanTermsBody {
-    #[must_use]
     pub fn show(plan: &MembershipPlan) -> Self {
         Self {
             name: plan.name.to_string(),
@@ -232,7 +231,6 @@ impl PlanTermsBody {
 }
 
 impl MembershipPlanBody {
-    #[must_use]
     pub fn show(plan: &MembershipPlan) -> Self {
         Self {
             id: plan.id.to_string(),
@@ -244,7 +242,6 @@ impl MembershipPlanBody {
 }
 
 impl AllowanceBody {
-    #[must_use]
     pub fn show(allowance: &MemberMonth) -> Self {
         Self {
             plan: allowance.plan.as_ref().map(PlanTermsBody::show),

@@ -114,7 +114,6 @@ impl DatesBody {
 }
 
 impl ReviewBody {
-    #[must_use]
     pub fn show(review: &Review) -> Self {
         let mut changes = review.payers.iter().flat_map(|payer| &payer.months);
         let first = changes.clone().map(|change| change.first).min();

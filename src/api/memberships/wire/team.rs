@@ -297,7 +297,6 @@ impl TeamPatch {
 }
 
 impl TeamBody {
-    #[must_use]
     pub fn show(team: &Team) -> Self {
         let paying = team.paying_months().latest();
         Self {
@@ -319,7 +318,6 @@ impl TeamBody {
 }
 
 impl MyTeamBody {
-    #[must_use]
     pub fn show(mine: &MyTeam) -> Self {
         Self {
             id: mine.team.id.to_string(),
@@ -359,7 +357,6 @@ impl TeamMemberBody {
 }
 
 impl TeamInvitationBody {
-    #[must_use]
     pub fn show(invitation: &TeamInvitation, team: Option<&Name>) -> Self {
         Self {
             id: invitation.id.to_string(),

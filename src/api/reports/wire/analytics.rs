@@ -147,7 +147,6 @@ pub struct DeskUseBody {
 }
 
 impl AnalyticsBody {
-    #[must_use]
     pub fn show(analytics: &Analytics) -> Self {
         let shown = analytics.desks.len().min(MAX_ANALYTICS_DESKS);
         let months = analytics.months.iter().map(|(month, usage)| MonthUseBody {

@@ -154,7 +154,6 @@ fn parse_chain(text: &str) -> Option<ChainHash> {
 }
 
 impl AuditRecordBody {
-    #[must_use]
     pub fn show(shown: &ShownRecord) -> Self {
         let event = &shown.record.event;
         let utc = || "UTC".parse::<TimeZoneName>().ok();
@@ -186,7 +185,6 @@ impl AuditRecordBody {
 impl ProofBody {
     /// Shows the result of a verification that began at `from`. After a break, `records` and
     /// `chain` are those of `from`.
-    #[must_use]
     pub fn show(proof: &Proof, from: Walked) -> Self {
         let walked = proof.walked.unwrap_or(from);
         let broken = proof.walked.err();

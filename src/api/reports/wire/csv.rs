@@ -28,12 +28,10 @@ impl Table {
         (Self::LeadTimes, "lead_times"),
     ];
 
-    #[must_use]
     pub fn named(name: &str) -> Option<Self> {
         Self::ALL.iter().find(|(_, known)| *known == name).map(|(table, _)| *table)
     }
 
-    #[must_use]
     pub fn name(self) -> &'static str {
         Self::ALL.iter().find(|(table, _)| *table == self).map_or("", |(_, name)| name)
     }
@@ -52,7 +50,6 @@ const USE_COLUMNS: [&str; 8] = [
 const SHARE_COLUMNS: [&str; 3] = ["minutes", "open_minutes", "occupancy_permille"];
 
 /// A table as CSV: RFC 4180, with a header line. The table by desk has all desks.
-#[must_use]
 pub fn csv(analytics: &Analytics, table: Table, dialect: Dialect) -> String {
     let mut csv = Csv::new(dialect);
     match table {

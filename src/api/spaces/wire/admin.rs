@@ -29,7 +29,6 @@ pub struct AdminSpaceBody {
 }
 
 impl AdminSpaceBody {
-    #[must_use]
     pub fn show(counts: &SpaceCounts) -> Self {
         let space = &counts.space;
         Self {

@@ -63,7 +63,6 @@ pub struct FreeDeskBody {
 }
 
 impl AvailabilityBody {
-    #[must_use]
     pub fn show(availability: &Availability, date: String) -> Self {
         let space = &availability.whole.space;
         let zone = &space.details.time_zone;

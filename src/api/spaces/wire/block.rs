@@ -103,7 +103,6 @@ impl BlockRequest {
 }
 
 impl BlockBody {
-    #[must_use]
     pub fn show(shown: &ShownBlock) -> Self {
         let ShownBlock { block, time_zone } = shown;
         Self {

@@ -330,7 +330,6 @@ pub struct NextAssignmentBody {
 
 impl DeskBody {
     /// The desk with its owner.
-    #[must_use]
     pub fn for_admin(desk: &Desk) -> Self {
         let mut assignments = desk.assignments().into_iter();
         let (owner, dates) = assignments.next().unzip();
@@ -350,7 +349,6 @@ impl DeskBody {
         }
     }
 
-    #[must_use]
     pub fn show(desk: &Desk) -> Self {
         Self {
             id: desk.id.to_string(),

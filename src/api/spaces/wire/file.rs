@@ -19,7 +19,6 @@ use super::{
 const UNLIMITED: &str = "unlimited";
 
 impl SpaceDocument {
-    #[must_use]
     pub fn show(whole: &WholeSpace) -> Self {
         let details = &whole.space.details;
         let halls = whole.halls.iter();
@@ -61,7 +60,6 @@ impl HallDocument {
 }
 
 /// Writes a document as TOML.
-#[must_use]
 pub fn show_toml(document: &SpaceDocument) -> String {
     let mut value = serde_json::to_value(document).unwrap_or_default();
 

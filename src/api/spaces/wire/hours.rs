@@ -29,7 +29,6 @@ pub struct Period(pub [String; 2]);
 
 impl DayHours {
     /// The periods of a text. They are checked with the rest of the request.
-    #[must_use]
     pub fn typed(text: &str) -> Self {
         Self(typed_hours::periods(text).into_iter().map(Period).collect())
     }
@@ -72,7 +71,6 @@ impl<'de, T: Deserialize<'de>> Visitor<'de> for TextOrList<T> {
 }
 
 /// `HH:MM` as minutes after midnight, up to `24:00`.
-#[must_use]
 pub fn parse_minute(text: &str) -> Option<u16> {
     let bytes = text.as_bytes();
     let is_hh_mm = bytes.len() == 5
@@ -153,7 +151,6 @@ fn openings_by_weekday(
     is_valid.then_some(days)
 }
 
-#[must_use]
 pub fn show_hours(hours: &OpeningHours) -> HoursBody {
     let day = |(number, name): (usize, &&str)| {
         let openings = hours.of_weekday(number).iter();

@@ -49,7 +49,6 @@ pub struct PersonBody {
 }
 
 impl VisibilityBody {
-    #[must_use]
     pub fn show(details: &SpaceDetails) -> Self {
         match details.visibility.get() {
             None | Some(Visibility::Public) => Self::Public,
@@ -66,7 +65,6 @@ impl VisibilityBody {
 }
 
 impl PeopleBody {
-    #[must_use]
     pub fn show(people: &People) -> Self {
         let zone = &people.space.details.time_zone;
         let items = people.page.items.iter().map(|colleague| PersonBody {

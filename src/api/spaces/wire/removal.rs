@@ -72,7 +72,6 @@ impl RemovalRequest {
 }
 
 impl RemovedBody {
-    #[must_use]
     pub fn show(removed: Removed) -> Self {
         Self {
             result: if removed.is_deleted {
@@ -86,7 +85,6 @@ impl RemovedBody {
 }
 
 impl ArchivedBody {
-    #[must_use]
     pub fn show(parts: &ArchivedParts) -> Self {
         let halls = parts
             .halls

@@ -105,7 +105,6 @@ pub struct ZoneBody {
 }
 
 impl SpaceSummary {
-    #[must_use]
     pub fn show(space: &Space) -> Self {
         Self {
             id: space.id.to_string(),
@@ -122,7 +121,6 @@ impl SpaceSummary {
 }
 
 impl SpaceBody {
-    #[must_use]
     pub fn show(whole: &WholeSpace) -> Self {
         let WholeSpace { space, halls, zone_rules } = whole;
         Self {
@@ -141,7 +139,6 @@ impl SpaceBody {
 }
 
 impl HallBody {
-    #[must_use]
     pub fn show(hall: &Hall, desks: &[Desk], rules: &BTreeMap<ZoneId, ZoneRules>) -> Self {
         let zone = |zone: &Zone| ZoneBody {
             id: zone.id.to_string(),

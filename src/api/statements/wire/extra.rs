@@ -81,7 +81,6 @@ pub struct SaleBody {
 }
 
 /// The buyer that a request names; `None` unless it names exactly one.
-#[must_use]
 pub fn buyer_of(
     user: Option<String>,
     team: Option<String>,
@@ -147,7 +146,6 @@ impl SalePatch {
 }
 
 impl SaleBody {
-    #[must_use]
     pub fn show(extra: &Extra) -> Self {
         let (date, from, until) = match extra.dates {
             ExtraDates::Once(date) => (Some(date), None, None),

@@ -175,7 +175,6 @@ pub(crate) fn first_month(
 }
 
 impl PriceBody {
-    #[must_use]
     pub fn show(price: &Price, currency: Currency) -> Self {
         Self {
             code: price.code.to_string(),
@@ -190,7 +189,6 @@ impl PriceBody {
 }
 
 impl InvoicingBody {
-    #[must_use]
     pub fn show(prices: &Prices, month: Month) -> Self {
         let history = &prices.list.invoicing;
         let settings = history.of(month);

@@ -103,7 +103,6 @@ impl WaiveRequest {
 }
 
 impl StatementBody {
-    #[must_use]
     pub fn show(statement: &Statement) -> Self {
         Self {
             month: statement.month.to_string(),

@@ -123,7 +123,6 @@ impl MinutesByKindBody {
 }
 
 impl MonthlyUsageBody {
-    #[must_use]
     pub fn show(usage: &Usage, by_team: bool) -> Self {
         let non_empty = |text: &str| (!text.is_empty()).then(|| text.to_owned());
         let member = |member: &MemberUsage| MemberUsageBody {
@@ -151,7 +150,6 @@ impl MonthlyUsageBody {
 }
 
 /// The usage as a CSV file, with one row for each member.
-#[must_use]
 pub fn download(usage: &Indexed<Usage>, dialect: Dialect) -> Download {
     let month = usage.value.statement.month.to_string();
     let mut csv = Csv::new(dialect);

@@ -31,7 +31,6 @@ pub enum RoleKind {
 
 impl Role {
     /// Returns the kind of this role.
-    #[must_use]
     pub const fn kind(self) -> RoleKind {
         match self {
             Role::Member => RoleKind::Member,
@@ -124,24 +123,20 @@ pub struct ProfileChange {
 
 impl User {
     /// The display name, or else the address; empty once the account is erased.
-    #[must_use]
     pub fn name(&self) -> &str {
         let name = self.display_name.as_ref().map(DisplayName::as_str);
         name.or(self.email.as_ref().map(Email::as_str)).unwrap_or_default()
     }
 
-    #[must_use]
     pub fn privacy(&self) -> Privacy {
         self.privacy.unwrap_or_default()
     }
 
-    #[must_use]
     pub fn is_active(&self) -> bool {
         self.status == UserStatus::Active
     }
 
     /// Whether the account is active and has the admin role.
-    #[must_use]
     pub fn is_admin(&self) -> bool {
         self.is_active() && self.role == Role::Admin
     }
@@ -191,7 +186,6 @@ pub struct SigningKey {
 }
 
 impl SigningKey {
-    #[must_use]
     pub fn is_revoked(&self) -> bool {
         self.revoked_at.is_some()
     }

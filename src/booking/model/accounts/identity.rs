@@ -371,7 +371,6 @@ named! { AccountEvent:
 
 impl AccountEvent {
     /// Returns the user whose account the event concerns.
-    #[must_use]
     pub const fn user(&self) -> Option<UserId> {
         match *self {
             AccountEvent::Registered { user, .. }

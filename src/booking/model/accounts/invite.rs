@@ -47,14 +47,12 @@ pub struct InviteUse {
 
 impl Invite {
     /// Whether this address may register with it now.
-    #[must_use]
     pub fn admits(&self, email: &Email, now: Instant) -> bool {
         let is_for_address = self.email.as_ref().is_none_or(|own| own == email);
         is_for_address && self.is_open(now)
     }
 
     /// Whether it can still be used.
-    #[must_use]
     pub fn is_open(&self, now: Instant) -> bool {
         self.used.is_none() && self.expires_at > now
     }

@@ -59,7 +59,6 @@ pub struct SecurityEffects {
 }
 
 impl SecurityEvent {
-    #[must_use]
     #[rustfmt::skip]
     pub const fn effects(self) -> SecurityEffects {
         use Revocation::{Always, IfUnproven, Never};
@@ -92,7 +91,6 @@ impl SecurityEvent {
     }
 
     /// The security event that a ledger record tells of, and its account.
-    #[must_use]
     pub fn of(event: &Event) -> Option<(Self, UserId)> {
         match &event.kind {
             EventKind::Identity(change) => Self::of_change(change, event.actor),

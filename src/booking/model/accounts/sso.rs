@@ -65,24 +65,20 @@ pub struct ProviderSettings {
 }
 
 impl ProviderSettings {
-    #[must_use]
     pub fn session_hours(&self) -> u16 {
         self.session_hours.unwrap_or(DEFAULT_SESSION_HOURS)
     }
 
     /// When a sign-in through this provider stops counting.
-    #[must_use]
     pub fn sign_in_ends_at(&self, signed_in_at: Instant) -> Instant {
         signed_in_at.plus_ms(u64::from(self.session_hours()) * HOUR_MS)
     }
 
-    #[must_use]
     pub fn tokens_lapse(&self) -> bool {
         self.tokens_lapse.get() == Some(true)
     }
 
     /// Whether the setting is on. It has no effect without a list of domains.
-    #[must_use]
     pub fn trusts_unverified_emails(&self) -> bool {
         self.trust_unverified_emails.get() == Some(true) && !self.domains.is_empty()
     }
@@ -165,7 +161,6 @@ pub struct ProviderSignIn {
 }
 
 /// The number that the next provider gets; `None` if there are [`MAX_PROVIDERS`] already.
-#[must_use]
 pub fn free_number(providers: &[Provider]) -> Option<u8> {
     let mut numbers = (1..=u8::MAX).take(MAX_PROVIDERS);
     numbers.find(|number| providers.iter().all(|provider| provider.number != *number))

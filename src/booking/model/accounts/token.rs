@@ -25,7 +25,6 @@ pub struct Scopes(u8);
 impl Scope {
     pub const ALL: [Scope; 3] = [Scope::Read, Scope::Book, Scope::Admin];
 
-    #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
             Scope::Read => "read",
@@ -44,7 +43,6 @@ impl Scope {
 }
 
 impl Scopes {
-    #[must_use]
     pub const fn contains(self, scope: Scope) -> bool {
         self.0 & scope.bit() != 0
     }
@@ -91,7 +89,6 @@ pub struct LastFour([u8; 4]);
 pub struct LastFourError;
 
 impl LastFour {
-    #[must_use]
     pub fn as_str(&self) -> &str {
         std::str::from_utf8(&self.0).expect("it was checked to be ASCII")
     }
@@ -134,7 +131,6 @@ impl Purpose {
     ];
 
     /// The lifetime of such a token.
-    #[must_use]
     pub const fn ttl_ms(self) -> u64 {
         match self {
             Purpose::PasswordReset => HOUR_MS,

@@ -101,26 +101,22 @@ pub enum BookingStatus {
 
 impl Booking {
     /// The kind of its desk when the booking was made or last moved.
-    #[must_use]
     pub fn kind(&self) -> DeskKind {
         self.kind.unwrap_or_default()
     }
 
     /// The rules that staff have overridden to give it its place.
-    #[must_use]
     pub fn overrides(&self) -> Overrides {
         self.overrides.unwrap_or_default()
     }
 
     /// The whole slots that it is charged for. They are longer than its interval if it was ended
     /// within a slot, or took the rest of a slot from a booking that was.
-    #[must_use]
     pub fn charged(&self) -> Interval {
         self.whole_slots.unwrap_or(self.interval)
     }
 
     /// Its [whole slots](Self::charged), and the later ones that were given back too late.
-    #[must_use]
     pub fn paid_for(&self) -> Interval {
         let slots = self.charged();
         let longer = self.charged_until.filter(|until| *until > slots.ends());
@@ -128,7 +124,6 @@ impl Booking {
     }
 
     /// Whether it has taken place and is over, so that a change of it is an amendment.
-    #[must_use]
     pub fn is_amendable(&self, now: Instant) -> bool {
         self.is_active() && self.interval.ends() <= now && self.hold.is_none() && !self.is_pending()
     }
@@ -141,7 +136,6 @@ impl Booking {
 
     /// The booking as if it had its first slot from the start. Changes are asked for in whole
     /// slots, so they are compared with this.
-    #[must_use]
     pub fn with_whole_first_slot(mut self) -> Booking {
         if let Some(whole) = self.whole_slots.get()
             && let Ok(interval) = Interval::new(whole.starts(), self.interval.ends())
@@ -151,62 +145,52 @@ impl Booking {
         self
     }
 
-    #[must_use]
     pub fn is_guest(&self) -> bool {
         self.guest.is_some()
     }
 
     /// Whether it is for a guest who came on their own, or whose host is no longer recorded.
-    #[must_use]
     pub fn has_no_host(&self) -> bool {
         self.is_guest() && self.is_anonymous()
     }
 
     /// Whether it has no user: it is for a guest without a host, or was separated from its user
     /// after the retention period.
-    #[must_use]
     pub fn is_anonymous(&self) -> bool {
         self.user == UserId::NOBODY
     }
 
     /// Returns the user to whom the per-person rules apply: [`UserId::NOBODY`] for a guest.
-    #[must_use]
     pub fn occupant(&self) -> UserId {
         if self.is_guest() { UserId::NOBODY } else { self.user }
     }
 
     /// Whether it has its desk, or has had it until its end: it was neither cancelled nor released.
-    #[must_use]
     pub fn is_active(&self) -> bool {
         self.cancelled_at.is_none() && self.released_at.is_none()
     }
 
     /// Whether it awaits the approval of staff.
-    #[must_use]
     pub fn is_pending(&self) -> bool {
         self.approval.is_some_and(Approval::is_pending)
     }
 
     /// Its series, if calendars get that as one recurring event. A series from before format 9 has
     /// an event for each date.
-    #[must_use]
     pub fn recurring_event(&self) -> Option<SeriesId> {
         if self.is_recurring.is_some() { self.series } else { None }
     }
 
     /// Whether calendars show it as not certain.
-    #[must_use]
     pub fn is_tentative(&self) -> bool {
         self.is_pending() || (self.is_active() && self.unavailable.is_some())
     }
 
     /// Whether it is of the kind that can become the first date of a series.
-    #[must_use]
     pub fn can_repeat(&self) -> bool {
         self.series.is_none() && self.group.is_none() && !self.is_guest() && self.hold.is_none()
     }
 
-    #[must_use]
     pub fn is_waived(&self) -> bool {
         self.waived_minutes.is_some()
     }
@@ -229,14 +213,12 @@ impl Booking {
     }
 
     /// Whether it has its desk at this moment.
-    #[must_use]
     pub fn is_running(&self, now: Instant) -> bool {
         self.is_active() && self.interval.contains(now)
     }
 
     /// The status at a moment. It is computed, not stored: the mere passing of time changes no
     /// record.
-    #[must_use]
     pub fn status(&self, now: Instant) -> BookingStatus {
         if self.cancelled_at.is_some() {
             BookingStatus::Cancelled

@@ -21,7 +21,6 @@ const ALPHABET: &[u8; 32] = b"0123456789abcdefghjkmnpqrstvwxyz";
 const DIGITS: usize = 16;
 
 impl DeskCode {
-    #[must_use]
     pub fn of(secret: &KeySecret, desk: DeskId) -> DeskCode {
         let mut hasher = blake3::Hasher::new_keyed(secret.expose());
         hasher.update(&desk.number().to_be_bytes());

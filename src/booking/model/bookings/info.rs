@@ -74,7 +74,6 @@ pub struct StoredGuest {
 
 impl StoredGuest {
     /// Whether the guest was sent an email about the booking as it is now.
-    #[must_use]
     pub fn is_informed(&self) -> bool {
         self.emailed && self.missed_change.is_none()
     }

@@ -10,7 +10,6 @@ pub struct Overrides(pub(crate) u16);
 impl Overrides {
     pub const NONE: Self = Self(0);
 
-    #[must_use]
     pub const fn is_empty(self) -> bool {
         self.0 == 0
     }

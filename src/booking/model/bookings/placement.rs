@@ -27,7 +27,6 @@ pub struct Placement {
 
 impl Placement {
     /// The local month in which it starts.
-    #[must_use]
     pub fn month(&self) -> Month {
         Month::of(self.local.date)
     }

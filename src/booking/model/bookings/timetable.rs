@@ -163,7 +163,6 @@ pub struct Taken {
 impl Taken {
     /// Whether it keeps other users from the interval, given a buffer of `buffer_minutes` between
     /// two users.
-    #[must_use]
     pub fn hinders(&self, interval: Interval, buffer_minutes: u16) -> bool {
         let buffer_ms = u64::from(buffer_minutes) * MINUTE_MS;
         self.interval.overlaps(interval.widened(buffer_ms))

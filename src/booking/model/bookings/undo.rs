@@ -26,7 +26,6 @@ pub struct LastMove {
 
 impl LastMove {
     /// The last moment of its Undo.
-    #[must_use]
     pub fn deadline(&self) -> Instant {
         self.at.plus_ms(MAKER_UNDO_WITHIN_MS)
     }

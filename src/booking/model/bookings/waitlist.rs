@@ -91,13 +91,11 @@ pub struct WantedDesks {
 
 impl WantedDesks {
     /// The kind that is wanted. An entry for one desk takes it even if its kind changes.
-    #[must_use]
     pub fn kind(&self) -> DeskKind {
         self.kind.unwrap_or_default()
     }
 
     /// Whether a desk matches, active or not.
-    #[must_use]
     pub fn takes(&self, desk: &Desk) -> bool {
         desk.hall == self.hall
             && !desk.is_archived()
@@ -108,7 +106,6 @@ impl WantedDesks {
 
     /// Whether both are for the same desk, zone or hall. Features are ignored, or a user could join
     /// once per feature.
-    #[must_use]
     pub fn is_for_the_same(&self, other: &WantedDesks) -> bool {
         match (self.desk, other.desk) {
             (None, None) => {
@@ -119,7 +116,6 @@ impl WantedDesks {
     }
 
     /// Whether the two may want the same desk. `zone_of` returns a desk's zone.
-    #[must_use]
     pub fn competes(
         &self,
         other: &WantedDesks,
@@ -164,18 +160,15 @@ pub struct ZonePlacements {
 }
 
 impl ZonePlacements {
-    #[must_use]
     pub fn interval(&self) -> Interval {
         self.space.interval
     }
 
-    #[must_use]
     pub fn revision(&self) -> u32 {
         self.space.schedule_revision
     }
 
     /// The placement for the desks of a zone.
-    #[must_use]
     pub fn of(&self, zone: Option<ZoneId>) -> &Placement {
         if let Some(zone) = zone
             && let Ok(index) = self.zones.binary_search_by_key(&zone, |(zone, _)| *zone)
@@ -191,14 +184,12 @@ impl ZonePlacements {
     }
 
     /// The placements of the time that is left, each from its own running slot on.
-    #[must_use]
     pub fn rest(&self, now: Instant) -> ZonePlacements {
         let zones = self.zones.iter().map(|(zone, placement)| (*zone, placement.rest(now)));
         ZonePlacements { space: self.space.rest(now), zones: zones.collect() }
     }
 
     /// When an entry stops waiting: when too little of its time is left, or its first date is over.
-    #[must_use]
     pub fn last_chance(&self) -> Instant {
         let interval = self.interval();
         let midnight = self.space.local.midnight(interval.starts(), 1);
@@ -206,7 +197,6 @@ impl ZonePlacements {
     }
 
     /// When the next slot begins, in any zone.
-    #[must_use]
     pub fn next_slot_starts(&self, now: Instant) -> Option<Instant> {
         let next = |placement: &Placement| {
             Some(placement.rest(now).interval.starts().plus_ms(placement.slot_ms()?))
@@ -242,7 +232,6 @@ impl Placement {
 
     /// The placement without its slots that are over. It stays as it is if the running slot is its
     /// first, or lies on a later date.
-    #[must_use]
     pub fn rest(&self, now: Instant) -> Placement {
         let later = || {
             let slot_ms = self.slot_ms()?;
@@ -263,7 +252,6 @@ impl Placement {
 }
 
 /// Whether the request is within the limits.
-#[must_use]
 pub fn is_within_bounds(wanted: &WantedDesks) -> bool {
     wanted.features.len() <= MAX_FEATURES
 }

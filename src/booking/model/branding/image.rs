@@ -26,7 +26,6 @@ pub const PENDING_MS: u64 = 15 * 60 * 1_000;
 pub struct ImageId(pub [u8; 8]);
 
 impl ImageId {
-    #[must_use]
     pub fn of(owner: ImageOwner, bytes: &[u8]) -> Self {
         let mut hasher = blake3::Hasher::new_derive_key("mesto 2026 id of an image");
         let hash = hasher.update(&codec::encode(&owner)).update(bytes).finalize();
@@ -55,7 +54,6 @@ pub enum ImageFormat {
 }
 
 impl ImageFormat {
-    #[must_use]
     pub const fn media_type(self) -> &'static str {
         match self {
             Self::Png => "image/png",

@@ -23,7 +23,6 @@ pub struct Branding {
 
 impl Branding {
     /// The name to show.
-    #[must_use]
     pub fn display_name(&self) -> &str {
         self.name.as_ref().map_or("Mesto", Name::as_str)
     }

@@ -42,7 +42,6 @@ pub struct Draw {
 
 impl Envelope {
     /// The bytes for the log.
-    #[must_use]
     pub fn encode(&self) -> Vec<u8> {
         codec::encode_with(self, self.draw.as_ref())
     }
@@ -50,7 +49,6 @@ impl Envelope {
     /// Whether the output of [`Self::encode`] is within [`MAX_COMMAND_BYTES`]. Its length alone
     /// does not decide this: the decoder counts each number at its full width, which is at most
     /// nine times its encoded size.
-    #[must_use]
     pub fn is_readable(bytes: &[u8]) -> bool {
         bytes.len() <= MAX_COMMAND_BYTES / 16 || Self::decode(bytes).is_ok()
     }
@@ -73,7 +71,6 @@ pub enum DedupKey {
 
 impl DedupKey {
     /// The key of a signed-in user's `Idempotency-Key`. Two users never share one.
-    #[must_use]
     pub fn for_user(user: UserId, client_key: &str) -> DedupKey {
         let mut hasher = blake3::Hasher::new_derive_key("mesto 2026 idempotency key of a user");
         hasher.update(&user.number().to_be_bytes());
@@ -83,7 +80,6 @@ impl DedupKey {
 
     /// The key of an `Idempotency-Key` sent without signing in. `scope` is the subject of the
     /// request (the email address of a registration), so that anonymous callers' keys stay apart.
-    #[must_use]
     pub fn for_anonymous(scope: &str, client_key: &str) -> DedupKey {
         let mut hasher = blake3::Hasher::new_derive_key("mesto 2026 idempotency key of a stranger");
         hasher.update(&(scope.len() as u64).to_be_bytes());
@@ -94,7 +90,6 @@ impl DedupKey {
 
     /// Derives the key of one step of a multi-step request. It is stored for as long as this key.
     /// `step` identifies the step by data that a retry also has.
-    #[must_use]
     pub fn for_step(self, step: &[&[u8]]) -> DedupKey {
         let (DedupKey::Client(whole) | DedupKey::Node(whole)) = self;
 
@@ -121,7 +116,6 @@ pub struct Fingerprint([u8; 16]);
 impl Fingerprint {
     /// The fingerprint of these parts, in this order. The boundaries between parts affect the
     /// result.
-    #[must_use]
     pub fn of(parts: &[&[u8]]) -> Fingerprint {
         let mut hasher = blake3::Hasher::new_derive_key("mesto 2026 request fingerprint");
         for part in parts {
@@ -131,7 +125,6 @@ impl Fingerprint {
         Fingerprint(first_half(&hasher.finalize()))
     }
 
-    #[must_use]
     pub const fn from_bytes(bytes: [u8; 16]) -> Fingerprint {
         Fingerprint(bytes)
     }

@@ -492,7 +492,6 @@ pub enum Command {
 
 impl Command {
     /// Whether it can change a member's [terms](crate::model::memberships::terms), or their prices.
-    #[must_use]
     pub fn changes_terms(&self) -> bool {
         matches!(
             self,
@@ -512,7 +511,6 @@ impl Command {
     }
 
     /// Whether the statement may show the date on which it was decided.
-    #[must_use]
     pub fn needs_date(&self) -> bool {
         self.changes_terms()
             || matches!(
@@ -525,7 +523,6 @@ impl Command {
     }
 
     /// Whether any envelope with this command can be [read](Envelope::is_readable).
-    #[must_use]
     pub fn fits(&self) -> bool {
         let envelope = Envelope {
             dedup: DedupKey::Node([0; 16]),

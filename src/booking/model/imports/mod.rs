@@ -107,7 +107,6 @@ impl MemberRow {
 }
 
 impl ImportedDates {
-    #[must_use]
     pub fn further_periods(&self) -> &[FurtherPeriod] {
         self.further.as_deref().unwrap_or_default()
     }
@@ -124,7 +123,6 @@ impl ImportedDates {
 }
 
 /// Whether a date is too long ago to be invoiced.
-#[must_use]
 pub fn is_long_ago(date: LocalDate, today: LocalDate) -> bool {
     date.days_since_epoch() + MAX_BACKDATE_DAYS <= today.days_since_epoch()
 }
@@ -156,7 +154,6 @@ pub struct BatchOutcome {
 }
 
 impl BatchOutcome {
-    #[must_use]
     pub fn changes_anything(&self) -> bool {
         let is_change = |row: &RowOutcome| matches!(row, RowOutcome::Created | RowOutcome::Updated);
         self.invited > 0 || self.rows.iter().any(is_change)

@@ -57,12 +57,10 @@ impl ChainHash {
     /// Before the first record.
     pub const START: ChainHash = ChainHash([0; 32]);
 
-    #[must_use]
     pub const fn from_bytes(bytes: [u8; 32]) -> ChainHash {
         ChainHash(bytes)
     }
 
-    #[must_use]
     pub const fn as_bytes(&self) -> &[u8; 32] {
         &self.0
     }
@@ -84,7 +82,6 @@ impl fmt::Debug for ChainHash {
 impl Event {
     /// The hash of this event, given the hash `before` of the previous one: BLAKE3, with a context
     /// of its own, over those 32 bytes and the event's stored bytes.
-    #[must_use]
     pub fn chained(&self, before: ChainHash) -> ChainHash {
         static START: LazyLock<blake3::Hasher> =
             LazyLock::new(|| blake3::Hasher::new_derive_key("mesto 2026 chain of the ledger"));
@@ -130,7 +127,6 @@ pub enum EndOfWait {
 
 impl EndOfWait {
     /// Returns the stable snake-case name used on the wire.
-    #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
             EndOfWait::Started => "started",
@@ -463,7 +459,6 @@ named! { EventKind:
 
 impl EventKind {
     /// Whether this is the name of a kind of record.
-    #[must_use]
     pub fn is_name(name: &str) -> bool {
         Self::names().any(|known| known == name)
     }
@@ -476,7 +471,6 @@ impl EventKind {
 
     /// Whether the event concerns only one person and changes nothing for other viewers of the
     /// space.
-    #[must_use]
     pub fn is_personal(&self) -> bool {
         matches!(
             self,
@@ -507,7 +501,6 @@ impl EventKind {
 
     /// Returns the account that the event names, if any. A booking's user is in the booking itself:
     /// see [`Self::booking`].
-    #[must_use]
     pub fn account(&self) -> Option<UserId> {
         match self {
             EventKind::FeedOpened { user }
@@ -565,7 +558,6 @@ impl EventKind {
     }
 
     /// The booking that it is about, if it is about one.
-    #[must_use]
     pub fn booking(&self) -> Option<BookingId> {
         match self {
             EventKind::Booked { booking, .. }

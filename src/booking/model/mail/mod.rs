@@ -34,7 +34,6 @@ pub const NO_REPLY: u16 = 0;
 
 /// The most failed emails that wait for a retry; further ones are given up at once. The same number
 /// of given-up emails is kept; further ones push out the oldest.
-#[must_use]
 pub const fn max_failed_emails(format: u32) -> u16 {
     if gate::HAS_LARGE_OUTBOX.is_enabled(format) { 4_096 } else { 256 }
 }
@@ -76,13 +75,11 @@ impl Topic {
     ];
 
     /// Whether an email on this topic tells that the booking is gone.
-    #[must_use]
     pub fn is_removal(self) -> bool {
         matches!(self, Topic::Cancelled | Topic::NoShow | Topic::HoldExpired)
     }
 
     /// Its name, in snake case.
-    #[must_use]
     pub fn name(self) -> &'static str {
         match self {
             Topic::Booked => "booked",
@@ -205,7 +202,6 @@ pub enum MailFailure {
 
 impl MailFailure {
     /// The mail server's reply code, if it gave one.
-    #[must_use]
     pub fn code(self) -> Option<u16> {
         match self {
             MailFailure::Postponed { code } | MailFailure::Refused { code } => {
@@ -216,7 +212,6 @@ impl MailFailure {
     }
 
     /// Whether the failure is permanent, so that the email is not retried.
-    #[must_use]
     pub fn is_final(self) -> bool {
         matches!(self, MailFailure::Refused { .. } | MailFailure::Malformed)
     }

@@ -41,13 +41,11 @@ pub enum Approval {
 }
 
 impl Approval {
-    #[must_use]
     pub const fn is_pending(self) -> bool {
         matches!(self, Self::Pending | Self::PendingAgain)
     }
 
     /// Its stable name; a withdrawn request has none.
-    #[must_use]
     pub const fn name(self) -> Option<&'static str> {
         match self {
             Self::Pending | Self::PendingAgain => Some("pending"),
@@ -104,7 +102,6 @@ impl From<&Booking> for ApprovedAs {
 
 impl Booking {
     /// The booking that it returns to if its waiting change is not approved.
-    #[must_use]
     pub fn as_approved(&self) -> Option<Booking> {
         let place = self.approved_as.as_ref()?;
         Some(Booking {
@@ -130,7 +127,6 @@ impl Booking {
     }
 
     /// The earlier of its start and its approved start.
-    #[must_use]
     pub fn first_start(&self) -> Instant {
         let own = self.interval.starts();
         let approved = self.approved_as.as_ref();

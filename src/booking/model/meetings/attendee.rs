@@ -26,7 +26,6 @@ pub struct Person {
 impl Person {
     /// Whether both mean the same person: by address, or by name if the organiser knows neither's
     /// address.
-    #[must_use]
     pub fn is(&self, other: &Person) -> bool {
         match (&self.email, &other.email) {
             (Some(own), Some(others)) => own == others,
@@ -36,14 +35,12 @@ impl Person {
     }
 
     /// Whether this is a picked member, or names one of these attendees who is.
-    #[must_use]
     pub fn is_picked_among(&self, listed: &[Attendee]) -> bool {
         let named = if self.email.is_none() { find_listed(listed, self) } else { None };
         named.map_or(self, |old| old.listed_as(self)).is_picked.is_some()
     }
 
     /// The name, or else the address.
-    #[must_use]
     pub fn label(&self) -> &str {
         let name = self.name.as_ref().map(DisplayName::as_str);
         name.or(self.email.as_ref().map(Email::as_str)).unwrap_or_default()
@@ -92,7 +89,6 @@ pub enum Attendance {
 }
 
 impl Attendee {
-    #[must_use]
     pub fn is_invited(&self) -> bool {
         self.state == Attendance::Invited
     }
@@ -123,7 +119,6 @@ impl Attendee {
     }
 
     /// `None` before a reply.
-    #[must_use]
     pub fn response(&self) -> Option<Response> {
         match self.state {
             Attendance::Invited => self.accepted.map(|()| Response::Accepted),

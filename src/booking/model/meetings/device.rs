@@ -19,7 +19,6 @@ pub const PAIRING_TTL_MS: u64 = 10 * MINUTE_MS;
 pub const EARLY_ENTRY_MS: u64 = 30 * MINUTE_MS;
 
 /// A display books or adds this much at most, unless it is a single slot.
-#[must_use]
 pub fn max_booked_at_display_ms(format: u32) -> u64 {
     if gate::DISPLAYS_BOOK_TWO_HOURS.is_enabled(format) { 2 * HOUR_MS } else { HOUR_MS }
 }
@@ -100,7 +99,6 @@ pub enum DeviceAction {
 
 impl Device {
     /// Whether it shows a desk of its space, or admits the people who have it.
-    #[must_use]
     pub fn covers(&self, desk: DeskId) -> bool {
         self.settings.desks.is_empty() || self.settings.desks.contains(&desk)
     }

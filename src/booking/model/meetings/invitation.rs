@@ -22,7 +22,6 @@ pub enum Meeting {
 }
 
 impl Meeting {
-    #[must_use]
     pub fn of(booking: &Booking) -> Self {
         booking.recurring_event().map_or(Self::Booking(booking.id), Self::Series)
     }
@@ -57,7 +56,6 @@ impl InvitationToken {
         blake3::derive_key("mesto 2026 digest of an invitation's token", &self.to_bytes())
     }
 
-    #[must_use]
     pub fn to_bytes(self) -> Vec<u8> {
         let (kind, id) = match self.meeting {
             Meeting::Booking(id) => (0, id.number()),
@@ -66,7 +64,6 @@ impl InvitationToken {
         [&self.mac[..], &[kind], &id.to_be_bytes(), &self.number.to_be_bytes()].concat()
     }
 
-    #[must_use]
     pub fn from_bytes(bytes: &[u8]) -> Option<Self> {
         let (mac, rest) = bytes.split_first_chunk()?;
         let (kind, rest) = rest.split_first()?;
@@ -119,13 +116,11 @@ pub struct InvitedDate {
 
 impl InvitedDate {
     /// Whether it takes place and has not ended.
-    #[must_use]
     pub fn is_to_come(&self, now: Instant) -> bool {
         self.booking.is_active() && self.booking.interval.ends() > now
     }
 
     /// The time from which the attendee's link can check in.
-    #[must_use]
     pub fn check_in_opens_at(&self) -> Instant {
         let usual = self.booking.interval.starts().minus_ms(EARLY_ENTRY_MS);
         self.booking.check_in.map_or(usual, Interval::starts)

@@ -49,14 +49,12 @@ impl QuestionKind {
 }
 
 impl Question {
-    #[must_use]
     pub fn is_answered_by(&self, answer: &Answer) -> bool {
         self.is(&answer.key, &answer.label)
     }
 
     /// Whether a key and a label mean this question. A generated key with one or two digits is
     /// unique only within its space or zone, so its label must match too.
-    #[must_use]
     pub fn is(&self, key: &QuestionKey, label: &Title) -> bool {
         let number = self.key.as_str().strip_prefix(GENERATED_KEY_PREFIX);
         self.key == *key && (number.is_none_or(|digits| digits.len() > 2) || self.label == *label)

@@ -19,7 +19,6 @@ impl Unit {
     pub const ALL: [Unit; 2] = [Unit::Hours, Unit::Days];
 
     /// Its stable name.
-    #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
             Unit::Hours => "hours",
@@ -29,7 +28,6 @@ impl Unit {
 
     /// The quantity that makes one of this unit. Quantities are whole numbers: minutes for hours,
     /// and days for days.
-    #[must_use]
     pub const fn scale(self) -> u32 {
         match self {
             Unit::Hours => 60,
@@ -43,7 +41,6 @@ impl Unit {
 pub struct DeskKinds(u8);
 
 impl DeskKinds {
-    #[must_use]
     pub const fn includes(self, kind: DeskKind) -> bool {
         self.0 == 0 || self.0 & (1 << kind as u8) != 0
     }
@@ -78,7 +75,6 @@ pub struct Allowance {
 
 impl Allowance {
     /// The amount in minutes or days; `None` is unlimited.
-    #[must_use]
     pub fn quantity(&self) -> Option<u32> {
         self.amount.map(|amount| amount.saturating_mul(self.unit.scale()))
     }

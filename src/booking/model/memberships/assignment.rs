@@ -63,13 +63,11 @@ impl Assignment {
 
 impl Desk {
     /// The user to whom the desk is assigned.
-    #[must_use]
     pub fn owner(&self) -> Option<UserId> {
         Some(self.assignment.as_ref()?.owner)
     }
 
     /// Whether it is assigned to a user on a date that has not passed.
-    #[must_use]
     pub fn is_assigned_to(&self, user: UserId, date: LocalDate) -> bool {
         match self.owners.as_deref() {
             Some(owners) => owners.on(date) == Status::Has(user),
@@ -78,7 +76,6 @@ impl Desk {
     }
 
     /// Its present and later owners in order, with their dates as far as staff have entered any.
-    #[must_use]
     pub fn assignments(&self) -> Vec<(UserId, Period)> {
         let Some(owners) = self.owners.as_deref() else {
             return Vec::from_iter(self.owner().map(|owner| (owner, Period::default())));
@@ -91,14 +88,12 @@ impl Desk {
     }
 
     /// When its owner lets others book it.
-    #[must_use]
     pub fn releases(&self) -> &[Interval] {
         self.assignment.as_ref().map_or(&[], |assignment| &assignment.releases)
     }
 
     /// Whether the desk is reserved for anyone other than `user` during any part of an interval.
     /// Time before `now` does not count.
-    #[must_use]
     pub fn is_reserved_from(&self, now: Instant, user: Option<UserId>, interval: Interval) -> bool {
         let is_kept_by = |owner: UserId, starts: Instant, ends: Instant| {
             let starts = starts.max(interval.starts()).max(now);

@@ -29,7 +29,6 @@ pub enum AllowanceSource {
 
 impl AllowanceSource {
     /// Its stable name.
-    #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
             AllowanceSource::Plan => "plan",
@@ -48,7 +47,6 @@ pub struct AllowanceKey {
 }
 
 impl AllowanceKey {
-    #[must_use]
     pub const fn of(source: AllowanceSource, allowance: &Allowance) -> AllowanceKey {
         AllowanceKey { source, kinds: allowance.kinds, unit: allowance.unit }
     }

@@ -61,7 +61,6 @@ impl CountedBooking {
 }
 
 /// The part of an interval that lies in a local month, given the local time at its start.
-#[must_use]
 pub fn part_in(month: Month, interval: Interval, local: LocalStart) -> Option<Interval> {
     let mut dates = month.dates();
     let first = dates.next()?.days_since_epoch();
@@ -83,7 +82,6 @@ pub struct ChargedPart {
 
 impl ChargedPart {
     /// Its length, weighted by its room.
-    #[must_use]
     pub fn charged_ms(&self) -> u64 {
         let length_ms = self.interval.length_ms();
         match self.booking.charge_percent.get() {

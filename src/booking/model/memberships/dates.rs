@@ -136,7 +136,6 @@ impl User {
         self.dates.as_deref().filter(|dates| dates.since <= month)
     }
 
-    #[must_use]
     pub fn upcoming_plan(&self) -> Option<Upcoming<MembershipPlanId>> {
         if let Some(dates) = self.dates.as_deref() {
             return upcoming(&dates.plans, dates.as_of);
@@ -145,7 +144,6 @@ impl User {
         Some(Upcoming { from: next.from.dates().next()?, id: next.plan })
     }
 
-    #[must_use]
     pub fn upcoming_team(&self) -> Option<Upcoming<TeamId>> {
         if let Some(dates) = self.dates.as_deref() {
             return upcoming(&dates.teams, dates.as_of);
@@ -154,7 +152,6 @@ impl User {
         Some(Upcoming { from: next.from.dates().next()?, id: next.team })
     }
 
-    #[must_use]
     pub fn will_manage_next_team(&self) -> bool {
         match self.dates.as_deref() {
             Some(dates) => {
@@ -166,7 +163,6 @@ impl User {
     }
 
     /// The present plan with its dates, or else the next one. `None` for an account without dates.
-    #[must_use]
     pub fn plan_period(&self) -> Option<(MembershipPlanId, Period)> {
         let dates = self.dates.as_deref()?;
         let span = dates.plans.present_or_next(dates.as_of)?;
@@ -174,7 +170,6 @@ impl User {
     }
 
     /// As [`Self::plan_period`], for the team.
-    #[must_use]
     pub fn team_period(&self) -> Option<(TeamId, Period)> {
         let dates = self.dates.as_deref()?;
         let span = dates.teams.present_or_next(dates.as_of)?;
@@ -182,7 +177,6 @@ impl User {
     }
 
     /// The last day of the membership, if it has ended or is going to.
-    #[must_use]
     pub fn membership_until(&self) -> Option<LocalDate> {
         let dates = self.dates.as_deref()?;
         let mut ahead = dates.plans.spans().filter(|span| !span.is_over(dates.as_of));
@@ -190,7 +184,6 @@ impl User {
     }
 
     /// Whether a date is after the end of the membership, or within a pause.
-    #[must_use]
     pub fn is_away_on(&self, date: LocalDate) -> bool {
         self.dates.as_deref().is_some_and(|dates| dates.effective_plans().on(date) == Status::Left)
     }
@@ -203,13 +196,11 @@ impl User {
 
     /// Whether the user has left for good, and so sees no private space and no colleague. Somebody
     /// whose return is entered still books for the time after it, and staff keep their role.
-    #[must_use]
     pub fn is_former_member(&self) -> bool {
         self.role == Role::Member && self.has_left() && !self.is_paused()
     }
 
     /// Whether the membership has ended, and has not begun again.
-    #[must_use]
     pub fn has_left(&self) -> bool {
         let dates = self.dates.as_deref();
         dates.is_some_and(|dates| dates.plans.present(dates.as_of).status == Status::Left)

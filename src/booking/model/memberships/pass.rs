@@ -36,7 +36,6 @@ pub struct PassDetails {
 
 impl Pass {
     /// The minutes or days that are left; `None` is unlimited.
-    #[must_use]
     pub fn left(&self) -> Option<u32> {
         Some(self.allowance.quantity()?.saturating_sub(self.used))
     }

@@ -56,7 +56,6 @@ impl Pauses {
 
 impl MembershipDates {
     /// The plans as bookings and statements see them, with [`Status::Left`] on paused days.
-    #[must_use]
     pub fn effective_plans(&self) -> Cow<'_, Timeline<MembershipPlanId>> {
         let mut plans = Cow::Borrowed(&self.plans);
         for pause in self.pause_spans() {
@@ -77,7 +76,6 @@ impl MembershipDates {
     }
 
     /// See [`Pauses::entries`].
-    #[must_use]
     pub fn pause_entries(&self) -> &[u64] {
         self.pauses.as_ref().map_or(&[], |pauses| &pauses.entries)
     }
@@ -89,19 +87,16 @@ impl MembershipDates {
 
 impl User {
     /// The member's pauses, in order.
-    #[must_use]
     pub fn pauses(&self) -> Vec<Period> {
         let spans = self.dates.iter().flat_map(|dates| dates.pause_spans());
         spans.map(|pause| pause.period()).collect()
     }
 
-    #[must_use]
     pub fn is_paused_on(&self, date: LocalDate) -> bool {
         self.dates.as_deref().is_some_and(|dates| dates.is_paused_on(date))
     }
 
     /// Whether the member is in a pause, or between an end and a new beginning.
-    #[must_use]
     pub fn is_paused(&self) -> bool {
         let Some(dates) = self.dates.as_deref() else {
             return false;

@@ -18,20 +18,17 @@ pub struct PayingChange {
 }
 
 impl PayingMonths {
-    #[must_use]
     pub fn contains(&self, month: Month) -> bool {
         let changes = self.0.partition_point(|from| *from <= month);
         changes % 2 == 1
     }
 
     /// The last change, which may still be ahead.
-    #[must_use]
     pub fn latest(&self) -> PayingChange {
         let from = self.0.last().copied().unwrap_or(Month::FIRST);
         PayingChange { pays: self.contains(from), from }
     }
 
-    #[must_use]
     pub fn changed(mut self, change: PayingChange) -> PayingMonths {
         self.0.retain(|from| *from < change.from);
         if self.contains(change.from) != change.pays {

@@ -46,13 +46,11 @@ impl MembershipPlan {
         self.future_members = Added(left.filter(|count| *count > 0));
     }
 
-    #[must_use]
     pub fn allowances(&self) -> &[Allowance] {
         self.allowances.as_deref().unwrap_or_default()
     }
 
     /// Whether a desk matches its lists.
-    #[must_use]
     pub fn includes(&self, desk: &Desk) -> bool {
         let in_zones = desk.zone.is_some_and(|zone| self.zones.contains(&zone));
         (self.spaces.is_empty() || self.spaces.contains(&desk.space))
@@ -62,7 +60,6 @@ impl MembershipPlan {
 
     /// Returns the monthly allowance that remains after `booked_ms`, or `None` if there is no
     /// limit.
-    #[must_use]
     pub fn left_ms(&self, booked_ms: u64) -> Option<u64> {
         let allowance_ms = u64::from(self.hours_per_month?) * HOUR_MS;
         Some(allowance_ms.saturating_sub(booked_ms))

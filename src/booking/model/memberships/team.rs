@@ -46,7 +46,6 @@ pub struct Team {
 }
 
 impl Team {
-    #[must_use]
     pub fn paying_months(&self) -> PayingMonths {
         self.pays_for_members.cloned().unwrap_or_default()
     }
@@ -135,13 +134,11 @@ pub struct TeamInvitation {
 }
 
 impl User {
-    #[must_use]
     pub fn team(&self) -> Option<TeamId> {
         self.team.map(|membership| membership.team)
     }
 
     /// The team that the user manages, unless the account is suspended.
-    #[must_use]
     pub fn managed_team(&self) -> Option<TeamId> {
         let managed = self.team.filter(|membership| membership.is_manager && self.is_active());
         managed.map(|membership| membership.team)

@@ -90,7 +90,6 @@ pub struct Access {
 
 impl Grant {
     /// All terms of a plan, as far as a format stores them.
-    #[must_use]
     pub fn of_plan(plan: &MembershipPlan, format: u32) -> Grant {
         Grant {
             access: Added(gate::KEEPS_TERMS_BY_MONTH.is_enabled(format).then(|| Access::of(plan))),
@@ -98,7 +97,6 @@ impl Grant {
         }
     }
 
-    #[must_use]
     /// Whether both would charge the same bookings in the same way.
     pub fn charges_like(&self, other: &Grant) -> bool {
         (&self.allowances, self.charges_guests) == (&other.allowances, other.charges_guests)
@@ -187,7 +185,6 @@ pub struct DaysOfMonth(pub(crate) u32);
 impl DaysOfMonth {
     pub(crate) const ALL: DaysOfMonth = DaysOfMonth(u32::MAX);
 
-    #[must_use]
     pub const fn contains(self, date: LocalDate) -> bool {
         self.0 & (1 << date.day()) != 0
     }
@@ -216,14 +213,12 @@ impl Terms {
 
     /// Whether the plan or the team of a date has an allowance for this kind. Otherwise it is
     /// unlimited, and spends no pass.
-    #[must_use]
     pub fn limits(&self, kind: DeskKind, date: LocalDate) -> bool {
         let teams = self.teams().filter(|(.., days)| days.contains(date));
         let of_team = teams.flat_map(|(_, allowances, _)| allowances);
         self.plan_allowances.iter().chain(of_team).any(|allowance| allowance.kinds.includes(kind))
     }
 
-    #[must_use]
     pub fn has_allowances(&self) -> bool {
         !self.plan_allowances.is_empty()
             || self.teams().any(|(_, allowances, _)| !allowances.is_empty())
@@ -232,7 +227,6 @@ impl Terms {
 
 impl User {
     /// The user's own plan in the current month or a later one.
-    #[must_use]
     pub fn plan_in(&self, month: Month) -> Option<MembershipPlanId> {
         if let Some(dates) = self.dates.as_deref() {
             return dates.effective_plans().ids_in(month).last();
@@ -244,7 +238,6 @@ impl User {
     }
 
     /// The user's team in the current month or a later one.
-    #[must_use]
     pub fn team_in(&self, month: Month) -> Option<TeamId> {
         if let Some(dates) = self.dates.as_deref() {
             return dates.teams.ids_in(month).last();
@@ -256,7 +249,6 @@ impl User {
     }
 
     /// The month in which the account was made.
-    #[must_use]
     pub fn first_month(&self) -> Month {
         let in_utc = || Month::in_utc_at(self.created_at);
         self.joined_on.map_or_else(in_utc, Month::of)

@@ -18,24 +18,20 @@ pub struct Period {
 }
 
 impl Period {
-    #[must_use]
     pub fn contains(self, date: LocalDate) -> bool {
         self.from.is_none_or(|from| from <= date) && !self.ends_before(date)
     }
 
-    #[must_use]
     pub fn ends_before(self, date: LocalDate) -> bool {
         self.until.is_some_and(|until| until < date)
     }
 
-    #[must_use]
     pub fn touches(self, month: Month) -> bool {
         self.from.is_none_or(|from| Month::of(from) <= month)
             && self.until.is_none_or(|until| month <= Month::of(until))
     }
 
     /// Only those of its first and last date that lie in a month.
-    #[must_use]
     pub fn edges_in(self, month: Month) -> Period {
         let within = |date: &LocalDate| Month::of(*date) == month;
         Period { from: self.from.filter(within), until: self.until.filter(within) }
@@ -72,7 +68,6 @@ impl<Id: Copy> Status<Id> {
     /// [`Self::Expired`]: the last plan is over, and the member has not left.
     pub(crate) const RESUMED: Self = Self::Expired;
 
-    #[must_use]
     pub fn id(self) -> Option<Id> {
         match self {
             Status::Has(id) => Some(id),
@@ -107,7 +102,6 @@ pub struct Span<Id> {
 }
 
 impl<Id> Span<Id> {
-    #[must_use]
     pub fn period(&self) -> Period {
         Period {
             from: self.start.map(|day| day.date),
@@ -115,7 +109,6 @@ impl<Id> Span<Id> {
         }
     }
 
-    #[must_use]
     pub fn is_over(&self, now: Instant) -> bool {
         self.end.is_some_and(|day| day.at <= now)
     }
@@ -135,7 +128,6 @@ pub struct PeriodChange<Id> {
 
 impl<Id> PeriodChange<Id> {
     /// The change to `id` from a day on.
-    #[must_use]
     pub fn from_day(id: Option<Id>, start: DayStart) -> Self {
         PeriodChange { id: Change::to(id), start: Some(start), end: Change::Keep }
     }
@@ -165,12 +157,10 @@ impl<Id: Copy + Eq> Timeline<Id> {
         Timeline { initial, steps: Vec::new() }
     }
 
-    #[must_use]
     pub fn steps(&self) -> &[Step<Id>] {
         &self.steps
     }
 
-    #[must_use]
     pub fn on(&self, date: LocalDate) -> Status<Id> {
         let last = self.steps.iter().rfind(|step| step.day.date <= date);
         last.map_or(self.initial, |step| step.status)
@@ -195,18 +185,15 @@ impl<Id: Copy + Eq> Timeline<Id> {
         self.steps.iter().rposition(|step| step.day.at <= now).map_or(0, |last| last + 1)
     }
 
-    #[must_use]
     pub fn present(&self, now: Instant) -> Span<Id> {
         self.span(self.steps_taken(now))
     }
 
-    #[must_use]
     pub fn upcoming(&self, now: Instant) -> &[Step<Id>] {
         &self.steps[self.steps_taken(now)..]
     }
 
     /// The present period that has an id, or else the next one.
-    #[must_use]
     pub fn present_or_next(&self, now: Instant) -> Option<Span<Id>> {
         self.spans().skip(self.steps_taken(now)).find(|span| span.status.id().is_some())
     }
@@ -217,7 +204,6 @@ impl<Id: Copy + Eq> Timeline<Id> {
         touching.filter_map(|span| span.status.id())
     }
 
-    #[must_use]
     pub fn has_ever(&self, id: Id) -> bool {
         self.spans().any(|span| span.status == Status::Has(id))
     }

@@ -106,7 +106,6 @@ pub struct RulesKey {
 impl Desk {
     /// Builds the record from a draft. `old` is the desk that the draft changes, or `None` for a
     /// new one.
-    #[must_use]
     pub fn from_draft(
         id: DeskId,
         (space, hall): (SpaceId, HallId),
@@ -140,7 +139,6 @@ impl Desk {
     }
 
     /// A draft that leaves the desk as it is.
-    #[must_use]
     pub fn to_draft(&self) -> DeskDraft {
         DeskDraft {
             id: Some(self.id),
@@ -155,7 +153,6 @@ impl Desk {
     }
 
     /// Whether saving the draft would change nothing but the version.
-    #[must_use]
     pub fn is_as_drafted(&self, draft: &DeskDraft) -> bool {
         let mut saved =
             Desk::from_draft(self.id, (self.space, self.hall), draft.clone(), Some(self));
@@ -163,27 +160,23 @@ impl Desk {
         saved == *self
     }
 
-    #[must_use]
     pub fn kind(&self) -> DeskKind {
         self.kind.unwrap_or_default()
     }
 
     /// Its description, photo and own rules, if it is a room that has any. A desk of another kind
     /// keeps them stored, but they have no effect.
-    #[must_use]
     pub fn room(&self) -> Option<&Room> {
         if self.kind() == DeskKind::Room { self.room.as_deref() } else { None }
     }
 
     /// See [`Room::charge_percent`].
-    #[must_use]
     pub fn charge_percent(&self) -> Added<10, u16> {
         self.room().map_or(Added(None), |room| room.charge_percent)
     }
 
     /// The rules that override the space's at this desk, given those of its zone. A room's own
     /// rules override its zone's in turn.
-    #[must_use]
     pub fn rules_over(&self, of_zone: Option<ZoneRules>) -> Option<ZoneRules> {
         match self.room() {
             Some(room) => Some(room.rules_over(of_zone.unwrap_or_default())),
@@ -192,7 +185,6 @@ impl Desk {
     }
 
     /// Its limits, given its space and the rules of that space's zones.
-    #[must_use]
     pub fn limits(&self, space: &Space, zones: &BTreeMap<ZoneId, ZoneRules>) -> Rules {
         let of_space = space.details.rules;
         let of_zone = self.zone.and_then(|zone| zones.get(&zone));
@@ -200,13 +192,11 @@ impl Desk {
         self.rules_over(None).map_or(inherited, |own| own.limits(inherited))
     }
 
-    #[must_use]
     pub fn rules_key(&self) -> RulesKey {
         let has_own = self.room().is_some_and(Room::has_rules);
         RulesKey { zone: self.zone, room: has_own.then_some(self.id) }
     }
 
-    #[must_use]
     pub fn is_archived(&self) -> bool {
         self.archived.is_some()
     }
@@ -214,7 +204,6 @@ impl Desk {
 
 impl<Z> DeskDraft<Z> {
     /// A new, active desk in no zone.
-    #[must_use]
     pub fn new(label: Label, at: Point) -> Self {
         DeskDraft {
             id: None,
@@ -229,7 +218,6 @@ impl<Z> DeskDraft<Z> {
     }
 
     /// The same draft with another zone, which may be identified by another type.
-    #[must_use]
     pub fn in_zone<T>(self, zone: Option<T>) -> DeskDraft<T> {
         DeskDraft {
             id: self.id,

@@ -27,7 +27,6 @@ impl DeskKind {
     pub const ALL: [DeskKind; 3] = [DeskKind::Desk, DeskKind::Room, DeskKind::Parking];
 
     /// Its stable name, for filters and for the wire.
-    #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
             DeskKind::Desk => "desk",
@@ -37,7 +36,6 @@ impl DeskKind {
     }
 
     /// The size on the plan of a desk that has none of its own.
-    #[must_use]
     pub const fn usual_size(self) -> Size {
         let (width, height) = match self {
             DeskKind::Desk => (120, 72),
@@ -49,7 +47,6 @@ impl DeskKind {
 
     /// The field of a record. A plain desk stores nothing, so that its records keep the bytes of
     /// format 6.
-    #[must_use]
     pub fn stored(self) -> Added<7, DeskKind> {
         Added((self != DeskKind::Desk).then_some(self))
     }

@@ -95,27 +95,23 @@ pub enum Visibility {
 impl Visibility {
     /// The value of [`SpaceDetails::visibility`]. A public space stores nothing, so it needs no new
     /// format.
-    #[must_use]
     pub fn stored(self) -> Added<7, Visibility> {
         Added((self != Visibility::Public).then_some(self))
     }
 }
 
 impl Space {
-    #[must_use]
     pub fn is_archived(&self) -> bool {
         self.archived.is_some()
     }
 
     /// Whether only signed-in users may know of it.
-    #[must_use]
     pub fn is_private(&self) -> bool {
         self.details.visibility.get() == Some(Visibility::Members)
     }
 
     /// The space as it applies to the desks of a zone with these rules: with the zone's limits,
     /// slots, hours and questions.
-    #[must_use]
     pub fn for_zone(mut self, zone: Option<&ZoneRules>) -> Space {
         let Some(zone) = zone else {
             return self;
@@ -141,7 +137,6 @@ impl Space {
 }
 
 impl SpaceDetails {
-    #[must_use]
     pub fn questions(&self) -> &[Question] {
         self.questions.as_deref().unwrap_or_default()
     }
@@ -188,7 +183,6 @@ pub struct Hall {
 }
 
 impl Hall {
-    #[must_use]
     pub fn is_archived(&self) -> bool {
         self.archived.is_some()
     }
@@ -288,7 +282,6 @@ impl HallDraft {
 
 impl FloorPlan {
     /// Whether the point lies on the plan, its edges included.
-    #[must_use]
     pub fn holds(&self, point: Point) -> bool {
         point.x <= self.width && point.y <= self.height
     }

@@ -86,7 +86,6 @@ impl RoomChange {
 
 impl Room {
     /// Whether any rule at this room is its own.
-    #[must_use]
     pub fn has_rules(&self) -> bool {
         self.approval.is_some() || self.public_requests.is_some() || self.limits.is_some()
     }

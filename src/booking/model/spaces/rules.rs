@@ -77,7 +77,6 @@ impl CheckIn {
     ///
     /// # Panics
     /// `release_minutes_after` is 0, which [`Rules::validate`] refuses.
-    #[must_use]
     pub fn window(self, booking: Interval) -> Interval {
         let opens = booking.starts().minus_ms(u64::from(self.opens_minutes_before) * MINUTE_MS);
         let closes = booking.starts().plus_ms(u64::from(self.release_minutes_after) * MINUTE_MS);
@@ -115,7 +114,6 @@ impl Default for Rules {
 impl Rules {
     /// Whether members may book the slot that is running. No notice can be given for it, so a
     /// minimum notice forbids it, and so does approval.
-    #[must_use]
     pub fn offers_running_slot(&self) -> bool {
         self.book_running_slot.get() == Some(true)
             && self.minimum_notice_minutes == 0
@@ -188,7 +186,6 @@ pub struct ZoneRules {
 
 impl ZoneRules {
     /// The limits in the zone, given those of the space.
-    #[must_use]
     pub fn limits(&self, space: Rules) -> Rules {
         // A zone turns a rule on or off with a `bool`, while `Rules` has a field that is set or
         // not.
@@ -221,18 +218,15 @@ impl ZoneRules {
     }
 
     /// The length of the zone's slots, if it sets one.
-    #[must_use]
     pub fn own_slot_minutes(&self) -> Option<u16> {
         self.slot_minutes.flatten()
     }
 
     /// Whether members may book the running slot, if the zone says so itself.
-    #[must_use]
     pub fn own_running_slot(&self) -> Option<bool> {
         self.book_running_slot.flatten()
     }
 
-    #[must_use]
     pub fn own_questions(&self) -> Option<&Vec<Question>> {
         self.questions.as_ref()?.as_ref()
     }
@@ -240,7 +234,6 @@ impl ZoneRules {
     /// The rules to store when a request replaces `old` with these. A field that came with format 7
     /// or later keeps its old value if the request does not name it, because older clients do not
     /// know it. `guests_per_member` is always replaced.
-    #[must_use]
     pub fn over(self, old: Option<&ZoneRules>) -> ZoneRules {
         /// Takes the new value if there is one, and else the old. `Some(None)` means the space's
         /// rule, and is stored as `None`.
@@ -263,7 +256,6 @@ impl ZoneRules {
     }
 
     /// Whether the zone has opening hours or closures of its own.
-    #[must_use]
     pub fn has_hours(&self) -> bool {
         self.opening_hours.is_some() || self.closures.is_some()
     }

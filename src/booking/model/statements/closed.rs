@@ -23,19 +23,16 @@ pub struct Closing {
 }
 
 impl ClosedMonths {
-    #[must_use]
     pub fn first_open(self) -> Month {
         self.last.map_or(Month::from_number(0), Month::next)
     }
 
     /// The first month that is neither closed nor being closed.
-    #[must_use]
     pub fn first_untouched(self) -> Month {
         self.closing.map_or(self.first_open(), |closing| closing.until.next())
     }
 
     /// Whether a month is closed.
-    #[must_use]
     pub fn has(self, month: Month) -> bool {
         Some(month) <= self.last
     }

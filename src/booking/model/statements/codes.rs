@@ -39,7 +39,6 @@ impl CodesChange {
     }
 
     /// Drops the parts that change nothing, so that a form with empty fields needs no new format.
-    #[must_use]
     pub fn unless_same_as(self, codes: Option<&Codes>) -> Option<CodesChange> {
         (self.clone().applied_to(codes.cloned()).as_ref() != codes).then_some(self)
     }

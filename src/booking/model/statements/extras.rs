@@ -57,7 +57,6 @@ pub struct NewExtra {
 }
 
 impl ExtraDates {
-    #[must_use]
     pub const fn first(self) -> LocalDate {
         match self {
             ExtraDates::Once(date) | ExtraDates::Monthly { from: date, .. } => date,
@@ -75,7 +74,6 @@ impl Extra {
     }
 
     /// Its name, or else its code.
-    #[must_use]
     pub fn label(&self) -> &str {
         self.name.as_ref().map_or(self.code.as_str(), Title::as_str)
     }

@@ -36,7 +36,6 @@ pub struct Place {
 
 impl Row {
     /// Whether it counts on a line of the same payer.
-    #[must_use]
     pub fn is_of(&self, line: &Line) -> bool {
         line.corrects.is_none()
             && (self.item, self.kinds, Some(self.unit)) == (line.item, line.kinds, line.unit)

@@ -131,18 +131,15 @@ pub enum Item {
 
 impl Item {
     /// Whether it is booked time without an allowance, whose code is that of its desk.
-    #[must_use]
     pub const fn is_priced_by_desk(self) -> bool {
         matches!(self, Item::Unlimited | Item::Guests | Item::OutsideGuest)
     }
 
-    #[must_use]
     pub const fn is_extra(self) -> bool {
         matches!(self, Item::Extra(..) | Item::MonthlyExtra(..))
     }
 
     /// Whether it is owed month by month. A fee can be prorated, and is never corrected.
-    #[must_use]
     pub const fn is_fee(self) -> bool {
         matches!(self, Item::Team | Item::Plan | Item::AssignedDesk(_) | Item::MonthlyExtra(..))
     }
@@ -230,7 +227,6 @@ impl Line {
 
     /// Whether `used` is what to invoice. For an allowance that is the overage, and time that no
     /// allowance limits is free.
-    #[must_use]
     pub const fn invoices_use(&self) -> bool {
         match self.item {
             Item::Team
@@ -269,7 +265,6 @@ impl Line {
     }
 
     /// The quantity to invoice, in hundredths.
-    #[must_use]
     pub fn quantity(&self) -> i64 {
         match self.exact_quantity() {
             (whole, 1) => whole * 100,
@@ -278,7 +273,6 @@ impl Line {
     }
 
     /// A quantity in hundredths of its unit, rounded alike on both sides of zero.
-    #[must_use]
     pub fn hundredths(&self, quantity: i64) -> i64 {
         let scale = self.scale();
         quantity.signum() * ((quantity.abs() * 100 + scale / 2) / scale)
@@ -291,7 +285,6 @@ impl Line {
     }
 
     /// A member's part of each allowance of a team, from the member's charges.
-    #[must_use]
     pub fn of_share(charges: &Quantities, team: TeamId) -> Vec<Line> {
         let mut charges = charges.clone();
         charges.retain(|(key, _), _| key.source == AllowanceSource::Team(team));
@@ -343,7 +336,6 @@ impl Overage {
         sum
     }
 
-    #[must_use]
     pub fn is_none(self) -> bool {
         self == Overage::default()
     }

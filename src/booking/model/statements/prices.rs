@@ -39,7 +39,6 @@ pub enum PricePeriod {
 
 impl Price {
     /// Whether it is a price for the lines of this item. A month's rent is none for an hour.
-    #[must_use]
     pub fn applies_to(&self, item: Item) -> bool {
         match item {
             Item::OutsideGuest => self.per != Some(PricePeriod::Month),
@@ -90,7 +89,6 @@ pub struct InvoicingChange {
 }
 
 impl InvoicingChange {
-    #[must_use]
     pub fn applied_to(self, old: Invoicing) -> Invoicing {
         Invoicing {
             since: Since,
@@ -106,7 +104,6 @@ impl InvoicingChange {
 pub struct InvoicingHistory(pub BTreeMap<Month, Invoicing>);
 
 impl InvoicingHistory {
-    #[must_use]
     pub fn of(&self, month: Month) -> Invoicing {
         self.0.range(..=month).next_back().map(|(_, settings)| *settings).unwrap_or_default()
     }
@@ -134,19 +131,16 @@ pub struct PriceList {
 }
 
 impl PriceList {
-    #[must_use]
     pub fn is_empty(&self) -> bool {
         self.prices.is_empty()
     }
 
     /// The price that a code has in a month.
-    #[must_use]
     pub fn price(&self, code: &Code, month: Month) -> Option<&Price> {
         self.prices.get(code)?.range(..=month).next_back().map(|(_, price)| price)
     }
 
     /// As [`Self::price`], or else the code's first one.
-    #[must_use]
     pub fn price_or_first(&self, code: &Code, month: Month) -> Option<&Price> {
         self.price(code, month).or_else(|| self.prices.get(code)?.values().next())
     }
@@ -156,13 +150,11 @@ impl PriceList {
         self.prices.values().flat_map(BTreeMap::values)
     }
 
-    #[must_use]
     pub fn currency(&self, month: Month) -> Currency {
         self.invoicing.of(month).currency
     }
 
     /// The earliest month that has a price.
-    #[must_use]
     pub fn first_month(&self) -> Option<Month> {
         self.all().map(|price| price.from).min()
     }

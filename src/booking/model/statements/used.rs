@@ -17,14 +17,12 @@ struct OfKind {
 
 impl Used {
     /// The figures of one payer's parts in one month, without no-shows.
-    #[must_use]
     pub fn of(parts: &[ChargedPart], now: Instant) -> Used {
         let held = parts.iter().filter(|part| part.booking.released_index.is_none());
         Used::with_no_shows(held, now)
     }
 
     /// As [`Self::of`], and counts the no-shows that are charged.
-    #[must_use]
     pub fn with_no_shows<'a>(
         parts: impl IntoIterator<Item = &'a ChargedPart>,
         now: Instant,
@@ -48,25 +46,21 @@ impl Used {
     }
 
     /// The member's own bookings of one kind, up to now.
-    #[must_use]
     pub fn own_minutes(&self, kind: DeskKind) -> u64 {
         self.0[kind as usize].past_ms[0] / MINUTE_MS
     }
 
     /// The bookings of one kind that the member made for guests, up to now.
-    #[must_use]
     pub fn guest_minutes(&self, kind: DeskKind) -> u64 {
         self.0[kind as usize].past_ms[1] / MINUTE_MS
     }
 
     /// The minutes booked in the rest of the month, for the member and for guests.
-    #[must_use]
     pub fn upcoming_minutes(&self) -> u64 {
         self.0.iter().flat_map(|of_kind| of_kind.upcoming_ms).sum::<u64>() / MINUTE_MS
     }
 
     /// The member's own bookings of one kind, or the guests', in the whole month.
-    #[must_use]
     pub fn booked_minutes(&self, kind: DeskKind, of_guests: bool) -> u64 {
         let of_kind = self.0[kind as usize];
         let whose = usize::from(of_guests);
@@ -74,12 +68,10 @@ impl Used {
     }
 
     /// The local dates with one of the member's own bookings of a kind, upcoming ones included.
-    #[must_use]
     pub fn days(&self, kind: DeskKind) -> u32 {
         self.0[kind as usize].days
     }
 
-    #[must_use]
     pub fn is_empty(&self) -> bool {
         *self == Used::default()
     }

@@ -38,7 +38,6 @@ pub struct RuleResult {
 
 impl DryRun {
     /// A dry run of a new booking for a user, not for a guest.
-    #[must_use]
     pub fn new(actor: Actor, for_user: Option<UserId>, desk: DeskId) -> Self {
         Self { actor, for_user, desk, moving: None, for_guest: false }
     }
@@ -69,7 +68,6 @@ impl<'a> DeskFilter<'a> {
     }
 
     /// For a user without other bookings: skips the rules about the person.
-    #[must_use]
     pub fn for_anybody(view: View<'a>) -> Self {
         let admission = Admission::new(view, Origin::Member, UserId::NOBODY);
         Self::new(view, admission, Rule::OF_PEOPLE)
@@ -78,7 +76,6 @@ impl<'a> DeskFilter<'a> {
     /// For a user who searches for a group's desks. Staff may book for anyone. A member is limited
     /// by their plan and quotas, unless they already have a desk at that time: then the search is
     /// for colleagues, who have their own quotas.
-    #[must_use]
     pub fn for_organiser(view: View<'a>, user: UserId, space: SpaceId, interval: Interval) -> Self {
         if authority(view.store, Actor::Member(user))
             .is_ok_and(|authority| authority.manages(space))

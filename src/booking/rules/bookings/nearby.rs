@@ -30,7 +30,6 @@ pub struct Cluster {
 
 /// Returns at most `most` sets of `size` places, the least spread first. Sets that share no place
 /// come before the others, so that the suggestions are real alternatives.
-#[must_use]
 pub fn clusters(places: &[Point], size: usize, most: usize) -> Vec<Cluster> {
     if size == 0 || size > places.len() {
         return Vec::new();

@@ -83,7 +83,6 @@ pub struct Policy {
 
 impl Origin {
     /// The origin of a signed-in caller's request.
-    #[must_use]
     pub const fn of_caller(manages_space: bool, is_for_oneself: bool) -> Self {
         match (manages_space, is_for_oneself) {
             (true, _) => Self::Staff,
@@ -93,7 +92,6 @@ impl Origin {
     }
 
     /// The table of each origin's rules and exemptions.
-    #[must_use]
     #[rustfmt::skip]
     pub const fn policy(self) -> Policy {
         use Applies::{Always, ByRules, Never};

@@ -11,13 +11,11 @@ use crate::values::ids::index_of;
 use crate::values::{BookingId, DeviceId, Instant, gate};
 
 /// The last moment of a booking's Undo.
-#[must_use]
 pub fn deadline(booking: &Booking) -> Instant {
     booking.created_at.plus_ms(MAKER_UNDO_WITHIN_MS)
 }
 
 /// Whether a booking is new enough for an Undo, and has opened no door.
-#[must_use]
 pub fn is_open(View { store, now, format }: View<'_>, booking: &Booking) -> bool {
     gate::LETS_MAKERS_UNDO.is_enabled(format)
         && now <= deadline(booking)
@@ -49,13 +47,11 @@ fn made_with(store: &dyn Store, actor: Actor, id: BookingId) -> Vec<BookingId> {
 }
 
 /// Whether `actor` has made a booking, perhaps for somebody else.
-#[must_use]
 pub fn is_maker(store: &dyn Store, actor: Actor, id: BookingId) -> bool {
     !made_with(store, actor, id).is_empty()
 }
 
 /// The bookings that an Undo of this one by `actor` cancels; `None` if they may not undo it.
-#[must_use]
 pub fn by_maker(view: View<'_>, actor: Actor, id: BookingId) -> Option<Vec<Booking>> {
     let authority = authority(view.store, actor).ok()?;
     let made = made_with(view.store, actor, id)
@@ -87,7 +83,6 @@ fn is_handed_over(view: View<'_>, maker: Actor, booking: &Booking) -> bool {
 
 /// Whether a display may undo a booking. Anybody can stand in front of it, so it undoes its own
 /// bookings only, and one for each room and slot.
-#[must_use]
 pub fn is_open_at_display(view: View<'_>, display: DeviceId, booking: &Booking) -> bool {
     let was_made_here = || {
         let mut events = lookups::events_of_entry(view.store, index_of(booking.id.number()));
@@ -120,7 +115,6 @@ impl LastMove {
 }
 
 /// Whether a booking has moved so recently that an Undo means the move, and not the booking itself.
-#[must_use]
 pub fn has_just_moved(store: &dyn Store, booking: &Booking) -> bool {
     let is_move = |event: Event| matches!(event.kind, EventKind::Moved { booking: id, .. } if id == booking.id);
     keys::LAST_MOVE.get(store, booking.id).is_some()

@@ -10,7 +10,6 @@ use crate::store::keys::CREDENTIAL;
 
 /// Whether an account is active and has never had a way to sign in: no password, and no identity
 /// provider, which would have verified its address.
-#[must_use]
 pub fn needs_invitation(store: &dyn Store, user: &User) -> bool {
     user.is_active() && user.email_verified_at.is_none() && CREDENTIAL.get(store, user.id).is_none()
 }

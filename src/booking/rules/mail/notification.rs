@@ -45,7 +45,6 @@ pub struct Thread {
 
 impl Thread {
     /// The thread of the email that an event causes, if it causes one.
-    #[must_use]
     pub fn of(kind: &EventKind) -> Option<Self> {
         let (topic, mut subject) = subject(kind)?;
         let part = part_of(kind).map(|(part, _)| part);
@@ -68,7 +67,6 @@ impl Thread {
 }
 
 /// The part of a series whose event a record has emailed, and why.
-#[must_use]
 pub fn part_of(kind: &EventKind) -> Option<(u16, PartNews)> {
     match kind {
         EventKind::SeriesEmailDue { event, .. } => match event.get()? {
@@ -93,7 +91,6 @@ pub struct Notification {
 }
 
 /// The email that an event calls for, if any: its user wants it, and the event is recent.
-#[must_use]
 pub fn notification(store: &dyn Store, event: &Event, now: Instant) -> Option<Notification> {
     if event.at.plus_ms(MAX_AGE_MS) < now {
         return None;
@@ -102,7 +99,6 @@ pub fn notification(store: &dyn Store, event: &Event, now: Instant) -> Option<No
 }
 
 /// As [`notification`], without the age limit, for an email that is retried.
-#[must_use]
 pub fn notification_of_any_age(
     store: &dyn Store,
     event: &Event,
@@ -217,7 +213,6 @@ fn recipient_about_booking(
 }
 
 /// Whether the email that tells a booking's user or guest of its end is still to be sent.
-#[must_use]
 pub fn is_removal_unsent(store: &dyn Store, booking: &Booking, now: Instant) -> bool {
     let is_removal = |event: &Event| {
         event.kind.booking() == Some(booking.id)
@@ -410,7 +405,6 @@ fn is_listed_twice(store: &dyn Store, booking: &Booking, attendee: &Attendee) ->
 
 /// The member to whom an event sends an invitation, if they still need one. It has no age limit:
 /// nothing else lets them know.
-#[must_use]
 pub fn invitee(store: &dyn Store, event: &Event) -> Option<User> {
     let EventKind::Identity(AccountEvent::Invited { user }) = event.kind else {
         return None;
@@ -501,7 +495,6 @@ fn is_covered_by_adjacent(
 }
 
 /// The topic and subject of an event that causes an email.
-#[must_use]
 pub fn subject(kind: &EventKind) -> Option<(Topic, Subject)> {
     let of = |topic, booking: &BookingId| Some((topic, Subject::Booking(*booking)));
     match kind {

@@ -42,7 +42,6 @@ pub enum PlanAccess {
 
 impl PlanAccess {
     /// The access on a date that has not passed.
-    #[must_use]
     pub fn of(store: &dyn Store, user: &User, date: LocalDate, format: u32) -> PlanAccess {
         let month = Month::of(date);
         let status = match user.dates.as_deref() {
@@ -72,7 +71,6 @@ impl PlanAccess {
     }
 
     /// Whether the member may book a desk. Their own desk is part of every plan.
-    #[must_use]
     pub fn allows(&self, desk: &Desk, is_own_desk: bool) -> bool {
         match self {
             PlanAccess::Everything => true,
@@ -101,7 +99,6 @@ pub(crate) fn is_own_desk(
 }
 
 /// Which desks a user's plan lets them book on a date that has not passed.
-#[must_use]
 pub fn plan_access(view: View<'_>, user: UserId, date: LocalDate) -> PlanAccess {
     let user = keys::USER.get(view.store, user);
     user.map_or(PlanAccess::Everything, |user| PlanAccess::of(view.store, &user, date, view.format))

@@ -36,26 +36,22 @@ impl Balance {
         }
     }
 
-    #[must_use]
     pub fn key(&self) -> AllowanceKey {
         AllowanceKey::of(self.source, &self.allowance)
     }
 
     /// `None` is unlimited.
-    #[must_use]
     pub fn left(&self) -> Option<u32> {
         Some(self.allowance.quantity()?.saturating_sub(self.used))
     }
 }
 
 /// The charges of a member's month, by date.
-#[must_use]
 pub fn charged_days(store: &dyn Store, user: UserId, month: Month) -> Vec<DayCharges> {
     keys::CHARGED_DAY.all_of(store, (month, user))
 }
 
 /// The sum of a member's charges in a month.
-#[must_use]
 pub fn charges(store: &dyn Store, user: UserId, month: Month) -> Quantities {
     let mut sums = keys::ANONYMOUS_SUMS.get(store, (month, user)).unwrap_or_default();
     sums.add_charges(&charged_days(store, user, month));
@@ -64,7 +60,6 @@ pub fn charges(store: &dyn Store, user: UserId, month: Month) -> Quantities {
 
 /// Whether a booking's user, or their guests for a guest's booking, have overage for its kind on
 /// one of its dates.
-#[must_use]
 pub fn has_overage(store: &dyn Store, booking: &Booking) -> bool {
     let booked = CountedBooking::from(booking);
     let is_over = |day: &DayCharges| {
@@ -81,7 +76,6 @@ pub fn has_overage(store: &dyn Store, booking: &Booking) -> bool {
 }
 
 /// A team's allowances in a month.
-#[must_use]
 pub fn of_team(
     store: &dyn Store,
     team: TeamId,
@@ -94,7 +88,6 @@ pub fn of_team(
 }
 
 /// A member's allowances in a month, in the order of charging. A pass is listed until it expires.
-#[must_use]
 pub fn of_member(store: &dyn Store, user: UserId, month: Month) -> Vec<Balance> {
     let terms = settlement::terms(store, user, month);
     let own = charges(store, user, month);
@@ -122,7 +115,6 @@ pub fn of_member(store: &dyn Store, user: UserId, month: Month) -> Vec<Balance> 
 
 /// The days and minutes that a member can still book of a kind on a date without overage; `None` if
 /// no allowance limits the kind.
-#[must_use]
 pub fn left_on(store: &dyn Store, user: UserId, kind: DeskKind, date: LocalDate) -> Option<Left> {
     let month = Month::of(date);
     let terms = settlement::terms(store, user, month);
@@ -138,7 +130,6 @@ pub fn left_on(store: &dyn Store, user: UserId, kind: DeskKind, date: LocalDate)
 
 /// The most minutes of a kind that a member can add on a date before a booking is refused; `None`
 /// if the allowances set no limit.
-#[must_use]
 pub fn minutes_that_fit(
     store: &dyn Store,
     user: UserId,
@@ -208,7 +199,6 @@ impl Proposal<'_> {
     }
 
     /// The allowances that it would use more of.
-    #[must_use]
     pub fn uses(&self, store: &dyn Store) -> Vec<AllowanceUse> {
         let mut scratch = ScratchStore::over(store);
         let mut uses = Vec::new();

@@ -41,7 +41,6 @@ impl CountedBooking {
 
 /// The charged parts of one member's bookings in a month, in order of booking's start. Waived time
 /// is left out.
-#[must_use]
 pub fn parts(mut bookings: Vec<CountedBooking>, month: Month, format: u32) -> Vec<ChargedPart> {
     bookings.sort_unstable_by_key(|booking| (booking.interval, booking.id));
 

@@ -13,7 +13,6 @@ use crate::values::{Added, Instant, LocalDate, Month, TeamId};
 const DERIVED_MONTHS: u32 = 13;
 
 /// A member's stored dates, or else those that their terms by month imply.
-#[must_use]
 pub fn dates_of(view: View<'_>, user: &User, current: Month) -> MembershipDates {
     if let Some(dates) = user.dates.as_deref() {
         return dates.clone();

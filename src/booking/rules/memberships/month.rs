@@ -16,7 +16,6 @@ const MAX_LISTED: usize = 4_096;
 
 /// The bookings that are charged to a user in a local month: their own, their guests', and no-shows
 /// where the space charges them.
-#[must_use]
 pub fn bookings(store: &dyn Store, user: UserId, month: Month) -> Vec<CountedBooking> {
     let Some(around) = in_utc(month).map(|utc| utc.widened(DAY_MS)) else {
         return Vec::new();
@@ -113,7 +112,6 @@ fn booking_of(store: &dyn Store, stay: &Stay) -> Booking {
 
 /// A month in UTC; `None` beyond the calendar. In every time zone, the local month begins and ends
 /// within a day of it.
-#[must_use]
 pub fn in_utc(month: Month) -> Option<Interval> {
     let midnight = |days: u32| Instant::from_ms(u64::from(days) * DAY_MS);
     let first = month.dates().next()?.days_since_epoch();

@@ -7,7 +7,6 @@ use crate::values::{Instant, LocalDate, TeamId, UserId};
 
 impl TeamInvitation {
     /// Whether it can be accepted. It ends when its maker stops managing the team.
-    #[must_use]
     pub fn is_open(&self, store: &dyn Store, now: Instant) -> bool {
         let maker = USER.get(store, self.invited_by);
         self.expires_at > now && maker.is_some_and(|maker| maker.managed_team() == Some(self.team))
@@ -26,7 +25,6 @@ pub(crate) fn team_period(store: &dyn Store, id: TeamId) -> Period {
 
 /// Whether a desk's zone is kept for teams that this user is not in on a date. A member's own desk
 /// is theirs in any zone.
-#[must_use]
 pub fn is_reserved_for_other_teams(
     store: &dyn Store,
     user: UserId,

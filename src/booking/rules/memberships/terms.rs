@@ -44,7 +44,6 @@ pub(crate) fn own_terms_by_month(
 impl Terms {
     /// The terms by the history of the user, the plan and the team. Months before the account was
     /// made, which only an import can fill, have the terms of its first month.
-    #[must_use]
     pub fn of(store: &dyn Store, user: &User, month: Month) -> Terms {
         if let Some(dates) = user.dates_in(month) {
             return Terms::by_dates(store, dates, month);
@@ -89,7 +88,6 @@ impl Terms {
 }
 
 /// The plan of the users who have none, in the current month or a later one.
-#[must_use]
 pub fn default_plan(store: &dyn Store, month: Month) -> Option<MembershipPlanId> {
     keys::settings::read(store, |settings| settings.default_plan_in(month))
 }
@@ -101,7 +99,6 @@ pub(crate) fn default_plan_in(store: &dyn Store, month: Month) -> Option<Members
 }
 
 /// A plan as it was in a month, even if it has been deleted since.
-#[must_use]
 pub fn plan_grant(store: &dyn Store, id: MembershipPlanId, month: Month) -> Option<Grant> {
     let former = FORMER_PLAN.first_from(store, id, month);
     former.or_else(|| MEMBERSHIP_PLAN.get(store, id).map(Grant::from))
@@ -123,7 +120,6 @@ pub(crate) fn plan_in_force(
 }
 
 /// As [`plan_grant`], with all of the plan's terms.
-#[must_use]
 pub fn plan_as_of(store: &dyn Store, id: MembershipPlanId, month: Month) -> Option<MembershipPlan> {
     let present = MEMBERSHIP_PLAN.get(store, id);
     let Some(former) = FORMER_PLAN.first_from(store, id, month) else {
@@ -150,7 +146,6 @@ pub fn plan_as_of(store: &dyn Store, id: MembershipPlanId, month: Month) -> Opti
 }
 
 /// A team as it was in a month, even if it has been deleted since.
-#[must_use]
 pub fn team_grant(store: &dyn Store, id: TeamId, month: Month) -> Option<Grant> {
     let former = FORMER_TEAM.first_from(store, id, month);
     former.or_else(|| TEAM.get(store, id).map(Grant::from))

@@ -8,19 +8,16 @@ use crate::values::{Added, BookingId, CustomerId, DAY_MS, Instant, Month, TeamId
 use std::collections::BTreeMap;
 
 impl ClosedMonths {
-    #[must_use]
     pub fn get(store: &dyn Store) -> ClosedMonths {
         keys::CLOSED_MONTHS.get_or_default(store)
     }
 }
 
-#[must_use]
 pub fn closed_at(store: &dyn Store, month: Month) -> Option<Instant> {
     keys::CLOSED_AT.first_from(store, (), month)
 }
 
 /// The first open month that has an account, a team, a booking or a correction.
-#[must_use]
 pub fn first_to_close(store: &dyn Store) -> Option<Month> {
     let from = ClosedMonths::get(store).first_open();
     let of_accounts = keys::USER.list(store, None, 1).pop().map(|user| {
@@ -43,7 +40,6 @@ pub fn first_to_close(store: &dyn Store) -> Option<Month> {
 }
 
 /// The next payer who may have lines in a month.
-#[must_use]
 pub fn next_payer(store: &dyn Store, month: Month, after: Option<Payer>) -> Option<Payer> {
     let team = |after: Option<TeamId>| {
         keys::TEAM_PERIOD.entries(store, after, 1).pop().map(|(id, _)| Payer::Team(id))
@@ -85,7 +81,6 @@ pub fn next_payer(store: &dyn Store, month: Month, after: Option<Payer>) -> Opti
 
 /// A payer's part of a month's statement: the stored one, or else the lines now, with corrections
 /// in the first open month.
-#[must_use]
 pub fn payer_month(view: View<'_>, payer: Payer, month: Month) -> Option<PayerMonth> {
     let months = ClosedMonths::get(view.store);
     if (months.has(month) || months.closing.is_some())
@@ -141,7 +136,6 @@ fn without_lines(store: &dyn Store, payer: Payer, month: Month) -> PayerMonth {
 }
 
 /// A payer's lines of a month as the stored facts are now, without corrections.
-#[must_use]
 pub fn lines_now(view: View<'_>, payer: Payer, month: Month) -> Option<PayerMonth> {
     match payer {
         Payer::Team(id) => with_extras(view, payer, month, team::lines_now(view, id, month)),
@@ -303,7 +297,6 @@ pub(crate) fn correction_number(month: Month, line: u64) -> u64 {
 }
 
 /// The time of the bookings that became anonymous before format 9, which is no member's.
-#[must_use]
 pub fn used_anonymously(store: &dyn Store, month: Month) -> Used {
     keys::ANONYMOUS_SUMS.get(store, (month, UserId::NOBODY)).unwrap_or_default().used
 }

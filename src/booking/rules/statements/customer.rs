@@ -65,7 +65,6 @@ pub(crate) fn lines_now(view: View<'_>, id: CustomerId, month: Month) -> Option<
 
 /// A customer's lines for these bookings; `None` if none of them has time in the month. A request
 /// that waits for approval is booked time, but has no line yet.
-#[must_use]
 pub fn lines_of(
     view: View<'_>,
     id: CustomerId,

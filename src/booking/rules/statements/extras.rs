@@ -44,14 +44,12 @@ pub fn payer_of(store: &dyn Store, buyer: Buyer) -> Result<(Payer, String), Refu
 }
 
 /// The extras that a payer has bought once in a month, oldest first.
-#[must_use]
 pub fn sold_in(store: &dyn Store, payer: Payer, month: Month) -> Vec<Extra> {
     let ids = keys::EXTRA_OF_PAYER.last_parts_of(store, month, payer);
     ids.into_iter().filter_map(|id| keys::EXTRA.get(store, id)).collect()
 }
 
 /// A payer's monthly extras, also those that have ended; oldest first.
-#[must_use]
 pub fn monthly(store: &dyn Store, payer: Payer) -> Vec<Extra> {
     sold_in(store, payer, EVERY_MONTH)
 }
@@ -64,7 +62,6 @@ pub(super) fn next_buyer(store: &dyn Store, month: Month, after: Payer) -> Optio
 
 /// The days for which a monthly extra is owed. It ends with the membership or the team, and runs
 /// through a pause. `None` if it is not monthly.
-#[must_use]
 pub fn period(store: &dyn Store, extra: &Extra) -> Option<Period> {
     let ExtraDates::Monthly { from, until } = extra.dates else {
         return None;

@@ -14,7 +14,6 @@ use crate::values::{Added, LocalDate, MembershipPlanId, Month, gate};
 
 /// A member's lines; `None` if the account did not exist then, and has nothing in that month.
 /// `unrecorded` are passes from before format 9.
-#[must_use]
 pub fn lines_now(
     view: View<'_>,
     user: &User,

@@ -23,7 +23,6 @@ pub(crate) fn is_named(store: &dyn Store, id: CustomerId) -> bool {
 
 /// The payer's name and address for these lines of a month. A correction may have them from the
 /// month that it corrects.
-#[must_use]
 pub fn contact(view: View<'_>, month: Month, payer_month: &PayerMonth) -> Contact {
     let corrected = payer_month.lines.iter().filter_map(|line| line.corrects);
     let mut kept_months =

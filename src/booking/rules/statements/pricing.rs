@@ -12,7 +12,6 @@ pub(crate) fn key_of(code: &Code) -> [u8; 32] {
 
 /// The months after `current` in which a price or a setting begins, an extra is sold, or a team
 /// begins or stops to pay for its members.
-#[must_use]
 pub fn eventful_months(store: &dyn Store, current: Month) -> BTreeSet<Month> {
     let mut months = keys::PRICE.months_after(store, current);
     months.extend(keys::INVOICING.get_or_default(store).0.into_keys());
@@ -23,12 +22,10 @@ pub fn eventful_months(store: &dyn Store, current: Month) -> BTreeSet<Month> {
 
 impl PriceList {
     /// Only the settings of invoices.
-    #[must_use]
     pub fn without_prices(store: &dyn Store) -> PriceList {
         PriceList { invoicing: keys::INVOICING.get_or_default(store), ..PriceList::default() }
     }
 
-    #[must_use]
     pub fn get(store: &dyn Store) -> PriceList {
         let mut list = PriceList::without_prices(store);
         for price in keys::PRICE.all(store) {

@@ -34,19 +34,16 @@ pub(crate) fn names_last_day(
 }
 
 /// Whether the sales and outside customers from before format 9 are recorded.
-#[must_use]
 pub fn is_complete(store: &dyn Store) -> bool {
     next_step(store).is_none() && lookups::is_history_indexed(store)
 }
 
 /// The user after whom the recording of former sales goes on; `None` once it is done.
-#[must_use]
 pub fn next_step(store: &dyn Store) -> Option<UserId> {
     SALES_PROGRESS.get(store).unwrap_or(Some(UserId::NOBODY))
 }
 
 /// A user's passes whose sale is not recorded yet.
-#[must_use]
 pub fn unrecorded_passes(store: &dyn Store, user: UserId) -> Vec<Pass> {
     let mut passes = PASS.all_of(store, user);
     passes.retain(|pass| SOLD_PASS.get(store, (user, pass.id)).is_none());

@@ -10,7 +10,6 @@ use crate::store::{Store, View, keys};
 use crate::values::{Month, TeamId, gate};
 
 /// A team's lines; `None` if the team is not known to have existed then, and has no charges.
-#[must_use]
 pub fn lines_now(view: View<'_>, id: TeamId, month: Month) -> Option<PayerMonth> {
     let store = view.store;
     let team = present_or_deleted(store, id);
@@ -52,7 +51,6 @@ fn with_dates(recorded: SalesPeriod, dates: Period) -> Option<SalesPeriod> {
 }
 
 /// The lines of its allowances alone.
-#[must_use]
 pub fn allowances(store: &dyn Store, team: TeamId, month: Month) -> Option<PayerMonth> {
     let grant = team_grant(store, team, month)?;
     let charges = keys::TEAM_MONTH.get(store, (month, team)).unwrap_or_default();
@@ -89,7 +87,6 @@ pub(super) fn paying_for(
 }
 
 /// The team that an invoice goes to. It may have been deleted since.
-#[must_use]
 pub fn invoiced(store: &dyn Store, id: TeamId) -> Option<Team> {
     present_or_deleted(store, id)
 }

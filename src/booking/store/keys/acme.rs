@@ -44,22 +44,18 @@ pub(crate) fn delete_all(store: &mut dyn StoreMut) {
     }
 }
 
-#[must_use]
 pub fn account(store: &dyn Store) -> Option<Account> {
     super::get(store, &ACCOUNT)
 }
 
-#[must_use]
 pub fn challenges(store: &dyn Store) -> Vec<Challenge> {
     super::get(store, &CHALLENGES).unwrap_or_default()
 }
 
-#[must_use]
 pub fn attempt(store: &dyn Store) -> Option<Attempt> {
     super::get(store, &ATTEMPT)
 }
 
-#[must_use]
 pub fn certificate(store: &dyn Store) -> Option<Certificate> {
     let (directory, key) = super::get(store, &CERTIFICATE)?;
     let chain = chain_keys().map_while(|key| super::get(store, &key));

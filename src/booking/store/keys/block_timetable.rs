@@ -64,7 +64,6 @@ pub(crate) fn delete(store: &mut dyn StoreMut, space: SpaceId, desk: DeskId) {
 
 impl Blocked {
     /// Whether the block still prevents booking the slots that it touches.
-    #[must_use]
     pub fn is_in_force(&self, now: Instant, format: u32) -> bool {
         self.interval.ends() > now || !gate::IGNORES_ENDED_BLOCKS.is_enabled(format)
     }

@@ -7,7 +7,6 @@ use crate::store::{Store, StoreMut};
 
 const KIND: u8 = 0x97;
 
-#[must_use]
 pub fn get(store: &dyn Store) -> ClusterConfig {
     super::get(store, &[KIND]).unwrap_or_default()
 }
@@ -16,7 +15,6 @@ pub(crate) fn put(store: &mut dyn StoreMut, config: &ClusterConfig) {
     super::put(store, &[KIND], config);
 }
 
-#[must_use]
 pub fn secret(store: &dyn Store, secret: ConfigSecret) -> Option<Wrapped> {
     super::get(store, &[KIND, secret as u8])
 }

@@ -13,7 +13,6 @@ fn key(image: ImageId, offset: usize) -> super::Key {
 }
 
 /// All bytes of an image that have been received.
-#[must_use]
 pub fn bytes(store: &dyn Store, image: ImageId) -> Vec<u8> {
     let prefix = super::key(KIND, &[&image.0]);
     let end = super::after(&prefix);

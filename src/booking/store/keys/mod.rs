@@ -87,7 +87,6 @@ pub(crate) const LAYOUT_MARK: &[u8] = &[SPACE.kind];
 
 /// The change mark of a key, if it has one. A cache uses marks to learn that the data behind a
 /// result has changed. A space's desk timetables have one mark per day.
-#[must_use]
 pub fn mark(key: &[u8]) -> Option<&[u8]> {
     let kind = *key.first()?;
     if kind == desk_timetable::KIND {

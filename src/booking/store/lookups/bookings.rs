@@ -4,13 +4,11 @@ use crate::model::{Booking, Series};
 use crate::store::{Store, keys};
 use crate::values::{BookingId, SeriesId};
 
-#[must_use]
 pub fn booking(store: &dyn Store, id: BookingId) -> Option<Booking> {
     keys::BOOKING.get(store, id)
 }
 
 /// A series with its bookings, in order of time.
-#[must_use]
 pub fn series(store: &dyn Store, id: SeriesId) -> Option<(Series, Vec<Booking>)> {
     let series = keys::SERIES.get(store, id)?;
     let mut bookings = read_bookings(store, series.bookings());
@@ -27,7 +25,6 @@ pub(crate) fn read_bookings(
 }
 
 /// Whether the index has all bookings, also those from before format 9.
-#[must_use]
 pub fn is_history_indexed(store: &dyn Store) -> bool {
     keys::HISTORY_PROGRESS.get(store) == Some(None)
 }

@@ -4,12 +4,10 @@ use crate::model::{FailedEmail, MailOutbox};
 use crate::store::{Store, keys};
 use crate::values::EmailId;
 
-#[must_use]
 pub fn mail_outbox(store: &dyn Store) -> MailOutbox {
     keys::MAIL_OUTBOX.get_or_default(store)
 }
 
-#[must_use]
 pub fn failed_email(store: &dyn Store, email: EmailId) -> Option<FailedEmail> {
     keys::FAILED_EMAIL.get(store, email)
 }

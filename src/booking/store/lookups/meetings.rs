@@ -22,7 +22,6 @@ impl Recipients {
 
 /// All attendees of a booking, including the removed ones, in order of number. Only a booking with
 /// details costs a read.
-#[must_use]
 pub fn attendees(store: &dyn Store, booking: &Booking) -> Vec<Attendee> {
     if booking.info.is_none() {
         return Vec::new();
@@ -38,7 +37,6 @@ pub(crate) fn invited(store: &dyn Store, booking: &Booking) -> Vec<Attendee> {
 }
 
 /// As [`series_attendees`](crate::query::series_attendees), for one of them.
-#[must_use]
 pub fn series_attendee(store: &dyn Store, series: SeriesId, number: u16) -> Option<SeriesAttendee> {
     series_details::attendee(store, (series, number))
 }
@@ -57,7 +55,6 @@ pub(crate) fn attendees_to_invite(store: &dyn Store, booking: &Booking) -> Vec<P
 }
 
 /// The bookings of a meeting, the cancelled ones too.
-#[must_use]
 pub fn dates_of(store: &dyn Store, meeting: Meeting) -> Vec<Booking> {
     match meeting {
         Meeting::Booking(id) => Vec::from_iter(bookings::booking(store, id)),
@@ -68,7 +65,6 @@ pub fn dates_of(store: &dyn Store, meeting: Meeting) -> Vec<Booking> {
 }
 
 /// The dates of a meeting that list an attendee, in any state.
-#[must_use]
 pub fn dates_with(
     store: &dyn Store,
     meeting: Meeting,
@@ -96,13 +92,11 @@ pub(crate) fn dates_with_number(
 
 /// The attendee to whom an email is due, in any state. The result must not be shown to anybody
 /// else.
-#[must_use]
 pub fn recipient(store: &dyn Store, booking: BookingId, number: u16) -> Option<Attendee> {
     keys::ATTENDEE.get(store, (booking, number))
 }
 
 /// Whether an outside address wants no invitations.
-#[must_use]
 pub fn has_opted_out(store: &dyn Store, address: &Email) -> bool {
     keys::OPTED_OUT.contains(store, digest(address))
 }

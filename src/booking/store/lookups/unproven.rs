@@ -9,14 +9,12 @@ use crate::store::{Store, keys};
 
 /// Whether somebody can sign in to this member's account without having verified its address. An
 /// imported account without a password is not unproven, because nobody holds it yet.
-#[must_use]
 pub fn is_unproven(store: &dyn Store, user: &User) -> bool {
     is_unverified_member(user) && keys::CREDENTIAL.get(store, user.id).is_some()
 }
 
 /// Whether the account is unproven where the settings require verified addresses. It then sees no
 /// private space and no colleague, and gets nothing that is given to its address.
-#[must_use]
 pub fn is_stranger(store: &dyn Store, user: &User) -> bool {
     is_unverified_member(user)
         && keys::SETTINGS.get_or_default(store).verify_email

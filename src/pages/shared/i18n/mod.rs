@@ -35,25 +35,21 @@ impl Language {
     }
 
     /// The language with this tag.
-    #[must_use]
     pub fn parse(tag: &str) -> Option<Self> {
         Self::all().find(|language| language.tag().eq_ignore_ascii_case(tag))
     }
 
     /// The tag, as HTML and HTTP have it.
-    #[must_use]
     pub fn tag(self) -> &'static str {
         self.texts().tag
     }
 
     /// Returns the language's native name.
-    #[must_use]
     pub fn name(self) -> &'static str {
         NAMES[self.0]
     }
 
     /// Whether it is written in Cyrillic letters, which have their own font file.
-    #[must_use]
     pub fn is_cyrillic(self) -> bool {
         self.name().contains(|c| matches!(c, '\u{400}'..='\u{4ff}'))
     }
@@ -77,7 +73,6 @@ impl From<Language> for settings::Language {
 }
 
 /// A message in a language.
-#[must_use]
 pub fn translate(language: Language, id: &str, with: &[(&str, FluentValue<'_>)]) -> String {
     let args = with.iter().map(|(name, value)| match value {
         FluentValue::String(text) => (*name, FluentValue::from(&**text)),
@@ -88,26 +83,22 @@ pub fn translate(language: Language, id: &str, with: &[(&str, FluentValue<'_>)])
 
 /// Translates a message of a family with derived names (codes, features), or returns `None` if it
 /// does not exist.
-#[must_use]
 pub fn translate_if_known(language: Language, id: &str) -> Option<String> {
     has_message(language, id).then(|| language.texts().get(id))
 }
 
 /// Whether there is such a message.
-#[must_use]
 pub fn has_message(language: Language, id: &str) -> bool {
     language.texts().has(id)
 }
 
 impl Locale {
     /// A message in the reader's language.
-    #[must_use]
     pub fn t(&self, id: &str) -> String {
         self.language.texts().get(id)
     }
 
     /// A message, in its `-of-guest` variant if it is about another user and that variant exists.
-    #[must_use]
     pub fn t_for(&self, id: &str, is_anothers: bool) -> String {
         let of_guest = is_anothers.then(|| format!("{id}-of-guest"));
         let of_guest = of_guest.and_then(|id| translate_if_known(self.language, &id));
@@ -115,14 +106,12 @@ impl Locale {
     }
 
     /// A message with arguments.
-    #[must_use]
     pub fn t_with(&self, id: &str, with: &[(&str, FluentValue<'_>)]) -> String {
         translate(self.language, id, with)
     }
 
     /// The separator of CSV files for spreadsheets: Excel splits lines at the list separator of the
     /// system's language.
-    #[must_use]
     pub fn csv_separator(&self) -> char {
         self.t("csv-separator").chars().next().unwrap_or(',')
     }

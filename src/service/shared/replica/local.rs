@@ -106,7 +106,6 @@ impl StoreMut for MarkedStore {
 
 impl LocalReplica {
     /// An empty replica that stamps its entries with `clock`.
-    #[must_use]
     pub fn new(clock: Arc<dyn Clock>) -> Self {
         Self {
             state: RwLock::new(LocalState::default()),
@@ -149,7 +148,6 @@ impl LocalReplica {
     }
 
     /// A digest of all keys and values: equal digests mean equal states.
-    #[must_use]
     pub fn digest(&self) -> String {
         let state = self.state.read();
         let mut hasher = blake3::Hasher::new();

@@ -13,7 +13,6 @@ use super::Schedule;
 
 impl Schedule<'_> {
     /// As [`Self::is_open_throughout`], for a booking with these overrides.
-    #[must_use]
     pub fn is_open_despite(&self, overrides: Overrides, interval: Interval) -> bool {
         if overrides.contains(Rule::Closures) {
             return true;
@@ -62,7 +61,6 @@ impl Schedule<'_> {
     }
 
     /// The instants of a date at which a booking can start or end, if it may lie in closed time.
-    #[must_use]
     pub fn edges_at_any_hour(&self, date: LocalDate) -> BTreeSet<Instant> {
         let Some(day) = self.day(date) else {
             return BTreeSet::new();

@@ -63,7 +63,6 @@ impl<'a> Schedule<'a> {
     }
 
     /// The space, with the rules of the zone that the schedule is for.
-    #[must_use]
     pub const fn space(&self) -> &Space {
         self.space
     }
@@ -72,7 +71,6 @@ impl<'a> Schedule<'a> {
     ///
     /// An interval that misses the grid gets a placement too. The refusal travels in it, so that
     /// the state machine can report it in its turn among the other rules.
-    #[must_use]
     pub fn place(&self, interval: Interval) -> Option<Placement> {
         let starts = self.local_time(interval.starts())?;
         let date = from_civil(starts.date())?;
@@ -96,7 +94,6 @@ impl<'a> Schedule<'a> {
 
     /// Returns when a booking that starts on `date` can first be made, or `None` if that lies
     /// before the calendar.
-    #[must_use]
     pub fn bookable_from(&self, date: LocalDate) -> Option<Instant> {
         let days_ahead = i64::from(self.space.details.rules.days_ahead.min(MAX_DAYS_AHEAD));
         self.midnight(to_civil(date)?.checked_sub(days_ahead.days()).ok()?)
@@ -209,7 +206,6 @@ impl<'a> Schedule<'a> {
 /// Opening hours and closures.
 impl Schedule<'_> {
     /// Whether the space is open for all of an interval, wherever the edges of slots are.
-    #[must_use]
     pub fn is_open_throughout(&self, interval: Interval) -> bool {
         let Some(first) = self.date_of(interval.starts()) else {
             return false;

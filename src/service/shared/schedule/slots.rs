@@ -26,7 +26,6 @@ pub struct Slot {
 
 impl Slot {
     /// The local start as people read it: `HH:MM`.
-    #[must_use]
     pub fn local(&self) -> String {
         format!("{:02}:{:02}", self.local_minute / 60, self.local_minute % 60)
     }
@@ -34,7 +33,6 @@ impl Slot {
 
 impl Schedule<'_> {
     /// Returns the slots of a local date, in order of time; none on a closure or a day off.
-    #[must_use]
     pub fn slots(&self, date: LocalDate) -> Vec<Slot> {
         if self.is_closure(date) {
             return Vec::new();
@@ -49,7 +47,6 @@ impl Schedule<'_> {
 
     /// Returns the slots of later dates into which a booking that starts on `date` can run without
     /// a break.
-    #[must_use]
     pub fn slots_after(&self, date: LocalDate) -> Vec<Slot> {
         let Some(last_of_date) = self.slot_intervals(date).last() else {
             return Vec::new();
@@ -74,7 +71,6 @@ impl Schedule<'_> {
     }
 
     /// Returns the slot in which an instant lies, if the space is open then.
-    #[must_use]
     pub fn slot_at(&self, at: Instant) -> Option<Interval> {
         let date = self.date_of(at).filter(|date| !self.is_closure(*date))?;
         self.slot_intervals(date).find(|slot| slot.contains(at))
@@ -82,7 +78,6 @@ impl Schedule<'_> {
 
     /// Returns the end of the slot that starts at an instant. If none does, returns where a slot of
     /// the usual length would end.
-    #[must_use]
     pub fn slot_end(&self, starts_at: Instant) -> Instant {
         let slot = self
             .date_of(starts_at)
@@ -108,7 +103,6 @@ impl Schedule<'_> {
 
     /// Returns the end of a booking that moves from `old` to start at `starts_at`: after the same
     /// number of slots, or after the same duration if `old` is not on the grid.
-    #[must_use]
     pub fn moved_end(&self, old: Interval, starts_at: Instant) -> Instant {
         match self.place(old).map(|placement| placement.grid) {
             Some(Ok(Grid { slots })) => (0..slots).fold(starts_at, |at, _| self.slot_end(at)),

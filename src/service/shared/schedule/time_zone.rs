@@ -31,7 +31,6 @@ const MAX_CLOCK_CHANGE_MS: u64 = 120 * MINUTE_MS;
 
 /// Returns the built-in time-zone data's spelling of this name, if the zone is known. Programs that
 /// read the stored name may not accept another spelling.
-#[must_use]
 pub fn known_zone(name: &TimeZoneName) -> Option<TimeZoneName> {
     TimeZone::get(name.as_str()).ok()?.iana_name()?.parse().ok()
 }
@@ -41,7 +40,6 @@ pub fn known_zone(name: &TimeZoneName) -> Option<TimeZoneName> {
 ///
 /// A repeated time maps to its first occurrence. Unlike in a [`Schedule`], a skipped time keeps its
 /// distance from midnight: if the clocks go from 02:00 to 03:00, then 02:30 maps to 03:30.
-#[must_use]
 pub fn at_clock(zone: &TimeZoneName, date: LocalDate, minute: u16) -> Option<Instant> {
     let zone = TimeZone::get(zone.as_str()).ok()?;
     let midnight = to_civil(date)?.at(0, 0, 0, 0);
@@ -51,26 +49,22 @@ pub fn at_clock(zone: &TimeZoneName, date: LocalDate, minute: u16) -> Option<Ins
 
 impl Schedule<'_> {
     /// Returns the local date on which an instant falls.
-    #[must_use]
     pub fn date_of(&self, at: Instant) -> Option<LocalDate> {
         from_civil(self.local_time(at)?.date())
     }
 
     /// Returns the local date and time of an instant.
-    #[must_use]
     pub fn clock(&self, at: Instant) -> Option<LocalStart> {
         let local = self.local_time(at)?;
         Some(LocalStart::new(from_civil(local.date())?, minute_of_day(local.time())?))
     }
 
     /// Returns the part of UTC that a local date covers.
-    #[must_use]
     pub fn day(&self, date: LocalDate) -> Option<Interval> {
         self.days(date, date)
     }
 
     /// Returns the part of UTC that the local dates from `first` to `last` cover.
-    #[must_use]
     pub fn days(&self, first: LocalDate, last: LocalDate) -> Option<Interval> {
         let ends = self.instant_at(to_civil(last)?, DAY_MINUTES)?;
         Interval::new(self.midnight(to_civil(first)?)?, ends).ok()
@@ -84,7 +78,6 @@ impl Schedule<'_> {
 
     /// Returns the instant at a minute after a date's midnight by the clock, which may be on a later
     /// date. A time that the clocks skip maps to the end of the gap.
-    #[must_use]
     pub fn at_minute(&self, date: LocalDate, minute: u16) -> Option<Instant> {
         let day_minutes = DAY_MINUTES;
         let date = date.plus_days((minute / day_minutes).into())?;
@@ -93,7 +86,6 @@ impl Schedule<'_> {
 
     /// Returns the instant on `date` with the same local time as `moment`. On its own date that is
     /// `moment` itself. Returns `None` if the time zone skips the date.
-    #[must_use]
     pub fn same_time_on(&self, date: LocalDate, moment: Instant) -> Option<Instant> {
         // In a repeated hour, the conversion below would lose which occurrence `moment` is.
         let local = self.local_time(moment)?;
@@ -111,7 +103,6 @@ impl Schedule<'_> {
     /// Returns the end of a copy of `span` that starts at `starts_at`, on another date: the same
     /// local time, after as many midnights. If that does not exist or is not after the start, the
     /// copy is as long as `span`.
-    #[must_use]
     pub fn same_end(&self, span: Interval, starts_at: Instant) -> Instant {
         let by_clock = || {
             let day_number = |moment| Some(self.date_of(moment)?.days_since_epoch());
@@ -129,7 +120,6 @@ impl Schedule<'_> {
     /// Adds to an interval's local start the first change of the clocks that moves a midnight
     /// within the interval, if `format` can store one. The state machine has no time-zone data, and
     /// finds the local midnights from this.
-    #[must_use]
     pub fn with_clock_change(
         &self,
         format: u32,
@@ -163,7 +153,6 @@ impl Schedule<'_> {
 
     /// Returns the interval that has the local times which `interval` had when it was placed with
     /// the start `local`, or `None` if it has them still.
-    #[must_use]
     pub fn with_local_time(
         &self,
         format: u32,

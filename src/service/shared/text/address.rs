@@ -42,7 +42,6 @@ fn without_scheme(text: &str) -> Option<&str> {
 
 /// A host name in ASCII. One that is ASCII already stays as it is, so that stored hosts are still
 /// found.
-#[must_use]
 pub fn ascii_host(host: &str) -> Option<String> {
     if host.is_ascii() {
         return Some(host.to_owned());
@@ -51,7 +50,6 @@ pub fn ascii_host(host: &str) -> Option<String> {
 }
 
 /// A sender such as `Место <desk@пример.рф>`, with its domain in ASCII.
-#[must_use]
 pub fn ascii_mailbox(typed: &str) -> Option<String> {
     let text = clean(typed);
     let (start, rest) = text.rsplit_once('@')?;
@@ -60,7 +58,6 @@ pub fn ascii_mailbox(typed: &str) -> Option<String> {
 }
 
 /// A pasted URL, with an international host and path in ASCII.
-#[must_use]
 pub fn ascii_url(typed: &str) -> String {
     let text = clean(typed);
     match url::Url::parse(&text) {

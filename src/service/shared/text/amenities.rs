@@ -26,7 +26,6 @@ pub fn parse_amenity(typed: &str) -> Result<Amenity, FieldError> {
 }
 
 /// Whether `wanted` is among these amenities, in any spelling.
-#[must_use]
 pub fn has_amenity(amenities: &[Amenity], wanted: &Amenity) -> bool {
     stored_amenity(amenities, wanted).is_some()
 }

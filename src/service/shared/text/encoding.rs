@@ -152,7 +152,6 @@ fn is_utf_16(bytes: &[u8]) -> bool {
 }
 
 /// Returns the line and column of a byte offset, counted from 1 as editors do.
-#[must_use]
 pub fn line_and_column(text: &str, offset: usize) -> (usize, usize) {
     let before = text.get(..offset).unwrap_or(text);
     let line = before.rsplit('\n').next().unwrap_or_default();
@@ -161,7 +160,6 @@ pub fn line_and_column(text: &str, offset: usize) -> (usize, usize) {
 
 /// An addition to a syntax error at a byte offset, if a word processor or a web page is the likely
 /// cause. Else it is empty.
-#[must_use]
 pub fn syntax_hint(text: &str, offset: usize) -> &'static str {
     let mut near = text.char_indices().filter(|(at, _)| at.abs_diff(offset) <= 3);
     let hint = near.find_map(|(_, c)| match c {

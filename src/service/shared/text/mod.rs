@@ -76,7 +76,6 @@ pub enum Expected {
 
 impl Expected {
     /// An error that names this form. [`FieldError::at`] adds the field.
-    #[must_use]
     pub fn error(self, code: &'static str) -> FieldError {
         FieldError { expected: Some(self), ..FieldError::new("", code, self.to_string()) }
     }
@@ -201,21 +200,18 @@ where
 }
 
 /// A pasted token, without the spaces, line breaks and invisible marks that emails and chats add.
-#[must_use]
 pub fn token(typed: &str) -> String {
     let is_added = |c: char| c.is_whitespace() || is_invisible(c) || is_trimmed(c);
     compatible(typed).replace(is_added, "")
 }
 
 /// A typed code in lower case, without the spaces and dashes that group it.
-#[must_use]
 pub fn code(typed: &str) -> String {
     names::fold(&token(typed)).replace('-', "")
 }
 
 /// Text in its composed form (NFC), trimmed, with plain spaces and line breaks, and without
 /// invisible marks.
-#[must_use]
 pub fn clean(typed: &str) -> String {
     let visible =
         typed.replace(is_invisible, "").replace(is_space, " ").replace(is_line_break, "\n");

@@ -36,7 +36,6 @@ pub fn named<'a, T>(wanted: &str, items: impl IntoIterator<Item = (&'a str, T)>)
 pub struct Search(Vec<String>);
 
 impl Search {
-    #[must_use]
     pub fn new(typed: &str) -> Self {
         // An international domain is stored in its ASCII form.
         let address = parse::<Email>(typed).map(String::from);
@@ -45,7 +44,6 @@ impl Search {
     }
 
     /// Whether each word is part of one of these texts.
-    #[must_use]
     pub fn matches(&self, texts: &[&str]) -> bool {
         if self.0.is_empty() {
             return true;

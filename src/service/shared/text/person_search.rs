@@ -16,7 +16,6 @@ impl PersonSearch {
     /// The longest search that callers accept, in characters: an address fits.
     pub const MAX_CHARS: usize = Email::MAX_CHARS;
 
-    #[must_use]
     pub fn new(typed: &str) -> Self {
         // An international domain is stored in its ASCII form.
         let address = parse::<Email>(typed).map(String::from);
@@ -25,13 +24,11 @@ impl PersonSearch {
         Self(words(&whole).map(str::to_owned).collect())
     }
 
-    #[must_use]
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
     /// Whether the search is at least four digits of a phone number, however either is spaced.
-    #[must_use]
     pub fn matches_phone(&self, phone: &str) -> bool {
         let typed = self.0.concat();
         let digits = String::from_iter(phone.chars().filter(char::is_ascii_digit));
@@ -40,7 +37,6 @@ impl PersonSearch {
     }
 
     /// Whether each word of the search starts a word of one of these texts.
-    #[must_use]
     pub fn matches(&self, texts: &[&str]) -> bool {
         if self.is_empty() {
             return true;

@@ -13,7 +13,6 @@ pub const LATIN_SPELLINGS: &str = "а=a б=b в=v г=g ґ=g д=d е=e є=e ж=zh
 
 /// A slug for a name: `Café Süd` gives `cafe-sud`. A slug begins with a letter, so `42` gives
 /// `space-42`.
-#[must_use]
 pub fn suggest_slug(name: &str) -> String {
     let spellings = LATIN_SPELLINGS.split(' ').filter_map(|pair| pair.split_once('='));
     let latin =

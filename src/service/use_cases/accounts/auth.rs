@@ -289,7 +289,6 @@ impl ReadView<'_> {
 
 impl Caller {
     /// Returns the actor for the state machine. It carries no role: `apply` reads that itself.
-    #[must_use]
     pub const fn actor(&self) -> Actor {
         Actor::Member(self.user)
     }
@@ -307,7 +306,6 @@ impl Caller {
 
     /// Whether the caller's token has this scope; the role is checked separately. A session has
     /// every scope, and `None` stands for an action that needs a session.
-    #[must_use]
     pub fn is_good_for(&self, scope: Option<Scope>) -> bool {
         match self.by {
             AuthMethod::Session(_) => true,

@@ -190,7 +190,6 @@ fn address(user: &User) -> &str {
 impl Service {
     /// Whether this node's state lets the caller search all accounts. It decides which links a page
     /// shows, and nothing else.
-    #[must_use]
     pub fn shows_members_to(&self, caller: &Caller) -> bool {
         let read = self.read_local(|view| may_search(view, caller.role));
         read.is_ok_and(|read| read.value)

@@ -142,7 +142,6 @@ impl Service {
     }
 
     /// The caller's address and whether a valid link to verify it exists, as this node knows.
-    #[must_use]
     pub fn verification_of(&self, caller: &Caller) -> Option<(Email, bool)> {
         let read = self.read_local(|view| {
             let email = query::user(view.store, caller.user)?.email?;

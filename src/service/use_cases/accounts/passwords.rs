@@ -136,7 +136,6 @@ pub struct HashPermit(#[expect(dead_code, reason = "held for its drop")] OwnedSe
 impl Passwords {
     /// A pool of the given cost, bounded as `limits` say. `salt` is for the hash that no password
     /// matches.
-    #[must_use]
     pub fn new(cost: PasswordCost, limits: &Limits, salt: [u8; 16]) -> Self {
         let params = Params::new(cost.memory_kib, cost.passes, cost.lanes, None)
             .expect("the costs are constants of this module, and all within Argon2's bounds");

@@ -37,13 +37,11 @@ pub struct Sessions {
 
 impl Secret {
     /// A text that only its holder is to see.
-    #[must_use]
     pub fn new(text: String) -> Self {
         Self(text)
     }
 
     /// The text for its holder.
-    #[must_use]
     pub fn reveal(&self) -> &str {
         &self.0
     }

@@ -24,7 +24,6 @@ pub(crate) struct Signer {
 
 impl Service {
     /// For how many seconds after a rotation the old key still verifies tokens.
-    #[must_use]
     pub fn retired_key_valid_s(&self) -> u64 {
         self.limits.access_token_s.saturating_add(RETIRED_KEY_MARGIN_S)
     }

@@ -50,7 +50,6 @@ pub struct Claims {
 
 impl Claims {
     /// Claims of a token that is issued now.
-    #[must_use]
     pub fn new(user: String, session: String, now_s: u64, life_s: u64) -> Self {
         Self {
             iss: ISSUER.to_owned(),
@@ -134,12 +133,10 @@ pub struct VerifiedToken {
 
 impl TokenCache {
     /// Creates a cache for `capacity` tokens, which evicts the least used ones.
-    #[must_use]
     pub fn new(capacity: usize) -> Self {
         Self(Cache::new(capacity))
     }
 
-    #[must_use]
     pub fn get(&self, token: &str) -> Option<Arc<VerifiedToken>> {
         self.0.get(token)
     }
@@ -170,7 +167,6 @@ impl TokenCache {
 }
 
 impl VerifiedToken {
-    #[must_use]
     pub fn key(&self) -> KeyId {
         self.key
     }
@@ -181,19 +177,16 @@ impl VerifiedToken {
 pub struct SecretToken([u8; 32]);
 
 impl SecretToken {
-    #[must_use]
     pub fn random(entropy: &dyn Entropy) -> Self {
         Self(random(entropy))
     }
 
     /// Creates a token from bytes that must be secret and unguessable.
-    #[must_use]
     pub fn from_bytes(bytes: [u8; 32]) -> Self {
         Self(bytes)
     }
 
     /// Parses the output of [`SecretToken::reveal`].
-    #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
         // 32 bytes are 43 characters of base 64.
         if text.len() != 43 {
@@ -204,7 +197,6 @@ impl SecretToken {
     }
 
     /// The text for its holder.
-    #[must_use]
     pub fn reveal(&self) -> String {
         BASE64_URL_SAFE_NO_PAD.encode(self.0)
     }
@@ -214,7 +206,6 @@ impl SecretToken {
     }
 
     /// Returns the hash that the state stores.
-    #[must_use]
     pub fn hash(&self) -> [u8; 32] {
         Sha256::digest(self.0).into()
     }

@@ -109,7 +109,6 @@ pub struct BulkCancelled {
 
 impl Service {
     /// Counts the requests that await the caller's decision, up to `limit`, in this node's state.
-    #[must_use]
     pub fn count_requests(&self, caller: &Caller, limit: usize) -> usize {
         let space = match caller.role {
             Role::Admin => None,

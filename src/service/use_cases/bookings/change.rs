@@ -35,7 +35,6 @@ pub struct Move {
 
 impl Move {
     /// The change that leaves a booking where it is.
-    #[must_use]
     pub fn none(booking: BookingId, expected_version: Option<u32>) -> Self {
         Self {
             booking,

@@ -18,7 +18,6 @@ pub struct BookingDeadlines {
 impl Service {
     /// The strictest deadlines at these desks, or anywhere in the space if none is given, as this
     /// node knows them.
-    #[must_use]
     pub fn deadlines(&self, space: SpaceId, desks: &[DeskId]) -> BookingDeadlines {
         let found = self.read_local(|view| {
             let whole = self.whole_space(view, space)?;

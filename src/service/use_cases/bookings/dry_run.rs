@@ -90,13 +90,11 @@ impl Service {
 
     /// Why the caller could not book a desk, as this node knows; `None` if they could, or it cannot
     /// tell.
-    #[must_use]
     pub fn refusal_of(&self, caller: &Caller, desk: DeskId, time: Interval) -> Option<Refusal> {
         self.refusal_of_move(caller, None, desk, time)
     }
 
     /// As [`Self::refusal_of`], for a booking that would move there.
-    #[must_use]
     pub fn refusal_of_move(
         &self,
         caller: &Caller,

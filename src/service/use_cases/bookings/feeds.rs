@@ -44,14 +44,12 @@ pub struct OpenFeed {
 
 impl FeedToken {
     /// Parses the output of [`Self::reveal`].
-    #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
         let bytes = BASE64_URL_SAFE_NO_PAD.decode(text).ok()?;
         bytes.try_into().ok().map(Self)
     }
 
     /// The text for its holder.
-    #[must_use]
     pub fn reveal(&self) -> String {
         BASE64_URL_SAFE_NO_PAD.encode(self.0)
     }

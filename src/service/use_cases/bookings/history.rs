@@ -23,7 +23,6 @@ pub struct Listing {
 
 impl Listing {
     /// The first page of the bookings with this status, or of all, newest first.
-    #[must_use]
     pub const fn newest(status: Option<BookingStatus>, limit: usize) -> Self {
         Self { status, from: None, to: None, order: ListOrder::Newest(None), limit }
     }

@@ -96,7 +96,6 @@ pub enum Method {
 }
 
 impl Method {
-    #[must_use]
     pub fn name(self) -> &'static str {
         match self {
             Self::Request => "REQUEST",
@@ -117,7 +116,6 @@ pub enum EventStatus {
 
 impl IcalCalendar {
     /// The text, for `text/calendar`.
-    #[must_use]
     pub fn render(&self) -> String {
         let mut text = IcalWriter::default();
         text.line("BEGIN", "VCALENDAR");

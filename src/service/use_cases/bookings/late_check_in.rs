@@ -39,7 +39,6 @@ impl Service {
     }
 
     /// Whether [`Self::check_in_late`] would give this booking its desk back, as this node knows.
-    #[must_use]
     pub fn may_check_in_late(&self, caller: &Caller, booking: &Booking) -> bool {
         booking.released_at.is_some()
             && self
@@ -49,7 +48,6 @@ impl Service {
 
     /// Whether a booking needs no check-in of its own, because its person has checked in to the
     /// adjoining one.
-    #[must_use]
     pub fn is_check_in_carried_over(&self, booking: &Booking) -> bool {
         let read = self.read_local(|view| {
             gate::CARRIES_CHECK_INS_OVER.is_enabled(view.format)

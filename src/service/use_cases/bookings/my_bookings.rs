@@ -47,7 +47,6 @@ pub struct WaitWithPlace {
 
 impl BookingWithPlace {
     /// The name of the zone, if the desk has one.
-    #[must_use]
     pub fn zone_name(&self) -> Option<&str> {
         let zone = self.hall.zones.iter().find(|zone| Some(zone.id) == self.desk.zone)?;
         Some(zone.name.as_str())
@@ -159,7 +158,6 @@ impl Service {
     }
 
     /// Whether the caller may book for guests somewhere in a space, as this node knows its rules.
-    #[must_use]
     pub fn may_host_in(&self, caller: &Caller, space: SpaceId) -> bool {
         let most_guests = |view: &ReadView<'_>| {
             let whole = self.whole_space(view, space)?;

@@ -35,7 +35,6 @@ pub struct AffectedDay {
 }
 
 impl OutsideHours {
-    #[must_use]
     pub fn count(&self) -> usize {
         self.days.values().map(|day| day.bookings).sum()
     }

@@ -34,7 +34,6 @@ pub enum Arrival {
 }
 
 impl Arrival {
-    #[must_use]
     pub fn of(booking: &Booking, now: Instant) -> Self {
         if booking.released_at.is_some() {
             Self::NoShow
@@ -89,7 +88,6 @@ pub struct TodayDesk {
 
 impl ListedBooking {
     /// Whether a search finds it, by the user, the guest, the title or the desk.
-    #[must_use]
     pub fn is_found_by(&self, search: &Search) -> bool {
         let details = &self.shown.details;
         let user = self.user.as_ref();

@@ -121,14 +121,12 @@ impl Service {
     }
 
     /// Until when the caller can undo the last move of a booking, as this node knows.
-    #[must_use]
     pub fn move_undo_deadline(&self, caller: &Caller, booking: &Booking) -> Option<Instant> {
         let read = self.read_local(|view| undo::moves_by(view.judged(), caller.actor(), booking));
         read.ok()?.value.ok()?.first().map(LastMove::deadline)
     }
 
     /// Until when the caller can [undo] a booking, as this node knows.
-    #[must_use]
     pub fn undo_deadline(&self, caller: &Caller, booking: &Booking) -> Option<Instant> {
         let read = self.read_local(|view| {
             // A booking that this node has not applied yet is the result of the caller's own write.
@@ -142,13 +140,11 @@ impl Service {
 
     /// The host of a walk-in whom staff seat: nobody, or the caller until the cluster's format
     /// allows that.
-    #[must_use]
     pub fn no_host(&self) -> Option<UserId> {
         self.is_enabled(gate::HAS_GUESTS_WITHOUT_HOSTS).then_some(UserId::NOBODY)
     }
 
     /// Whether the caller could take a cancellation back now.
-    #[must_use]
     pub fn may_restore(&self, caller: &Caller, booking: &Booking) -> bool {
         let read = self.read_local(|view| {
             let Ok(command) = restore_command(view, caller, booking) else {

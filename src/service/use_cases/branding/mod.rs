@@ -17,7 +17,6 @@ use crate::use_cases::Service;
 impl Service {
     /// Returns the branding from this node's state, for a page. It is one lookup and needs no
     /// quorum.
-    #[must_use]
     pub fn local_branding(&self) -> Branding {
         let read = self.read_local(|view| query::branding(view.store));
         read.map(|indexed| indexed.value).unwrap_or_default()

@@ -33,7 +33,6 @@ struct Theme {
 
 impl Palette {
     /// For the light theme, and for emails.
-    #[must_use]
     pub fn light(accent: Color) -> Self {
         let theme = Theme {
             background: WHITE,
@@ -44,7 +43,6 @@ impl Palette {
         Self::of(accent, &theme)
     }
 
-    #[must_use]
     pub fn dark(accent: Color) -> Self {
         let theme = Theme {
             background: Color([0x1a, 0x22, 0x20]),
@@ -89,7 +87,6 @@ fn mix(from: Color, to: Color, percent: u16) -> Color {
 }
 
 /// The contrast ratio of WCAG 2, from 1 to 21.
-#[must_use]
 pub fn contrast(one: Color, other: Color) -> f64 {
     let one = luminance(one) + 0.05;
     let other = luminance(other) + 0.05;

@@ -76,12 +76,10 @@ pub enum SettingSource {
 
 impl SettingSource {
     /// Whether it overrides a stored value.
-    #[must_use]
     pub fn is_local(self) -> bool {
         matches!(self, Self::File | Self::Environment)
     }
 
-    #[must_use]
     pub fn name(self) -> &'static str {
         match self {
             Self::Default => "default",
@@ -118,14 +116,12 @@ pub struct ConfigView {
 }
 
 impl ConfigView {
-    #[must_use]
     pub fn get(&self, key: &str) -> Option<&Setting> {
         self.settings.iter().find(|setting| setting.key == key)
     }
 }
 
 /// The JSON pointer with which a [`FieldError`] names a key.
-#[must_use]
 pub fn pointer(key: &str) -> String {
     format!("/{}", key.replace('~', "~0").replace('/', "~1"))
 }
@@ -156,7 +152,6 @@ impl Service {
     }
 
     /// Whether emails reach their recipients: some member has a mail server. It needs no majority.
-    #[must_use]
     pub fn has_mail_server(&self) -> bool {
         let mut reports = self.node_reports().into_values();
         reports.any(|report| report.mail == MailRoute::Smtp)

@@ -16,7 +16,6 @@ pub struct StoredConfig {
 }
 
 impl StoredConfig {
-    #[must_use]
     pub fn read(store: &dyn Store, keys: &DataKeys) -> Self {
         let secrets = ConfigSecret::ALL.into_iter().filter_map(|secret| {
             let wrapped = Wrappable::<PrivateKey>::Wrapped(query::config_secret(store, secret)?);

@@ -75,13 +75,11 @@ fn split_key(key: &str) -> (&str, Option<u64>) {
 }
 
 /// Returns how long a problem must be absent before it counts as over.
-#[must_use]
 pub fn settle_time(delay: Duration) -> Duration {
     (delay / 10).clamp(Duration::from_secs(2), Duration::from_secs(60))
 }
 
 impl Alerts {
-    #[must_use]
     pub fn new(counters: BTreeMap<String, u32>) -> Self {
         Self {
             counters,
@@ -91,7 +89,6 @@ impl Alerts {
         }
     }
 
-    #[must_use]
     pub fn counters(&self) -> &BTreeMap<String, u32> {
         &self.counters
     }

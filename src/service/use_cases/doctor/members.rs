@@ -12,7 +12,6 @@ fn is_down(node: &NodeView) -> bool {
 }
 
 /// Whether the cluster could rely on this member if another failed.
-#[must_use]
 pub fn is_sound(node: &NodeView) -> bool {
     !is_down(node) && node.problem.is_none() && node.fault.is_none()
 }

@@ -60,7 +60,6 @@ pub struct Diagnosis {
 }
 
 impl Finding {
-    #[must_use]
     pub fn new(kind: &str, node: Option<u64>, detail: impl Into<String>) -> Self {
         let known = KINDS.iter().find(|(name, ..)| *name == kind);
         let other = ("", Severity::Problem, "See the node's log.");
@@ -80,7 +79,6 @@ impl Finding {
 
 impl Service {
     /// The cluster's health as this node sees it now. It needs no majority.
-    #[must_use]
     pub fn diagnosis(&self, _: &Admin) -> Diagnosis {
         let mut diagnosis = diagnose(&self.replica.cluster(), &self.node_reports());
         let stopped = self.read_local(|view| webhooks::stopped(view.store));
@@ -96,7 +94,6 @@ impl Service {
     }
 
     /// Whether the state holds keys that no data key wraps.
-    #[must_use]
     pub fn has_clear_keys(&self) -> bool {
         let is_clear = self.read_local(|view| {
             query::data_key(view.store).is_none() && query::newest_signing_key(view.store).is_some()
@@ -105,7 +102,6 @@ impl Service {
     }
 
     /// The reports of this node and of the members that are up.
-    #[must_use]
     pub fn node_reports(&self) -> BTreeMap<u64, NodeReport> {
         let mut reports = self.replica.member_reports();
         let view = self.replica.cluster();
@@ -114,7 +110,6 @@ impl Service {
     }
 
     /// Returns this node's report, with the problems of its settings, its replica and its mail.
-    #[must_use]
     pub fn own_report(&self, view: &ClusterView) -> NodeReport {
         let configurator = self.configurator.get();
         let mut report = configurator.map(|configurator| configurator.report()).unwrap_or_default();
@@ -295,7 +290,6 @@ fn advice(
 }
 
 /// "node 1", or "nodes 1, 2 and 3".
-#[must_use]
 pub fn name_nodes(ids: &[u64]) -> String {
     let names: Vec<String> = ids.iter().map(u64::to_string).collect();
     match names.split_last() {

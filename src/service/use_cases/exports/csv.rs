@@ -88,7 +88,6 @@ fn would_be_converted(name: &str) -> bool {
 }
 
 /// A number that is given in hundredths, with a point and without trailing zeros.
-#[must_use]
 pub fn decimal_text(hundredths: i64) -> String {
     let sign = if hundredths < 0 { "-" } else { "" };
     let size = hundredths.unsigned_abs();
@@ -105,13 +104,11 @@ pub struct Csv {
 }
 
 impl Csv {
-    #[must_use]
     pub fn new(dialect: Dialect) -> Self {
         let mark = if dialect == Dialect::Api { "" } else { "\u{feff}" };
         Self { text: mark.to_owned(), in_line: false, dialect }
     }
 
-    #[must_use]
     pub fn finish(self) -> String {
         self.text
     }

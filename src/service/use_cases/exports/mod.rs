@@ -51,7 +51,6 @@ impl ExportKind {
         Self::Invoices,
     ];
 
-    #[must_use]
     pub fn name(self) -> &'static str {
         match self {
             Self::Members => "members",
@@ -64,7 +63,6 @@ impl ExportKind {
         }
     }
 
-    #[must_use]
     pub fn from_name(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|kind| kind.name() == name)
     }

@@ -35,7 +35,6 @@ pub struct InvitationReport {
 
 impl Service {
     /// Whether this node has a mail transport.
-    #[must_use]
     pub fn sends_email(&self) -> bool {
         !self.mail_queue.is_off()
     }

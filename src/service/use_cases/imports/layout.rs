@@ -86,7 +86,6 @@ pub(super) fn lay_out(plan: &mut FloorPlan, desks: &[Area], kinds: &[DeskKind]) 
 }
 
 /// A position for one more place that overlaps nothing, if the plan has one as it is.
-#[must_use]
 pub fn free_position(plan: &FloorPlan, desks: &[Desk], kind: DeskKind) -> Option<Point> {
     let area =
         |desk: &Desk| Area::of_desk(desk.at, desk.kind(), desk.size.get(), desk.rotation_degrees);

@@ -13,7 +13,6 @@ pub const MAX_REVIEWED_ROWS: usize = 10_000;
 
 impl Import {
     /// Whether the dry run of this table has a review. Bookings change no terms.
-    #[must_use]
     pub fn has_review(&self, table: &FileTable) -> bool {
         self.kind != FileKind::Bookings && table.row_count() <= MAX_REVIEWED_ROWS
     }

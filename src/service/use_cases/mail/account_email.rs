@@ -64,7 +64,6 @@ pub struct TokenEmail {
 
 impl TokenEmail {
     /// `public_url` is the base of the link.
-    #[must_use]
     pub fn render(&self, public_url: &str) -> Email {
         let token = self.token.reveal();
         let with_token = |path| format!("{path}?token={token}");

@@ -13,7 +13,6 @@ type Forwarded = (text::Email, Language, String, u64, EmailKind, String);
 impl TokenEmail {
     /// The message for [`Service::queue_forwarded_email`]. It holds the token, so it must travel
     /// encrypted.
-    #[must_use]
     pub fn to_forward(&self) -> Vec<u8> {
         let to = self.to.clone();
         let id = self.message_id.clone();

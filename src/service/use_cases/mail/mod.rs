@@ -118,7 +118,6 @@ pub enum SendError {
 
 impl SendError {
     /// An outage without a reply of the server.
-    #[must_use]
     pub fn unavailable(cause: OutageCause) -> Self {
         Self::Unavailable(OutageReason { cause, code: NO_REPLY })
     }

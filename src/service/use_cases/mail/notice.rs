@@ -10,7 +10,6 @@ impl Email {
     /// A plain text, which the HTML part shows escaped. `language` is a tag such as `en`; one that
     /// this build lacks means English. `id` is the `Message-ID` in visible ASCII, without its angle
     /// brackets; `@mesto` is added if it has no domain.
-    #[must_use]
     pub fn notice(
         to: &str,
         language: &str,
@@ -37,7 +36,6 @@ impl Email {
     }
 
     /// The test email, translated. The arguments are those of [`Email::notice`].
-    #[must_use]
     pub fn test(to: &str, language: &str, id: &str, at: Instant) -> Self {
         let texts = texts(language);
         let subject = texts.get("test-email-subject");

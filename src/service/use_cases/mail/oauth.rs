@@ -24,7 +24,6 @@ const MAX_LIFETIME_S: u64 = 86_400;
 
 /// Parses a token URL. The client secret goes there, so it must be https, or http to a loopback
 /// address.
-#[must_use]
 pub fn parse_token_url(text: &str) -> Option<Url> {
     let url = Url::parse(text).ok()?;
     let is_loopback = match url.host()? {

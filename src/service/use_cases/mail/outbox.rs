@@ -53,7 +53,6 @@ impl Service {
     }
 
     /// The state of outgoing email, as this node knows it.
-    #[must_use]
     pub fn mail_status(&self, view: &ReadView<'_>) -> MailStatus {
         let outbox = query::mail_outbox(view.store);
         let queue = self.mail_queue.status();

@@ -108,7 +108,6 @@ pub struct QueueFull;
 
 impl MailQueue {
     /// A queue of capacity 0 refuses every email.
-    #[must_use]
     pub fn new(capacity: usize) -> Self {
         Self {
             emails: Mutex::default(),

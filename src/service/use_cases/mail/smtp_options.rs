@@ -62,7 +62,6 @@ impl fmt::Debug for SmtpLogin {
 
 /// The default name for `EHLO`: the host of `public_url` if that is a fully qualified name, or else
 /// the sender's domain.
-#[must_use]
 pub fn helo_name(public_url: Option<&str>, from: &Mailbox) -> String {
     let url = public_url.and_then(|url| Url::parse(url).ok());
     url.as_ref()

@@ -72,7 +72,6 @@ pub(super) fn password_retired(code: u16, text: &str) -> Option<OutageReason> {
 }
 
 /// The mail server's reply code in an outage, if it gave one. Show this, not the stored `code`.
-#[must_use]
 pub fn outage_reply_code(reason: OutageReason) -> Option<u16> {
     let code = PasswordRetired::of(reason).map_or(reason.code, |retired| retired.reply_code);
     (code != NO_REPLY).then_some(code)
@@ -80,7 +79,6 @@ pub fn outage_reply_code(reason: OutageReason) -> Option<u16> {
 
 /// An explanation with a remedy, for an outage whose cause and code would mislead: Microsoft 365
 /// takes no password. It may be logged.
-#[must_use]
 pub fn outage_advice(reason: OutageReason) -> Option<&'static str> {
     PasswordRetired::of(reason).map(|retired| retired.advice)
 }

@@ -72,7 +72,6 @@ impl SmtpProblem {
     ];
 
     /// The problem of a report that an error carries as its text, so that a page can translate it.
-    #[must_use]
     pub fn of_report(text: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|problem| text.ends_with(problem.words().1))
     }

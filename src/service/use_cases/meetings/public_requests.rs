@@ -140,7 +140,6 @@ impl Service {
     }
 
     /// The spaces that have a room for the public, private ones too, as this node knows.
-    #[must_use]
     pub fn spaces_with_public_rooms(&self) -> Vec<Space> {
         let read = self.read_local(|view| {
             let spaces = query::spaces(view.store, None, query::MAX_PAGE_ITEMS).items.into_iter();

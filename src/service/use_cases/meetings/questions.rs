@@ -143,7 +143,6 @@ pub(crate) fn new_questions(
 }
 
 /// The stored answers to these questions, as a request would send them.
-#[must_use]
 pub fn as_given(questions: &[Question], answers: &[Answer]) -> GivenAnswers {
     let is_asked =
         |answer: &&Answer| questions.iter().any(|question| question.is_answered_by(answer));
@@ -253,7 +252,6 @@ fn chosen_option(question: &Question, given: &Value) -> Option<Title> {
 }
 
 /// An answer as JSON. A request can send it back.
-#[must_use]
 pub fn to_json(value: &AnswerValue) -> Value {
     match value {
         AnswerValue::Text(text) => text.as_str().into(),

@@ -38,7 +38,6 @@ pub struct MemberMonth {
 
 impl MemberMonth {
     /// The time that is left under the plan's `hours_per_month`, or `None` if there is no such cap.
-    #[must_use]
     pub fn left_ms(&self) -> Option<u64> {
         self.plan.as_ref()?.left_ms(self.booked_ms)
     }

@@ -18,7 +18,6 @@ pub struct RequestedDates {
 pub(crate) type DateFields = (&'static str, &'static str);
 
 impl RequestedDates {
-    #[must_use]
     pub fn is_empty(&self) -> bool {
         *self == Self::default()
     }

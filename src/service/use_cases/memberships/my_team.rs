@@ -43,7 +43,6 @@ pub struct TeamMember {
 
 impl Service {
     /// Whether the caller manages a team, as this node knows.
-    #[must_use]
     pub fn manages_team(&self, caller: &Caller) -> bool {
         let read = self.read_local(|view| query::managed_team(view.store, caller.actor()));
         read.is_ok_and(|managed| managed.value.is_some())

@@ -39,7 +39,6 @@ impl Service {
 
     /// Today's date in the space that is furthest ahead, or in UTC without one. New allowances
     /// begin with its month.
-    #[must_use]
     pub fn latest_date(&self) -> LocalDate {
         let in_spaces = self.read_local(|view| local_dates(view).max());
         let in_utc = LocalDate::from_days(Instant::from_ms(self.now_ms()).day().number());

@@ -42,7 +42,6 @@ impl Service {
 
     /// Yesterday, if a member went beyond their allowances then and its month is open. A pass that
     /// is sold today is most likely meant to pay for that.
-    #[must_use]
     pub fn unpaid_day(&self, user: UserId, today: LocalDate) -> Option<LocalDate> {
         let yesterday = today.previous()?;
         let month = Month::of(yesterday);

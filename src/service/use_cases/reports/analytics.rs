@@ -282,13 +282,11 @@ impl Utilisation {
 
     /// Returns the booked share of the bookable time in thousandths, or `None` if no time was
     /// bookable.
-    #[must_use]
     pub fn occupancy_permille(&self) -> Option<u64> {
         permille(self.counts.minutes, self.open.all)
     }
 
     /// How many of all bookings were cancelled, in thousandths.
-    #[must_use]
     pub fn cancelled_permille(&self) -> Option<u64> {
         let kept = self.counts.bookings;
         let cancelled = self.counts.cancelled;
@@ -296,14 +294,12 @@ impl Utilisation {
     }
 
     /// The share of no-shows among the bookings that were not cancelled, in thousandths.
-    #[must_use]
     pub fn no_show_permille(&self) -> Option<u64> {
         permille(self.counts.no_shows.into(), self.counts.bookings.into())
     }
 }
 
 /// A share in thousandths, rounded to the nearest; `None` if `whole` is zero.
-#[must_use]
 pub fn permille(part: u64, whole: u64) -> Option<u64> {
     (whole > 0).then(|| (part.saturating_mul(1_000) + whole / 2) / whole)
 }

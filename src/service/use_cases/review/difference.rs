@@ -89,13 +89,11 @@ pub struct AffectedSeries {
 }
 
 impl Review {
-    #[must_use]
     pub fn is_empty(&self) -> bool {
         *self == Self::default()
     }
 
     /// The last month that differs from the one before it.
-    #[must_use]
     pub fn last_month(&self) -> Option<Month> {
         let changes = self.payers.iter().flat_map(|payer| &payer.months);
         changes.map(|change| change.last.map_or(change.first, Month::next)).max()
@@ -103,17 +101,14 @@ impl Review {
 }
 
 impl MonthChange {
-    #[must_use]
     pub fn contains(&self, month: Month) -> bool {
         self.first <= month && self.last.is_none_or(|last| month <= last)
     }
 
-    #[must_use]
     pub fn rows_before(&self) -> Vec<StatementRow<'_>> {
         rows(self.before.as_ref())
     }
 
-    #[must_use]
     pub fn rows_after(&self) -> Vec<StatementRow<'_>> {
         rows(self.after.as_ref())
     }
@@ -127,7 +122,6 @@ fn rows(statement: Option<&PayerStatement>) -> Vec<StatementRow<'_>> {
 }
 
 impl BookingEffect {
-    #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
             Self::Cancelled => "cancelled",

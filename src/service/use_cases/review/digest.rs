@@ -15,7 +15,6 @@ const MAX_EXACT_PAYERS: usize = 50;
 impl Review {
     /// Equal for two reviews that show the same. It leaves out ids, since those of new records
     /// depend on the log index.
-    #[must_use]
     pub fn digest(&self) -> String {
         let is_exact = self.payers.len() <= MAX_EXACT_PAYERS;
         let mut digest = Digest { hasher: blake3::Hasher::new(), is_exact };

@@ -57,7 +57,6 @@ pub enum Reviewed<T> {
 }
 
 impl DryRun {
-    #[must_use]
     pub fn service(&self) -> &Arc<Service> {
         &self.service
     }

@@ -78,7 +78,6 @@ impl Availability {
 
 impl AvailabilityQuery {
     /// All of a day.
-    #[must_use]
     pub fn day(date: LocalDate) -> Self {
         Self {
             date,

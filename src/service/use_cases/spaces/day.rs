@@ -114,7 +114,6 @@ pub struct Day {
 impl Day {
     /// The slots in which a booking can start: those of plain desks, unless
     /// [`Self::offer_times_of`] has named others.
-    #[must_use]
     pub fn first_slots(&self) -> &[Slot] {
         let offered = self.grids.offered();
         let later = self.slots.get(self.slots_of_date);
@@ -122,19 +121,16 @@ impl Day {
     }
 
     /// Whether a slot starts late enough to be booked somewhere in the space.
-    #[must_use]
     pub fn is_bookable(&self, slot: &Slot) -> bool {
         is_bookable(slot, self.bookable, self.books_running.then_some(self.now))
     }
 
     /// The limits at a desk.
-    #[must_use]
     pub fn limits_at(&self, desk: &Desk) -> Rules {
         desk.limits(&self.space, &self.zone_rules)
     }
 
     /// Whether a booking of this length is within a desk's maximum.
-    #[must_use]
     pub fn allows_length(&self, desk: &Desk, length_ms: u64) -> bool {
         let slot_ms = u64::from(self.grids.slot_minutes(desk.zone)) * MINUTE_MS;
         let longest = self.limits_at(desk).longest_slots;
@@ -142,7 +138,6 @@ impl Day {
     }
 
     /// Returns the reason for a desk's block within an interval, if one was given.
-    #[must_use]
     pub fn why_blocked(&self, desk: DeskId, within: Interval) -> Option<&str> {
         let block =
             self.blocks.iter().find(|(blocked, span, _)| *blocked == desk && span.overlaps(within));

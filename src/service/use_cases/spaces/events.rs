@@ -116,7 +116,6 @@ impl Events {
     }
 
     /// How many spaces are fed.
-    #[must_use]
     pub fn feeders(&self) -> usize {
         self.feeders.lock().len()
     }

@@ -67,7 +67,6 @@ impl Grids {
     }
 
     /// The slot length in a zone, or outside all zones.
-    #[must_use]
     pub fn slot_minutes(&self, zone: Option<ZoneId>) -> u16 {
         let own = zone.and_then(|zone| self.zone_minutes.get(&zone));
         own.copied().unwrap_or(self.space_minutes)
@@ -75,20 +74,17 @@ impl Grids {
 
     /// The positions in [`Day::slots`], and in a desk's cells, of the slots that have a zone's
     /// length.
-    #[must_use]
     pub fn columns(&self, zone: Option<ZoneId>) -> &[usize] {
         let grid = self.by_minutes.get(&self.slot_minutes(zone));
         grid.map_or(&[], |grid| &grid.columns)
     }
 
     /// Whether the desks of the space have more than one slot length.
-    #[must_use]
     pub fn are_mixed(&self) -> bool {
         self.by_minutes.len() > 1
     }
 
     /// The slots that forms offer, on the date and in the nights that were asked for.
-    #[must_use]
     pub fn offered(&self) -> &[Slot] {
         &self.offered
     }

@@ -43,14 +43,12 @@ impl Service {
 
     /// The instructions that come with a booking, if the caller is its user or staff. An attendee
     /// comes in with the organiser.
-    #[must_use]
     pub fn instructions_for(&self, caller: &Caller, booking: &Booking) -> Option<Description> {
         let is_holder = booking.user == caller.user || caller.manages(booking.space);
         is_holder.then(|| self.instructions_for_guest(booking)).flatten()
     }
 
     /// As [`Self::instructions_for`], for a reader who has proven by a token to be its guest.
-    #[must_use]
     pub fn instructions_for_guest(&self, booking: &Booking) -> Option<Description> {
         let read = self.read_local(|view| query::instructions_for(view.store, booking, view.now));
         read.ok()?.value

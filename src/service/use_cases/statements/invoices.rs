@@ -29,7 +29,6 @@ impl<'a> Invoice<'a> {
     }
 
     /// The net total, without the lines that have no price.
-    #[must_use]
     pub fn total(&self) -> Amount {
         total(self.lines.iter().map(|(_, line)| *line))
     }
@@ -40,7 +39,6 @@ impl<'a> Invoice<'a> {
 
     /// Such as `INV-202703-5K2000`. It depends only on the month and the payer, so it is the same
     /// in every export, and an accounting program refuses a second import.
-    #[must_use]
     pub fn number(&self, month: Month) -> String {
         let id = self.payer.to_string().to_uppercase();
         let digits = id.rsplit('_').next().unwrap_or_default().trim_start_matches('0');
@@ -63,7 +61,6 @@ impl Statement {
     }
 
     /// An invoice for each recipient of a line, in the order of the statement.
-    #[must_use]
     pub fn invoices(&self) -> Vec<Invoice<'_>> {
         let mut all = BTreeMap::new();
         for entry in &self.entries {
@@ -81,7 +78,6 @@ impl Statement {
 
 impl PayerStatement {
     /// An invoice without lines, to this payer or to a team that pays for them.
-    #[must_use]
     pub fn invoice_to(&self, payer: Payer) -> Invoice<'_> {
         let mut invoice = Invoice {
             payer,

@@ -21,7 +21,6 @@ pub struct ChargeRow<'a> {
 
 impl PayerStatement {
     /// The rows of one of its lines, by start.
-    #[must_use]
     pub fn rows_of<'a>(&'a self, line: &'a Line) -> Vec<ChargeRow<'a>> {
         let mut rows = Vec::new();
         let mut used = RunningSum::default();

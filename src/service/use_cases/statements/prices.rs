@@ -45,14 +45,12 @@ impl Prices {
 
     /// When a price begins, unless a month is named. A code's first price is for all open months,
     /// and a later one leaves the past as it is.
-    #[must_use]
     pub fn usual_first_month(&self, code: &Code) -> Month {
         if self.list.price(code, self.current).is_some() { self.current } else { self.first_open }
     }
 
     /// As [`Self::usual_first_month`], for the settings. The first ones also hold for closed months
     /// that have no prices yet.
-    #[must_use]
     pub fn usual_first_month_of_settings(&self) -> Month {
         let has_closed_prices = self.list.first_month().is_some_and(|it| it < self.first_open);
         match (self.list.invoicing.0.is_empty(), has_closed_prices) {
@@ -63,7 +61,6 @@ impl Prices {
     }
 
     /// The currency in which a price is typed and shown. One that is still running has today's.
-    #[must_use]
     pub fn currency_of(&self, code: &Code, from: Month) -> Currency {
         let firsts = self.list.prices.get(code).into_iter().flat_map(|prices| prices.keys());
         let last = firsts.copied().find(|next| *next > from).and_then(Month::previous);
@@ -202,7 +199,6 @@ pub(super) fn codes_of_plans_and_teams(store: &dyn Store) -> BTreeSet<Code> {
 }
 
 /// A code that is made from a name, such as `FLEX-10` from "Flex 10", and is not yet `taken`.
-#[must_use]
 pub fn code_from(name: &str, taken: &BTreeSet<Code>) -> Option<Code> {
     // This leaves room for a number.
     const MAX_STEM_CHARS: usize = Code::MAX_CHARS - 8;

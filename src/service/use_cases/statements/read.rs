@@ -56,7 +56,6 @@ impl PayerStatement {
     }
 
     /// The team's name, or the person's name or address; empty once it is erased.
-    #[must_use]
     pub fn name(&self) -> &str {
         let name = &self.contact.name;
         match (self.figures.payer, &self.figures.team) {
@@ -65,18 +64,15 @@ impl PayerStatement {
         }
     }
 
-    #[must_use]
     pub fn email(&self) -> &str {
         self.contact.email.as_ref().map_or("", |email| email.as_str())
     }
 
-    #[must_use]
     pub fn customer_ref(&self) -> Option<&Code> {
         self.contact.customer_ref.as_ref().or(self.figures.customer_ref.as_ref())
     }
 
     /// Whether it is a member who was in this team, or whose bookings it pays for.
-    #[must_use]
     pub fn is_of_team(&self, team: TeamId) -> bool {
         let PayerMonth { payer, team: own, lines, .. } = &self.figures;
         matches!(payer, Payer::Member(_))
@@ -127,7 +123,6 @@ impl Statement {
     }
 
     /// For each team, how many members it had, and their bookings.
-    #[must_use]
     pub fn members_by_team(&self) -> BTreeMap<TeamId, (usize, Used)> {
         let mut sums = BTreeMap::<_, (usize, Used)>::new();
         for PayerMonth { team, used, .. } in self.members().map(|entry| &entry.figures) {

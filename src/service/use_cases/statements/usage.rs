@@ -208,18 +208,15 @@ fn is_charge(line: &Line) -> bool {
 
 impl MemberUsage {
     /// The email address; empty once it is erased.
-    #[must_use]
     pub fn email(&self) -> &str {
         self.contact.email.as_ref().map_or("", |email| email.as_str())
     }
 
     /// The display name; empty if there is none.
-    #[must_use]
     pub fn name(&self) -> &str {
         self.contact.name.as_ref().map_or("", |name| name.as_str())
     }
 
-    #[must_use]
     pub fn overage(&self) -> Overage {
         Overage::of(&self.lines)
     }

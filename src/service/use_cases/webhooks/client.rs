@@ -95,7 +95,6 @@ pub struct HttpWebhookClient {
 impl HttpWebhookClient {
     /// `allowed` are the networks that may be called beside the public Internet, and by plain
     /// `http`. The client trusts the system's certificates.
-    #[must_use]
     pub fn new(allowed: &[IpNetwork], resolver: Arc<dyn Resolve>) -> Self {
         let tls = http_client::tls();
         let allowed: Arc<[IpNetwork]> = allowed.into();

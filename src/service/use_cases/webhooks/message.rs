@@ -22,7 +22,6 @@ pub struct Signed {
 /// The payload for an event: the same for every attempt. `user` is the user that it concerns.
 ///
 /// Times are in UTC, since a space may get another time zone between two attempts.
-#[must_use]
 pub fn write(event: &Event, user: Option<UserId>, is_move: bool) -> String {
     let utc = "UTC".parse().expect("UTC is the name of a time zone");
     let mut data = match &event.kind {
@@ -54,7 +53,6 @@ pub fn write(event: &Event, user: Option<UserId>, is_move: bool) -> String {
 
 /// Signs a message with each of these secrets: `v1,` and the Base64 of HMAC-SHA-256 over its id,
 /// the time and the body, with dots between.
-#[must_use]
 pub fn sign(secrets: &[SigningSecret], id: MessageId, at_s: u64, body: &str) -> Signed {
     let signatures: Vec<String> = secrets
         .iter()
@@ -69,7 +67,6 @@ pub fn sign(secrets: &[SigningSecret], id: MessageId, at_s: u64, body: &str) -> 
 }
 
 /// A secret as it is shown to administrators: `whsec_` and its Base64.
-#[must_use]
 pub fn secret_text(secret: &SigningSecret) -> String {
     format!("whsec_{}", STANDARD.encode(secret.expose()))
 }

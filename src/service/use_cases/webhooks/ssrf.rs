@@ -49,7 +49,6 @@ const GLOBAL_6: Ipv6Net = Ipv6Net::new_assert(Ipv6Addr::new(0x2000, 0, 0, 0, 0, 
 
 /// Whether a webhook may call an address: any public address over TLS, or any address in a network
 /// that the operator allows.
-#[must_use]
 pub fn may_call(allowed: &[IpNetwork], scheme: &str, address: IpAddr) -> bool {
     let is_named = allowed.iter().any(|network| network.contains(address));
     is_named || (scheme == "https" && is_public(address))
@@ -57,7 +56,6 @@ pub fn may_call(allowed: &[IpNetwork], scheme: &str, address: IpAddr) -> bool {
 
 /// Whether a webhook's URL could ever be called. A host name is resolved at each delivery, so it is
 /// accepted if some address would be.
-#[must_use]
 pub fn could_ever_call(allowed: &[IpNetwork], url: &Url) -> bool {
     let may = |address: IpAddr| may_call(allowed, url.scheme(), address);
     match url.host() {
@@ -78,7 +76,6 @@ fn is_this_machine(name: &str) -> bool {
 }
 
 /// Whether an address is one of the public Internet.
-#[must_use]
 pub fn is_public(address: IpAddr) -> bool {
     match address.to_canonical() {
         IpAddr::V4(address) => !SPECIAL_4.iter().any(|net| net.contains(&address)),

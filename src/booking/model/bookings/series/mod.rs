@@ -121,7 +121,6 @@ pub struct SeriesDate {
 
 impl SeriesDate {
     /// Whether calendars have it as an occurrence of this part's event.
-    #[must_use]
     pub fn is_in_event_of(&self, part: u16) -> bool {
         self.part == Some(part) && !self.has_own_event
     }
@@ -180,7 +179,6 @@ impl From<StoredGap> for Gap {
 }
 
 impl Gap {
-    #[must_use]
     pub fn new(date: LocalDate, reason: Option<SkipReason>) -> Self {
         Self { date, reason, is_restorable: false, is_by_staff: false, awaits_restore: false }
     }
@@ -230,7 +228,6 @@ impl SkipReason {
         Self(found.map_or(0, |(_, position)| position))
     }
 
-    #[must_use]
     pub fn code(self) -> &'static str {
         SKIP_CODES.get(usize::from(self.0)).unwrap_or(&SKIP_CODES[0])
     }
@@ -270,7 +267,6 @@ named! { StopReason:
 
 impl StopReason {
     /// Its name, or the code of the refusal.
-    #[must_use]
     pub fn code(self) -> &'static str {
         match self {
             Self::Refused(_, reason) => reason.code(),
@@ -309,7 +305,6 @@ pub struct SeriesAttendee {
 }
 
 impl SeriesAttendee {
-    #[must_use]
     pub fn covers(&self, date: LocalDate) -> bool {
         (self.from..=self.until).contains(&date)
     }
@@ -353,14 +348,12 @@ impl PartNews {
 }
 
 impl Template {
-    #[must_use]
     pub fn falls_on(&self, date: LocalDate) -> bool {
         self.rule.falls_on(self.first, date)
     }
 
     /// Whether a booking has the desk and the time that the template gives to `date`. A booking
     /// during which the clocks change has not, and calendar programs might disagree about it.
-    #[must_use]
     pub fn describes(&self, date: LocalDate, booking: &Booking) -> bool {
         self.falls_on(date)
             && booking.desk == self.desk
@@ -370,7 +363,6 @@ impl Template {
     }
 
     /// Whether the other gives the same dates and desk, and a time within this one's.
-    #[must_use]
     pub fn covers(&self, other: &Template) -> bool {
         let end = |own: &Template| own.start_minute.saturating_add(own.minutes);
         (self.rule, self.first, self.desk) == (other.rule, other.first, other.desk)
@@ -379,7 +371,6 @@ impl Template {
     }
 
     /// Whether both give the same dates, times and desk.
-    #[must_use]
     pub fn has_places_of(&self, other: &Template) -> bool {
         Template { approved_until: other.approved_until, ..*self } == *other
     }
@@ -387,7 +378,6 @@ impl Template {
 
 impl Intent {
     /// The intent of a series with one part, and no dates yet.
-    #[must_use]
     pub fn new(template: Template, until: LocalDate) -> Self {
         let part =
             Part { number: 0, from: template.first, template, former: None, is_tentative: false };
@@ -412,24 +402,20 @@ impl Intent {
         }
     }
 
-    #[must_use]
     pub fn part(&self, number: u16) -> Option<&Part> {
         self.parts.iter().find(|part| part.number == number)
     }
 
     /// The part that gives a date; the first part for a date before the series.
-    #[must_use]
     pub fn part_on(&self, date: LocalDate) -> &Part {
         self.parts.iter().rfind(|part| part.from <= date).unwrap_or(&self.parts[0])
     }
 
-    #[must_use]
     pub fn last_part(&self) -> &Part {
         self.part_on(LocalDate::LAST)
     }
 
     /// The last day on which a part can give a date; `None` if the calendar has no such day.
-    #[must_use]
     pub fn end_of(&self, part: &Part) -> Option<LocalDate> {
         let mut from_this = self.parts.iter().skip_while(|other| other.number != part.number);
         match from_this.nth(1) {
@@ -440,7 +426,6 @@ impl Intent {
 
     /// The first and the last day of a part that are undecided and before any interruption, if it
     /// has some.
-    #[must_use]
     pub fn undecided_days(&self, part: &Part) -> Option<(LocalDate, LocalDate)> {
         let first = self.booked_until.plus_days(1)?.max(part.from);
         let mut last = self.end_of(part)?;
@@ -451,18 +436,15 @@ impl Intent {
     }
 
     /// Whether the booking window has still to reach some of its dates.
-    #[must_use]
     pub fn has_undecided_days(&self) -> bool {
         self.booked_until < self.until
     }
 
-    #[must_use]
     pub fn date_of(&self, booking: BookingId) -> Option<&SeriesDate> {
         self.dates.iter().find(|date| date.booking == booking)
     }
 
     /// Whether a date of a rule has a booking or is a gap.
-    #[must_use]
     pub fn is_decided(&self, date: LocalDate) -> bool {
         self.dates.iter().any(|own| own.date == date && own.part.is_some())
             || self.gaps.iter().any(|gap| gap.date == date)
@@ -518,7 +500,6 @@ impl Intent {
     }
 
     /// Whether another booking has taken the place of this one, after it was cancelled.
-    #[must_use]
     pub fn is_replaced(&self, booking: BookingId) -> bool {
         self.date_of(booking).is_some_and(|own| {
             let mut others = self.dates.iter().filter(|other| other.booking != booking);

@@ -25,7 +25,6 @@ pub struct Interruption {
 
 impl Interruption {
     /// Whether its dates return by themselves. After no-shows, a person must continue the series.
-    #[must_use]
     pub fn is_retried(self) -> bool {
         self.reason != StopReason::NoShows
     }
@@ -37,13 +36,11 @@ impl Interruption {
 }
 
 impl Intent {
-    #[must_use]
     pub fn is_interrupted_on(&self, date: LocalDate) -> bool {
         self.interruption.is_some_and(|interruption| interruption.from <= date)
     }
 
     /// Why it books no further date now.
-    #[must_use]
     pub fn stop_reason(&self) -> Option<StopReason> {
         let next = self.undecided_dates().next();
         let is_interrupted = next.is_some_and(|date| self.is_interrupted_on(date));
@@ -67,14 +64,12 @@ impl Intent {
     }
 
     /// Whether a retry will book the date of this cancelled booking anew.
-    #[must_use]
     pub fn will_replace(&self, booking: BookingId) -> bool {
         let own = self.date_of(booking).filter(|own| own.part.is_none());
         own.is_some_and(|own| self.gaps_to_retry().any(|gap| gap.date == own.date))
     }
 
     /// The last day on which a retry may book anything.
-    #[must_use]
     pub fn retried_until(&self) -> Option<LocalDate> {
         let of_gaps = self.gaps_to_retry().last().map(|gap| gap.date);
         let of_waiting = self.is_waiting.and_then(|()| self.undecided_dates().next());
@@ -84,7 +79,6 @@ impl Intent {
     }
 
     /// The booking that stands for a date of a rule, even if it is cancelled.
-    #[must_use]
     pub fn booking_on(&self, date: LocalDate) -> Option<BookingId> {
         let own = self.dates.iter().find(|own| own.date == date && own.part.is_some());
         own.map(|own| own.booking)

@@ -19,7 +19,6 @@ pub const MAX_OCCURRENCES: usize = 106;
 pub const MAX_SERIES_BOOKINGS: usize = 2 * MAX_OCCURRENCES;
 
 /// Before format 9 a stored reply is one value, which holds 40 bookings.
-#[must_use]
 pub const fn max_occurrences(format: u32) -> usize {
     if gate::HAS_LONG_SERIES.is_enabled(format) { MAX_OCCURRENCES } else { 40 }
 }
@@ -104,7 +103,6 @@ pub struct OwnTexts {
 
 impl SeriesChange {
     /// The bookings that it cancels instead of changing them.
-    #[must_use]
     pub fn dropped(&self) -> &[BookingId] {
         match (self.intent.as_ref(), self.dates.as_ref()) {
             (Some(change), _) => &change.dropped,
@@ -121,7 +119,6 @@ impl SeriesChange {
     }
 
     /// Whether a change from this time on applies to a booking of the series.
-    #[must_use]
     pub fn reaches(booking: &Booking, from: Instant, now: Instant) -> bool {
         let starts = booking.interval.starts();
         booking.is_active() && starts > now && starts >= from
@@ -130,7 +127,6 @@ impl SeriesChange {
 
 impl Series {
     /// A series at a space's desk, without bookings.
-    #[must_use]
     pub fn new(
         id: SeriesId,
         (space, desk): (SpaceId, DeskId),
@@ -155,7 +151,6 @@ impl Series {
     }
 
     /// Whether the booking window has still to reach some of its dates.
-    #[must_use]
     pub fn goes_on(&self) -> bool {
         self.intent.as_ref().is_some_and(|intent| intent.has_undecided_days())
     }

@@ -35,7 +35,6 @@ impl MonthDay {
 
     /// Whether a date is at this position in its month. For [`MonthDay::Weekday`], the caller
     /// checks the weekday itself.
-    #[must_use]
     pub fn is(self, date: LocalDate) -> bool {
         let is_within_last =
             |days| date.plus_days(days).is_none_or(|it| it.month() != date.month());
@@ -88,12 +87,10 @@ impl Weekdays {
     }
 
     /// The set that has only this date's weekday.
-    #[must_use]
     pub fn of(date: LocalDate) -> Weekdays {
         Weekdays(1 << date.weekday())
     }
 
-    #[must_use]
     pub const fn contains(self, day: u8) -> bool {
         day < 7 && self.0 & (1 << day) != 0
     }
@@ -133,7 +130,6 @@ pub struct Recurrence {
 
 impl Recurrence {
     /// Whether it gives a date, if it counts from `first`. Its end is not looked at.
-    #[must_use]
     pub fn falls_on(&self, first: LocalDate, date: LocalDate) -> bool {
         if date < first {
             return false;
@@ -187,7 +183,6 @@ impl Recurrence {
     }
 
     /// The number of a date's week, by the day on which this rule's weeks begin.
-    #[must_use]
     pub fn week_of(&self, date: LocalDate) -> u32 {
         // Day 0 is a Thursday, so the Monday ten days before it begins week 0.
         (date.days_since_epoch() + 10 - u32::from(self.week_start.unwrap_or(0) % 7)) / 7

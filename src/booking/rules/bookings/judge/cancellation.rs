@@ -62,7 +62,6 @@ pub(crate) fn may_give_up(
 
 /// The end of the slots that are still charged if a member gives up the rest of a running booking
 /// now: those within the cancellation deadline. `None` where there is no deadline.
-#[must_use]
 pub fn charged_after_leaving(view: View<'_>, booking: &Booking) -> Option<Instant> {
     if !gate::CHARGES_LATE_LEAVING.is_enabled(view.format) {
         return None;
@@ -81,7 +80,6 @@ pub fn charged_after_leaving(view: View<'_>, booking: &Booking) -> Option<Instan
 }
 
 /// How many minutes before its start a booking's cancellation deadline is.
-#[must_use]
 pub fn cancel_notice_minutes(store: &dyn Store, booking: &Booking) -> u32 {
     // A hold or a request is not certain yet, and others may be waiting. An unavailable booking
     // cannot be used as it was made.
@@ -104,7 +102,6 @@ pub fn cancel_notice_minutes(store: &dyn Store, booking: &Booking) -> u32 {
 ///
 /// Declining is possible after the cancellation deadline and even after the start, but not after
 /// check-in.
-#[must_use]
 pub fn may_decline(View { store, now, format }: View<'_>, actor: Actor, booking: &Booking) -> bool {
     if !gate::LETS_SEATS_BE_DECLINED.is_enabled(format) || actor != Actor::Member(booking.user) {
         return false;

@@ -27,13 +27,11 @@ impl Overrides {
     pub(crate) const ALL: Self = Self((1 << OVERRIDABLE.len()) - 1);
 
     /// The set of this rule alone. It is empty for a rule that cannot be overridden.
-    #[must_use]
     pub fn of(rule: Rule) -> Self {
         let position = OVERRIDABLE.iter().position(|other| *other == rule);
         position.map_or(Self::NONE, |bit| Self(1 << bit))
     }
 
-    #[must_use]
     pub fn contains(self, rule: Rule) -> bool {
         self.0 & Self::of(rule).0 != 0
     }

@@ -16,7 +16,6 @@ macro_rules! rules {
             pub const ALL: &'static [Rule] = &[$(Rule::$name,)*];
 
             /// Its stable name, in snake case.
-            #[must_use]
             pub const fn name(self) -> &'static str {
                 match self { $(Rule::$name => $text,)* }
             }
@@ -198,13 +197,11 @@ pub enum Verdict {
 
 impl Verdict {
     /// Whether the rule is known to let the candidate through.
-    #[must_use]
     pub const fn passes(&self) -> bool {
         matches!(self, Self::Satisfied | Self::Overridden(_))
     }
 
     /// The refusal, if the rule stops the candidate.
-    #[must_use]
     pub fn into_refusal(self) -> Option<Refusal> {
         match self {
             Self::Broken(refusal) => Some(refusal),

@@ -16,7 +16,6 @@ pub struct Derived {
 }
 
 /// Derives the intent of a series from all its bookings, in order of time.
-#[must_use]
 pub fn derive(store: &dyn Store, series: &Series, bookings: &[Booking], now: Instant) -> Derived {
     let earliest = bookings.iter().map(|booking| booking.local.date).min();
     let first = series.first.or(earliest).unwrap_or(series.rule.until);

@@ -37,7 +37,6 @@ pub(crate) fn has_earlier_claim(
 }
 
 /// The first undecided date that a change gives a place which another series is still to book.
-#[must_use]
 pub fn first_contested(
     store: &dyn Store,
     series: &Series,

@@ -64,7 +64,6 @@ impl Settlement {
 }
 
 /// The terms that a member's month is charged by.
-#[must_use]
 pub fn terms(store: &dyn Store, user: UserId, month: Month) -> Terms {
     match keys::SETTLED_MONTH.get(store, (month, user)) {
         Some(settled) => settled.terms,

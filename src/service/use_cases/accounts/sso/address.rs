@@ -25,7 +25,6 @@ pub enum NoAddress {
 
 impl NoAddress {
     /// Whether trusting the provider's unverified addresses would help.
-    #[must_use]
     pub fn yields_to_trust(self) -> bool {
         matches!(self, Self::Missing(VERIFIED) | Self::Denied(VERIFIED))
     }

@@ -20,14 +20,12 @@ pub(crate) use protocol::ProviderClient;
 pub use protocol::ProviderError;
 
 /// The page that begins a sign-in through the provider with this number.
-#[must_use]
 pub fn sign_in_path(number: u8) -> String {
     format!("/sign-in/providers/{number}")
 }
 
 /// The path of the redirect URI. Each provider has its own, so that no provider is sent another
 /// one's code (RFC 9700, 4.4).
-#[must_use]
 pub fn callback_path(number: u8) -> String {
     format!("{}/callback", sign_in_path(number))
 }

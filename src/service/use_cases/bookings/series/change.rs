@@ -44,7 +44,6 @@ pub enum Bound {
 
 impl Bound {
     /// Whether a start lies within a range, of which either end may be open.
-    #[must_use]
     pub fn are_around([from, until]: [Option<Self>; 2], at: Instant, zone: &TimeZoneName) -> bool {
         from.is_none_or(|it| it.first(zone) <= at) && until.is_none_or(|it| at <= it.last(zone))
     }

@@ -97,7 +97,6 @@ pub struct ShownSeries {
 
 impl ShownSeries {
     /// The booking that stands for the series: the next one, or else the last.
-    #[must_use]
     pub fn next(&self) -> Option<&ShownBooking> {
         let active = self.bookings.iter().filter(|it| it.status == BookingStatus::Active);
         active.min_by_key(|it| it.details.booking.interval).or(self.bookings.last())
@@ -105,7 +104,6 @@ impl ShownSeries {
 
     /// The details that stand for the series: those of its next date, booked or not, or else of its
     /// last.
-    #[must_use]
     pub fn details(&self) -> Option<&BookingDetails> {
         match self.next() {
             Some(next) if next.status == BookingStatus::Active => Some(&next.details),

@@ -108,13 +108,11 @@ impl Pattern {
         Ok(Pattern { frequency, interval, weekdays, ends, week_start: Weekday::Mon })
     }
 
-    #[must_use]
     pub const fn ends(self) -> Ends {
         self.ends
     }
 
     /// Returns the recurrence to store for a series with these first and last dates.
-    #[must_use]
     pub fn between(self, first: LocalDate, last: LocalDate) -> Recurrence {
         let own = match self.frequency {
             Frequency::Daily => Weekdays::ALL,
@@ -148,7 +146,6 @@ impl Pattern {
 
     /// The local dates on which it falls from the first on, in order and without regard to how it
     /// ends: none after [`MAX_SPAN_DAYS`].
-    #[must_use]
     pub fn dates(self, first: LocalDate) -> Vec<LocalDate> {
         self.dates_within(first, MAX_SPAN_DAYS).collect()
     }
@@ -220,7 +217,6 @@ impl Pattern {
 
 /// The Fluent message that words a rule, in the pages and in emails, and its variable `day`: the
 /// date or the week in the month, or 0 for the last.
-#[must_use]
 pub fn rule_message(rule: &Recurrence) -> (&'static str, i8) {
     match rule.frequency {
         Frequency::Weekly => ("series-weekly", 0),

@@ -57,7 +57,6 @@ fn quoted(names: &[String]) -> String {
 }
 
 impl FileError {
-    #[must_use]
     pub fn code(&self) -> &'static str {
         match self {
             Self::TooLarge => "file_too_large",

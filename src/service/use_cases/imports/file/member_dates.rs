@@ -34,7 +34,6 @@ pub struct ListedPeriod {
 
 impl ListedPeriod {
     /// The cell that lists these periods.
-    #[must_use]
     pub fn join(periods: impl IntoIterator<Item = Self>) -> String {
         let entries: Vec<_> = periods.into_iter().map(|period| period.to_string()).collect();
         entries.join("; ")

@@ -50,7 +50,6 @@ pub enum FileKind {
 impl FileKind {
     pub const ALL: [Self; 3] = [Self::Members, Self::Desks, Self::Bookings];
 
-    #[must_use]
     pub fn name(self) -> &'static str {
         match self {
             Self::Members => "members",
@@ -59,13 +58,11 @@ impl FileKind {
         }
     }
 
-    #[must_use]
     pub fn from_name(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|kind| kind.name() == name)
     }
 
     /// The fields that a column of such a file can hold.
-    #[must_use]
     pub fn fields(self) -> &'static [Field] {
         use Field::*;
         match self {
@@ -190,7 +187,6 @@ pub enum Field {
 
 impl Field {
     /// Its stable name, which is also a header that is recognised.
-    #[must_use]
     pub fn name(self) -> &'static str {
         match self {
             Self::Email => "email",
@@ -244,7 +240,6 @@ impl Field {
         }
     }
 
-    #[must_use]
     pub fn from_name(name: &str) -> Option<Self> {
         let mut all = FileKind::ALL.into_iter().flat_map(FileKind::fields).copied();
         all.find(|field| field.name() == name)
@@ -264,7 +259,6 @@ pub enum DateOrder {
 }
 
 impl DateOrder {
-    #[must_use]
     pub fn name(self) -> &'static str {
         match self {
             Self::DayFirst => "dmy",
@@ -272,7 +266,6 @@ impl DateOrder {
         }
     }
 
-    #[must_use]
     pub fn from_name(name: &str) -> Option<Self> {
         let all = [Self::DayFirst, Self::MonthFirst];
         all.into_iter().find(|order| order.name() == name)

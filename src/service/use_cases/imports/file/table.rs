@@ -118,25 +118,21 @@ impl FileTable {
         })))
     }
 
-    #[must_use]
     pub fn columns(&self) -> &[Column] {
         &self.0.columns
     }
 
     /// The name of the worksheet that is read, if the file is a workbook.
-    #[must_use]
     pub fn sheet(&self) -> Option<&str> {
         Some(&self.0.worksheets.as_ref()?.chosen)
     }
 
     /// The names of the worksheets that are not empty.
-    #[must_use]
     pub fn sheets(&self) -> &[String] {
         self.0.worksheets.as_ref().map_or(&[], |worksheets| &worksheets.filled)
     }
 
     /// The headers of the columns that are not imported.
-    #[must_use]
     pub fn ignored(&self) -> Vec<String> {
         let Contents { cells, data, header, .. } = &*self.0;
         let is_used = |index: usize| {
@@ -150,19 +146,16 @@ impl FileTable {
     }
 
     /// The header of a field's column, if the file has one.
-    #[must_use]
     pub fn header_of(&self, field: Field) -> Option<&str> {
         Some(&self.columns()[self.0.index_of(field)?].header)
     }
 
     /// How many rows [`FileTable::rows`] gives.
-    #[must_use]
     pub fn row_count(&self) -> usize {
         self.0.data.len()
     }
 
     /// The first rows.
-    #[must_use]
     pub fn preview(&self, rows: usize) -> Vec<PreviewRow> {
         let show = |row: &usize| {
             let cells = self.0.shown(*row).into_iter().take(self.columns().len());
@@ -182,7 +175,6 @@ impl FileTable {
 
     /// A CSV file of the header and the rows with these numbers, each with its reason in a last
     /// column. It can be corrected and imported. Password columns are left out.
-    #[must_use]
     pub fn refused_csv(&self, refused: impl IntoIterator<Item = (u32, String)>) -> Vec<u8> {
         let mut reasons = BTreeMap::new();
         for (number, reason) in refused {

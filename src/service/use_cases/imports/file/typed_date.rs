@@ -17,7 +17,6 @@ pub enum TypedDate {
 impl TypedDate {
     /// Parses a date without a time. Returns `None` for any other text, and for a date that does
     /// not exist.
-    #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
         let written = dates::parse(text).ok().filter(|written| written.seconds.is_none())?;
         let read_as = |order| written.day?.date(order)?.to_string().parse::<LocalDate>().ok();

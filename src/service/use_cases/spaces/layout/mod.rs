@@ -87,7 +87,6 @@ impl WholeSpace {
     }
 
     /// The space as a desk sees it: with the hours and rules of its zone, and a room's own.
-    #[must_use]
     pub fn space_at(&self, desk: &Desk) -> Space {
         let of_zone = desk.zone.and_then(|zone| self.zone_rules.get(&zone));
         self.space.clone().for_zone(desk.rules_over(of_zone.cloned()).as_ref())
