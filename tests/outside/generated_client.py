@@ -1,6 +1,6 @@
 """Calls whose responses a generated client can only read if the OpenAPI document is exact.
 
-scripts/client-from-document runs this with the address of a node, in the folder of the generated package.
+scripts/steps/client-from-document runs this with the address of a node, in the folder of the generated package.
 """
 
 import datetime
