@@ -9,7 +9,7 @@ use crate::query;
 use crate::store::keys;
 use crate::values::{Added, Change, MAX_VALUE_BYTES, MembershipPlanId, codec, gate};
 
-/// A change of the settings. `None` leaves a setting as it is.
+/// A change of the settings. `None` or `Keep` leaves a setting as it is.
 pub(super) struct SettingsChange {
     pub(super) registration: Option<Registration>,
     pub(super) verify_email: Option<bool>,

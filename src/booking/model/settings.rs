@@ -52,7 +52,7 @@ pub struct Settings {
     pub legal_links: Added<10, LegalLinks>,
 }
 
-/// A change of how long personal data is kept. A `None` leaves its setting unchanged.
+/// A change of how long personal data is kept. A `None` or `Keep` leaves its setting unchanged.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RetentionChange {
     pub guest_retention_days: Option<u16>,

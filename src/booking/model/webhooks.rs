@@ -403,7 +403,7 @@ pub enum WebhookCommand {
         /// The subscribed kinds; `None` for all.
         kinds: Option<EventKinds>,
     },
-    /// Changes a webhook. `None` fields keep their values.
+    /// Changes a webhook. `None` or `Keep` fields keep their values.
     Change {
         webhook: WebhookId,
         url: Option<WebhookUrl>,

@@ -1,8 +1,9 @@
-//! Finds a read of the state that begins inside another one, in builds with debug assertions.
+//! Finds a read by the service that begins inside another one, in builds with debug assertions.
 //!
 //! A read holds a lock, and a new read waits behind a commit that waits for that lock. So an inner
 //! read hangs the node, but only if a commit comes between the two. This makes every test that
-//! reaches such code fail, whatever its timing.
+//! reaches such code fail, whatever its timing. Calls that go straight to the replica, such as
+//! `cluster`, take the same lock, and are not found.
 
 use std::cell::Cell;
 

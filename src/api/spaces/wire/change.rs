@@ -60,7 +60,7 @@ pub struct SpaceChange {
     pub address: Change<String>,
 }
 
-/// A parsed [`SpaceChange`]. A field that is `None` keeps its value.
+/// A parsed [`SpaceChange`]. A field that is `None` or `Keep` keeps its value.
 #[derive(Debug)]
 pub struct ParsedSpaceChange {
     slug: Option<Slug>,

@@ -18,7 +18,8 @@ use serde::{Deserialize, Serialize};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum AccessCommand {
-    /// Changes the cluster's settings; a `None` leaves its setting unchanged. Operator and admins.
+    /// Changes the cluster's settings; a `None` or `Keep` leaves its setting unchanged. Operator
+    /// and admins.
     ChangeSettings {
         registration: Option<Registration>,
         /// Whether an address must be verified before its user books.

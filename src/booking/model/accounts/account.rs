@@ -81,7 +81,8 @@ pub struct User {
     pub customer_ref: Added<10, Code>,
 }
 
-/// An administrator's change of an account's details; a `None` leaves its field unchanged.
+/// An administrator's change of an account's details; a `None` or `Keep` leaves its field
+/// unchanged.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AccountDetailsChange {
     pub display_name: Change<DisplayName>,
@@ -113,7 +114,7 @@ impl Default for Privacy {
     }
 }
 
-/// A change of a user's profile; a `None` leaves its field unchanged.
+/// A change of a user's profile; a `None` or `Keep` leaves its field unchanged.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ProfileChange {
     pub display_name: Change<DisplayName>,

@@ -157,7 +157,7 @@ pub enum Decision {
     Decline(Option<Notice>),
 }
 
-/// A change of a booking's details. `None` leaves one as it is.
+/// A change of a booking's details. `None` or `Keep` leaves one as it is.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DetailsChange {
     pub title: Change<Title>,

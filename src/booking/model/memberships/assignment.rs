@@ -17,7 +17,7 @@ pub struct Assignment {
     pub releases: Vec<Interval>,
 }
 
-/// An administrator's change of a desk. A `None` leaves its part unchanged.
+/// An administrator's change of a desk. A `None` or `Keep` leaves its part unchanged.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DeskChange {
     /// The date in the desk's space.

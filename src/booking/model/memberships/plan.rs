@@ -66,7 +66,7 @@ impl MembershipPlan {
     }
 }
 
-/// Changes to a plan. A field that is `None` stays as it is.
+/// Changes to a plan. A field that is `None` or `Keep` stays as it is.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PlanChange {
     pub name: Option<Name>,

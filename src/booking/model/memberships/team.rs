@@ -51,7 +51,7 @@ impl Team {
     }
 }
 
-/// Changes to a team. A field that is `None` stays as it is.
+/// Changes to a team. A field that is `None` or `Keep` stays as it is.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TeamChange {
     pub name: Option<Name>,

@@ -59,7 +59,8 @@ impl ProposerCalendar {
     }
 }
 
-/// An administrator's change of a user's team and next plan. A `None` leaves its field unchanged.
+/// An administrator's change of a user's team and next plan. A `None` or `Keep` leaves its field
+/// unchanged.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct MembershipChange {
     /// A user who changes teams does not manage the new one, unless `manages_team` says so.

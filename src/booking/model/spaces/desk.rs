@@ -81,8 +81,8 @@ pub struct DeskDraft<Z = ZoneId> {
 /// zones, counted from 0.
 pub type FloorDesk = DeskDraft<u8>;
 
-/// Changes of a desk's optional attributes. A field that is `None` stays as it is, so a client that
-/// does not know these fields cannot erase them.
+/// Changes of a desk's optional attributes. A field that is `None` or `Keep` stays as it is, so a
+/// client that does not know these fields cannot erase them.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DeskSpec {
     pub kind: Added<7, DeskKind>,

@@ -120,7 +120,6 @@ pub(crate) async fn change(
         logo: Change::Keep,
     };
 
-    // `None` keeps the logo, and `Some(None)` removes it.
     let logo = match upload.file("logo") {
         Some(file) => Change::Set(file.bytes.clone()),
         None if form.optional("remove_logo").is_some() => Change::Clear,

@@ -23,8 +23,8 @@ use mesto_booking::Command;
 use mesto_booking::model::{AccountDetailsChange, ProfileChange, Role};
 use mesto_booking::values::{Added, AddedChange, Change, Email, MembershipPlanId, Since, UserId};
 
-/// An administrator's change of an account, with its names resolved. A `None` leaves its field
-/// unchanged.
+/// An administrator's change of an account, with its names resolved. A `None` or `Keep` leaves its
+/// field unchanged.
 pub(super) struct UserChangeDraft {
     pub(super) user: UserId,
     pub(super) role: Option<Role>,

@@ -52,7 +52,7 @@ impl Move {
     }
 }
 
-/// A change of a booking's details; `None` leaves one as it is.
+/// A change of a booking's details; `None` or `Keep` leaves one as it is.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct DetailsEdit {
     pub title: Change<Title>,

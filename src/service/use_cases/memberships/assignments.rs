@@ -43,7 +43,7 @@ pub struct AssignedDesk {
     pub releases: Vec<Interval>,
 }
 
-/// An administrator's change of a desk. A `None` leaves its part unchanged.
+/// An administrator's change of a desk. A `None` or `Keep` leaves its part unchanged.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct AssignmentRequest {
     /// A user is named by id or email address.

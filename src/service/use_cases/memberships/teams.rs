@@ -29,8 +29,8 @@ pub struct TeamRequest {
     pub zones: Option<Vec<String>>,
 }
 
-/// A change of a user's team and next plan, which are named by id or name. A `None` leaves its
-/// field unchanged.
+/// A change of a user's team and next plan, which are named by id or name. A `None` or `Keep`
+/// leaves its field unchanged.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct MembershipRequest {
     pub team: Change<String>,

@@ -22,7 +22,7 @@ pub struct Prices {
     pub first_open: Month,
 }
 
-/// A price to set. A period or a text that is `None` stays as the code has it in that month.
+/// A price to set. A period or a text that is `Keep` stays as the code has it in that month.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct PriceRequest {
     pub code: Code,

@@ -19,7 +19,7 @@ pub struct NewWebhook {
     pub kinds: Option<EventKinds>,
 }
 
-/// A change of a webhook. `None` fields keep their values.
+/// A change of a webhook. `None` or `Keep` fields keep their values.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct WebhookChange {
     pub url: Option<WebhookUrl>,

@@ -12,7 +12,8 @@ use crate::use_cases::{RequestedRole, Secret, Service};
 
 pub const DEFAULT_SCOPES: [&str; 2] = ["email", "profile"];
 
-/// A new provider, or changes to one. A `None` leaves its field as it is, or at its default.
+/// A new provider, or changes to one. A `None` or `Keep` leaves its field as it is, or at its
+/// default.
 #[derive(Debug, Clone)]
 pub struct ProviderRequest {
     pub name: Option<Name>,
