@@ -41,7 +41,7 @@ pub(crate) fn for_plan<'a>(ctx: &PageContext, desks: impl Iterator<Item = &'a De
             @let notice_ms = ctx.service().deadlines(desk.space, &[desk.id]).cancel_notice_ms;
             @for (is_binding, starts) in [(true, Some(Instant::EPOCH)), (false, None)] {
                 div hidden data-terms=(zone.map(|id| id.to_string()).unwrap_or_default())
-                    data-flash-ms=(notice_ms) data-binding[is_binding]
+                    data-notice-ms=(notice_ms) data-binding[is_binding]
                 {
                     (before_booking(ctx, desk.space, &[desk.id], starts))
                 }
