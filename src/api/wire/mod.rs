@@ -14,7 +14,7 @@ use std::{fmt::Display, ops::RangeInclusive, str::FromStr};
 use jiff::Timestamp;
 use mesto_booking::{
     Instant,
-    values::{Amenity, Slug},
+    values::{Amenity, Change, Slug},
 };
 pub use mesto_service::shared::json::{show_instant, show_utc};
 use mesto_service::shared::{Expected, Typed, text};
@@ -80,6 +80,21 @@ impl Fields {
     /// Parses a text that people type.
     pub fn text<T: Typed>(&mut self, pointer: &str, typed: &str) -> Option<T> {
         self.checked(pointer, text::parse(typed))
+    }
+
+    /// Parses a change of a text. A blank text is refused.
+    pub fn text_change<T: Typed>(&mut self, pointer: &str, given: Change<&String>) -> Change<T> {
+        given.and_then(|typed| self.text(pointer, typed))
+    }
+
+    /// Parses a change of a text, such as a code. A blank text clears the field, as `null` does.
+    pub fn optional_text_change<T: Typed>(
+        &mut self,
+        pointer: &str,
+        given: Change<&String>,
+    ) -> Change<T> {
+        let given = given.and_then(|typed| (!text::clean(typed).is_empty()).then_some(typed));
+        self.text_change(pointer, given)
     }
 
     /// Parses the name of a hall, zone or desk.

@@ -1,7 +1,6 @@
-//! The fields that plans, teams, passes and desks share: first and last days, and codes.
+//! The fields that plans, teams, passes and desks share: first and last days.
 
 use mesto_booking::values::{Change, LocalDate};
-use mesto_service::shared::{Typed, text};
 use mesto_service::use_cases::RequestedDates;
 
 use crate::wire::Fields;
@@ -22,21 +21,6 @@ impl Fields {
 
     pub fn date_change(&mut self, pointer: &str, given: Change<&String>) -> Change<LocalDate> {
         given.and_then(|text| self.parse(pointer, text.trim()))
-    }
-
-    /// Parses a change of a text. A blank text is refused.
-    pub fn text_change<T: Typed>(&mut self, pointer: &str, given: Change<&String>) -> Change<T> {
-        given.and_then(|typed| self.text(pointer, typed))
-    }
-
-    /// Parses a change of a text, such as a code. A blank text clears the field, as `null` does.
-    pub fn optional_text_change<T: Typed>(
-        &mut self,
-        pointer: &str,
-        given: Change<&String>,
-    ) -> Change<T> {
-        let given = given.and_then(|typed| (!text::clean(typed).is_empty()).then_some(typed));
-        self.text_change(pointer, given)
     }
 }
 
