@@ -34,7 +34,7 @@ pub(crate) struct InPath<P: PathParameter>(pub P::Value);
 pub(crate) trait PathParameter {
     /// Its name in the route.
     const NAME: &str;
-    /// What the handler gets.
+    /// The value that the handler gets.
     type Value;
 
     fn parse(text: &str) -> Self::Value;

@@ -6,7 +6,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use crate::values::Added;
 
-/// What a request or a command does to an optional field.
+/// A change that a request or a command makes to an optional field.
 ///
 /// | | in JSON | in stored bytes |
 /// |---|---|---|

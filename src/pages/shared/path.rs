@@ -38,7 +38,7 @@ pub(crate) fn parse_id<T: Id>(text: &str) -> Result<T, Failure> {
 
 /// An id that a page accepts.
 pub(crate) trait Id: FromStr {
-    /// What it names, as in "there is no such booking".
+    /// The kind of record that it names, as in "there is no such booking".
     const NOUN: &str;
 }
 

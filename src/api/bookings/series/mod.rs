@@ -130,7 +130,8 @@ pub(crate) async fn cancel(
     request: JsonOrNothing<SeriesCancelRequest>,
 ) -> Result<JsonResponse<SeriesBody>, Problem> {
     let JsonOrNothing(request) = request;
-    let (id, (from, until)) = (id?, request.value.parse()?);
+    let id = id?;
+    let (from, until) = request.value.parse()?;
     let result = app.service.cancel_series(&caller, &request.write, id, from, until).await?;
     Ok(JsonResponse::ok(result, |shown| SeriesBody::show(&shown)))
 }

@@ -88,7 +88,7 @@ enum Format {
     Binary,
 }
 
-/// What a schema says about the fields that it does not name.
+/// A schema's rule for the fields that it does not name.
 #[derive(Deserialize)]
 #[serde(untagged)]
 enum Additional {
@@ -106,7 +106,7 @@ enum Place<'a> {
 /// One walk through a value, with what it has found.
 struct Check<'a> {
     schemas: &'a Schemas,
-    /// What the standard calls invalid.
+    /// The mismatches that the standard calls invalid.
     invalid: Vec<String>,
     /// The fields that no schema declares. They have no say in which part of a `oneOf` fits.
     undeclared: Vec<String>,

@@ -38,7 +38,7 @@ enum Step {
 const STEPS: [Step; 3] = [Step::Set, Step::Keep, Step::Clear];
 
 impl Step {
-    /// What a command's field holds in this step.
+    /// The value of a command's field in this step.
     fn of<T>(self, value: T) -> Change<T> {
         match self {
             Step::Set => Change::Set(value),
