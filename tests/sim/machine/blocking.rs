@@ -37,11 +37,21 @@ impl Gate {
 
     /// Runs all blocking work that has been spawned. A runtime cannot be dropped while some waits.
     pub(super) fn run_waiting_work(&self, runtime: &Handle) {
-        if runtime.metrics().num_blocking_threads() > 0 {
+        if has_blocking_thread(runtime) {
             let mut is_open = self.is_open.lock();
             *is_open = true;
             self.changed.notify_all();
             self.changed.wait_while(&mut is_open, |is_open| *is_open);
         }
     }
+}
+
+#[cfg(tokio_unstable)]
+fn has_blocking_thread(runtime: &Handle) -> bool {
+    runtime.metrics().num_blocking_threads() > 0
+}
+
+#[cfg(not(tokio_unstable))]
+fn has_blocking_thread(_: &Handle) -> bool {
+    unreachable!("`main` starts no run without tokio_unstable");
 }
