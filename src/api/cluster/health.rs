@@ -9,7 +9,7 @@ use axum::{
     response::{IntoResponse, Response},
     routing::get,
 };
-use mesto_service::shared::ReadError;
+use mesto_service::shared::{ClusterView, ReadError};
 use serde::Serialize;
 use tokio::sync::watch;
 use utoipa::ToSchema;
@@ -32,6 +32,9 @@ struct LivenessBody {
 /// A node that is ready.
 #[derive(Debug, Serialize, ToSchema)]
 struct ReadinessBody {
+    /// The cluster's id. A restore has another than the cluster that it comes from.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    cluster: Option<String>,
     /// The log index of the read that went through.
     index: u64,
     /// The kinds of problems that the node has nevertheless.
@@ -99,7 +102,7 @@ pub(crate) async fn readyz(State(app): State<Arc<App>>) -> Result<Response, Prob
         None => replica.read_barrier(PROBE_TIMEOUT).await,
     };
 
-    let problems = replica.cluster().problems;
+    let ClusterView { cluster, problems, .. } = replica.cluster();
     let kinds: Vec<&str> = problems.iter().map(|problem| problem.kind).collect();
 
     // Anybody may ask. Problems that never make a node unready name paths and other hosts, so only
@@ -117,7 +120,7 @@ pub(crate) async fn readyz(State(app): State<Arc<App>>) -> Result<Response, Prob
             Problem::new(Code::Unavailable, causes)
         }
         Ok(index) => {
-            let ready = ReadinessBody { index, problems: kinds, status: "ready" };
+            let ready = ReadinessBody { cluster, index, problems: kinds, status: "ready" };
             return Ok(axum::Json(ready).into_response());
         }
         Err(error @ (ReadError::NoLeader | ReadError::Timeout | ReadError::NotInitialized))
