@@ -211,13 +211,12 @@ fn connections_within(files: u64, wanted: usize) -> usize {
     usize::try_from(left).unwrap_or(usize::MAX).min(wanted)
 }
 
-/// Builds the runtime that serves clients. One core is left to consensus. A thread more than there
-/// are cores costs more in wake-ups than it brings: a lone client's booking on three nodes and two
-/// cores, p50 0.84 ms with two threads for clients and 0.75 ms with one.
+/// Builds the runtime that serves clients, with a thread for each core. Pages need no consensus, so
+/// a core that is left to it would be idle while they wait.
 fn client_runtime() -> anyhow::Result<Runtime> {
     let cores = std::thread::available_parallelism().map_or(2, NonZero::get);
     tokio::runtime::Builder::new_multi_thread()
-        .worker_threads(cores.saturating_sub(1).max(1))
+        .worker_threads(cores)
         .enable_all()
         .thread_name("clients")
         .build()
