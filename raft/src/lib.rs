@@ -68,10 +68,11 @@ pub use health::{HealthProblem, MemberFault, ProblemKind, Severity, describe_ms}
 pub use history::{Ancestor, MemberList};
 pub use identity::describe_formats;
 pub use node::{
-    ClusterNotice, Decided, EntryMark, MAX_COMMAND_BYTES, MemberStatus, Node, NodeParts,
-    ObservedStatus, ProposeError, ReadError, SNAPSHOT_TIMEOUT, StartError, Status, Tuning, Vitals,
+    ClusterNotice, CopyReason, Decided, EntryMark, MAX_COMMAND_BYTES, MemberStatus, Node,
+    NodeParts, ObservedStatus, ProposeError, ReadError, SNAPSHOT_TIMEOUT, StartError, Status,
+    Tuning, Vitals,
 };
-pub use peer::announcement::serving_cluster;
+pub use peer::announcement::{Readiness, serving_cluster};
 pub use peer::dns;
 pub use peer::join::{JoinError, JoinToken, Newcomer, Rejoin, Welcome};
 pub use peer::listener::serve_peers;
@@ -85,7 +86,7 @@ pub use peer::transport::{
 pub use peer::wire::{ClusterKey, PeerRefusal};
 pub use restore::compact::compact;
 pub use restore::{
-    INDEX_LEAP, RestoreError, RestoreOptions, RestoreSource, RestoreTarget, Restored,
+    INDEX_LEAP, OldCluster, RestoreError, RestoreOptions, RestoreSource, RestoreTarget, Restored,
     SurvivingDisk, SurvivingDiskInfo, restore,
 };
 pub use runtime::{random_u64, random_u128, seed_this_thread};

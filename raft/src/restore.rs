@@ -11,7 +11,7 @@
 //!
 //! A target is the empty store of a future node. In the end each holds the same state, at the same
 //! index, with the same members, and nothing in its log. Once started, they elect a leader and go
-//! on. Nothing here speaks to another node.
+//! on.
 //!
 //! # What is new, and why
 //! - **The cluster's id and the disks' ids.** Peers refuse frames of another cluster, so the
@@ -31,10 +31,13 @@
 //! it would not be.
 //!
 //! # Not here
-//! Whether the old cluster is really gone, which nobody can know from one disk. Each target records
-//! the old cluster's addresses (see [`crate::history`]), and its node asks there before it serves.
+//! Whether the old cluster is really gone, which nobody can know from one disk. The caller says
+//! whether it runs now, and that decides whether the new cluster is its successor or a copy. Each
+//! target also records the old cluster's addresses (see [`crate::history`]), and its node asks there
+//! before it serves.
 
 pub(crate) mod compact;
+mod old_cluster;
 mod surviving_disk;
 mod target;
 
@@ -47,12 +50,15 @@ use mesto_storage::snapshot::read_header;
 use mesto_storage::{Engine, SnapshotFiles, SnapshotReader, State, StorageError};
 use thiserror::Error;
 
+pub use self::old_cluster::OldCluster;
 pub use self::surviving_disk::{SurvivingDisk, SurvivingDiskInfo};
 use self::target::OpenTarget;
 use crate::app::App;
 use crate::backup::Provenance;
 use crate::blocking::Blocking;
 use crate::history::{Ancestor, History, MemberList, Predecessor};
+use crate::node::CopyReason;
+use crate::peer::announcement::{RestoreDecision, Takeover};
 use crate::runtime::random_u128;
 use crate::segment::LogSegment;
 use crate::state_machine::{AppliedRecord, StateMachine};
@@ -103,6 +109,8 @@ pub struct RestoreOptions {
     pub is_copy: bool,
     /// The lists that the targets' machines have kept. They may be newer than the source.
     pub member_lists: Vec<MemberList>,
+    /// Says whether the old cluster runs, in which case the new one is a copy too.
+    pub old_cluster_runs: Box<dyn FnOnce(OldCluster) -> BoxFuture<'static, bool> + Send>,
 }
 
 /// Why no cluster was restored.
@@ -121,6 +129,8 @@ pub enum RestoreError {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Restored {
     pub cluster: String,
+    /// The id of the cluster that it was restored from.
+    pub old_cluster: String,
     /// The last index of the old cluster that the state contains.
     pub old_index: u64,
     /// The index after which the new cluster's log begins.
@@ -129,34 +139,52 @@ pub struct Restored {
     pub digest: String,
     /// The old cluster's time, in milliseconds since the epoch.
     pub old_time_ms: u64,
-    /// Whether it is a copy for a drill. A cluster that is recovered from a copy is one too.
-    pub is_copy: bool,
+    /// `None` if it is the successor. A cluster that is recovered from a copy is one too.
+    pub copy_reason: Option<CopyReason>,
     /// The peer addresses of earlier clusters that the new one claims and has no node at. Empty if
     /// it runs at other addresses.
     pub inherited_addresses: BTreeSet<String>,
 }
 
-/// The facts about the cluster that a source comes from.
-struct OldCluster {
-    id: Option<ClusterId>,
+/// What a source says about its cluster before the state is read.
+struct SourceCluster {
+    id: ClusterId,
     format: u32,
     history: History,
+    /// Only a surviving disk has one.
+    takeover: Takeover,
 }
 
-impl OldCluster {
+impl SourceCluster {
     fn read(source: &RestoreSource) -> io::Result<Self> {
         match source {
             RestoreSource::Backup(base) | RestoreSource::Archive { base, .. } => {
                 let header = read_header(base.as_ref()).map_err(io::Error::other)?;
                 let (provenance, predecessors) = Provenance::decode(&header.caller)?;
-                let history = History { ancestor: None, predecessors };
-                Ok(Self { id: provenance.cluster, format: provenance.format, history })
+                Ok(Self {
+                    id: provenance.cluster.unwrap_or(ClusterId(0)),
+                    format: provenance.format,
+                    history: History { ancestor: None, predecessors },
+                    takeover: Takeover::default(),
+                })
             }
-            RestoreSource::SurvivingDisk(survivor) => {
-                let history = History::load(&survivor.log)?;
-                Ok(Self { id: survivor.cluster, format: survivor.format, history })
-            }
+            RestoreSource::SurvivingDisk(survivor) => Ok(Self {
+                id: survivor.cluster.unwrap_or(ClusterId(0)),
+                format: survivor.format,
+                history: History::load(&survivor.log)?,
+                takeover: Takeover::load(&survivor.log)?,
+            }),
         }
+    }
+
+    fn copy_reason(&self) -> Option<CopyReason> {
+        if self.history.ancestor.as_ref()?.is_copy {
+            return Some(CopyReason::Requested);
+        }
+
+        let Takeover { at_ms, decision, .. } = self.takeover;
+        let is_copy = at_ms.is_none() && decision == Some(RestoreDecision::Copy);
+        is_copy.then_some(CopyReason::OldClusterRan)
     }
 }
 
@@ -190,8 +218,8 @@ async fn restore_cluster(
         .next()
         .ok_or_else(|| RestoreError::Unfit("a cluster needs a node to begin with".to_owned()))?;
 
-    let old_cluster = OldCluster::read(&source)?;
-    let source_format = old_cluster.format;
+    let source_cluster = SourceCluster::read(&source)?;
+    let source_format = source_cluster.format;
     if !app.formats().contains(&source_format) {
         return Err(RestoreError::Unfit(format!("this build cannot run format {source_format}")));
     }
@@ -217,12 +245,19 @@ async fn restore_cluster(
         Some(options) if options.reset_time => Some(options.now_ms),
         _ => None,
     };
-    let history = match options {
-        Some(options) => {
-            new_history(options, old_cluster, old_log_id.index, old_record.members(), &members)
-        }
-        None => History::default(),
-    };
+    let mut history = History::default();
+    let mut copy_reason = None;
+    if let Some(options) = options {
+        let old_members = old_record.members();
+        history = new_history(&options, &source_cluster, old_log_id.index, old_members, &members);
+        let old_cluster = OldCluster {
+            id: source_cluster.id,
+            index: old_log_id.index,
+            members: old_members.nodes.clone(),
+            is_replaced_in_place: !history.inherited_addresses(&members.nodes).is_empty(),
+        };
+        copy_reason = decide(options, &source_cluster, old_cluster).await;
+    }
     let inherited_addresses = history.inherited_addresses(&members.nodes);
     machine.begin_new_cluster(begin, members, reset_time_ms).await?;
 
@@ -231,17 +266,18 @@ async fn restore_cluster(
     for target in targets {
         let other = OpenTarget::open(target, cluster, format, blocking).await?;
         other.import_snapshot(Arc::clone(&snapshot)).await?;
-        other.finish(begin, &history).await?;
+        other.finish(begin, &history, copy_reason).await?;
     }
-    first.finish(begin, &history).await?;
+    first.finish(begin, &history, copy_reason).await?;
 
     Ok(Restored {
         cluster: cluster.to_string(),
+        old_cluster: source_cluster.id.to_string(),
         old_index: old_log_id.index,
         index: begin.index,
         digest,
         old_time_ms,
-        is_copy: history.ancestor.is_some_and(|ancestor| ancestor.is_copy),
+        copy_reason,
         inherited_addresses,
     })
 }
@@ -294,30 +330,45 @@ fn log_beginning(
     Ok(StoredLogId { term: old.term.max(voted_term) + 1, index: old.index + INDEX_LEAP + spread })
 }
 
-/// The history of a cluster of `new_members` that is restored from `old_cluster` at `old_index`.
-fn new_history(
+/// Decides, once and for all, whether the new cluster is a copy. `None` makes it the successor.
+async fn decide(
     options: RestoreOptions,
+    source: &SourceCluster,
     old_cluster: OldCluster,
+) -> Option<CopyReason> {
+    if options.is_copy {
+        return Some(CopyReason::Requested);
+    }
+    if let Some(inherited) = source.copy_reason() {
+        return Some(inherited);
+    }
+
+    let old_cluster_runs = (options.old_cluster_runs)(old_cluster).await;
+    old_cluster_runs.then_some(CopyReason::OldClusterRan)
+}
+
+/// The history of a cluster of `new_members` that is restored from `source` at `old_index`.
+fn new_history(
+    options: &RestoreOptions,
+    source: &SourceCluster,
     old_index: u64,
     old_members: &Members,
     new_members: &Members,
 ) -> History {
-    let old_id = old_cluster.id.unwrap_or(ClusterId(0));
-    let was_copy = old_cluster.history.ancestor.is_some_and(|ancestor| ancestor.is_copy);
     let mut history = History {
         ancestor: Some(Ancestor {
-            cluster: old_id.to_string(),
+            cluster: source.id.to_string(),
             index: old_index,
             restored_at_ms: options.now_ms,
-            is_copy: options.is_copy || was_copy,
+            is_copy: options.is_copy || source.copy_reason() == Some(CopyReason::Requested),
         }),
-        predecessors: vec![Predecessor { cluster: old_id, members: old_members.nodes.clone() }],
+        predecessors: vec![Predecessor { cluster: source.id, members: old_members.nodes.clone() }],
     };
 
     // Other clusters may have run at the new members' addresses: those that the machines have
     // listed, and the source's own predecessors.
-    let listed = options.member_lists.into_iter().flat_map(MemberList::into_clusters);
-    history.inherit(listed.chain(old_cluster.history.predecessors), &new_members.nodes);
+    let listed = options.member_lists.iter().cloned().flat_map(MemberList::into_clusters);
+    history.inherit(listed.chain(source.history.predecessors.clone()), &new_members.nodes);
     history
 }
 

@@ -1,5 +1,6 @@
 //! Inspects an archive without a shipper: whether a place can hold one, and where one ends.
 
+use std::collections::BTreeMap;
 use std::fs;
 use std::os::unix::fs::MetadataExt as _;
 use std::path::Path;
@@ -7,7 +8,7 @@ use std::path::Path;
 use anyhow::{Context as _, bail, ensure};
 
 use super::deadline::within_timeout;
-use super::{Archive, ArchiveSettings, Location};
+use super::{Archive, ArchiveSettings, Location, S3Options};
 
 /// Proves that this node can list the place and write to it.
 pub(crate) async fn check(settings: &ArchiveSettings) -> anyhow::Result<()> {
@@ -69,6 +70,21 @@ pub(crate) async fn end_of(
     .await
 }
 
+/// The [end](Archive::end) of each folder at a location, by the folder's name. This blocks.
+pub(crate) fn folder_ends(
+    location: &Location,
+    s3: &S3Options,
+) -> anyhow::Result<BTreeMap<String, (u64, u64)>> {
+    let mut ends = BTreeMap::new();
+    for archive in Archive::find(location, s3)? {
+        // An unrelated cluster's folder may belong to another user.
+        if let Ok(Some(end)) = archive.end() {
+            ends.insert(archive.location.name().to_owned(), end);
+        }
+    }
+    Ok(ends)
+}
+
 /// The folder of any cluster that has shipped to the place.
 pub(crate) async fn any_folder(settings: &ArchiveSettings) -> anyhow::Result<Option<Location>> {
     within_timeout(settings, |settings| {
@@ -83,7 +99,6 @@ pub(super) mod tests {
     use std::time::Duration;
 
     use super::*;
-    use crate::archive::S3Options;
 
     pub(in crate::archive) fn settings(path: &Path) -> ArchiveSettings {
         ArchiveSettings {

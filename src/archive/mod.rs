@@ -36,7 +36,7 @@ pub(crate) use continuous::{ArchiveSettings, ContinuousBackup};
 pub(crate) use credentials::{S3Options, check_region, parse_endpoint};
 pub(crate) use encryption::{AgeRecipient, Identities, is_encrypted};
 pub(crate) use health::BackupMetrics;
-pub(crate) use inspect::{any_folder, check, end_of};
+pub(crate) use inspect::{any_folder, check, end_of, folder_ends};
 pub(crate) use location::Location;
 pub(crate) use marker::SEEN_FILE;
 pub(crate) use store::Object;

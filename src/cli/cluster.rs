@@ -52,10 +52,10 @@ pub(super) enum ClusterCommand {
     RemoveNode(RemoveNodeArgs),
     /// Change the addresses of a node; it must be running at the new ones, with its data
     UpdateNode(UpdateNodeArgs),
-    /// Serve although another cluster at the same addresses outranks this one
+    /// Keep this cluster in place of another: a rival that outranks it, or the one that it was restored from
     ///
     /// Run it on a machine of the cluster that you want to keep; `mesto doctor` there prints the whole command. It needs no
-    /// majority. If you can, stop the other cluster instead.
+    /// majority. If you can, stop the other cluster first.
     Unfence(unfence::UnfenceArgs),
     /// Finish an upgrade: raise the format to the highest that every member can run
     ///

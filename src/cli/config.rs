@@ -120,7 +120,7 @@ async fn show(cluster: &ClusterArgs, is_json: bool) -> anyhow::Result<()> {
     for line in table(&rows) {
         say(&line);
     }
-    warn_of_pause(&client).await;
+    warn_of_copy(&client).await;
     Ok(())
 }
 
@@ -155,12 +155,12 @@ async fn change(cluster: &ClusterArgs, changes: Map<String, Value>) -> anyhow::R
     {
         say("the archive is not encrypted, because backup.recipient is not set");
     }
-    warn_of_pause(&client).await;
+    warn_of_copy(&client).await;
     Ok(())
 }
 
-/// Warns if this is a restored cluster, which may leave settings off that it shows as stored.
-async fn warn_of_pause(client: &Client) {
+/// Warns if this is a restored copy, which leaves settings off that it shows as stored.
+async fn warn_of_copy(client: &Client) {
     let diagnosis = client.expect(Method::GET, "/api/v1/cluster/doctor", None).await;
     for finding in diagnosis.unwrap_or_default()["findings"].as_array().into_iter().flatten() {
         if finding["kind"] == "restored_copy" || finding["kind"] == "old_cluster_alive" {

@@ -1,4 +1,4 @@
-//! `mesto cluster unfence`: lets a cluster serve although another one at its addresses outranks it.
+//! `mesto cluster unfence`: decides for this cluster, and against a rival or its old cluster.
 
 use std::collections::BTreeMap;
 use std::time::Instant;
@@ -57,7 +57,7 @@ pub(super) async fn run(args: &UnfenceArgs) -> anyhow::Result<()> {
     let only = client.clone().only(node.clone());
     only.expect(Method::POST, "/api/v1/cluster/unfence", Some(&body)).await?;
     say(&format!(
-        "the cluster {cluster} no longer gives way to {rival}; `mesto doctor` reports that one until it is stopped"
+        "the cluster {cluster} now comes before {rival}, and no longer gives way to it; `mesto doctor` reports that one until it is stopped"
     ));
     Ok(())
 }

@@ -1,14 +1,16 @@
 //! Publishes a node's report to the other members, and emails alerts to the administrators.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
 use futures_util::future::join_all;
 use mesto_raft::Node;
-use mesto_service::shared::MailRoute;
 use mesto_service::shared::ticks::tick;
+use mesto_service::shared::{MailRoute, NodeReport};
+use mesto_service::use_cases::doctor::COPY_IN_USE;
 use mesto_service::use_cases::doctor::alerts::settle_time;
-use mesto_service::use_cases::{Alerts, FolderKind};
+use mesto_service::use_cases::{Alerts, FolderKind, Transport as _};
 use mesto_service::{Admin, Service};
 use tokio::time::Instant;
 
@@ -60,16 +62,18 @@ pub(super) async fn email_alerts(
         }
         alerts.note_backups(&view, &reports);
 
-        // The senders are the nodes with a mail server or, if there is none, those that write
-        // files.
-        let has_server = reports.values().any(|report| report.mail == MailRoute::Smtp);
-        let route = if has_server { MailRoute::Smtp } else { MailRoute::File };
-        let mut senders = reports.iter().filter(|(_, report)| report.mail == route);
-        let position = senders.position(|(id, _)| *id == view.node);
+        let mut findings = service.diagnosis(&Admin::Operator).findings;
+        let position = if current.is_copy() {
+            // A drill must not alarm anybody about its own machines.
+            findings.retain(|finding| finding.kind == COPY_IN_USE);
+            let position = reports.keys().position(|id| *id == view.node);
+            current.copy_alarm_server.as_ref().and(position)
+        } else {
+            position_among_senders(view.node, &reports)
+        };
 
         let delay = Duration::from_secs(current.config.mail.alert_after_s);
         let turn = settle_time(delay) * u32::try_from(position.unwrap_or(0)).unwrap_or(0);
-        let findings = service.diagnosis(&Admin::Operator).findings;
         let due = alerts.observe(&findings, &view, delay, turn);
         let may_send = position.is_some() && !delay.is_zero() && retry_at <= Instant::now();
         if !may_send {
@@ -81,7 +85,11 @@ pub(super) async fn email_alerts(
 
         let emails = service.alert_emails(&due, &current.origin).unwrap_or_default();
         let sending = emails.iter().map(|email| {
-            tokio::time::timeout(SEND_TIMEOUT, mail.send(email, FolderKind::Bookings))
+            let sending = match &current.copy_alarm_server {
+                Some(server) => server.send(email),
+                None => Box::pin(mail.send(email, FolderKind::Bookings)),
+            };
+            tokio::time::timeout(SEND_TIMEOUT, sending)
         });
         let results = join_all(sending).await;
         let sent = results.iter().filter(|result| matches!(result, Ok(Ok(())))).count();
@@ -95,4 +103,14 @@ pub(super) async fn email_alerts(
             retry_at = Instant::now() + settle_time(delay);
         }
     }
+}
+
+/// The position of the node `own` among those that send alerts: the nodes with a mail server or, if
+/// there is none, those that write files.
+fn position_among_senders(own: u64, reports: &BTreeMap<u64, NodeReport>) -> Option<usize> {
+    let has_server = reports.values().any(|report| report.mail == MailRoute::Smtp);
+    let route = if has_server { MailRoute::Smtp } else { MailRoute::File };
+
+    let mut senders = reports.iter().filter(|(_, report)| report.mail == route);
+    senders.position(|(id, _)| *id == own)
 }

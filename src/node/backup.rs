@@ -11,7 +11,8 @@ use mesto_service::Service;
 use mesto_service::shared::ticks::tick;
 use tokio::sync::{oneshot, watch};
 
-use super::settings::{Drill, LiveSettings};
+use super::restored;
+use super::settings::LiveSettings;
 use super::supervisor::{CHECK_INTERVAL, supervise};
 use crate::archive::{BackupMetrics, ContinuousBackup};
 use crate::config::BackupSettings;
@@ -28,15 +29,7 @@ pub(super) struct Backup {
 
 impl Backup {
     /// Runs continuous backup whenever the settings ask for it, until `stop` is set.
-    pub(super) async fn run(
-        self,
-        settings: Arc<LiveSettings>,
-        drill: Arc<Drill>,
-        stop: watch::Receiver<bool>,
-    ) {
-        // A cluster that gives way would leave a folder that a later restore might take for the
-        // real one.
-        let is_in_place = || !drill.is_starting() && !drill.gives_way();
+    pub(super) async fn run(self, settings: Arc<LiveSettings>, stop: watch::Receiver<bool>) {
         let wanted = || {
             // The shipper keeps files in the data directory. It ships the remaining entries when it
             // stops.
@@ -45,7 +38,7 @@ impl Backup {
             }
             let current = settings.current();
             let backup = current.backup()?;
-            if is_in_place() { Some(backup.clone()) } else { None }
+            if restored::may_ship(&self.node) { Some(backup.clone()) } else { None }
         };
 
         supervise(wanted, |backup, stop| self.clone().run_with(backup, stop), stop).await;

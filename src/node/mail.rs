@@ -73,7 +73,7 @@ impl Mail {
 
     /// Whether this node leaves its emails to another member, which has a mail server.
     fn defers(&self, current: &Effective) -> bool {
-        if matches!(current.route, Route::Server(_)) || current.paused.contains(&"mail") {
+        if matches!(current.route, Route::Server(_)) || current.is_copy() {
             return false;
         }
 

@@ -28,6 +28,7 @@ mod notices;
 mod outbound;
 mod reload;
 mod replica;
+mod restored;
 mod rotation;
 mod serve;
 mod settings;

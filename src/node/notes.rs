@@ -12,7 +12,7 @@ use mesto_raft::{Node, dns};
 use parking_lot::{Mutex, MutexGuard};
 use serde::{Deserialize, Serialize};
 
-use super::settings::AncestorSigns;
+use super::restored::AncestorSigns;
 
 const FILE: &str = "notes.json";
 

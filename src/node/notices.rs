@@ -112,7 +112,7 @@ impl NoticeExchange {
         }
     }
 
-    /// The archive, even while the backup is paused. A drill has no notice, and heeds none.
+    /// The archive, even on a copy, whose backup is off. A drill has no notice, and heeds none.
     fn archive(&self) -> Option<ArchiveSettings> {
         self.settings.current().config.backup.for_shipper().ok()?
     }

@@ -15,8 +15,8 @@ use tokio::sync::watch;
 use tokio::task::JoinHandle;
 
 use super::notices::NoticeExchange;
-use super::settings::{Drill, LiveSettings};
-use super::{alerts, backup::Backup, mail::Mail, notes::NotesFile, webhooks};
+use super::settings::LiveSettings;
+use super::{alerts, backup::Backup, mail::Mail, notes::NotesFile, restored, webhooks};
 use crate::archive::BackupMetrics;
 use crate::config::{Config, NodeSettings, Replacement};
 
@@ -26,7 +26,6 @@ const STOP_TIMEOUT: Duration = Duration::from_secs(5);
 pub(super) struct Outbound {
     settings: Arc<LiveSettings>,
     notes: Arc<NotesFile>,
-    drill: Arc<Drill>,
     mail: Arc<Mail>,
     backup: Backup,
     /// Tasks that may end at any point.
@@ -52,7 +51,6 @@ impl Outbound {
         metrics_token: MetricsToken,
     ) -> anyhow::Result<Self> {
         let notes = NotesFile::open(data_dir);
-        let drill = Drill::new(node.clone(), Arc::clone(&notes));
         let backup = Backup {
             node: node.clone(),
             id: own.id,
@@ -70,19 +68,17 @@ impl Outbound {
             Arc::clone(&replica),
             keys,
         )
-        .with_drill(Arc::clone(&drill))
+        .with_node(node.clone())
         .with_report(details);
         settings.check_start()?;
         let settings = Arc::new(settings);
 
         let (stop_shipper, stopped) = watch::channel(false);
-        let shipper =
-            tokio::spawn(backup.clone().run(Arc::clone(&settings), Arc::clone(&drill), stopped));
+        let shipper = tokio::spawn(backup.clone().run(Arc::clone(&settings), stopped));
         Ok(Self {
             mail: Mail::start(Arc::clone(&settings), replica, Arc::clone(&notes)),
             settings,
             notes,
-            drill,
             backup,
             watchers: Vec::new(),
             senders: Vec::new(),
@@ -112,6 +108,12 @@ impl Outbound {
         )
     }
 
+    /// See [`restored::decide_at_start`].
+    pub(super) async fn decide_at_start(&self) {
+        let signs = self.notes.lock().ancestor.clone();
+        restored::decide_at_start(&self.backup.node, &signs).await;
+    }
+
     /// Starts the tasks that need the service.
     pub(super) fn serve(&mut self, service: &Arc<Service>) {
         let settings = || Arc::clone(&self.settings);
@@ -122,7 +124,6 @@ impl Outbound {
 
         service().set_configurator(settings());
         self.watchers = vec![
-            tokio::spawn(Arc::clone(&self.drill).watch(settings())),
             tokio::spawn(self.notices().run()),
             tokio::spawn(self.backup.clone().compare_settings(service())),
             tokio::spawn(mail().pass_on(node(), service())),
@@ -189,8 +190,9 @@ fn report_details(
         }
 
         report.has_backup_on_data_disk = summary.is_on_data_disk;
-        report.is_backup_unproven |= report.backup.is_some() && !metrics.is_working();
+        report.is_backup_unproven = report.backup.is_some() && !metrics.is_working();
 
+        restored::report_copy(&node, report);
         report.repaired =
             replacement.as_ref().and_then(|replacement| describe_repair(replacement, &address));
         report.has_open_metrics = !metrics_token.is_set();

@@ -98,6 +98,7 @@ pub async fn serve(
     outbound.notices().read_at_start().await;
     let membership = Membership::establish(&local, &progress).await?;
     warn_if_without_cluster(&membership);
+    outbound.decide_at_start().await;
 
     // Build the service. The three futures run only once the node serves.
     let service = local.start_service(&replica, &mut outbound);

@@ -9,10 +9,12 @@
 //! [`takeover`] decides about them.
 
 mod addresses;
+mod ancestor_http;
 mod ancestry;
 mod announcing;
 mod asking;
 mod callers;
+mod decision;
 mod problems;
 mod relatives;
 mod rivals;
@@ -28,13 +30,15 @@ use futures_util::future::join_all;
 use tokio::time::Instant;
 
 use self::addresses::{AddressToAsk, Addresses, Claim};
+pub(super) use self::ancestor_http::watch_ancestor_http;
 use self::asking::Heard;
+pub use self::decision::CopyReason;
 pub use self::relatives::ClusterNotice;
 use self::relatives::{Relatives, Source};
 use self::rivals::Rival;
 pub(super) use self::superseded::load_superseded;
 use self::takeover::Downtimes;
-pub(super) use self::takeover::{load_takeover, record_serving};
+pub(super) use self::takeover::record_serving;
 use self::turn::{GIVE_WAY_TIMEOUT, ServingState};
 pub(super) use self::unfence::load_overruled;
 use super::Inner;
@@ -92,7 +96,6 @@ pub(super) struct OtherClusters {
     ancestor_asked_at: Option<Instant>,
     /// When a cluster last served at the ancestor's addresses, and which.
     ancestor_served: Option<(Instant, ClusterId)>,
-    has_heard_ancestor: bool,
     relatives: Relatives,
     takeover: Takeover,
     /// `None` until this node has first asked the other members.
@@ -141,7 +144,6 @@ impl OtherClusters {
             is_exposed: false,
             ancestor_asked_at: None,
             ancestor_served: None,
-            has_heard_ancestor: false,
             relatives: Relatives::default(),
             takeover,
             downtimes: None,
@@ -189,7 +191,6 @@ impl OtherClusters {
 
         let is_relative = own.is_some_and(|own| own.is_related_to(&theirs));
         if is_relative && target.is_ancestors && !theirs.is_drill {
-            self.has_heard_ancestor = true;
             if target.claim == Claim::None {
                 self.relatives.hear(Source::Answer, theirs.clone());
             }
@@ -376,6 +377,7 @@ impl Inner {
         if let Some(record) = self.end_round(began, &addresses, answers) {
             self.learn_superseded(record).await;
         }
+        self.take_over_if_decided().await;
     }
 
     /// Ends the round that began at `began`. Returns the rival that supersedes this cluster, if

@@ -18,7 +18,7 @@ use super::freshness::keep_fresh;
 use super::join::promote_newcomers;
 use super::monitor::{self, Monitor};
 use super::other_clusters::{
-    OtherClusters, load_overruled, load_superseded, load_takeover, record_serving,
+    OtherClusters, load_overruled, load_superseded, record_serving, watch_ancestor_http,
 };
 use super::probes;
 use super::propose::{answer_all, write_batch};
@@ -38,6 +38,7 @@ use crate::log_compaction::LogRetention;
 use crate::log_store::{LogStore, get_vote};
 use crate::log_throttle::LogThrottle;
 use crate::network::{Followers, Network};
+use crate::peer::announcement::Takeover;
 use crate::peer::client::Peers;
 use crate::peer::messages::ForwardOutcome;
 use crate::read_barrier::{Barrier, NoIndex, barrier};
@@ -93,7 +94,7 @@ impl Node {
         let history = History::load(&log).map_err(std::io::Error::from)?;
         snapshots.predecessors.lock().clone_from(&history.predecessors);
         let overruled = load_overruled(&log).map_err(std::io::Error::from)?;
-        let takeover = load_takeover(&log).map_err(std::io::Error::from)?;
+        let takeover = Takeover::load(&log).map_err(std::io::Error::from)?;
         let superseded = load_superseded(&log).map_err(std::io::Error::from)?;
 
         // Start consensus.
@@ -228,6 +229,7 @@ fn spawn_background_tasks(inner: &Arc<Inner>, tuning: &Tuning) -> Vec<JoinHandle
         tokio::spawn(watch_leader(Arc::clone(inner))),
         tokio::spawn(watch_addresses(Arc::clone(inner))),
         tokio::spawn(record_serving(Arc::clone(inner))),
+        tokio::spawn(watch_ancestor_http(Arc::clone(inner))),
         tokio::spawn(watch_own_address(Arc::clone(inner))),
         tokio::spawn(finish_raises(Arc::clone(inner))),
         tokio::spawn(promote_newcomers(Arc::clone(inner))),

@@ -343,6 +343,8 @@ impl Inner {
     /// Stores what members pass on outside the log: the cluster's history, and the decisions about
     /// other clusters.
     async fn learn_from_report(&self, report: &NodeReport) {
+        // This comes first, because a node that has a history without a decision makes its own.
+        self.learn_takeover(&report.takeover).await;
         if let Some(history) = &report.history
             && let Err(error) = self.learn_history(history).await
         {
@@ -351,7 +353,6 @@ impl Inner {
         if let Err(error) = self.learn_overruled(&report.overruled).await {
             tracing::warn!(%error, "cannot store which clusters the operator has overruled");
         }
-        self.learn_takeover(&report.takeover).await;
         if let Some(record) = report.superseded {
             self.learn_superseded(record).await;
         }

@@ -19,6 +19,7 @@ use crate::peer::frames::Frames;
 use crate::peer::tls;
 use crate::peer::transport::NoAnnouncement;
 use crate::peer::wire::ClusterKey;
+use crate::restore::INDEX_LEAP;
 use crate::types::{ClusterId, NodeId, StorageId};
 
 /// The longest question or answer that is read.
@@ -104,6 +105,13 @@ impl Announcement {
     /// Whether it was restored, and only one of its nodes runs.
     pub(crate) fn is_lone_restore(&self) -> bool {
         self.nodes == 1 && !self.predecessors.is_empty()
+    }
+
+    /// The form for relatives at other addresses. They give way to a restore that has taken over,
+    /// even before anybody has used it.
+    pub(crate) fn for_relatives_elsewhere(mut self) -> Self {
+        self.is_successor |= self.took_over_at_ms.is_some() && !self.gives_way;
+        self
     }
 
     /// Whether it is `cluster`, or descends from it.
@@ -194,6 +202,20 @@ pub(crate) struct Takeover {
     pub(crate) at_ms: Option<u64>,
     /// The restores that claimed this cluster's place while it served.
     pub(crate) served_beside: BTreeSet<ClusterId>,
+    /// `None` unless this cluster was restored. A restore by version 0.6 or earlier has none until
+    /// its next start.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) decision: Option<RestoreDecision>,
+}
+
+/// What a restore without `--copy` has made of the new cluster.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum RestoreDecision {
+    /// It takes over as soon as it may serve.
+    Successor,
+    /// The old cluster was running, so it takes over only when the operator says so.
+    Copy,
 }
 
 impl Takeover {
@@ -289,14 +311,27 @@ pub fn serving_cluster(address: &str) -> BoxFuture<'_, Option<ClusterId>> {
     })
 }
 
-/// The index that `/readyz` reports at an HTTP address, with or without TLS, if the node there is
-/// ready.
-pub(crate) async fn ready_index(client: &reqwest::Client, http: &str) -> Option<u64> {
-    #[derive(Deserialize)]
-    struct Ready {
-        index: u64,
-    }
+/// The response of `/readyz` from a node that is ready.
+#[derive(Clone, Debug, Deserialize)]
+pub struct Readiness {
+    pub(crate) index: u64,
+    /// Versions before 0.7 do not tell it.
+    cluster: Option<String>,
+}
 
+impl Readiness {
+    /// Whether the node belongs to `cluster`, which once had the log index `index`.
+    pub(crate) fn is_of(&self, cluster: ClusterId, index: u64) -> bool {
+        match &self.cluster {
+            Some(theirs) => *theirs == cluster.to_string(),
+            // A restore moves the index far ahead, so that tells a cluster from its restores.
+            None => self.index.abs_diff(index) < INDEX_LEAP / 2,
+        }
+    }
+}
+
+/// Asks `/readyz` at an HTTP address, with or without TLS. `None` unless a node is ready there.
+pub(crate) async fn readiness(client: &reqwest::Client, http: &str) -> Option<Readiness> {
     let get = |scheme| client.get(format!("{scheme}://{http}/readyz")).send();
     let mut response = get("http").await.ok()?;
     if response.status() == reqwest::StatusCode::BAD_REQUEST {
@@ -311,6 +346,5 @@ pub(crate) async fn ready_index(client: &reqwest::Client, http: &str) -> Option<
         body.extend(chunk);
     }
 
-    let ready: Ready = serde_json::from_slice(&body).ok()?;
-    Some(ready.index)
+    serde_json::from_slice(&body).ok()
 }

@@ -26,6 +26,7 @@ use tokio::sync::{oneshot, watch};
 use tokio::time::Instant;
 
 use crate::gate;
+use crate::peer::announcement::Readiness;
 pub(crate) use crate::peer::frames::Frames;
 pub use crate::peer::frames::MAX_FRAME_BYTES;
 use crate::peer::pipeline::Pipeline;
@@ -127,9 +128,8 @@ pub trait Transport: Send + Sync + 'static {
         Box::pin(async { Err(NoAnnouncement::Unsupported) })
     }
 
-    /// The log index of the node that serves clients at `http`, if it is ready. Ends within a
-    /// second.
-    fn ready_index<'a>(&'a self, _http: &'a str) -> BoxFuture<'a, Option<u64>> {
+    /// Asks whether a node is ready for clients at `http`. Ends within a second.
+    fn readiness<'a>(&'a self, _http: &'a str) -> BoxFuture<'a, Option<Readiness>> {
         Box::pin(async { None })
     }
 }
@@ -489,10 +489,10 @@ impl Transport for HttpTransport {
         Box::pin(async move { announcement::ask(address, &question).await })
     }
 
-    fn ready_index<'a>(&'a self, http: &'a str) -> BoxFuture<'a, Option<u64>> {
+    fn readiness<'a>(&'a self, http: &'a str) -> BoxFuture<'a, Option<Readiness>> {
         Box::pin(async move {
-            let index = announcement::ready_index(&self.client, http);
-            tokio::time::timeout(announcement::ANSWER_TIMEOUT, index).await.ok()?
+            let asking = announcement::readiness(&self.client, http);
+            tokio::time::timeout(announcement::ANSWER_TIMEOUT, asking).await.ok()?
         })
     }
 }

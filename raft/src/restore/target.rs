@@ -16,6 +16,8 @@ use crate::blocking::Blocking;
 use crate::history::History;
 use crate::identity::{Identity, IdentityError, set_state_format};
 use crate::log_store::{LogStore, completed};
+use crate::node::CopyReason;
+use crate::peer::announcement::{RestoreDecision, Takeover};
 use crate::state_machine::StateMachine;
 use crate::types::{ClusterId, StoredLogId, Vote};
 use crate::writers::run_writer;
@@ -103,13 +105,22 @@ impl OpenTarget {
         Ok(())
     }
 
-    /// Stores `history`, lets the log begin after `begin`, and makes everything durable.
+    /// Stores `history` and the restore's decision, lets the log begin after `begin`, and makes
+    /// everything durable.
     pub(super) async fn finish(
         self,
         begin: StoredLogId,
         history: &History,
+        copy_reason: Option<CopyReason>,
     ) -> Result<(), RestoreError> {
         history.store(&self.log).await.map_err(io::Error::from)?;
+
+        let decision = match copy_reason {
+            Some(_) => RestoreDecision::Copy,
+            None => RestoreDecision::Successor,
+        };
+        let takeover = Takeover { decision: Some(decision), ..Takeover::default() };
+        takeover.store(&self.log).await.map_err(io::Error::from)?;
 
         // The vote tells the node its term. A purge beyond the end of a log makes it go on from
         // there.

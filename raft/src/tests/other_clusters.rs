@@ -18,8 +18,8 @@ use super::read_only::assert_refused;
 use super::restore::{Disks, backup, reader, targets};
 use crate::runtime::{random_u64, random_u128, seed_this_thread};
 use crate::{
-    App as _, Blocking, MemberList, NodeId, ProblemKind, RestoreOptions, RestoreSource, Severity,
-    StorageId, Tuning, gate, restore,
+    App as _, Blocking, MemberList, NodeId, OldCluster, ProblemKind, RestoreOptions, RestoreSource,
+    Severity, StorageId, Tuning, gate, restore,
 };
 
 const A_WHILE: Duration = Duration::from_secs(12);
@@ -98,7 +98,13 @@ impl Site {
 
     async fn restore(&mut self, id: NodeId, is_copy: bool) {
         let disks = Disks::from([(id, (MemoryDisk::new(), StorageId(random_u128())))]);
+        let ready = self.ready();
+        let old_cluster_runs = move |old: OldCluster| {
+            let answers = old.members.keys().any(|id| ready.contains(id));
+            Box::pin(async move { answers && !old.is_replaced_in_place }) as _
+        };
         let options = RestoreOptions {
+            old_cluster_runs: Box::new(old_cluster_runs),
             now_ms: self.now_ms,
             reset_time: false,
             is_copy,
@@ -453,7 +459,7 @@ async fn a_drill_at_the_old_address_is_no_sign_of_the_old_cluster() {
     sleep(A_WHILE).await;
     assert_eq!(site.ready(), [1, 7]);
     let production = &site.cluster.nodes[&7];
-    assert!(!production.ancestor_serves() && !production.has_heard_ancestor());
+    assert!(!production.ancestor_serves());
 }
 
 #[tokio::test(start_paused = true)]

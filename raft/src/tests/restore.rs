@@ -301,6 +301,7 @@ async fn a_new_cluster_keeps_the_format_and_may_have_its_time_set_back() {
                 reset_time: true,
                 is_copy: false,
                 member_lists: Vec::new(),
+                old_cluster_runs: Box::new(|_| Box::pin(async { false })),
             }),
         );
         assert_eq!(restored.await.expect("it is restored").old_time_ms, 900_000);

@@ -83,7 +83,7 @@ fn local_config() -> Option<Config> {
     Config::load(Path::new(&path)).ok()
 }
 
-fn local_s3_options() -> S3Options {
+pub(super) fn local_s3_options() -> S3Options {
     local_config().map_or_else(S3Options::default, |config| config.backup.s3_options())
 }
 

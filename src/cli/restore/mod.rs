@@ -1,10 +1,11 @@
 //! `mesto restore` and `mesto recover`: create a new cluster from an old one's state.
 //!
-//! Both work on the disks of stopped nodes. Their only requests check that the old cluster no
-//! longer serves. The restore module of `mesto_raft` explains what differs in the new cluster, and
+//! Both work on the disks of stopped nodes. Their only requests check whether the old cluster
+//! still runs. The restore module of `mesto_raft` explains what differs in the new cluster, and
 //! why.
 
 mod data_key;
+mod decision;
 mod settings;
 
 use std::path::PathBuf;
@@ -21,6 +22,7 @@ use mesto_service::shared::{Clock as _, SystemClock};
 use mesto_storage::{DataDir, DataDirOptions};
 
 use self::data_key::RestoringApp;
+use self::decision::ArchiveWatch;
 use super::{NodeResponse, backup, client::probe, owner, say, setup::empty_dir};
 use crate::{
     config::{Config, DATA_DIR_VARIABLE, NodeSettings},
@@ -45,7 +47,9 @@ pub(super) struct RestoreArgs {
     /// on this machine
     #[arg(long, value_name = "N", env = "MESTO_NODE")]
     node: Vec<u64>,
-    /// Make a copy for a drill: it sends no email or webhook and ships no backup, whatever its settings say
+    /// Make a copy for a drill: it emails no member, calls no webhook and ships no backup, whatever its settings say
+    ///
+    /// Without this flag, the new cluster takes the old one's place, unless that one is running.
     #[arg(long)]
     copy: bool,
     #[command(flatten)]
@@ -86,6 +90,7 @@ struct TargetArgs {
 
 pub(super) async fn restore(args: &RestoreArgs) -> anyhow::Result<ExitCode> {
     let config = Config::load(&args.target.config)?;
+    let archive = ArchiveWatch::begin(&args.file);
     let source =
         backup::Source::fetch(&args.file, args.until, args.branch, args.identity.as_deref())?;
     let digest = source.digest();
@@ -100,7 +105,9 @@ pub(super) async fn restore(args: &RestoreArgs) -> anyhow::Result<ExitCode> {
     let app = Arc::new(RestoringApp::new(&config)?);
     let mut targets = Targets::begin(&config, &ids)?;
     let origin = source.into_restore_source()?;
-    let restored = targets.restore(&config, origin, &app, &args.target, args.copy).await?;
+    let options =
+        RestoreOptions { is_copy: args.copy, ..targets.options(&config, &args.target, archive) };
+    let restored = targets.restore(origin, &app, options, &args.target).await?;
     if let Some(digest) = digest
         && digest != restored.digest
     {
@@ -108,7 +115,7 @@ pub(super) async fn restore(args: &RestoreArgs) -> anyhow::Result<ExitCode> {
     }
     targets.finish()?;
 
-    let settings = app.settings.lock().describe(&config, restored.is_copy);
+    let settings = app.settings.lock().describe(&config);
     print_summary(&restored, &targets, &settings);
     print_time(&restored, &args.target, &config);
     warn_of_serving_nodes(&restored).await;
@@ -146,11 +153,12 @@ pub(super) async fn recover(args: &RecoverArgs) -> anyhow::Result<ExitCode> {
     let app = Arc::new(RestoringApp::new(&config)?);
     let mut targets = Targets::begin(&config, &[args.node])?;
     let origin = RestoreSource::SurvivingDisk(Box::new(disk));
-    let restored = targets.restore(&config, origin, &app, &args.target, false).await?;
+    let options = targets.options(&config, &args.target, None);
+    let restored = targets.restore(origin, &app, options, &args.target).await?;
     targets.finish()?;
 
     say("");
-    let settings = app.settings.lock().describe(&config, restored.is_copy);
+    let settings = app.settings.lock().describe(&config);
     print_summary(&restored, &targets, &settings);
     print_time(&restored, &args.target, &config);
     warn_of_serving_nodes(&restored).await;
@@ -207,15 +215,31 @@ impl Targets {
         Ok(Self { nodes })
     }
 
+    /// The options of a restore into these directories that is not asked to make a copy.
+    fn options(
+        &self,
+        config: &Config,
+        args: &TargetArgs,
+        archive: Option<ArchiveWatch>,
+    ) -> RestoreOptions {
+        let lists = self.nodes.iter().map(|node| node.settings.read_member_list(config));
+        RestoreOptions {
+            now_ms: SystemClock.now_ms(),
+            reset_time: args.reset_time,
+            is_copy: false,
+            member_lists: lists.flatten().collect(),
+            old_cluster_runs: Box::new(|old| Box::pin(decision::old_cluster_runs(old, archive))),
+        }
+    }
+
     /// Fills the stores from `origin`. If the state needs a data key that is missing, it empties
     /// them again and fails, unless `--without-data-key` is given.
     async fn restore(
         &mut self,
-        config: &Config,
         origin: RestoreSource,
         app: &Arc<RestoringApp>,
+        options: RestoreOptions,
         args: &TargetArgs,
-        is_copy: bool,
     ) -> anyhow::Result<Restored> {
         let restore_target = |Target { settings, data, .. }: &Target| RestoreTarget {
             id: settings.id,
@@ -225,13 +249,6 @@ impl Targets {
             snapshots: data.snapshots(),
         };
         let targets = self.nodes.iter().map(restore_target).collect();
-        let lists = self.nodes.iter().map(|node| node.settings.read_member_list(config));
-        let options = RestoreOptions {
-            now_ms: SystemClock.now_ms(),
-            reset_time: args.reset_time,
-            is_copy,
-            member_lists: lists.flatten().collect(),
-        };
 
         let restored = mesto_raft::restore(
             origin,
@@ -301,8 +318,13 @@ fn print_summary(restored: &Restored, targets: &Targets, settings: &[String]) {
     say(
         "keys         as they were then: repeat any `mesto cluster rotate` of a key that came later",
     );
-    for line in settings {
-        say(line);
+    for line in decision::describe(restored) {
+        say(&line);
+    }
+    if restored.copy_reason.is_none() {
+        for line in settings {
+            say(line);
+        }
     }
 
     say("start these nodes; nothing has to be initialized");

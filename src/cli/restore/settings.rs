@@ -20,14 +20,8 @@ impl RestoredSettings {
         Self { values, webhooks: query::webhooks(store).len() }
     }
 
-    /// Lines for the summary of a restore with the file `config`.
-    pub(super) fn describe(&self, config: &Config, is_copy: bool) -> Vec<String> {
-        if is_copy {
-            return vec![
-                "copy         it sends no email or webhook, and ships no backup".to_owned(),
-            ];
-        }
-
+    /// Lines for the summary of a successor with the file `config`.
+    pub(super) fn describe(&self, config: &Config) -> Vec<String> {
         let file = config.file_values();
         let source = |key| {
             if file.contains_key(key) { "from the file" } else { "restored" }
@@ -60,20 +54,10 @@ impl RestoredSettings {
             _ => "OFF".to_owned(),
         };
 
-        let mut lines = vec![
+        vec![
             format!("mail         {mail}"),
             format!("backup       {backup}"),
             format!("webhooks     {webhooks}"),
-        ];
-        if !self.values.is_empty() {
-            lines.push(
-                "restored settings stay off while the old cluster serves or its archive grows"
-                    .to_owned(),
-            );
-        }
-        lines.push(
-            "once it has run alone and somebody uses it, this cluster takes the old one's place; for a drill, use --copy".to_owned(),
-        );
-        lines
+        ]
     }
 }

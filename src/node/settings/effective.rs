@@ -7,6 +7,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use mesto_booking::model::{ConfigSecret, ConfigValue};
+use mesto_raft::CopyReason;
 use mesto_service::FieldError;
 use mesto_service::shared::MAIL_FOLDER_EMAILS;
 use mesto_service::use_cases::cluster_config::pointer;
@@ -17,7 +18,6 @@ use mesto_service::use_cases::{
 };
 use serde_json::Value;
 
-use super::Pause;
 use crate::config::{
     Address, BackupSettings, Config, ConfigProblem, MailTransport, Secret, Values, default_values,
     environment_values,
@@ -61,7 +61,7 @@ impl Local {
 /// The route of an email under this node's own settings.
 pub(in crate::node) enum Route {
     Off,
-    /// Emails wait, because this cluster may be a drill.
+    /// Emails wait, because this cluster is a copy that may yet take over.
     Paused,
     Files {
         bookings: FileTransport,
@@ -84,9 +84,10 @@ pub(in crate::node) struct Effective {
     pub(super) deviations: BTreeMap<String, String>,
     pub(in crate::node) route: Route,
     pub(in crate::node) origin: StatedOrigin,
-    /// The tables that are off because of a [`Pause`].
-    pub(in crate::node) paused: Vec<&'static str>,
-    pause: Pause,
+    /// Why the cluster is a copy, whose mail, backup and webhooks are off.
+    pub(super) copy_reason: Option<CopyReason>,
+    /// The mail server through which a copy tells the administrators that people use it.
+    pub(in crate::node) copy_alarm_server: Option<Box<SmtpTransport>>,
 }
 
 /// The layers of one node's settings.
@@ -96,11 +97,14 @@ struct Layers<'a> {
 }
 
 impl Effective {
-    pub(super) fn new(local: &Local, stored: &StoredConfig, pause: Pause) -> Arc<Self> {
+    pub(super) fn new(
+        local: &Local,
+        stored: &StoredConfig,
+        copy_reason: Option<CopyReason>,
+    ) -> Arc<Self> {
         let layers = Layers { local, stored };
         let (settings, deviations) = layers.settings();
         let (config, problems) = layers.config();
-        let paused = layers.paused_tables(&config, pause);
 
         let from: Option<Sender> = config.mail.from.parse().ok();
         let origin = StatedOrigin {
@@ -109,16 +113,25 @@ impl Effective {
         };
 
         let mistake = problems.iter().find(|problem| problem.key.starts_with("mail."));
-        let route = if pause == Pause::Copy {
-            Route::Off
-        } else if paused.contains(&"mail") {
-            Route::Paused
-        } else if let Some(mistake) = mistake {
-            Route::Broken(error(&mistake.key, "malformed", &mistake.message))
-        } else if let Some(from) = from {
-            layers.route(&config, from).unwrap_or_else(Route::Broken)
-        } else {
-            Route::Broken(error("mail.from", "malformed", "is not an email address"))
+        let own_route = || match (mistake, from) {
+            (Some(mistake), _) => Route::Broken(error(&mistake.key, "malformed", &mistake.message)),
+            (None, Some(from)) => layers.route(&config, from).unwrap_or_else(Route::Broken),
+            (None, None) => {
+                Route::Broken(error("mail.from", "malformed", "is not an email address"))
+            }
+        };
+
+        let mut copy_alarm_server = None;
+        let route = match copy_reason {
+            None => own_route(),
+            Some(reason) => {
+                if config.mail.transport == MailTransport::Smtp
+                    && let Route::Server(server) = own_route()
+                {
+                    copy_alarm_server = Some(server);
+                }
+                if reason == CopyReason::Requested { Route::Off } else { Route::Paused }
+            }
         };
 
         Arc::new(Self {
@@ -129,26 +142,13 @@ impl Effective {
             deviations,
             route,
             origin,
-            paused,
-            pause,
+            copy_reason,
+            copy_alarm_server,
         })
     }
 
-    /// The kind of finding and its detail, if any table is paused.
-    pub(super) fn why_paused(&self) -> Option<(String, String)> {
-        let (kind, cause) = match self.pause {
-            Pause::Copy => ("restored_copy", "this cluster was restored with --copy"),
-            _ => (
-                "old_cluster_alive",
-                "the cluster that this one was restored from may still be running",
-            ),
-        };
-
-        let tables = self.paused.join(", ");
-        if tables.is_empty() {
-            return None;
-        }
-        Some((kind.to_owned(), format!("{cause}, so these are off: {tables}")))
+    pub(in crate::node) fn is_copy(&self) -> bool {
+        self.copy_reason.is_some()
     }
 
     /// Whether the cluster's own settings name a mail server, whatever this node's file says.
@@ -160,7 +160,7 @@ impl Effective {
     /// The settings of continuous backup, if it is to run.
     pub(in crate::node) fn backup(&self) -> Option<&BackupSettings> {
         let is_sound = self.backup_mistake().is_none();
-        let is_on = self.config.backup.to.is_some() && !self.paused.contains(&"backup");
+        let is_on = self.config.backup.to.is_some() && !self.is_copy();
         (is_on && is_sound).then_some(&self.config.backup)
     }
 
@@ -170,7 +170,7 @@ impl Effective {
 
     pub(in crate::node) fn delivers_webhooks(&self) -> bool {
         let is_sound = !self.problems.iter().any(|problem| problem.key.starts_with("webhooks."));
-        self.config.webhooks.enabled && is_sound && !self.paused.contains(&"webhooks")
+        self.config.webhooks.enabled && is_sound && !self.is_copy()
     }
 }
 
@@ -292,31 +292,6 @@ impl Layers<'_> {
                 "is needed for mail.smtp_user; add {key}=- to `mesto config set`, which then reads it from standard input"
             ))),
         }
-    }
-
-    /// Returns the tables that `pause` turns off. After a restore, these are the ones that a
-    /// restored value turns on.
-    fn paused_tables(&self, config: &Config, pause: Pause) -> Vec<&'static str> {
-        let restored_index = match pause {
-            Pause::None => return Vec::new(),
-            Pause::Copy => return vec!["mail", "backup", "webhooks"],
-            Pause::Restored { index } => index,
-        };
-
-        let is_restored =
-            |key| self.of_cluster(key).is_some_and(|value| value.index <= restored_index);
-        let mail = config.mail.transport == MailTransport::Smtp && is_restored("mail.transport");
-        let backup = is_restored("backup.to");
-        // Webhooks are on by default. A cluster whose settings are all in files runs as those say.
-        let mut keys = self.stored.config.values.keys();
-        let webhooks = config.webhooks.enabled
-            && match self.source("webhooks.enabled") {
-                SettingSource::Default => keys.any(|key| is_restored(key)),
-                _ => is_restored("webhooks.enabled"),
-            };
-
-        let tables = [("mail", mail), ("backup", backup), ("webhooks", webhooks)];
-        tables.into_iter().filter(|(_, is_paused)| *is_paused).map(|(table, _)| table).collect()
     }
 
     fn route(&self, config: &Config, from: Sender) -> Result<Route, FieldError> {

@@ -3,7 +3,6 @@
 //! Each use reads the stored configuration, so a change is in effect as soon as the node has
 //! applied it.
 
-mod drill;
 mod effective;
 
 use std::collections::BTreeSet;
@@ -11,6 +10,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use futures_util::{FutureExt as _, future::BoxFuture};
+use mesto_raft::Node;
 use mesto_service::FieldError;
 use mesto_service::shared::{BackupReport, DataKeys, IpNetwork, MailRoute, NodeReport, Replica};
 use mesto_service::use_cases::doctor::MAIL_OUTAGE;
@@ -20,7 +20,6 @@ use mesto_service::use_cases::{
 use parking_lot::Mutex;
 use serde_json::Value;
 
-pub(super) use drill::{AncestorSigns, Drill};
 pub(super) use effective::{Effective, Route};
 
 use self::effective::{Local, error};
@@ -38,30 +37,18 @@ const UNTRIED_KEYS: [&str; 7] = [
     "backup.recipient",
 ];
 
-/// The settings that a restored cluster leaves disabled.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Pause {
-    None,
-    /// All that reach the outside.
-    Copy,
-    /// The settings that were stored up to this index of the old cluster, which may still be
-    /// running.
-    Restored {
-        index: u64,
-    },
-}
-
 type ReportDetails = Box<dyn Fn(&mut NodeReport) + Send + Sync>;
 
-/// The source of a node's current settings, which it recomputes when the stored ones or the pause
-/// change.
+/// The source of a node's current settings, which it recomputes when the stored ones change, or a
+/// copy takes over.
 pub struct LiveSettings {
     local: Local,
     replica: Arc<dyn Replica>,
     keys: Arc<DataKeys>,
-    drill: Option<Arc<Drill>>,
+    /// Says whether the cluster is a restored copy.
+    node: Option<Node>,
     details: ReportDetails,
-    cached: Mutex<Option<(StoredConfig, Pause, Arc<Effective>)>>,
+    cached: Mutex<Option<(StoredConfig, Arc<Effective>)>>,
 }
 
 impl LiveSettings {
@@ -77,15 +64,14 @@ impl LiveSettings {
             local: Local::new(config, http, data_dir),
             replica,
             keys,
-            drill: None,
+            node: None,
             details: Box::new(|_| {}),
             cached: Mutex::default(),
         }
     }
 
-    pub(super) fn with_drill(self, drill: Arc<Drill>) -> Self {
-        let drill = Some(drill);
-        Self { drill, ..self }
+    pub(super) fn with_node(self, node: Node) -> Self {
+        Self { node: Some(node), ..self }
     }
 
     /// The same settings, whose report `details` completes.
@@ -111,17 +97,19 @@ impl LiveSettings {
     pub(super) fn current(&self) -> Arc<Effective> {
         let mut cached = self.cached.lock();
         let stored = self.stored();
-        let pause = self.drill.as_deref().map_or(Pause::None, Drill::pause);
+        let copy_reason = self.node.as_ref().and_then(Node::copy_reason);
 
         // A node whose state cannot be read is about to end, and keeps its settings until then.
-        if let Some((known, paused, effective)) = &*cached
-            && stored.as_ref().is_none_or(|stored| (stored, pause) == (known, *paused))
+        if let Some((known, effective)) = &*cached
+            && stored
+                .as_ref()
+                .is_none_or(|stored| stored == known && copy_reason == effective.copy_reason)
         {
             return Arc::clone(effective);
         }
 
         let stored = stored.unwrap_or_default();
-        let effective = Effective::new(&self.local, &stored, pause);
+        let effective = Effective::new(&self.local, &stored, copy_reason);
         if let Some((known, ..)) = cached.as_ref()
             && known.config != stored.config
         {
@@ -133,7 +121,7 @@ impl LiveSettings {
             tracing::warn!("emails wait: {}", describe(why));
         }
 
-        *cached = Some((stored, pause, Arc::clone(&effective)));
+        *cached = Some((stored, Arc::clone(&effective)));
         effective
     }
 
@@ -154,12 +142,9 @@ impl LiveSettings {
                 .iter()
                 .any(|key| key.starts_with(table) && !UNTRIED_KEYS.contains(&key.as_str()))
         };
-        let ancestor = self.drill.as_deref().and_then(Drill::serving_ancestor);
 
-        let (mail, archive) = tokio::join!(
-            try_mail(new, tries("mail.")),
-            try_archive(new, tries("backup."), ancestor)
-        );
+        let (mail, archive) =
+            tokio::join!(try_mail(new, tries("mail.")), try_archive(new, tries("backup.")));
         mail.into_iter().chain(archive).collect()
     }
 }
@@ -202,34 +187,20 @@ async fn try_mail(new: &Effective, tries_mail: bool) -> Option<FieldError> {
 }
 
 /// Returns why the archive of the `new` settings cannot be used.
-///
-/// `ancestor` is the cluster that this one was restored from, if that still serves.
-async fn try_archive(
-    new: &Effective,
-    tries_archive: bool,
-    ancestor: Option<String>,
-) -> Option<FieldError> {
+async fn try_archive(new: &Effective, tries_archive: bool) -> Option<FieldError> {
     if !tries_archive {
         return None;
     }
 
-    let why = check_archive(new.backup()?, ancestor).await.err()?;
+    let why = check_archive(new.backup()?).await.err()?;
     Some(error("backup.to", "unreachable", format!("{why:#}")))
 }
 
-async fn check_archive(backup: &BackupSettings, ancestor: Option<String>) -> anyhow::Result<()> {
-    let Some(settings) = backup.for_shipper()? else {
-        return Ok(());
-    };
-
-    // While that cluster is idle, a later restore could not tell this one from its successor.
-    if let Some(ancestor) = ancestor {
-        anyhow::ensure!(
-            archive::end_of(&settings, &ancestor).await?.is_none(),
-            "the cluster that this one was restored from still serves, and its archive is there: stop it first, or name another place"
-        );
+async fn check_archive(backup: &BackupSettings) -> anyhow::Result<()> {
+    match backup.for_shipper()? {
+        Some(settings) => archive::check(&settings).await,
+        None => Ok(()),
     }
-    archive::check(&settings).await
 }
 
 impl Configurator for LiveSettings {
@@ -294,7 +265,7 @@ impl Configurator for LiveSettings {
                 new.config.values.contains_key(key)
                     || new.secrets.keys().any(|secret| secret.key() == key)
             });
-            let effective = Effective::new(&self.local.without(&set), new, Pause::None);
+            let effective = Effective::new(&self.local.without(&set), new, None);
 
             let mut errors = malformed_values(&effective, changed);
             if errors.is_empty() {
@@ -327,7 +298,7 @@ impl Configurator for LiveSettings {
                 }
                 Route::Files { .. } => "mail.transport is \"file\"".to_owned(),
                 Route::Broken(why) => describe(why),
-                _ if current.paused.contains(&"mail") => current.why_paused().unwrap_or_default().1,
+                _ if current.is_copy() => "its cluster is a restored copy".to_owned(),
                 Route::Off | Route::Paused => "mail.transport is \"off\"".to_owned(),
             };
 
@@ -338,19 +309,12 @@ impl Configurator for LiveSettings {
 
     fn report(&self) -> NodeReport {
         let current = self.current();
-        // A cluster that gives way to another has that problem, and no other.
-        let paused = match current.why_paused() {
-            Some(_) if self.drill.as_deref().is_some_and(Drill::gives_way) => None,
-            paused => paused,
-        };
         let overrides = current.settings.iter().filter(|setting| setting.source.is_local());
         let mut report = NodeReport {
             config_version: current.version,
             overrides: overrides.map(|setting| setting.key.clone()).collect(),
             deviations: current.deviations.clone(),
             backup: current.backup().map(|_| BackupReport::default()),
-            is_backup_unproven: self.drill.as_deref().is_some_and(Drill::is_starting),
-            paused,
             ..NodeReport::default()
         };
 

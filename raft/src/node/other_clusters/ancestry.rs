@@ -24,11 +24,6 @@ impl Node {
         self.inner.others.lock().serving_ancestor().is_some()
     }
 
-    /// Whether such a cluster has answered there since this node started, serving or not.
-    pub fn has_heard_ancestor(&self) -> bool {
-        self.inner.others.lock().has_heard_ancestor
-    }
-
     /// The list to keep outside the data directory; `None` while this node knows no members.
     pub fn member_list(&self) -> Option<MemberList> {
         let inner = &self.inner;

@@ -29,7 +29,7 @@ impl Inner {
     }
 
     /// Whether this cluster was restored, and clients have used it since.
-    pub(super) fn is_successor(&self) -> bool {
+    pub(super) fn is_used_since_restore(&self) -> bool {
         let Some(ancestor) = self.others.lock().history.ancestor.clone() else {
             return false;
         };
@@ -82,7 +82,7 @@ impl Inner {
 
         // These two come before the lock, because they take it themselves.
         let used_at_ms = self.used_at_ms();
-        let is_successor = self.is_successor();
+        let is_successor = self.is_used_since_restore();
 
         let others = self.others.lock();
         let ancestor = others.history.ancestor.as_ref();

@@ -66,7 +66,11 @@ impl Inner {
         let caller = match own {
             Some(own) if has_claim || own.took_over_at_ms.is_some() => Some(AskingNode {
                 node: self.id(),
-                announcement: own.clone(),
+                announcement: if has_claim {
+                    own.clone()
+                } else {
+                    own.clone().for_relatives_elsewhere()
+                },
                 to: target.peer.clone(),
                 member_disk: target.member_disk.map(fingerprint),
                 is_reserved: target.claim >= Claim::Reserved,
@@ -141,14 +145,14 @@ impl Inner {
         }
 
         let is_proven = cluster.is_some();
-        let Some(index) = self.peers.transport.ready_index(&target.http).await else {
+        let Some(ready) = self.peers.transport.readiness(&target.http).await else {
             let theirs = without_claim(cluster?);
             return Some(Heard::Cluster { theirs, is_proven });
         };
 
         // A restore moves the index far ahead, so the index tells a relative from a member with a
         // wrong secret.
-        let distance = index.abs_diff(*self.progress.applied.borrow());
+        let distance = ready.index.abs_diff(*self.progress.applied.borrow());
         let is_other = ours.is_none() || distance > INDEX_LEAP / 2;
         let cluster = match cluster {
             Some(cluster) => cluster,

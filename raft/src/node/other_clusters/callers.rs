@@ -92,7 +92,7 @@ impl Inner {
         }
     }
 
-    fn own_peer_address(&self) -> Option<String> {
+    pub(super) fn own_peer_address(&self) -> Option<String> {
         match self.monitor.configured.get(&self.id()) {
             Some(address) => Some(address.peer.clone()),
             None => self.member(self.id()).map(|member| member.peer),

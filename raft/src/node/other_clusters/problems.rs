@@ -9,8 +9,8 @@ use super::{OtherClusters, Sighting};
 use crate::health::{HealthProblem, ProblemKind, Severity, describe_ms};
 use crate::history::Ancestor;
 use crate::node::Inner;
-use crate::node::checks::{DAY_MS, name_nodes};
-use crate::peer::announcement::{Announcement, SUCCESSOR_PRECEDENCE};
+use crate::node::checks::name_nodes;
+use crate::peer::announcement::Announcement;
 use crate::types::{ClusterId, NodeId};
 
 /// How long the members may take to agree that a node was removed.
@@ -152,7 +152,6 @@ impl Inner {
             .or_else(|| self.rival_problem())
             .or_else(|| self.pause_problem())
             .or_else(|| self.relative_problem())
-            .or_else(|| self.shipping_ancestor())
     }
 
     /// Reports the relative to which this node gives way, unless that is a rival at its addresses.
@@ -191,28 +190,6 @@ impl Inner {
         let running = relatives.into_iter().find(Relative::runs)?;
         let is_in_use = own.has_writes_to_lose() || own.took_over_at_ms.is_some();
         is_in_use.then(|| problem(Severity::Warning, describe_running(&running.announcement)))
-    }
-
-    /// Reports for a day that the ancestor has shipped, since an idle cluster ships nothing.
-    fn shipping_ancestor(&self) -> Option<HealthProblem> {
-        let cluster = self.real_ancestor()?;
-        let shipped_ms = self.others.lock().relatives.shipped_without_notice_ms(cluster)?;
-        let ago_ms = self.monitor.now_ms().abs_diff(shipped_ms);
-        let is_dismissed = self.overruled().iter().any(|decision| {
-            decision.cluster == cluster
-                && decision.precedence() - SUCCESSOR_PRECEDENCE >= shipped_ms
-        });
-        if is_dismissed || ago_ms >= DAY_MS || !self.is_successor() {
-            return None;
-        }
-
-        let message = format!(
-            "the cluster that this one was restored from ({cluster}) wrote to the backup archive {} \
-             ago, so both may book the same desks. To keep this one, stop the other, and run \
-             `mesto cluster unfence --rival {cluster}` on this machine",
-            describe_ms(ago_ms)
-        );
-        Some(problem(Severity::Warning, message))
     }
 
     fn pause_problem(&self) -> Option<HealthProblem> {

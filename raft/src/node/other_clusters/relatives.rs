@@ -48,6 +48,8 @@ pub(super) enum Source {
     Answer,
     /// It called with proof.
     Call,
+    /// The ancestor is ready for clients at one of its HTTP addresses.
+    Http,
 }
 
 #[derive(Clone)]
@@ -88,8 +90,6 @@ pub(super) struct Relatives {
     heard: BTreeMap<(ClusterId, Source), Relative>,
     /// Those with a notice in the archive, each with its time.
     archived: BTreeMap<ClusterId, (u64, Relative)>,
-    /// See [`Node::set_ancestor_shipped`].
-    ancestor_shipped_ms: Option<u64>,
 }
 
 impl Relatives {
@@ -104,11 +104,6 @@ impl Relatives {
             self.heard.insert(key, Relative { announcement, is_proven, runs_until });
         }
     }
-
-    /// When the `ancestor` last shipped, unless its notice tells better whether it runs.
-    pub(super) fn shipped_without_notice_ms(&self, ancestor: ClusterId) -> Option<u64> {
-        if self.archived.contains_key(&ancestor) { None } else { self.ancestor_shipped_ms }
-    }
 }
 
 impl Node {
@@ -122,7 +117,8 @@ impl Node {
             return None;
         }
 
-        let announcement = inner.announcement(&inner.addresses()).filter(|own| !own.is_drill)?;
+        let own = inner.announcement(&inner.addresses()).filter(|own| !own.is_drill)?;
+        let announcement = own.for_relatives_elsewhere();
         Some(ClusterNotice { announcement, at_ms: inner.monitor.now_ms() })
     }
 
@@ -154,12 +150,6 @@ impl Node {
             archived
                 .insert(cluster, (at_ms, Relative { announcement, is_proven: true, runs_until }));
         }
-    }
-
-    /// Tells the node when the ancestor's archive last grew. That is the only sign of an
-    /// unreachable ancestor whose release leaves no notice.
-    pub fn set_ancestor_shipped(&self, at_ms: Option<u64>) {
-        self.inner.others.lock().relatives.ancestor_shipped_ms = at_ms;
     }
 }
 

@@ -7,18 +7,18 @@
 //! The record is log metadata that members pass on in their reports, like the cluster's history.
 
 use std::cmp::Reverse;
+use std::net::SocketAddr;
 use std::ops::Range;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
-use futures_util::future::BoxFuture;
 use mesto_storage::Log;
 use openraft::EntryPayload;
 
 use super::{ANCESTOR_INTERVAL, PAUSE_TIME, ROUND_INTERVAL};
 use crate::log_store::{MetaError, get_meta, put_meta};
-use crate::node::{Inner, Node};
+use crate::node::Inner;
 use crate::peer::announcement::{
     Announcement, SUCCESSOR_PRECEDENCE, Standing, Superseded, Takeover,
 };
@@ -34,9 +34,17 @@ const MAX_SERVED_BESIDE: usize = 64;
 /// How many downtimes a process remembers. It keeps the longest.
 const MAX_DOWNTIMES: usize = 16;
 
-pub(in crate::node) fn load_takeover(log: &Log) -> Result<Takeover, MetaError> {
-    let text: Option<String> = get_meta(log, TAKEOVER_META)?;
-    Ok(text.and_then(|text| serde_json::from_str(&text).ok()).unwrap_or_default())
+impl Takeover {
+    pub(crate) fn load(log: &Log) -> Result<Self, MetaError> {
+        let text: Option<String> = get_meta(log, TAKEOVER_META)?;
+        Ok(text.and_then(|text| serde_json::from_str(&text).ok()).unwrap_or_default())
+    }
+
+    /// Stores it as JSON, so that builds with more or fewer fields read it.
+    pub(crate) async fn store(&self, log: &Log) -> Result<(), MetaError> {
+        let json = serde_json::to_string(self).expect("a takeover is plain data");
+        put_meta(log, TAKEOVER_META, &json).await
+    }
 }
 
 /// When this node's cluster was down: before the process started, and while it was suspended.
@@ -67,6 +75,12 @@ impl Downtimes {
     }
 }
 
+/// Whether an address of the form `host:port` is a loopback address.
+fn is_loopback(address: &str) -> bool {
+    let is_named = address.starts_with("localhost:");
+    is_named || address.parse::<SocketAddr>().is_ok_and(|address| address.ip().is_loopback())
+}
+
 /// Records now and then that this node serves. An idle cluster writes nothing, so after a restart
 /// it could not otherwise tell since when it was down.
 pub(in crate::node) async fn record_serving(inner: Arc<Inner>) {
@@ -90,26 +104,6 @@ pub(in crate::node) async fn record_serving(inner: Arc<Inner>) {
     }
 }
 
-impl Node {
-    /// Records for good that this restored cluster is the real one. It then tells its ancestor.
-    pub fn take_over(&self) -> BoxFuture<'_, ()> {
-        Box::pin(async {
-            let at_ms = Some(self.inner.monitor.now_ms());
-            self.inner.learn_takeover(&Takeover { at_ms, ..Takeover::default() }).await;
-        })
-    }
-
-    /// Whether any member has called [`Node::take_over`].
-    pub fn has_taken_over(&self) -> bool {
-        self.inner.others.lock().takeover.at_ms.is_some()
-    }
-
-    /// See [`App::is_used_after`](crate::App::is_used_after).
-    pub fn is_used_after(&self, index: u64) -> bool {
-        self.inner.is_used_after(index)
-    }
-}
-
 impl Inner {
     fn is_used_after(&self, index: u64) -> bool {
         self.state.read(|view| self.app.is_used_after(view, index))
@@ -121,21 +115,22 @@ impl Inner {
 
     /// Stores what this node's record lacks.
     pub(in crate::node) async fn learn_takeover(&self, new: &Takeover) {
-        let json = {
+        let record = {
             let known = &mut self.others.lock().takeover;
             let before = known.clone();
             let room = MAX_SERVED_BESIDE.saturating_sub(before.served_beside.len());
             known.at_ms = before.at_ms.into_iter().chain(new.at_ms).min();
+            known.decision = before.decision.or(new.decision);
             known
                 .served_beside
                 .extend(new.served_beside.difference(&before.served_beside).take(room));
             if *known == before {
                 return;
             }
-            serde_json::to_string(known).expect("a takeover is plain data")
+            known.clone()
         };
 
-        if let Err(error) = put_meta(&self.log, TAKEOVER_META, &json).await {
+        if let Err(error) = record.store(&self.log).await {
             tracing::warn!(%error, "cannot store which cluster has taken over");
         }
     }
@@ -179,6 +174,12 @@ impl Inner {
     /// How long a starting node listens for the call of a restore that has taken over meanwhile. One
     /// booking before that call would keep both clusters serving.
     pub(super) fn time_to_hear_successor(&self) -> Duration {
+        // No other machine can call a loopback address.
+        let own_address = self.own_peer_address();
+        if self.is_alone() && own_address.is_some_and(|address| is_loopback(&address)) {
+            return Duration::ZERO;
+        }
+
         // Several nodes take longer to restore, and a quick restart of all should stay quick.
         let least_ms = if self.is_alone() { MIN_TAKEOVER_MS } else { 2 * SERVED_INTERVAL_MS };
 
@@ -245,7 +246,7 @@ impl Inner {
             // After its next restart, an idle cluster would otherwise seem to have been down.
             None if self.own_standing() == Standing::Serving => {
                 let clusters = claimants.iter().map(|claimant| claimant.announcement.cluster);
-                let record = Takeover { at_ms: None, served_beside: clusters.collect() };
+                let record = Takeover { served_beside: clusters.collect(), ..Takeover::default() };
                 self.learn_takeover(&record).await;
             }
             _ => {}

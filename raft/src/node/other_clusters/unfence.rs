@@ -112,7 +112,7 @@ impl Node {
             }
 
             if ancestor == Some(theirs.cluster) {
-                self.take_over().await;
+                inner.take_over(inner.monitor.now_ms()).await;
             }
             Ok(())
         })

@@ -5,7 +5,7 @@ use std::time::Duration;
 use tokio::time::sleep;
 
 use super::{A_WHILE, Site};
-use crate::{ClusterNotice, NodeId, Severity};
+use crate::{ClusterNotice, CopyReason, NodeId, Severity};
 
 const OLD: [NodeId; 3] = [1, 2, 3];
 
@@ -57,6 +57,44 @@ async fn a_cluster_that_was_down_gives_way_for_good() {
     site.stop(&[1, 2, 3, 7]).await;
     site.start(&OLD).await;
     assert!(site.ready_later().await.is_empty());
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_cluster_that_was_down_gives_way_to_a_restore_that_nobody_has_used() {
+    for order in [[&[7][..], &OLD], [&OLD, &[7]]] {
+        let mut site = Site::new(1, false).await;
+        site.stop(&OLD).await;
+        site.replace_machine(7);
+        site.restore(7, false).await;
+        site.cluster.clock.set(site.now_ms + 1);
+
+        for machines in order {
+            site.start(machines).await;
+            sleep(A_WHILE).await;
+        }
+
+        assert_eq!(site.ready(), [7], "{order:?}");
+        assert_eq!(site.cluster.nodes[&7].copy_reason(), None);
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_restore_beside_the_old_cluster_is_a_copy_until_the_operator_overrules_that() {
+    let mut site = Site::new(1, false).await;
+    let old = site.cluster.nodes[&1].status().cluster.expect("it has one");
+    site.restore(7, false).await;
+    site.stop(&OLD).await;
+    site.start(&[7]).await;
+    site.book(7).await;
+    sleep(A_WHILE).await;
+
+    let restored = &site.cluster.nodes[&7];
+    restored.decide_old_restore(false).await;
+    assert_eq!(restored.copy_reason(), Some(CopyReason::OldClusterRan));
+    assert!(restored.notice().is_none());
+
+    restored.unfence(old, false).await.expect("the old cluster is stopped");
+    assert_eq!(restored.copy_reason(), None);
 }
 
 #[tokio::test(start_paused = true)]
@@ -230,10 +268,15 @@ fn a_notice_and_the_record_of_takeovers_keep_their_bytes() {
     let notice: ClusterNotice = serde_json::from_str(stored).expect("a notice");
     assert_eq!(serde_json::to_string(&notice).expect("plain data"), stored);
 
-    let stored = r#"{"at_ms":6,"served_beside":[3]}"#;
-    let record: crate::peer::announcement::Takeover =
-        serde_json::from_str(stored).expect("a record");
-    assert_eq!(serde_json::to_string(&record).expect("plain data"), stored);
+    for stored in [
+        r#"{"at_ms":6,"served_beside":[3]}"#,
+        r#"{"at_ms":null,"served_beside":[],"decision":"successor"}"#,
+        r#"{"at_ms":null,"served_beside":[],"decision":"copy"}"#,
+    ] {
+        let record: crate::peer::announcement::Takeover =
+            serde_json::from_str(stored).expect("a record");
+        assert_eq!(serde_json::to_string(&record).expect("plain data"), stored);
+    }
 }
 
 #[tokio::test(start_paused = true)]

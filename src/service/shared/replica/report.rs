@@ -28,7 +28,7 @@ pub struct NodeReport {
     pub has_backup_on_data_disk: bool,
     /// The note that its continuous backup passes to those of the other voters.
     pub archive_note: Option<String>,
-    /// The kind and the detail of a finding, if a restored cluster leaves some of its settings off.
+    /// The kind and the detail of a finding, if this is a restored copy, whose settings are off.
     pub paused: Option<(String, String)>,
     /// The detail of the advice `repaired`. It is not among the problems, because an older build
     /// would take it for one.

@@ -15,13 +15,14 @@ use mesto_booking::query;
 use mesto_booking::values::text;
 use tokio::time::Instant;
 
-use super::{Finding, REPAIRED, Severity};
+use super::{COPY_IN_USE, Finding, REPAIRED, Severity};
 use crate::shared::i18n::Texts;
 use crate::shared::{ClusterView, Failure, NodeReport};
 use crate::use_cases::{Email, Service, StatedOrigin};
 
 /// Problems that several nodes report for one cause. Each makes one alert, whichever nodes have it.
-const SHARED_KINDS: [&str; 10] = [
+const SHARED_KINDS: [&str; 11] = [
+    COPY_IN_USE,
     "cloned",
     "no_majority",
     "writes_stalled",

@@ -1,9 +1,9 @@
 //! The kinds of findings, with their severities and remedies.
 
-use super::{MAIL_OUTAGE, REPAIRED, Severity, WAITING_TO_JOIN, WAITING_TO_REPAIR};
+use super::{COPY_IN_USE, MAIL_OUTAGE, REPAIRED, Severity, WAITING_TO_JOIN, WAITING_TO_REPAIR};
 
 /// Each kind of finding, with its severity and its remedy.
-pub const KINDS: [(&str, Severity, &str); 39] = {
+pub const KINDS: [(&str, Severity, &str); 40] = {
     use Severity::{Advice, Problem};
     [
         (
@@ -183,7 +183,12 @@ pub const KINDS: [(&str, Severity, &str); 39] = {
         (
             "old_cluster_alive",
             Problem,
-            "For a drill, restore with --copy. If this is the real cluster, stop the old one; then wait, or set mail.transport, backup.to and webhooks.enabled again with `mesto config set`.",
+            "For a drill, restore with --copy. To make this the real cluster, stop the old one, and run the `mesto cluster unfence` command that this finding names.",
+        ),
+        (
+            COPY_IN_USE,
+            Problem,
+            "If this is a drill, stop the copy when you are done. If members use it, save their bookings now with `mesto backup FILE`, and restore that file without --copy once the copy and the old cluster are stopped.",
         ),
     ]
 };

@@ -21,6 +21,8 @@ use crate::shared::{
 use crate::use_cases::Service;
 use crate::use_cases::mail::outage_advice;
 
+/// The only finding that a restored copy emails.
+pub const COPY_IN_USE: &str = "copy_in_use";
 pub const MAIL_OUTAGE: &str = "mail_outage";
 /// The findings about a process that runs no node yet. It names them in `/readyz`, because it sends
 /// no report.

@@ -61,13 +61,16 @@ async fn a_drill_reaches_nobody_with_or_without_the_flag() {
     let server = MockServer::start().await;
     let (old, anna, archive) = production(&server).await;
     let (copy, _) = Cluster::restored(&format!("{archive} --copy")).await;
-    let (drill, _) = Cluster::restored(&archive).await;
+    let (drill, printed) = Cluster::restored(&archive).await;
+    assert!(printed.contains("a copy, because the old cluster runs"), "{printed}");
     for (cluster, kind) in [(&copy, "restored_copy"), (&drill, "old_cluster_alive")] {
         cluster.finding(kind).await;
+        assert_eq!(cluster.find("copy_in_use"), None);
         cluster.book_one(&anna).await;
+        cluster.finding("copy_in_use").await;
         cluster.typed("mail test anna@example.org", "", 1);
     }
-    // Without the flag, its bookings may be real ones that no backup has.
+    // Without the flag, its bookings may be real ones, for desks that the old cluster books too.
     drill.finding("other_cluster").await;
     for (cluster, code) in [(&old, 0), (&copy, 0), (&drill, 1)] {
         cluster.typed("cluster status --check", "", code);
@@ -82,11 +85,10 @@ async fn a_drill_reaches_nobody_with_or_without_the_flag() {
     assert_eq!((count(&server, "text/calendar"), folders(&archive)), (4, 1));
 
     assert_eq!(drill.find("no_backup"), None);
-    let said = drill.typed(&format!("config set backup.to={archive}"), "", 1);
-    assert!(said.contains("still serves"), "{said}");
-    for (cluster, code) in [(&copy, 1), (&drill, 0)] {
-        cluster.typed("config set mail.transport=smtp", "", 0);
-        cluster.typed("mail test anna@example.org", "", code);
+    for cluster in [&copy, &drill] {
+        let said = cluster.typed("config set mail.transport=smtp", "", 0);
+        assert!(said.contains("these are off"), "{said}");
+        cluster.typed("mail test anna@example.org", "", 1);
     }
 
     let mut copy = copy;
@@ -98,6 +100,67 @@ async fn a_drill_reaches_nobody_with_or_without_the_flag() {
     copy.spawn(1);
     copy.ready().await;
     copy.finding("restored_copy").await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_restore_beside_the_old_server_takes_over_with_the_command_that_it_prints() {
+    let server = MockServer::start().await;
+    let (mut old, anna, archive) = production(&server).await;
+    let mut new = Cluster::prepare(1, "");
+    let printed = new.typed(&format!("restore {archive}"), "", 0);
+    let command = printed.split('`').find_map(|part| part.strip_prefix("mesto cluster unfence"));
+    let command = format!("cluster unfence{}", command.expect("it names the command"));
+
+    old.terminate(1);
+    new.spawn(1);
+    new.ready().await;
+    new.book_one(&anna).await;
+    new.finding("copy_in_use").await;
+    assert_eq!((count(&server, "text/calendar"), folders(&archive)), (1, 1));
+
+    new.typed(&command, "", 0);
+    new.await_emails(&server, "text/calendar", 2).await;
+    new.until("it ships", || async { folders(&archive) == 2 }).await;
+    new.no_finding("copy_in_use").await;
+    new.typed("doctor", "", 0);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_restore_is_a_copy_if_only_the_archive_shows_that_the_old_server_runs() {
+    let server = MockServer::start().await;
+    let (mut old, anna, archive) = production(&server).await;
+
+    // It listens on other ports than its recorded ones, so the restore cannot reach it.
+    old.terminate(1);
+    let ports = crate::cluster::processes::free_ports(2);
+    let config = fs::read_to_string(old.config()).expect("our own file");
+    let http = format!("127.0.0.1:{}", ports[0]);
+    let listen = format!("http_listen = '{http}'\npeer_listen = '127.0.0.1:{}'\n", ports[1]);
+    fs::write(old.config(), config + &listen).expect("our own file");
+    old.spawn(1);
+
+    let write_for_ever = async {
+        for number in 0.. {
+            let request = old.http.patch(format!("http://{http}/api/v1/me"));
+            let body = serde_json::json!({ "display_name": format!("Anna {number}") });
+            drop(request.bearer_auth(&anna.token).json(&body).send().await);
+            tokio::time::sleep(std::time::Duration::from_millis(200)).await;
+        }
+    };
+    let shipped = || mesto_testing::folders::files(archive.as_ref()).len();
+    let before = shipped();
+    let restore = async {
+        old.until("it ships again", || async { shipped() > before + 1 }).await;
+        let command = format!("restore {archive}");
+        tokio::task::spawn_blocking(move || Cluster::prepare(1, "").typed(&command, "", 0)).await
+    };
+
+    let printed = tokio::select! {
+        () = write_for_ever => unreachable!("it has no end"),
+        printed = restore => printed.expect("the restore succeeds"),
+    };
+    assert!(printed.contains("its archive grows"), "{printed}");
+    assert!(printed.contains("a copy, because the old cluster runs"), "{printed}");
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -9,16 +9,16 @@ use super::{Cluster, MockServer, count, mail_to};
 use crate::cluster::api::Person;
 
 /// A cluster with mail, alerts and backup.
-struct Production {
-    old: Cluster,
-    server: Arc<MockServer>,
-    anna: Person,
-    archive: String,
+pub(super) struct Production {
+    pub(super) old: Cluster,
+    pub(super) server: Arc<MockServer>,
+    pub(super) anna: Person,
+    pub(super) archive: String,
 }
 
 impl Production {
-    /// Nobody can call a cluster of one: it listens on another port than its peer address has.
-    async fn start(size: u64) -> Self {
+    /// As in the guide, nobody can call a cluster of one: it listens on another port than its peer address has.
+    pub(super) async fn start(size: u64) -> Self {
         let mut old = Cluster::prepare(size, "").begin().await;
         if size == 1 {
             old.terminate(1);
@@ -51,7 +51,22 @@ impl Production {
         new
     }
 
-    fn has_notice(&self) -> bool {
+    /// Restores at a moment when the old server does not answer, and starts the result.
+    async fn unreached_restore(&mut self) -> Cluster {
+        let mut new = Cluster::prepare(1, "");
+        self.old.pause(1, true);
+        new.typed(&format!("restore {}", self.archive), "", 0);
+        self.old.pause(1, false);
+
+        // The booking shows that the old server has gone on since the restore.
+        self.old.ready().await;
+        self.old.book_one(&self.anna).await;
+        new.start_all().await;
+        new.ready().await;
+        new
+    }
+
+    pub(super) fn has_notice(&self) -> bool {
         files(self.archive.as_ref()).iter().any(|file| file.ends_with("notice.json"))
     }
 
@@ -70,7 +85,7 @@ impl Cluster {
         }
     }
 
-    async fn start_all(&mut self) {
+    pub(super) async fn start_all(&mut self) {
         for id in self.ids() {
             self.spawn(id);
         }
@@ -79,7 +94,7 @@ impl Cluster {
         }
     }
 
-    async fn cluster_id(&self) -> String {
+    pub(super) async fn cluster_id(&self) -> String {
         let view = self.view(1).await.expect("it answers");
         view["cluster"].as_str().expect("an id").to_owned()
     }
@@ -139,7 +154,7 @@ async fn three_nodes_that_return_give_way_too() {
 #[ignore = "long; scripts/verify runs it"]
 async fn a_drill_without_its_flag_does_not_stop_a_server_that_it_cannot_reach() {
     let mut site = Production::start(1).await;
-    let mut drill = site.used_restore(1).await;
+    let mut drill = site.unreached_restore().await;
     site.old.assert_alarm().await;
     drill.assert_alarm().await;
 
@@ -153,6 +168,25 @@ async fn a_drill_without_its_flag_does_not_stop_a_server_that_it_cannot_reach() 
     drill.until("the drill gives way", || async { !drill.answers(1, "/readyz").await }).await;
     drill.kill_all();
     site.old.no_finding("other_cluster").await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_restore_finds_an_old_server_without_its_archive_at_its_http_address() {
+    let mut site = Production::start(1).await;
+    site.old.kill_all();
+    let new = site.used_restore(1).await;
+
+    // The old server cannot read the notice, as after its credentials were revoked.
+    let config = fs::read_to_string(site.old.config()).expect("our own file");
+    let nowhere = site.old.config().join("archive").display().to_string();
+    fs::write(site.old.config(), format!("{config}[backup]\nto = '{nowhere}'\n"))
+        .expect("our own file");
+    site.old.start_all().await;
+    site.old.ready().await;
+
+    let alarm = new.finding("other_cluster").await;
+    assert!(alarm["detail"].as_str().expect("a detail").contains("both can book"), "{alarm}");
+    site.assert_books_emails_and_ships(&new).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]

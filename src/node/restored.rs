@@ -1,0 +1,87 @@
+//! What a node does and reports because its cluster was restored.
+//!
+//! `mesto restore` decides whether the new cluster is the successor or a copy. A successor runs like
+//! any cluster. A copy sends no email or webhook and ships no backup, and so it raises an alarm as
+//! soon as people use it.
+
+use mesto_raft::{CopyReason, Node, ProblemKind, Severity};
+use mesto_service::shared::{Clock as _, NodeReport, SystemClock};
+use mesto_service::use_cases::doctor::COPY_IN_USE;
+use serde::{Deserialize, Serialize};
+
+/// What version 0.6 and earlier have noted about the old cluster of a restore.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub(super) struct AncestorSigns {
+    /// Until when it counts as running.
+    alive_until_ms: u64,
+    /// Whether it has been silent for a day.
+    is_gone: bool,
+}
+
+/// Decides for a restore by version 0.6 or earlier, which is a copy if that version would pause it
+/// now. To be called once the node has asked the old cluster's addresses.
+pub(super) async fn decide_at_start(node: &Node, signs: &AncestorSigns) {
+    let is_alive = node.ancestor_serves() || signs.alive_until_ms > SystemClock.now_ms();
+    node.decide_old_restore(is_alive && !signs.is_gone).await;
+
+    if let Some((_, detail)) = copy_finding(node) {
+        tracing::warn!("{detail}");
+    }
+}
+
+/// Whether this node may write to the archive. A cluster that gives way to another must leave no
+/// folder, because a later restore might take that for the real one.
+pub(super) fn may_ship(node: &Node) -> bool {
+    let is_in_place = node.ancestor().is_none() || node.has_taken_over();
+    is_in_place && !gives_way(node)
+}
+
+/// Whether this node does not serve because of another cluster, or because it is a clone.
+fn gives_way(node: &Node) -> bool {
+    let problem = node.problem(Severity::Refusing);
+    problem.is_some_and(|problem| {
+        matches!(problem.kind, ProblemKind::OtherCluster | ProblemKind::Cloned)
+    })
+}
+
+/// Adds the findings of a copy to its report.
+pub(super) fn report_copy(node: &Node, report: &mut NodeReport) {
+    // A cluster that gives way to another has that problem, and no other.
+    if node.copy_reason().is_none() || gives_way(node) {
+        return;
+    }
+
+    report.paused = copy_finding(node).map(|(kind, detail)| (kind.to_owned(), detail));
+    if node.is_used_since_restore() {
+        let mut detail =
+            "people have made changes on this copy, which has no backup and sends them no email"
+                .to_owned();
+        if node.copy_reason() == Some(CopyReason::OldClusterRan) {
+            detail = format!("{detail}. {}", takeover_advice(node));
+        }
+        report.problems.push((COPY_IN_USE.to_owned(), detail));
+    }
+}
+
+/// The kind and the detail of the finding that says why this cluster is a copy.
+fn copy_finding(node: &Node) -> Option<(&'static str, String)> {
+    let effect = "so these are off: mail, backup, webhooks";
+    Some(match node.copy_reason()? {
+        CopyReason::Requested => {
+            ("restored_copy", format!("this cluster was restored with --copy, {effect}"))
+        }
+        CopyReason::OldClusterRan => (
+            "old_cluster_alive",
+            format!(
+                "the old cluster was running when this one was restored from it, {effect}. {}",
+                takeover_advice(node)
+            ),
+        ),
+    })
+}
+
+fn takeover_advice(node: &Node) -> String {
+    let old = node.ancestor().map(|ancestor| ancestor.cluster).unwrap_or_default();
+    format!("To take over, stop the old cluster, and run `mesto cluster unfence --rival {old}`")
+}
