@@ -7,6 +7,7 @@ mod forwarding;
 mod handover;
 mod hung_mount;
 mod restore;
+mod restore_law;
 mod takeover;
 
 use std::fs;
