@@ -18,6 +18,8 @@ use anyhow::Context as _;
 use mesto_raft::random_u64;
 use serde::{Deserialize, Serialize};
 
+use super::foreign::ForeignEntries;
+
 const FILE: &str = "backup-branch";
 const CLUSTER_ID_CHARS: usize = 32;
 
@@ -54,6 +56,9 @@ pub(super) struct Branch {
     pub(super) origin: Option<String>,
     /// The folders that it wrote to during earlier moves. They hold no other history.
     pub(super) earlier: Vec<String>,
+    /// The entries that made it leave a folder, as they were at that time.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) foreign: Option<ForeignEntries>,
 }
 
 impl Branch {
@@ -68,6 +73,7 @@ impl Branch {
             folder: cluster.to_owned(),
             origin: None,
             earlier: Vec::new(),
+            foreign: None,
         })
     }
 
@@ -101,14 +107,15 @@ impl Branch {
             folder: format!("{cluster}-{kind}-{tag:08x}"),
             origin,
             earlier: self.earlier.clone(),
+            foreign: self.foreign.clone(),
         }
     }
 
     /// The branch for a writer that has found other entries in this one.
-    pub(super) fn forked(&self) -> Self {
+    pub(super) fn forked(&self, foreign: Option<ForeignEntries>) -> Self {
         match self.origin {
             Some(_) => self.next("moved-0", self.origin.clone()),
-            None => self.next("fork", None),
+            None => Self { foreign, ..self.next("fork", None) },
         }
     }
 
@@ -132,6 +139,7 @@ impl Branch {
             folder: self.origin.clone()?,
             origin: None,
             earlier: [&self.earlier[..], std::slice::from_ref(&self.folder)].concat(),
+            foreign: self.foreign.clone(),
         })
     }
 }
@@ -151,7 +159,7 @@ mod tests {
         assert_eq!(Branch::load(data.path(), &"b".repeat(32)).changes, 0);
         let back = moved.returned().expect("it has an origin");
         assert!(back > moved && back.folder == cluster && back.earlier == [&*moved.folder]);
-        let indexes = [first.forked(), moved.forked(), moved].map(|it| it.moved_at());
+        let indexes = [first.forked(None), moved.forked(None), moved].map(|it| it.moved_at());
         assert_eq!(indexes, [None, Some(0), Some(17)]);
         for other in [".old", "-copy", "-fork-../x", "0"] {
             assert_eq!(FolderName::parse(&format!("{cluster}{other}")), None);

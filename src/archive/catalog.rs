@@ -29,6 +29,7 @@ use super::{AgeRecipient, FolderName, Identities, Location, Object, S3Options};
 pub(super) const NAME_OFFSETS_MS: u64 = 32;
 const BASES: &str = "bases";
 const LOG: &str = "log";
+pub(super) const NOTICE: &str = "notice";
 const TRIAL_FILE: &str = ".mesto-write-test";
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -156,7 +157,7 @@ impl Archive {
     pub(crate) fn find(location: &Location, s3: &S3Options) -> anyhow::Result<Vec<Self>> {
         let root = Self::open(location.clone(), s3)?;
         let mut folders = root.store.folders("")?;
-        if folders.iter().any(|name| name == BASES || name == LOG) {
+        if folders.iter().any(|name| name == BASES || name == LOG) || folders == [NOTICE] {
             return Ok(vec![root]);
         }
 
@@ -228,8 +229,9 @@ impl Archive {
         Ok(folders)
     }
 
-    pub(crate) fn has_segments(&self) -> anyhow::Result<bool> {
-        Ok(!self.segments("")?.is_empty())
+    /// `bases`, and all segments, also those that no base needs.
+    pub(crate) fn whole_catalog(&self, bases: &[Base]) -> anyhow::Result<Catalog> {
+        Ok(Catalog { bases: bases.to_vec(), segments: self.segments("")? })
     }
 
     /// `bases`, and the segments that follow the first of them.
@@ -318,20 +320,34 @@ impl Archive {
     /// need.
     pub(super) fn prune(&self, bases: &[Base], count: usize) -> anyhow::Result<()> {
         if let (old @ [_, ..], [kept, ..]) = bases.split_at(count) {
-            // Bases go first, so that an interruption leaves no base without its segments.
-            let old = old.iter().map(|base| &*base.object.name);
-            self.store.remove(&old.collect::<Vec<_>>())?;
-
-            let mut folders = self.hour_folders()?;
-            folders.retain(|folder| *folder <= kept.log_start());
-            for folder in folders {
-                let mut segments = self.segments_in(&folder, "")?;
-                segments.retain(|segment| segment.last <= kept.index);
-                let old = segments.iter().map(|segment| &*segment.object.name);
-                self.store.remove(&old.collect::<Vec<_>>())?;
-            }
+            self.remove_chains(old, Some(kept))?;
         }
         self.store.remove_partial_files()
+    }
+
+    /// Removes all `bases` and all segments. The folder stays if it has a notice or other files.
+    pub(super) fn clear(&self, bases: &[Base]) -> anyhow::Result<()> {
+        self.remove_chains(bases, None)?;
+        self.store.remove_partial_files()?;
+        self.store.remove_empty_folders();
+        Ok(())
+    }
+
+    /// Removes the `old` bases, and the segments that the base `kept` does not need.
+    fn remove_chains(&self, old: &[Base], kept: Option<&Base>) -> anyhow::Result<()> {
+        // Bases go first, so that an interruption leaves no base without its segments.
+        let names: Vec<&str> = old.iter().map(|base| &*base.object.name).collect();
+        self.store.remove(&names)?;
+
+        let mut folders = self.hour_folders()?;
+        folders.retain(|folder| kept.is_none_or(|kept| *folder <= kept.log_start()));
+        for folder in folders {
+            let mut segments = self.segments_in(&folder, "")?;
+            segments.retain(|segment| kept.is_none_or(|kept| segment.last <= kept.index));
+            let names: Vec<&str> = segments.iter().map(|segment| &*segment.object.name).collect();
+            self.store.remove(&names)?;
+        }
+        Ok(())
     }
 }
 
@@ -356,7 +372,7 @@ impl Write for Counting<'_> {
 /// A listing of bases and segments, both in order.
 pub(crate) struct Catalog {
     pub(crate) bases: Vec<Base>,
-    pub(super) segments: Vec<Segment>,
+    pub(crate) segments: Vec<Segment>,
 }
 
 /// The entries that can be replayed after a base.

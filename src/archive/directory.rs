@@ -158,6 +158,20 @@ impl ArchiveStore for DirectoryStore {
         }
         Ok(())
     }
+
+    fn remove_empty_folders(&self) {
+        remove_if_empty(&self.0);
+    }
+}
+
+/// Removes a folder that holds nothing but empty folders. It follows no link below it.
+fn remove_if_empty(folder: &Path) {
+    for entry in entries(folder).unwrap_or_default() {
+        if entry.file_type().is_ok_and(|kind| kind.is_dir()) {
+            remove_if_empty(&entry.path());
+        }
+    }
+    let _ = fs::remove_dir(folder);
 }
 
 /// A file that is being written. Dropped unfinished, it removes its file.

@@ -3,7 +3,7 @@
 //! The age is measured apart from the shipper, so it grows even while the shipper hangs on a volume
 //! or a server.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::fmt;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -16,6 +16,7 @@ use prometheus_client::encoding::{DescriptorEncoder, EncodeMetric as _};
 use prometheus_client::metrics::MetricType;
 use prometheus_client::metrics::counter::ConstCounter;
 
+use super::other_folders::Outcome;
 use super::peers::Note;
 
 const CHECK_INTERVAL: Duration = Duration::from_millis(250);
@@ -60,6 +61,8 @@ pub(super) struct ArchiveHealth {
     pub(super) is_on_data_disk: bool,
     /// Whether other clusters have folders in the same place. Only a leader looks.
     pub(super) has_neighbours: bool,
+    /// What the leader's last pruning has left in the other folders.
+    pub(super) other_folders: Outcome,
     /// Applied indexes after `index`, each with the time when it was first seen.
     unshipped: VecDeque<(u64, Instant)>,
     /// For each task that fails, since when, and the latest cause.
@@ -252,7 +255,24 @@ impl BackupMetrics {
     pub(crate) fn exchange_notes(&self, heard: BTreeMap<NodeId, String>) -> Option<String> {
         let mut health = self.0.lock();
         health.heard = heard;
-        serde_json::to_string(health.note.as_ref()?).ok()
+
+        // A shipper that hangs cannot update its note.
+        let mut note = health.note.clone()?;
+        note.end = note.end.filter(|_| !health.is_hung());
+        serde_json::to_string(&note).ok()
+    }
+
+    /// The other voters that say that they find the archive.
+    pub(crate) fn voters_with_access(&self) -> BTreeSet<NodeId> {
+        let has_access =
+            |json: &str| serde_json::from_str::<Note>(json).is_ok_and(|note| note.end.is_some());
+        let health = self.0.lock();
+        health.heard.iter().filter(|(_, json)| has_access(json)).map(|(id, _)| *id).collect()
+    }
+
+    /// The detail of the advice `backup_not_pruned`.
+    pub(crate) fn unpruned_folders(&self) -> Option<String> {
+        self.0.lock().other_folders.advice.clone()
     }
 
     /// Whether this node cannot ship, because the archive fails or hangs.

@@ -13,10 +13,12 @@ use mesto_storage::SnapshotReader;
 
 use super::backoff::Backoff;
 use super::health::{Run, Task};
+use super::other_folders::{OtherFolders, Outcome, Pruner};
 use super::store::wait;
 use super::{Archive, ArchiveSettings, Base, retention};
 
-/// How often the age of the chains is looked at. That needs no request unless one has expired.
+/// How often the age of the chains is looked at. That needs no request unless one has expired, or
+/// the place has other folders.
 const PRUNE_INTERVAL: Duration = Duration::from_secs(3_600);
 /// The longest pause after a failure. Each attempt at a base builds a snapshot.
 const MAX_BACKOFF: Duration = Duration::from_secs(300);
@@ -48,6 +50,8 @@ pub(super) struct Maintenance {
     run: Run,
     job: Option<(Task, JoinHandle<anyhow::Result<JobResult>>)>,
     prune_at: Instant,
+    /// The other folders at the last pruning.
+    others: OtherFolders,
     base_backoff: Backoff,
     prune_backoff: Backoff,
 }
@@ -60,6 +64,7 @@ impl Maintenance {
             run,
             job: None,
             prune_at: clock::monotonic(),
+            others: OtherFolders::default(),
             base_backoff: Backoff::new(MAX_BACKOFF),
             prune_backoff: Backoff::new(MAX_BACKOFF),
         }
@@ -101,10 +106,31 @@ impl Maintenance {
         Ok(true)
     }
 
-    /// Begins to prune if that is due and the clock can be trusted. `bases` is the latest listing.
-    pub(super) fn prune(&mut self, archive: &Archive, bases: &[Base]) -> anyhow::Result<()> {
-        if self.job.is_some() || clock::monotonic() < self.prune_at || !self.prune_backoff.is_over()
-        {
+    /// Forgets what only a leader knows, so that it looks again as soon as it leads.
+    pub(super) fn forget_other_folders(&mut self) {
+        self.others = OtherFolders::default();
+        self.run.update(|health| health.other_folders = Outcome::default());
+    }
+
+    /// Whether a base is due after `newest` although nothing was written. Age is measured along the
+    /// bases, so other folders would otherwise never expire beside an idle cluster.
+    pub(super) fn needs_idle_base(&self, newest: &Base) -> bool {
+        let step_ms = retention::max_step_ms(self.settings.full_every_ms, self.settings.keep_ms);
+        let is_due = |now_ms: u64| now_ms.saturating_sub(newest.written_ms) >= step_ms;
+        self.run.update(|health| health.other_folders.has_waiting) == Some(true)
+            && trusted_time_ms(&self.node).is_some_and(is_due)
+    }
+
+    /// Begins to prune if that is due and the clock can be trusted. `bases` and `others` are the
+    /// latest listings.
+    pub(super) fn prune(
+        &mut self,
+        archive: &Archive,
+        bases: &[Base],
+        others: &OtherFolders,
+    ) -> anyhow::Result<()> {
+        let is_due = self.prune_at <= clock::monotonic() || self.others != *others;
+        if self.job.is_some() || !is_due || !self.prune_backoff.is_over() {
             return Ok(());
         }
         let Some(now_ms) = trusted_time_ms(&self.node) else {
@@ -118,11 +144,25 @@ impl Maintenance {
             retention::expired(&written_ms, now_ms, full_every_ms, keep_ms)
         };
 
+        let problems = self.node.problems();
+        let pruner = Pruner {
+            settings: self.settings.clone(),
+            ancestor: self.node.ancestor(),
+            has_rival: problems.iter().any(|problem| problem.kind == ProblemKind::OtherCluster),
+            now_ms,
+        };
+        self.others = others.clone();
+
+        let others = others.clone();
         let archive = archive.clone();
         let run = self.run.clone();
         let has_work = expired(bases) > 0;
         self.begin(Task::Pruning, move || {
             run.expect_progress(Task::Pruning, PRUNE_HANG);
+
+            // These come first, so that they are named even if no file can be removed.
+            let outcome = pruner.prune(&archive, &others, || run.is_current())?;
+            run.update(|health| health.other_folders = outcome);
 
             // With no expired base, this only removes partial files.
             let mut bases = if has_work { archive.bases()? } else { Vec::new() };
@@ -179,7 +219,8 @@ fn written_ms(node: &Node, info: &BackupInfo, newest: Option<&Base>) -> u64 {
         Some(now_ms) => now_ms,
         // Before its first write, a cluster has no time of its own.
         None if info.now_ms == 0 => SystemClock.now_ms(),
-        None => info.now_ms,
+        // The state of a restored cluster may be much older than the cluster itself.
+        None => info.now_ms.max(node.ancestor().map_or(0, |ancestor| ancestor.restored_at_ms)),
     };
     now_ms.max(earliest_ms)
 }

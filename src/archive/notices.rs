@@ -8,10 +8,10 @@ use std::io::{self, Write as _};
 use anyhow::Context as _;
 use mesto_raft::ClusterNotice;
 
+use super::catalog::NOTICE;
 use super::deadline::within_timeout;
 use super::{Archive, ArchiveSettings, FolderName};
 
-const FOLDER: &str = "notice";
 const FILE: &str = "notice/notice.json";
 /// Every notice is padded to this length, so that it can be replaced between a listing and a read.
 const FILE_BYTES: usize = 4_096;
@@ -19,7 +19,7 @@ const FILE_BYTES: usize = 4_096;
 impl Archive {
     /// The notice of the cluster whose folder this is.
     pub(crate) fn notice(&self) -> anyhow::Result<Option<ClusterNotice>> {
-        self.read_notice(FOLDER)
+        self.read_notice(NOTICE)
     }
 
     /// A damaged notice is passed over.
@@ -50,7 +50,7 @@ pub(crate) async fn read(settings: &ArchiveSettings, own: String) -> Found {
 
         let mut found = Found::default();
         for folder in folders {
-            match root.read_notice(&format!("{folder}/{FOLDER}")) {
+            match root.read_notice(&format!("{folder}/{NOTICE}")) {
                 // An unrelated cluster's folder may belong to another user.
                 Err(error) if is_denied(&error) => {}
                 Err(error) => found.error = Some(error),

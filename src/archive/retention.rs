@@ -7,12 +7,30 @@
 
 const DAY_MS: u64 = 24 * 3_600_000;
 
+/// The most that the time from one base to the next adds to an age.
+pub(super) fn max_step_ms(full_every_ms: u64, keep_ms: u64) -> u64 {
+    full_every_ms.max(DAY_MS.min(keep_ms / 4))
+}
+
+/// The age of the moment `time_ms`, measured along the bases that were written after it. Their
+/// times are in `written_ms`, in ascending order, and may be those of several folders.
+pub(super) fn age_ms(time_ms: u64, written_ms: &[u64], now_ms: u64, max_step_ms: u64) -> u64 {
+    let later = written_ms.iter().filter(|ms| (time_ms..now_ms).contains(*ms));
+    let mut age_ms = 0;
+    let mut from_ms = time_ms;
+    for to_ms in later.chain([&now_ms]) {
+        age_ms += to_ms.saturating_sub(from_ms).min(max_step_ms);
+        from_ms = *to_ms;
+    }
+    age_ms
+}
+
 /// How many chains may be removed from the front. `written_ms` has the time of each base, in the
 /// order of their indexes.
 pub(super) fn expired(written_ms: &[u64], now_ms: u64, full_every_ms: u64, keep_ms: u64) -> usize {
     // The time from each base to the next, or to now, capped so that a jump of the clock counts
     // little.
-    let step_max_ms = full_every_ms.max(DAY_MS.min(keep_ms / 4));
+    let step_max_ms = max_step_ms(full_every_ms, keep_ms);
     let next_ms = written_ms.iter().skip(1).chain([&now_ms]);
     let step = |(from, to): (&u64, &u64)| to.saturating_sub(*from).min(step_max_ms);
     let steps: Vec<u64> = written_ms.iter().zip(next_ms).map(step).collect();

@@ -251,6 +251,7 @@ impl Shipper {
             self.run.report(Task::Base, None);
             self.run.report(Task::Pruning, None);
             self.run.update(|_| self.node.set_second_writer(None));
+            self.maintenance.forget_other_folders();
         }
     }
 
@@ -427,7 +428,7 @@ impl Shipper {
             }
         }
 
-        if self.leave_folder(peers)? {
+        if self.leave_folder(archive, peers)? {
             return Ok(());
         }
         self.check_not_foreign()?;
@@ -474,7 +475,7 @@ impl Shipper {
 
         // Pruning makes room in an archive that is full, so it does not depend on shipping.
         if self.damage.is_none() && self.is_agreed() {
-            self.maintenance.prune(archive, &self.view.bases)?;
+            self.maintenance.prune(archive, &self.view.bases, &self.branching.listed)?;
         }
 
         let needs_base = matches!(shipped, Ok(false));
@@ -646,6 +647,7 @@ impl Shipper {
             let is_old = |now_ms: u64| now_ms.abs_diff(base.written_ms) >= settings.full_every_ms;
             !base.is_for(settings.recipient.as_ref())
                 || (self.applied() > base.index && trusted_time_ms(&self.node).is_some_and(is_old))
+                || self.maintenance.needs_idle_base(base)
         };
 
         let is_raised = self.view.has_older_base && self.has_links();

@@ -37,6 +37,9 @@ pub(super) trait ArchiveStore: Send + Sync {
     fn remove_partial_files(&self) -> anyhow::Result<()> {
         Ok(())
     }
+
+    /// Removes the folders without a file, also the root, if the store has folders at all.
+    fn remove_empty_folders(&self) {}
 }
 
 /// A file that is being written. It appears, whole and durable, only when it is finished.

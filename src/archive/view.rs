@@ -237,7 +237,7 @@ impl ArchiveContents {
 }
 
 /// Whether a segment has other entries than this node's log, as far as that still has them.
-fn differs(node: &Node, segment: &Segment) -> std::io::Result<bool> {
+pub(super) fn differs(node: &Node, segment: &Segment) -> std::io::Result<bool> {
     let Some(own) = node.read_segment(segment.first, segment.last)? else {
         return Ok(false);
     };

@@ -164,6 +164,11 @@ enum Command {
     /// owner only: it holds all data and, without a data key, the keys that sign access tokens.
     /// A stream is checked as it is written; discard it if the exit code is not 0.
     Backup(backup::BackupArgs),
+    /// Show the size of the archive of a continuous backup, and the moments that it can restore
+    ///
+    /// It only lists the files, so it needs no key, and finds no damage in them: `mesto verify` does. For S3, set the AWS_*
+    /// variables.
+    Archive(backup::listing::ArchiveArgs),
     /// Restore a backup, or any moment of a continuous backup, into a new cluster
     ///
     /// Fills the empty data directories of stopped nodes, and refuses any that is not empty. The new cluster gets a new id, so
@@ -296,6 +301,7 @@ fn execute(command: Command) -> anyhow::Result<ExitCode> {
         Command::Compact(args) => compact::run(&args),
         Command::CheckConfig(args) => check_config::run(&args),
         Command::Backup(args) => client_runtime()?.block_on(Box::pin(backup::run(&args))),
+        Command::Archive(args) => client_runtime()?.block_on(Box::pin(backup::listing::run(&args))),
         Command::Restore(args) => client_runtime()?.block_on(Box::pin(restore::restore(&args))),
         Command::Recover(args) => client_runtime()?.block_on(Box::pin(restore::recover(&args))),
         Command::Cluster(command) => client_runtime()?.block_on(Box::pin(cluster::run(command))),

@@ -190,6 +190,7 @@ fn report_details(
         }
 
         report.has_backup_on_data_disk = summary.is_on_data_disk;
+        report.unpruned_folders = metrics.unpruned_folders();
         report.is_backup_unproven = report.backup.is_some() && !metrics.is_working();
 
         restored::report_copy(&node, report);

@@ -6,14 +6,18 @@
 //! new base. So neither spoils or stops the other's backup. Both raise the alarm for as long as the
 //! other's folder is there.
 
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use mesto_service::shared::clock;
+use mesto_service::use_cases::doctor::ROLLED_BACK;
 
 use super::{HEARING, Shipper};
 use crate::archive::branch::Branch;
+use crate::archive::foreign::ForeignEntries;
 use crate::archive::inventory::Inventory;
 use crate::archive::marker::Marker;
+use crate::archive::other_folders::OtherFolders;
 use crate::archive::peers::{self, ResponsiveVoters};
 use crate::archive::view::ArchiveContents;
 use crate::archive::{Archive, ArchiveSettings, Location};
@@ -24,8 +28,11 @@ pub(super) struct Branching {
     pub(super) branch: Branch,
     /// The place that holds the folders.
     root: Option<Archive>,
-    /// The folders with other histories of this cluster.
-    others: Vec<String>,
+    /// All folders there but the one that this node ships to.
+    pub(super) listed: OtherFolders,
+    /// The folders with other histories of this cluster, each with its last index when this node
+    /// first saw it.
+    others: BTreeMap<String, u64>,
 }
 
 impl Branching {
@@ -35,7 +42,8 @@ impl Branching {
             cluster,
             data_dir: data_dir.to_owned(),
             root: None,
-            others: Vec::new(),
+            listed: OtherFolders::default(),
+            others: BTreeMap::new(),
         }
     }
 
@@ -46,13 +54,24 @@ impl Branching {
     /// Whether somebody else has written on in the folder that this node has left.
     fn is_origin_taken(&self) -> bool {
         let origin = self.branch.origin.as_ref();
-        origin.is_some_and(|origin| self.others.contains(origin))
+        origin.is_some_and(|origin| self.others.contains_key(origin))
     }
 
-    /// The message of the alarm about the `folders` with other histories; `None` if there are none.
-    fn second_writer_alarm(&self, folders: &[String]) -> Option<String> {
-        if folders.is_empty() {
+    /// The message of the alarm about the other histories, which now end at the indexes in `ends`.
+    /// `None` if there are none.
+    fn alarm(&self, ends: &BTreeMap<String, u64>, settings: &ArchiveSettings) -> Option<String> {
+        if ends.is_empty() {
             return None;
+        }
+
+        // Only a folder that has grown shows that another machine writes.
+        let folders: Vec<&str> = ends.keys().map(String::as_str).collect();
+        if let Some(foreign) = &self.branch.foreign
+            && ends.get(&foreign.folder).is_some_and(|end| *end <= foreign.last)
+            && *ends == self.others
+            && self.branch.origin.is_none()
+        {
+            return Some(self.rollback_alarm(foreign, &folders, settings));
         }
 
         let cause = match (&self.branch.origin, self.branch.folder == self.cluster) {
@@ -67,6 +86,37 @@ impl Branching {
             folders.join(" and "),
             self.branch.folder
         ))
+    }
+
+    /// Says which writes are only in the archive, and how to get them back.
+    fn rollback_alarm(
+        &self,
+        foreign: &ForeignEntries,
+        folders: &[&str],
+        settings: &ArchiveSettings,
+    ) -> String {
+        let mut source = settings.location.join(&foreign.folder).to_string();
+        if let Location::Directory(_) = settings.location
+            && let Ok(path) = std::path::absolute(&source)
+        {
+            source = path.display().to_string();
+        }
+        let quote = if source.contains(' ') { "'" } else { "" };
+        let key = if settings.recipient.is_some() { " --identity backup-key.txt" } else { "" };
+        let restore = format!("mesto restore {quote}{source}{quote}{key}");
+
+        let mut message = format!(
+            "{ROLLED_BACK}. It lacks {}. The archive has them in the folder {}, and this node now \
+             ships to {}. To look at them, run `{restore} --config drill/cluster.toml --copy`. To \
+             go back to them, run `{restore}`",
+            foreign.describe(),
+            foreign.folder,
+            self.branch.folder
+        );
+        for folder in folders.iter().filter(|folder| **folder != foreign.folder) {
+            message += &format!(". The folder {folder} has yet another history");
+        }
+        message
     }
 }
 
@@ -109,28 +159,44 @@ impl Shipper {
         let is_gone = !self.view.bases.is_empty() && !folders.contains(&branch.folder);
         self.view.is_stale |= is_gone && self.damage.is_none();
 
-        // Keep the folders with another history. The one that a moved node has left has one only if
-        // it has grown since.
-        folders.retain(|folder| *folder != branch.folder && !branch.earlier.contains(folder));
-        if let Some(origin) = &branch.origin
-            && folders.contains(origin)
-            && !branching.is_origin_taken()
-        {
-            let end = Archive::open(settings.location.join(origin), &settings.s3)?.end()?;
-            if end.map(|(index, _)| index) <= branch.moved_at() {
-                folders.retain(|folder| folder != origin);
+        folders.retain(|folder| *folder != branch.folder);
+        let names = [&folders[..], &neighbours].concat();
+        branching.listed = OtherFolders { names, earlier: branch.earlier.clone() };
+
+        // Find the folders with another history. One with only a notice has none, and the one that a
+        // moved node has left has one only if it has grown since.
+        let mut ends = BTreeMap::new();
+        for folder in folders.into_iter().filter(|folder| !branch.earlier.contains(folder)) {
+            let end = match Archive::open(settings.location.join(&folder), &settings.s3)?.end() {
+                Ok(end) => end.map(|(index, _)| index),
+                Err(error) if branch.origin.as_ref() == Some(&folder) => return Err(error),
+                // It may be another user's, and must not stop this node's backup.
+                Err(_) => Some(branching.others.get(&folder).copied().unwrap_or(0)),
+            };
+            let is_as_left = branch.origin.as_ref() == Some(&folder)
+                && !branching.is_origin_taken()
+                && end <= branch.moved_at();
+            if let Some(end) = end.filter(|_| !is_as_left) {
+                ends.insert(folder, end);
             }
         }
 
-        let message = branching.second_writer_alarm(&folders);
+        branching.others.retain(|folder, _| ends.contains_key(folder));
+        for (folder, end) in &ends {
+            branching.others.entry(folder.clone()).or_insert(*end);
+        }
+        let message = branching.alarm(&ends, settings);
         self.run.update(|_| self.node.set_second_writer(message));
-        branching.others = folders;
         Ok(())
     }
 
     /// Changes the folder if this leader must not write on in it, or may go back. Returns whether a
     /// change was due, even if it must still wait.
-    pub(super) fn leave_folder(&mut self, peers: &ResponsiveVoters) -> anyhow::Result<bool> {
+    pub(super) fn leave_folder(
+        &mut self,
+        archive: &Archive,
+        peers: &ResponsiveVoters,
+    ) -> anyhow::Result<bool> {
         // Another voter may have begun a branch already.
         let is_early = !peers.is_alone && clock::since(self.hearing_since) < HEARING;
         if !self.has_links() || is_early {
@@ -142,7 +208,7 @@ impl Shipper {
         let next = if self.must_move_out() {
             branch.moved(if is_foreign { 0 } else { self.view.end() })
         } else if is_foreign {
-            branch.forked()
+            branch.forked(ForeignEntries::find(archive, &self.node)?)
         } else if let Some(origin) = branch.returned()
             && !self.has_moved()
         {
@@ -170,7 +236,8 @@ impl Shipper {
         let data_dir = self.branching.data_dir.clone();
         branch.store(&data_dir)?;
         self.branching.branch = branch;
-        self.branching.others = Vec::new();
+        self.branching.listed = OtherFolders::default();
+        self.branching.others = BTreeMap::new();
 
         self.location = self.branching.location(&self.settings);
         tracing::warn!(archive = %self.location, "continuous backup goes on in another folder");

@@ -1,97 +1,117 @@
 //! The choice of what to restore from an archive: the folder, the branch within it, and the base.
 
-use anyhow::{Context as _, bail, ensure};
-use mesto_raft::INDEX_LEAP;
+use std::ops::RangeInclusive;
 
+use anyhow::{Context as _, bail, ensure};
+use mesto_raft::ClusterNotice;
+
+use super::choice::{self, Span};
+use super::show_time;
 use super::source::fetch_segment;
 use super::until::Until;
-use super::{local_s3_options, show_time};
-use crate::archive::{Archive, Base, Catalog, FolderName, Identities, Location, Segment};
+use crate::archive::{
+    Archive, Base, Catalog, FolderName, Identities, Location, S3Options, Segment, Stretch,
+    ancestors_of,
+};
 use crate::cli::say;
 
-/// If a moved node has written for this much longer than the node at its recorded addresses, it may
-/// be the real one.
-const MOVED_LEAD_MS: u64 = 24 * 3_600_000;
+/// The folders at a location that have bases or segments. There is at least one.
+pub(super) struct Place {
+    pub(super) location: Location,
+    /// In the order of their oldest bases.
+    pub(super) folders: Vec<ArchiveFolder>,
+    /// One for each folder.
+    pub(super) spans: Vec<Span>,
+    /// Also those of folders that have nothing else left.
+    notices: Vec<ClusterNotice>,
+}
 
-/// One folder of an archive, which has at least one base.
+/// One folder of an archive.
 pub(super) struct ArchiveFolder {
     pub(super) archive: Archive,
     pub(super) bases: Vec<Base>,
 }
 
-impl ArchiveFolder {
-    /// The histories at a location, in the order in which they began. There is at least one.
-    pub(super) fn find(location: &Location) -> anyhow::Result<Vec<Self>> {
-        let mut found = Vec::new();
-        for archive in Archive::find(location, &local_s3_options())? {
-            let bases = archive.bases()?;
-            if !bases.is_empty() {
-                found.push(Self { archive, bases });
-            } else if archive.has_segments()? {
-                // Passing it over would restore an earlier cluster without a word.
-                bail!(
-                    "{} has log files but no base: put its base back, or name another cluster's folder",
-                    archive.location
-                );
+impl Place {
+    pub(super) fn open(location: &Location, s3: &S3Options) -> anyhow::Result<Self> {
+        let archives = Archive::find(location, s3)?;
+        let mut notices = Vec::new();
+        if archives.len() > 1 {
+            for archive in &archives {
+                notices.extend(archive.notice()?);
             }
         }
 
-        if found.is_empty() {
-            bail!(
-                "{location} has no base of a continuous backup: name the place that `to` under [backup] names"
-            );
+        let mut found = Vec::new();
+        for archive in archives {
+            let folder = ArchiveFolder { bases: archive.bases()?, archive };
+            if let Some(span) = folder.span(&notices)? {
+                found.push((folder, span));
+            }
         }
-        found.sort_by_key(|folder| folder.bases[0].written_ms);
-        Ok(found)
+        ensure!(
+            !found.is_empty(),
+            "{location} has no base of a continuous backup: name the place that `to` under [backup] names"
+        );
+
+        found.sort_by_key(|(_, span)| span.times_ms.0);
+        let (folders, spans) = found.into_iter().unzip();
+        Ok(Self { location: location.clone(), folders, spans, notices })
     }
 
-    /// Chooses the history that contains the requested time. With several clusters, that is the
-    /// last one to begin before that time, provided that it was restored after the others had
-    /// ended. Otherwise, as with a test copy beside a live cluster, the operator must choose.
-    pub(super) fn choose(location: &Location, until: Option<Until>) -> anyhow::Result<Self> {
-        let mut found = Self::find(location)?;
-        if found.len() == 1 {
-            return Ok(found.remove(0));
-        }
-
-        let mut spans = Vec::new();
-        let mut list = String::new();
-        for folder in &found {
-            let span = folder.span()?;
-            list += &format!(
-                "\n  {}: begun at {}, last write at {}, indexes {} to {}",
-                folder.archive.location,
-                show_time(span.times_ms.0),
-                show_time(span.times_ms.1),
-                span.indexes.0,
-                span.indexes.1
-            );
-            spans.push(span);
-        }
-
-        let chosen = choose(&spans, until).with_context(|| {
+    /// The position of the folder whose history was the cluster's at that moment. It fails if the
+    /// operator must choose, as with a test copy beside a live cluster.
+    pub(super) fn choose(&self, until: Option<Until>) -> anyhow::Result<usize> {
+        let chosen = choice::choose(&self.spans, until).with_context(|| {
             format!(
-                "{location} has the archives of several clusters, or of copies of one; name the folder to restore:{list}"
+                "{} has the archives of several clusters, or of copies of one; name the folder to restore:{}",
+                self.location,
+                self.describe_folders()
             )
         })?;
 
         // The operator may have gone back to an earlier cluster, which need not have written since.
-        for earlier in &found[..chosen] {
-            if let Some(name) = spans[chosen].name
-                && earlier.archive.notice()?.is_some_and(|notice| notice.overrules(name.cluster))
-            {
-                bail!(
-                    "`mesto cluster unfence` has kept {} in place of a later cluster; name the folder to restore:{list}",
-                    earlier.archive.location
-                );
-            }
+        let cluster = self.spans[chosen].cluster.as_deref().unwrap_or_default();
+        for (earlier, span) in self.folders.iter().zip(&self.spans[..chosen]) {
+            let mut theirs =
+                self.notices.iter().filter(|notice| Some(notice.cluster()) == span.cluster);
+            ensure!(
+                !theirs.any(|notice| notice.overrules(cluster)),
+                "`mesto cluster unfence` has kept {} in place of a later cluster; name the folder to restore:{}",
+                earlier.archive.location,
+                self.describe_folders()
+            );
         }
 
-        say(&format!(
-            "{location} has the archives of several clusters, or of copies of one:{list}"
-        ));
-        for (span, folder) in spans.iter().zip(&found) {
-            if span.is_copy_of(&spans[chosen]) {
+        // Passing it over would restore an earlier cluster without a word.
+        self.folders[chosen].check_has_base()?;
+        Ok(chosen)
+    }
+
+    /// Lists all files of the folder number `at`, and finds the moments that they can restore.
+    pub(super) fn moments(&self, at: usize) -> anyhow::Result<(Catalog, Vec<Stretch>)> {
+        let folder = &self.folders[at];
+        let catalog = folder.archive.whole_catalog(&folder.bases)?;
+        let stretches = catalog.stretches(&choice::lifetime_ms(&self.spans, at));
+        Ok((catalog, stretches))
+    }
+
+    /// Returns the folder that restores the moment, and says which others there are.
+    pub(super) fn into_folder_for(mut self, until: Option<Until>) -> anyhow::Result<ArchiveFolder> {
+        let chosen = self.choose(until)?;
+        if let Some(until) = until {
+            self.check_moment(chosen, until)?;
+        }
+
+        if self.folders.len() > 1 {
+            say(&format!(
+                "{} has the archives of several clusters, or of copies of one:{}",
+                self.location,
+                self.describe_folders()
+            ));
+        }
+        for (span, folder) in self.spans.iter().zip(&self.folders) {
+            if span.is_copy_of(&self.spans[chosen]) {
                 say(&format!(
                     "warning: {} is taken for a copy's, because its node was at other addresses \
                      while the original wrote on. If that node was the real one, empty the data \
@@ -100,18 +120,94 @@ impl ArchiveFolder {
                 ));
             }
         }
-        Ok(found.remove(chosen))
+        Ok(self.folders.remove(chosen))
     }
 
-    fn span(&self) -> anyhow::Result<Span<'_>> {
-        let first = &self.bases[0];
-        let last_chain = self.archive.catalog(&self.bases[self.bases.len() - 1..])?;
-        Ok(Span {
-            name: FolderName::parse(self.archive.location.name()),
-            indexes: (first.index, last_chain.last_index()),
+    /// Refuses a moment that the folder number `at` cannot restore, and names those that can be.
+    fn check_moment(&self, at: usize, until: Until) -> anyhow::Result<()> {
+        let (_, stretches) = self.moments(at)?;
+        let Some(cause) = until.why_not_in(&stretches) else {
+            return Ok(());
+        };
+
+        let mut list = String::new();
+        for (at, folder) in self.folders.iter().enumerate() {
+            list += &format!("\n  {}", folder.archive.location);
+            for stretch in self.moments(at)?.1 {
+                list += &format!("\n    {}", describe_stretch(&stretch));
+            }
+        }
+        bail!(
+            "{until} cannot be restored, because {} {cause}. These moments can:{list}",
+            self.folders[at].archive.location
+        );
+    }
+
+    /// A line for each folder, each after a line break.
+    fn describe_folders(&self) -> String {
+        let lines = self.folders.iter().zip(&self.spans).map(|(folder, span)| {
+            format!(
+                "\n  {}: begun at {}, last write at {}, indexes {} to {}",
+                folder.archive.location,
+                show_time(span.times_ms.0),
+                show_time(span.times_ms.1),
+                span.indexes.0,
+                span.indexes.1
+            )
+        });
+        lines.collect()
+    }
+}
+
+/// The times and the indexes of a stretch, in the form that `--until` takes.
+pub(super) fn describe_stretch(stretch: &Stretch) -> String {
+    let indexes = format!("indexes {} to {}", stretch.indexes.start(), stretch.indexes.end());
+    match stretch.times_ms.clone().map(RangeInclusive::into_inner) {
+        Some((from_ms, u64::MAX)) => format!("from {} on, {indexes}", show_time(from_ms)),
+        Some((from_ms, to_ms)) => {
+            format!("from {} to {}, {indexes}", show_time(from_ms), show_time(to_ms))
+        }
+        None => indexes,
+    }
+}
+
+impl ArchiveFolder {
+    pub(super) fn check_has_base(&self) -> anyhow::Result<()> {
+        ensure!(
+            !self.bases.is_empty(),
+            "{} has log files but no base: put its base back, or name another cluster's folder",
+            self.archive.location
+        );
+        Ok(())
+    }
+
+    /// `None` if the folder has no base and no segment.
+    fn span(&self, notices: &[ClusterNotice]) -> anyhow::Result<Option<Span>> {
+        let last_chain = self.archive.catalog(&self.bases[self.bases.len().saturating_sub(1)..])?;
+        let (first_index, first_ms) = match (self.bases.first(), last_chain.segments.first()) {
+            (Some(base), _) => (base.index, base.written_ms),
+            (None, Some(segment)) => (segment.first, segment.time_ms),
+            (None, None) => return Ok(None),
+        };
+
+        let folder = self.archive.location.name();
+        let name = FolderName::parse(folder);
+        let cluster = name.map_or("", |name| name.cluster);
+        let own = notices.iter().filter(|notice| notice.cluster() == cluster);
+        let heirs =
+            notices.iter().filter(|notice| notice.predecessors().iter().any(|id| id == cluster));
+
+        Ok(Some(Span {
+            cluster: name.map(|name| name.cluster.to_owned()),
+            is_branch: name.is_some_and(|name| name.cluster != folder),
+            moved_at: name.and_then(|name| name.moved_at),
+            indexes: (first_index, last_chain.last_index()),
             written_to: last_chain.last_write_index(),
-            times_ms: (first.written_ms, last_chain.last_time_ms()),
-        })
+            times_ms: (first_ms, last_chain.last_time_ms()),
+            took_over_ms: own.filter_map(ClusterNotice::took_over_at_ms).min(),
+            replaced_ms: heirs.filter_map(ClusterNotice::took_over_at_ms).min(),
+            ancestors: ancestors_of(cluster, notices).into_keys().collect(),
+        }))
     }
 
     /// The files from the full copy (base) number `first` on: one catalog, or one for each writer
@@ -206,129 +302,5 @@ impl ArchiveFolder {
                 show_time(bases[0].begins_ms())
             )
         })
-    }
-}
-
-/// The start and end of a history.
-#[derive(Clone, Copy)]
-struct Span<'a> {
-    name: Option<FolderName<'a>>,
-    /// The first and the last log index.
-    indexes: (u64, u64),
-    /// See [`Catalog::last_write_index`]. A machine that was only switched on has not written.
-    written_to: u64,
-    /// When the first base was written, and the time of the last write.
-    times_ms: (u64, u64),
-}
-
-impl Span<'_> {
-    fn is_same_cluster(&self, other: &Self) -> bool {
-        (self.name.zip(other.name)).is_some_and(|(own, other)| own.cluster == other.cluster)
-    }
-
-    /// Whether this is the history of a node that had moved, and `other` went on at the recorded
-    /// addresses.
-    fn is_copy_of(&self, other: &Self) -> bool {
-        let moved_at = |span: &Self| span.name?.moved_at;
-        // A node that has gone back to its folder after `update-node` may not have written since.
-        let is_overtaken = other.indexes.1 > self.indexes.1 && other.times_ms.1 >= self.times_ms.1;
-
-        self.is_same_cluster(other)
-            && moved_at(other).is_none()
-            && moved_at(self).is_some_and(|index| other.written_to > index || is_overtaken)
-            && self.times_ms.1 <= other.times_ms.1 + MOVED_LEAD_MS
-    }
-}
-
-/// The position of the history to restore, if that is clear.
-fn choose(spans: &[Span<'_>], until: Option<Until>) -> Option<usize> {
-    let is_original = |span: &Span<'_>| !spans.iter().any(|other| span.is_copy_of(other));
-    let (positions, originals): (Vec<_>, Vec<_>) =
-        spans.iter().copied().enumerate().filter(|(_, span)| is_original(span)).unzip();
-    if let [only] = positions[..] {
-        return Some(only);
-    }
-    choose_successor(&originals, until).map(|at| positions[at])
-}
-
-/// Chooses among histories that are no copies, which are in the order in which they began. An
-/// index must lie in exactly one. Otherwise it is the last one to begin by the requested time, if
-/// that was restored after all earlier ones had ended.
-fn choose_successor(spans: &[Span<'_>], until: Option<Until>) -> Option<usize> {
-    let begun = match until {
-        Some(Until::Index(index)) => {
-            let has_index = |span: &Span<'_>| (span.indexes.0..=span.indexes.1).contains(&index);
-            let first = spans.iter().position(has_index);
-            let last = spans.iter().rposition(has_index);
-            return if first == last { first } else { None };
-        }
-        Some(Until::Time(time_ms)) => spans.partition_point(|span| span.times_ms.0 <= time_ms),
-        None => spans.len(),
-    };
-
-    let (newest, earlier) = spans[..begun.max(1)].split_last()?;
-    // Only the log of a restored cluster begins at `INDEX_LEAP` or later.
-    let is_predecessor = |old: &Span<'_>| {
-        old.times_ms.1 <= newest.times_ms.0
-            && newest.indexes.0 >= INDEX_LEAP
-            && !old.is_same_cluster(newest)
-    };
-    earlier.iter().all(is_predecessor).then_some(earlier.len())
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn of_one_clusters_folders_only_that_of_the_recorded_addresses_is_chosen() {
-        let span = |moved_at, last, times_ms| Span {
-            name: Some(FolderName { cluster: "same", moved_at }),
-            indexes: (INDEX_LEAP, INDEX_LEAP + last + 1),
-            written_to: INDEX_LEAP + last,
-            times_ms,
-        };
-        let original = span(None, 50, (100, 200));
-        let moved = Some(INDEX_LEAP + 49);
-        for (other, chosen) in [
-            (span(moved, 90, (300, 400)), Some(0)),
-            // The original has not written since, or not for a day. The node may have moved for
-            // good.
-            (span(Some(INDEX_LEAP + 50), 90, (300, 400)), None),
-            (span(moved, 90, (300, 2 * MOVED_LEAD_MS)), None),
-            // It has gone back, and only its addresses have changed since.
-            (span(Some(INDEX_LEAP + 50), 49, (300, 200)), Some(0)),
-            (span(None, 90, (300, 400)), None),
-        ] {
-            assert_eq!(choose(&[original, other], None), chosen);
-        }
-    }
-
-    #[test]
-    fn cluster_is_chosen_only_if_it_replaced_the_others() {
-        let span = |first, times_ms| Span {
-            name: None,
-            indexes: (first, first + 50),
-            written_to: first + 50,
-            times_ms,
-        };
-        let old = || span(1, (100, 200));
-        let restored = [old(), span(2 * INDEX_LEAP, (300, 400))];
-        for (until, chosen) in [
-            (None, Some(1)),
-            (Some(Until::Time(50)), Some(0)),
-            (Some(Until::Time(299)), Some(0)),
-            (Some(Until::Time(300)), Some(1)),
-            (Some(Until::Index(51)), Some(0)),
-            (Some(Until::Index(52)), None),
-        ] {
-            assert_eq!(choose(&restored, until), chosen, "{until:?}");
-        }
-        let beside = [old(), span(2 * INDEX_LEAP, (150, 400))];
-        assert_eq!(choose(&beside, None), None);
-        assert_eq!(choose(&beside, Some(Until::Time(120))), Some(0));
-        let empty = [old(), span(1, (300, 400))];
-        assert_eq!(choose(&empty, None), None);
-        assert_eq!(choose(&empty, Some(Until::Index(9))), None);
     }
 }

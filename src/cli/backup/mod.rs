@@ -1,8 +1,10 @@
 //! `mesto backup`, and the reading of backups and archives for `mesto restore` and `mesto verify`.
 
+mod choice;
 mod data_key;
 mod destination;
 mod history;
+pub(super) mod listing;
 pub(super) mod progress;
 pub(super) mod source;
 mod until;

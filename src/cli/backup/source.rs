@@ -18,9 +18,9 @@ use indicatif::ProgressBar;
 use mesto_raft::{App as _, BackupInfo, LogSegment, RestoreSource, describe_formats};
 use mesto_storage::{SnapshotReader, StorageError, snapshot};
 
-use super::history::ArchiveFolder;
+use super::history::Place;
 use super::until::Until;
-use super::{progress, show_time};
+use super::{local_s3_options, progress, show_time};
 use crate::archive::{Archive, Base, Identities, Location, Segment, is_encrypted};
 use crate::cli::say;
 use crate::node::BookingApp;
@@ -37,8 +37,6 @@ pub(in crate::cli) struct Source {
     segments: Option<File>,
     /// The last index to restore.
     pub(super) last: u64,
-    /// Whether anybody had written to the cluster by then.
-    has_write: bool,
 }
 
 impl Source {
@@ -94,14 +92,7 @@ impl Source {
     fn of_base(base: Arc<dyn SnapshotReader>) -> anyhow::Result<Self> {
         let (info, entries) =
             BackupInfo::check(&*progress::reading("checking", Arc::clone(&base)))?;
-        Ok(Self {
-            base,
-            last: info.index,
-            has_write: info.now_ms > 0,
-            info,
-            entries,
-            segments: None,
-        })
+        Ok(Self { base, last: info.index, info, entries, segments: None })
     }
 
     fn of_archive(
@@ -110,53 +101,38 @@ impl Source {
         branch: Option<usize>,
         identities: &Identities,
     ) -> anyhow::Result<Self> {
-        let history = ArchiveFolder::choose(location, until)?;
-        let catalog = history.catalog_for(until, branch, identities)?;
-        let archive = &history.archive;
-        let bases = &catalog.bases;
+        let folder = Place::open(location, &local_s3_options())?.into_folder_for(until)?;
+        let catalog = folder.catalog_for(until, branch, identities)?;
+        let archive = &folder.archive;
+        let location = &archive.location;
+        let base = &catalog.bases[0];
         let end = catalog.last_index();
-        let end_time = show_time(catalog.last_time_ms());
 
-        // A time has no index yet: aim for the chain's end, and let `add_segments` stop earlier.
+        // A time has no index yet: aim for the next base, and let `add_segments` stop earlier.
         let (target, time_ms) = match until {
             Some(Until::Index(index)) => (index, None),
-            Some(Until::Time(time_ms)) => (catalog.chain_end(0), Some(time_ms)),
+            Some(Until::Time(time_ms)) => {
+                (catalog.bases.get(1).map_or(end, |next| next.index), Some(time_ms))
+            }
             None => (end, None),
         };
 
-        let location = &archive.location;
+        // The folder has the moment, but one of two writers in it may not.
         ensure!(
             target <= end,
-            "{location} has no index {target}: it ends at index {end}, {end_time}"
+            "{location} has no index {target}: it ends at index {end}, {}",
+            show_time(catalog.last_time_ms())
         );
 
-        // The cluster may have died after it wrote a base, and before the log had caught up.
-        let chain_end = catalog.chain_end(0);
-        let base_ahead = bases.get(1).filter(|next| next.index > chain_end);
-        if let Some(next) = base_ahead {
-            ensure!(
-                target <= chain_end,
-                "the log of {location} ends at index {chain_end}, and later entries are only in a \
-                 full copy: restore with --until {chain_end}, or with --until {}",
-                next.index
-            );
-        }
-
-        let replay = catalog.replay(&bases[0], target);
-        let mut source = Self::of_chain(archive, &bases[0], identities)?;
+        let replay = catalog.replay(base, target);
+        let mut source = Self::of_chain(archive, base, identities)?;
         let has_later_entry =
             source.add_segments(archive, &replay.segments, identities, time_ms)?;
         source.last = source.last.min(target);
 
         // A gap after the requested time does no harm.
-        let gap = if has_later_entry { None } else { replay.gap };
-        ensure!(
-            time_ms.is_none() || source.has_write || gap.is_some(),
-            "{location} does not reach back so far: the cluster was still empty then. The archive begins at index {}, {}",
-            bases[0].index,
-            show_time(bases[0].begins_ms())
-        );
-        if let Some(gap) = gap {
+        let has_moment = has_later_entry || time_ms == Some(base.time_ms);
+        if !has_moment && let Some(gap) = &replay.gap {
             bail!(
                 "{location} has a gap: entries {} to {} are missing. Put their files back, or \
                  restore what comes before them with --until {}",
@@ -167,19 +143,10 @@ impl Source {
         }
 
         say(&format!("archive      {location}"));
-        if !has_later_entry && let Some(until @ Until::Time(_)) = until {
-            say(&match base_ahead {
-                Some(next) => format!(
-                    "warning: the log ends at index {chain_end}, and is restored to there. Any \
-                     writes from then until {until} are only in the full copy of {}, which \
-                     --until {} restores",
-                    show_time(next.time_ms),
-                    next.index
-                ),
-                None => {
-                    format!("note         it has no write after {until}: all of it is restored")
-                }
-            });
+        if source.last == end
+            && let Some(until @ Until::Time(_)) = until
+        {
+            say(&format!("note         it has no write after {until}: all of it is restored"));
         }
         Ok(source)
     }
@@ -244,10 +211,6 @@ impl Source {
                 first_later_index = segment.first_after(time_ms)?;
             }
             self.last = first_later_index.map_or(segment.last(), |index| index - 1);
-            if !self.has_write {
-                // Only commands have a time, so the first entry after time 0 is the first write.
-                self.has_write = segment.first_after(0)?.is_some_and(|index| index <= self.last);
-            }
             if first_later_index.is_some() {
                 break;
             }

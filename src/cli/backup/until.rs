@@ -1,17 +1,51 @@
 //! `--until`: the moment to which an archive is restored.
 
 use std::fmt;
+use std::ops::RangeInclusive;
 use std::str::FromStr;
 
 use jiff::Timestamp;
 
 use super::show_time;
+use crate::archive::Stretch;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(in crate::cli) enum Until {
     Index(u64),
     /// In milliseconds since the epoch.
     Time(u64),
+}
+
+impl Until {
+    /// Says why a folder with these `stretches` lacks this moment; `None` if it has it.
+    pub(super) fn why_not_in(self, stretches: &[Stretch]) -> Option<String> {
+        let (Self::Index(moment) | Self::Time(moment)) = self;
+        let range = |stretch: &Stretch| -> Option<RangeInclusive<u64>> {
+            match self {
+                Self::Index(_) => Some(stretch.indexes.clone()),
+                Self::Time(_) => stretch.times_ms.clone(),
+            }
+        };
+        if stretches.iter().filter_map(range).any(|range| range.contains(&moment)) {
+            return None;
+        }
+
+        let ends_before =
+            |stretch: &&Stretch| range(stretch).is_some_and(|range| *range.end() < moment);
+        let before = stretches.iter().rfind(ends_before);
+        Some(match (before.map(|stretch| &stretch.gap), self) {
+            (None, _) => "does not reach back so far".to_owned(),
+            (Some(Some(gap)), _) => format!(
+                "has a gap: entries {} to {} are missing, or only in a full copy",
+                gap.start(),
+                gap.end()
+            ),
+            (Some(None), Self::Index(index)) => format!("has no index {index}"),
+            (Some(None), Self::Time(_)) => {
+                "ends before it, and the next folder does not reach back so far".to_owned()
+            }
+        })
+    }
 }
 
 impl FromStr for Until {

@@ -14,9 +14,9 @@ use mesto_raft::{Address, Blocking, RestoreTarget, Restored, StorageId};
 use mesto_storage::{DataDir, DataDirOptions};
 
 use super::data_key::{KeyNotingApp, KeyReport};
-use super::history::ArchiveFolder;
+use super::history::Place;
 use super::source::{Source, check_format, no_room, read_identities};
-use super::{print_summary, show_time};
+use super::{local_s3_options, print_summary, show_time};
 use crate::archive::{Archive, Base, Catalog, Identities, Location, S3Options};
 use crate::cli::client_runtime;
 use crate::cli::output::{chain, print_error, say};
@@ -90,7 +90,8 @@ fn find_branches(
     is_latest_only: bool,
 ) -> anyhow::Result<Vec<Branch>> {
     let mut branches = Vec::new();
-    for folder in ArchiveFolder::find(location)? {
+    for folder in Place::open(location, &local_s3_options())?.folders {
+        folder.check_has_base()?;
         let first = if is_latest_only { folder.bases.len() - 1 } else { 0 };
         let (catalogs, fork) = folder.branches(first, identities)?;
 

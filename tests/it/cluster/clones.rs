@@ -63,6 +63,19 @@ impl Machine {
         self.wipe();
         self.run(format!("restore {} --copy {flags}", from.display()).trim_end(), 0);
         self.serve();
+        self.members()
+    }
+
+    /// The detail and the remedy of the alarm `cloned`, once there is one.
+    fn alarm(&self) -> String {
+        until("it raises the alarm", || self.doctor().contains("(cloned"));
+        let printed = self.doctor();
+        let lines = printed.lines().skip_while(|line| !line.contains("(cloned"));
+        lines.take(2).collect()
+    }
+
+    /// The names of the members, once the node serves.
+    fn members(&self) -> Vec<String> {
         until("it serves", || self.is_ready());
         let response = self.get_as_operator("/api/v1/admin/users");
         let (_, body) = response.split_once("\r\n\r\n").expect("a body");
@@ -153,6 +166,62 @@ fn a_directory_that_was_put_back_ships_on_and_leaves_the_later_history_whole() {
     until("the alarm ends", || !original.has_problem("cloned"));
     assert_eq!(original.restored(archive.path(), ""), ["first", "original"]);
     assert_eq!(original.restored(&second, ""), ["copy", "first"]);
+}
+
+#[test]
+fn a_rolled_back_server_says_what_it_lacks_and_how_to_get_it_back() {
+    let (mut server, _archive) = shipping();
+    let mut rolled_back = server.copy_to(server.successor());
+    server.serve();
+    let began = jiff::Timestamp::now();
+    server.add_member("night");
+    let end = server.metric("mesto_backup_index").expect("it ships");
+    server.kill();
+
+    rolled_back.serve();
+    rolled_back.add_member("morning");
+    rolled_back.stop();
+    rolled_back.serve();
+    let alarm = rolled_back.alarm();
+    assert!(alarm.contains("was rolled back") && alarm.contains(&format!(" to {end})")), "{alarm}");
+    assert!(!alarm.contains("is a copy") && !alarm.contains("the real one"), "{alarm}");
+    let times: Vec<jiff::Timestamp> =
+        alarm.split(' ').filter_map(|word| word.parse().ok()).collect();
+    assert!(matches!(times[..], [from, to] if from < began && began < to), "{alarm}");
+
+    let commands = alarm.split('`').filter_map(|part| part.strip_prefix("mesto "));
+    let restores: Vec<&str> = commands.filter(|line| line.starts_with("restore ")).collect();
+    let mut drill = Machine::new();
+    drill.set_up("init", 0);
+    fs::copy(rolled_back.path("data.key"), drill.path("data.key")).expect("our own file");
+    drill.run(&restores[0].replace("drill/", "mesto/"), 0);
+    drill.serve();
+    assert_eq!(drill.members(), ["first", "night"]);
+
+    rolled_back.stop();
+    rolled_back.wipe();
+    rolled_back.run(restores[1], 0);
+    rolled_back.serve();
+    assert_eq!(rolled_back.members(), ["first", "night"]);
+}
+
+#[test]
+fn a_rollback_is_blamed_on_a_copy_once_the_other_folder_grows() {
+    let (mut original, _archive) = shipping();
+    let mut twin = original.copy_to(original.successor());
+    original.serve();
+    original.add_member("night");
+    original.kill();
+    twin.serve();
+    assert!(twin.alarm().contains("was rolled back"));
+    twin.stop();
+
+    original.serve();
+    original.add_member("later");
+    original.kill();
+    twin.serve();
+    let alarm = twin.alarm();
+    assert!(alarm.contains("is a copy") && alarm.contains("the real one"), "{alarm}");
 }
 
 /// Each writes to a copy of the archive, and the files are then put together, as if both had

@@ -26,6 +26,24 @@ pub struct ClusterNotice {
 }
 
 impl ClusterNotice {
+    /// The writer's id.
+    pub fn cluster(&self) -> String {
+        self.announcement.cluster.to_string()
+    }
+
+    /// The cluster that the writer was restored from, and then those that had run at its addresses.
+    pub fn predecessors(&self) -> Vec<String> {
+        self.announcement.predecessors.iter().map(ClusterId::to_string).collect()
+    }
+
+    pub fn took_over_at_ms(&self) -> Option<u64> {
+        self.announcement.took_over_at_ms
+    }
+
+    pub fn written_at_ms(&self) -> u64 {
+        self.at_ms
+    }
+
     /// Whether the operator has decided for the writer, and against the cluster with this id.
     pub fn overrules(&self, cluster: &str) -> bool {
         self.announcement.overruled.iter().any(|decision| decision.cluster.to_string() == cluster)

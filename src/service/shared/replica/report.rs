@@ -26,6 +26,9 @@ pub struct NodeReport {
     pub is_backup_unproven: bool,
     /// Whether the archive is on the file system of its data.
     pub has_backup_on_data_disk: bool,
+    /// The detail of the advice `backup_not_pruned`. Only a leader looks.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub unpruned_folders: Option<String>,
     /// The note that its continuous backup passes to those of the other voters.
     pub archive_note: Option<String>,
     /// The kind and the detail of a finding, if this is a restored copy, whose settings are off.

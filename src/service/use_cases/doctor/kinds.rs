@@ -3,7 +3,7 @@
 use super::{COPY_IN_USE, MAIL_OUTAGE, REPAIRED, Severity, WAITING_TO_JOIN, WAITING_TO_REPAIR};
 
 /// Each kind of finding, with its severity and its remedy.
-pub const KINDS: [(&str, Severity, &str); 40] = {
+pub const KINDS: [(&str, Severity, &str); 41] = {
     use Severity::{Advice, Problem};
     [
         (
@@ -161,6 +161,11 @@ pub const KINDS: [(&str, Severity, &str); 40] = {
             "Check that the archive's volume is mounted, or name a bucket or a network file system with `mesto config set backup.to=PLACE`.",
         ),
         (
+            "backup_not_pruned",
+            Advice,
+            "Such a folder keeps the data of people who were erased since. `mesto archive` shows what it can restore. If no cluster needs it, remove its `bases` and `log`, and leave its `notice`. The leader looks again within an hour.",
+        ),
+        (
             "no_fault_tolerance",
             Advice,
             "Run three or five voters, and keep them up. `mesto cluster token` and `mesto join` add one.",
@@ -192,6 +197,9 @@ pub const KINDS: [(&str, Severity, &str); 40] = {
         ),
     ]
 };
+
+/// The remedy of `cloned` if its detail begins with [`ROLLED_BACK`](super::ROLLED_BACK).
+pub(super) const ROLLED_BACK_REMEDY: &str = "To keep what was booked after the rollback, look at a copy: run `mesto init --dir drill --http 127.0.0.1:9101 --peer 127.0.0.1:9201`, copy data.key into drill, run the restore with --copy, and then `mesto serve --config drill/cluster.toml`. Enter the missing bookings again, and move that folder out of the archive, which ends this alarm. To go back instead, save the newer bookings with `mesto backup FILE`, stop the node, move its data directory away, run the restore without --copy, and start the node.";
 
 /// The remedies that differ for a cluster of one node, which has no other member to copy from or to
 /// wait for.

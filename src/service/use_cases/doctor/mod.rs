@@ -28,6 +28,10 @@ pub const MAIL_OUTAGE: &str = "mail_outage";
 /// no report.
 pub const WAITING_TO_JOIN: &str = "waiting_to_join";
 pub const WAITING_TO_REPAIR: &str = "waiting_to_repair";
+/// How the detail of `cloned` begins if the archive has writes that the cluster has lost, and
+/// nobody else writes there.
+pub const ROLLED_BACK: &str =
+    "the data is older than its backup, as after a virtual machine or a disk was rolled back";
 /// The only advice that is emailed.
 const REPAIRED: &str = "repaired";
 
@@ -66,7 +70,11 @@ impl Finding {
         let known = KINDS.iter().find(|(name, ..)| *name == kind);
         let other = ("", Severity::Problem, "See the node's log.");
         let (_, severity, remedy) = *known.unwrap_or(&other);
-        Self { kind: kind.to_owned(), severity, node, detail: detail.into(), remedy }
+
+        let detail: String = detail.into();
+        let is_rolled_back = detail.starts_with(ROLLED_BACK);
+        let remedy = if is_rolled_back { kinds::ROLLED_BACK_REMEDY } else { remedy };
+        Self { kind: kind.to_owned(), severity, node, detail, remedy }
     }
 
     /// The same finding, with the remedy for a cluster of one node.
@@ -153,6 +161,9 @@ fn diagnose(view: &ClusterView, reports: &BTreeMap<u64, NodeReport>) -> Diagnosi
         findings.extend(problems.map(|(kind, message)| Finding::new(kind, Some(*node), message)));
         if let Some(detail) = &report.repaired {
             findings.push(Finding::new(REPAIRED, Some(*node), detail));
+        }
+        if let Some(detail) = &report.unpruned_folders {
+            findings.push(Finding::new("backup_not_pruned", None, detail));
         }
     }
 

@@ -17,6 +17,7 @@ pub(super) struct Bucket {
     /// one with it.
     pub(super) wants_checksum: Option<bool>,
     pub(super) refuses_puts: bool,
+    pub(super) refuses_deletes: bool,
     /// The only access key that works, if not all do.
     pub(super) access_key: Option<&'static str>,
 }
@@ -73,6 +74,7 @@ impl Bucket {
                 }
                 None => refuse(StatusCode::NOT_FOUND, "NoSuchKey"),
             },
+            "DELETE" if self.refuses_deletes => refuse(StatusCode::FORBIDDEN, "AccessDenied"),
             // Bulk deletes are refused, as by some real servers.
             "DELETE" => {
                 self.objects.remove(uri.path().trim_start_matches("/bucket/"));

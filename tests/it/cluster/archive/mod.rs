@@ -9,6 +9,7 @@ mod mock_s3;
 mod point_in_time;
 mod requests;
 mod restarting;
+mod retention;
 mod sharing;
 mod shipping;
 
@@ -16,6 +17,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use mesto_testing::folders::files;
+use serde_json::Value;
 
 use super::processes::Cluster;
 
@@ -124,6 +126,28 @@ impl Cluster {
         }
         self.ready().await;
         printed
+    }
+
+    /// The detail of the doctor's finding of this kind; empty if there is none.
+    fn detail_of(&self, kind: &str) -> String {
+        let output = self.mesto(&["doctor", "--json"]).output().expect("mesto runs");
+        let diagnosis: Value = serde_json::from_slice(&output.stdout).unwrap_or_default();
+        let mut findings = diagnosis["findings"].as_array().into_iter().flatten();
+        let finding = findings.find(|finding| finding["kind"] == kind);
+        finding.and_then(|finding| finding["detail"].as_str()).unwrap_or_default().to_owned()
+    }
+
+    /// Restores the archive in place of the running cluster, and uses the new one until it has left
+    /// its notice. Returns its folder.
+    async fn replace_by_restore(&mut self, member: &str) -> PathBuf {
+        self.destroy_disks();
+        self.restore_archive(&[]).await;
+        self.person(member).await;
+        self.shipped().await;
+        let own = self.own_archive().await;
+        self.until("it leaves a notice", || async { own.join("notice/notice.json").exists() })
+            .await;
+        own
     }
 
     /// Runs a command that must fail and name `cause`.

@@ -3,10 +3,93 @@
 use std::time::Duration;
 
 use jiff::Timestamp;
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::{TO_DIRECTORY, files, first_index, text};
 use crate::cluster::processes::{Cluster, OPERATOR};
+
+impl Cluster {
+    /// Checks that the first and the last moment of each listed stretch are restored from its
+    /// folder, and that the moments just outside are refused unless they are listed too. Returns the
+    /// listing.
+    fn assert_listed_moments_restore(&self) -> Value {
+        let archive = self.archive();
+        let listing = self.done(&["archive", &archive, "--json"]);
+        let listing: Value = serde_json::from_str(&listing).expect("JSON");
+
+        // Each range has its folder, and whether it is one of times.
+        let mut ranges = Vec::new();
+        for folder in listing["folders"].as_array().expect("folders") {
+            let name = folder["folder"].as_str().expect("a name");
+            for moments in folder["moments"].as_array().expect("moments") {
+                let index = |key: &str| moments[key].as_i64().expect("an index");
+                let time_ms = |key: &str| {
+                    let time: Timestamp = moments[key].as_str()?.parse().expect("a time");
+                    Some(time.as_millisecond())
+                };
+                ranges.push((name, false, index("first_index")..=index("last_index")));
+                if let Some(from_ms) = time_ms("from") {
+                    ranges.push((name, true, from_ms..=time_ms("to").unwrap_or(i64::MAX)));
+                }
+            }
+        }
+
+        for (folder, is_time, range) in &ranges {
+            let until = |moment: i64| {
+                if !is_time {
+                    return moment.to_string();
+                }
+                Timestamp::from_millisecond(moment).unwrap_or(Timestamp::MAX).to_string()
+            };
+            for moment in [*range.start(), *range.end()] {
+                let printed = self.done(&["restore", &archive, "--until", &until(moment)]);
+                assert!(printed.contains(&format!("archive      {folder}\n")), "{printed}");
+                std::fs::remove_dir_all(self.data(1)).expect("its folder");
+            }
+            for moment in [range.start() - 1, range.end().saturating_add(1)] {
+                let mut alike = ranges.iter().filter(|(_, other, _)| other == is_time);
+                if moment >= 0 && !alike.any(|(_, _, range)| range.contains(&moment)) {
+                    self.fails(&["restore", &archive, "--until", &until(moment)], "moments can:");
+                }
+            }
+        }
+        listing
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_pruned_moment_of_a_restored_cluster_is_refused() {
+    let settings = format!("{TO_DIRECTORY}full_every_s = 1\n");
+    let mut cluster = Cluster::prepare(1, &settings).begin().await;
+    cluster.person("anna").await;
+    cluster.shipped().await;
+    let old = cluster.own_archive().await;
+    let own = cluster.replace_by_restore("boris").await;
+    let moment = Timestamp::now().to_string();
+
+    cluster.person("clara").await;
+    let end = cluster.shipped().await;
+    let has_base =
+        || async { files(&own.join("bases")).iter().any(|base| first_index(base) >= end) };
+    cluster.until("a base has the last write", has_base).await;
+
+    cluster.destroy_disks();
+    for base in files(&own.join("bases")).iter().filter(|base| first_index(base) < end) {
+        std::fs::remove_file(base).expect("our own file");
+    }
+    let archive = cluster.archive();
+    cluster.fails(&["restore", &archive, "--until", &moment], "does not reach back");
+
+    let listing = cluster.assert_listed_moments_restore();
+    let all =
+        ["bases", "log"].map(|kind| [files(&old.join(kind)), files(&own.join(kind))].concat());
+    let bytes: u64 = all.concat().iter().map(|file| file.metadata().expect("a file").len()).sum();
+    assert_eq!(listing["bytes"], bytes);
+
+    // The same holds without a notice, which earlier releases did not always leave.
+    std::fs::remove_dir_all(own.join("notice")).expect("our own folder");
+    cluster.fails(&["restore", &archive, "--until", &moment], "does not reach back");
+}
 
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "long; scripts/verify runs it"]
@@ -83,8 +166,10 @@ async fn a_bulk_cancellation_is_undone_and_the_two_histories_stay_apart() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_base_that_is_ahead_of_the_log_is_no_gap() {
+async fn the_moments_between_the_log_and_a_later_base_are_refused() {
     let mut cluster = Cluster::prepare(1, TO_DIRECTORY).begin().await;
+    cluster.shipped().await;
+    cluster.space("first", 1).await;
     cluster.shipped().await;
     cluster.space("early", 1).await;
     let log_end = cluster.shipped().await;
@@ -113,7 +198,8 @@ async fn a_base_that_is_ahead_of_the_log_is_no_gap() {
     let archive = cluster.archive();
     let between = (log_end + 1).to_string();
     cluster.fails(&["restore", &archive, "--until", &between], "only in a full copy");
-    let printed = cluster.done(&["restore", &archive, "--until", &moment.to_string()]);
-    assert!(printed.contains(&format!("everything up to index {log_end} ")), "{printed}");
-    assert!(printed.contains("warning: the log ends"), "{printed}");
+    cluster.fails(&["restore", &archive, "--until", &moment.to_string()], "only in a full copy");
+
+    let listing = cluster.assert_listed_moments_restore();
+    assert_eq!(listing["folders"][0]["gaps"][0]["first_index"], log_end + 1);
 }

@@ -185,3 +185,33 @@ async fn a_server_that_returns_finds_its_successor_in_the_bucket() {
     old.until("it replies", || async { bucket.lock().names("notice.json").len() == 2 }).await;
     assert!(!old.answers(1, "/readyz").await);
 }
+
+#[tokio::test(flavor = "multi_thread")]
+#[cfg_attr(not(debug_assertions), ignore = "a release build has no test clock")]
+async fn an_ancestors_folder_is_named_until_the_credentials_may_delete_it() {
+    let (mut cluster, bucket) =
+        start(1, Bucket { refuses_deletes: true, ..Bucket::default() }).await;
+    cluster.person("anna").await;
+    cluster.shipped().await;
+    let file = cluster.folder().join("backup");
+    cluster.done(&["backup", super::text(&file)]);
+    cluster.destroy_disks();
+    let old: Vec<String> = bucket.lock().objects.keys().cloned().collect();
+
+    cluster.change_settings("[backup]\n", "[backup]\nkeep_days = 1\n");
+    cluster.done(&["restore", super::text(&file)]);
+    cluster.spawn_for_s3(1);
+    cluster.ready().await;
+    cluster.shipped().await;
+
+    cluster.set_wall_clock(1, jiff::SignedDuration::from_hours(25));
+    let is_named = || async { cluster.detail_of("backup_not_pruned").contains("AccessDenied") };
+    cluster.until("the folder is named", is_named).await;
+    assert_eq!(cluster.detail_of("backup"), "");
+
+    bucket.lock().refuses_deletes = false;
+    cluster.terminate(1);
+    cluster.spawn_for_s3(1);
+    let is_removed = || async { !old.iter().any(|name| bucket.lock().objects.contains_key(name)) };
+    cluster.until("the folder is removed", is_removed).await;
+}
