@@ -2,7 +2,8 @@
 //!
 //! A command that prints a result waits for its reader, as any program does. A server calls
 //! [`unblock`] first. From then on its lines wait in a bounded queue, and those that do not fit are
-//! dropped and counted.
+//! dropped and counted. The graver a line is, the more of the queue it may use, so a flood of
+//! lesser lines never keeps it out.
 
 use std::backtrace::{Backtrace, BacktraceStatus};
 use std::fs::File;
@@ -15,6 +16,9 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, OnceLock};
 use std::time::{Duration, Instant};
 
+use tracing::{Level, Metadata};
+use tracing_subscriber::fmt::MakeWriter;
+
 use crate::write_queue::{Sink, WriteQueue};
 
 /// The target of the line about dropped lines, which is logged at every `log.level`.
@@ -22,8 +26,11 @@ pub(crate) const LOG_TARGET: &str = module_path!();
 
 /// Some 5,000 lines of the log.
 const MAX_OUTPUT_BYTES: usize = 1 << 20;
+/// Warnings can be a flood too, because every response with a 5xx status is one.
+const MAX_WARNING_BYTES: usize = MAX_OUTPUT_BYTES + (256 << 10);
+const MAX_LOGGED_ERROR_BYTES: usize = MAX_WARNING_BYTES + (256 << 10);
 /// Where both streams share a queue, a full log leaves room for the error that ends the process.
-const MAX_ERROR_BYTES: usize = MAX_OUTPUT_BYTES + (64 << 10);
+const MAX_ERROR_BYTES: usize = MAX_LOGGED_ERROR_BYTES + (64 << 10);
 /// How long a slow reader may delay the end of the process, and a thread that panics.
 const EXIT_TIMEOUT: Duration = Duration::from_secs(10);
 const PANIC_TIMEOUT: Duration = Duration::from_secs(1);
@@ -75,8 +82,12 @@ pub(crate) fn rely_on_disk_of(data_dir: &Path) {
 
 /// Writes whole lines to standard output.
 pub(crate) fn write_output(lines: &[u8]) {
+    write_output_within(lines, MAX_OUTPUT_BYTES);
+}
+
+fn write_output_within(lines: &[u8], max_bytes: usize) {
     match QUEUES.get() {
-        Some(queues) => write(&queues.output, lines, MAX_OUTPUT_BYTES),
+        Some(queues) => write(&queues.output, lines, max_bytes),
         None => write_directly(io::stdout(), lines),
     }
 }
@@ -150,12 +161,35 @@ pub(crate) fn dropped_lines() -> u64 {
     queues().map(|queue| queue.dropped()).sum()
 }
 
-/// Standard output for the logger, which writes each line in one call.
+/// Standard output for the logger.
 pub(crate) struct LogWriter;
 
-impl io::Write for LogWriter {
+impl MakeWriter<'_> for LogWriter {
+    type Writer = LogLine;
+
+    fn make_writer(&self) -> LogLine {
+        LogLine { max_bytes: MAX_OUTPUT_BYTES }
+    }
+
+    fn make_writer_for(&self, event: &Metadata<'_>) -> LogLine {
+        let max_bytes = match *event.level() {
+            Level::ERROR => MAX_LOGGED_ERROR_BYTES,
+            Level::WARN => MAX_WARNING_BYTES,
+            _ => MAX_OUTPUT_BYTES,
+        };
+        LogLine { max_bytes }
+    }
+}
+
+/// Takes one line of the log, which the logger writes in one call.
+pub(crate) struct LogLine {
+    /// The line is dropped if so much waits already.
+    max_bytes: usize,
+}
+
+impl io::Write for LogLine {
     fn write(&mut self, line: &[u8]) -> io::Result<usize> {
-        write_output(line);
+        write_output_within(line, self.max_bytes);
         Ok(line.len())
     }
 
@@ -215,7 +249,8 @@ impl Sink for Stream {
 
 #[cfg(test)]
 mod tests {
-    use std::process::Command;
+    use std::io::{BufRead as _, BufReader};
+    use std::process::{Command, Stdio};
 
     use super::*;
 
@@ -243,5 +278,39 @@ mod tests {
         assert_eq!(String::from_utf8_lossy(&output.stdout).matches("one of many").count(), 20_000);
         let errors = String::from_utf8_lossy(&output.stderr);
         assert!(errors.contains("panicked at") && errors.contains("on purpose"), "{errors}");
+    }
+
+    #[test]
+    fn a_graver_line_gets_through_a_flood_of_lesser_ones() {
+        const CHILD_VARIABLE: &str = "MESTO_TEST_FLOODS";
+        if std::env::var_os(CHILD_VARIABLE).is_some() {
+            unblock().expect("two threads");
+            tracing_subscriber::fmt().with_writer(LogWriter).init();
+            let filler = "x".repeat(10_000);
+            (0..300).for_each(|_| tracing::info!("{filler}"));
+            tracing::warn!("the one warning");
+            (0..300).for_each(|_| tracing::warn!("{filler}"));
+            tracing::error!("the one error");
+            write_error(b"all is logged\n");
+
+            // The parent closes this when it has read enough.
+            drop(io::stdin().read_line(&mut String::new()));
+            std::process::exit(0);
+        }
+
+        let mut command = Command::new(std::env::current_exe().expect("the test has a path"));
+        command.arg("console::tests::a_graver_line").env(CHILD_VARIABLE, "1");
+        command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
+        let mut child = command.spawn().expect("the test runs");
+        let mut errors = BufReader::new(child.stderr.take().expect("a pipe"));
+        errors.read_line(&mut String::new()).expect("the child has logged");
+
+        let output = BufReader::new(child.stdout.take().expect("a pipe"));
+        let lines = output.lines().map_while(Result::ok);
+        let log: String = lines.take_while(|line| !line.contains("dropped lines")).collect();
+        child.wait().expect("our own child");
+
+        assert!(log.contains("the one warning") && log.contains("the one error"));
+        assert!(log.len() < 2 * MAX_OUTPUT_BYTES, "{} bytes have waited", log.len());
     }
 }

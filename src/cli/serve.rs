@@ -327,7 +327,7 @@ fn start_log(settings: &LogSettings) -> anyhow::Result<SetLogLevel> {
     let (filter, handle) = reload::Layer::new(log_filter(&settings.level)?);
     let filtered = tracing_subscriber::registry().with(filter);
     // The logger would print its own errors straight to standard error, which can block.
-    let lines = fmt::layer().with_writer(|| console::LogWriter).log_internal_errors(false);
+    let lines = fmt::layer().with_writer(console::LogWriter).log_internal_errors(false);
 
     let started = match settings.format {
         LogFormat::Json => filtered.with(lines.json().flatten_event(true)).try_init(),
