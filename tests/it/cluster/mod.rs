@@ -5,6 +5,7 @@
 
 mod admin;
 mod archive;
+mod as_service;
 mod bookings;
 mod clones;
 mod commands;
