@@ -9,7 +9,7 @@ use std::{
 
 use axum::{
     extract::{ConnectInfo, FromRequestParts},
-    http::{HeaderMap, header, request::Parts},
+    http::{HeaderMap, HeaderName, header, request::Parts},
 };
 use mesto_booking::values::ClientLabel;
 use mesto_service::shared::IpNetwork;
@@ -18,6 +18,16 @@ use crate::{App, problem::Problem};
 
 /// A DNS name has 253 characters at the most.
 const MAX_HOST_BYTES: usize = 255;
+/// The headers in which a reverse proxy names its client.
+static CLIENT_HEADERS: [HeaderName; 3] = [
+    HeaderName::from_static("x-forwarded-for"),
+    HeaderName::from_static("x-real-ip"),
+    header::FORWARDED,
+];
+
+/// Marks a request whose TLS has ended at this node, which sets `X-Forwarded-Proto` itself then.
+#[derive(Debug, Clone, Copy)]
+pub struct OwnTls;
 
 /// The `Host` header, if it is well formed.
 pub fn host_of(headers: &HeaderMap) -> Option<&str> {
@@ -50,6 +60,21 @@ impl FromRequestParts<Arc<App>> for ClientAddress {
         let trusted = &app.settings.trusted_proxies;
         let client = behind_proxies(address, &parts.headers, trusted);
         Ok(Self(network_of(client)))
+    }
+}
+
+/// Tells the doctor of a request that has a proxy's headers, and comes from no trusted proxy.
+pub(crate) fn note_untrusted_proxy(app: &App, parts: &Parts) {
+    let names_client = CLIENT_HEADERS.iter().any(|name| parts.headers.contains_key(name));
+    let ends_tls = is_forwarded_https(&parts.headers) && parts.extensions.get::<OwnTls>().is_none();
+    if !names_client && !ends_tls {
+        return;
+    }
+
+    if let Some(ConnectInfo(sender)) = parts.extensions.get::<ConnectInfo<SocketAddr>>()
+        && !app.settings.trusted_proxies.iter().any(|network| network.contains(sender.ip()))
+    {
+        app.service.note_untrusted_proxy(sender.ip());
     }
 }
 
@@ -111,7 +136,7 @@ impl FromRequestParts<Arc<App>> for ClientName {
 
 #[cfg(test)]
 mod tests {
-    use axum::http::{HeaderName, HeaderValue};
+    use axum::http::HeaderValue;
 
     use super::*;
 

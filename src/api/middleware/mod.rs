@@ -44,6 +44,7 @@ use self::upload::UploadSlot;
 use crate::{
     App, ErrorPage, READS_BY_POST,
     cluster::health::check_serving,
+    extract::note_untrusted_proxy,
     problem::{Code, Problem},
 };
 
@@ -90,6 +91,7 @@ pub async fn handle(State(app): State<Arc<App>>, request: Request, next: Next) -
     let method = head.method.clone();
     let route = matched_route(&head);
     let error_page = app.pages.error_page(&head);
+    note_untrusted_proxy(&app, &head);
 
     // The extractors find these in the request.
     let principal = Principal::default();

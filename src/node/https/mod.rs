@@ -181,6 +181,7 @@ pub(super) fn secure(router: Router) -> Router {
     async fn mark(mut request: Request, next: Next) -> axum::response::Response {
         let scheme = HeaderValue::from_static("https");
         request.headers_mut().insert("x-forwarded-proto", scheme);
+        request.extensions_mut().insert(mesto_api::extract::OwnTls);
 
         let mut response = next.run(request).await;
         let hsts = HeaderValue::from_static(HSTS);

@@ -175,6 +175,7 @@ use accounts::passwords::Passwords;
 use accounts::sso::ProviderClient;
 use accounts::tokens::TokenCache;
 use branding::images::Images;
+use doctor::proxy::ForwardedRequest;
 use exports::CONCURRENT_EXPORTS;
 use fairness::WriteBudget;
 use imports::Imports;
@@ -237,6 +238,7 @@ pub struct Service {
     dry_run_turns: Arc<tokio::sync::Semaphore>,
     imports: Imports,
     failed_items: FailedItems,
+    last_forwarded: Mutex<Option<ForwardedRequest>>,
     pub(crate) retry_pass: Mutex<RetryPass>,
     turns: Turns,
     budget: Arc<WriteBudget>,
@@ -295,6 +297,7 @@ impl Service {
             dry_run_turns: Arc::new(tokio::sync::Semaphore::new(review::MAX_DRY_RUNS)),
             imports: Imports::default(),
             failed_items: FailedItems::default(),
+            last_forwarded: Mutex::default(),
             retry_pass: Mutex::new(RetryPass::DUE),
             turns: Turns::new(&limits),
             budget: Arc::new(WriteBudget::new(limits.writes_per_account, RATE_LIMITER_ENTRIES)),

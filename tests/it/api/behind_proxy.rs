@@ -1,8 +1,13 @@
 //! Tests of the headers that proxies, password gates and sibling sites add or change.
 //! `scripts/steps/proxies` runs real proxies.
 
+use std::net::SocketAddr;
+
+use axum::Extension;
+use axum::extract::ConnectInfo;
 use axum::http::{Method, StatusCode};
-use serde_json::json;
+use mesto_booking::values::DAY_MS;
+use serde_json::{Value, json};
 
 use super::fixture::{Fixture, OPERATOR, PASSWORD, Response, TOMORROW, get, patch, post};
 use super::openapi;
@@ -109,4 +114,41 @@ async fn the_first_of_several_proxies_names_the_scheme() {
     assert!(secure != plain);
     assert!(code("HTTPS, http").await == secure);
     assert!(code("http, https").await == plain);
+}
+
+/// A node without trusted proxies, after one request with `header` from `sender`.
+async fn after_request(sender: &str, header: &str) -> Fixture {
+    let mut app = Fixture::new();
+    let sender = SocketAddr::new(sender.parse().expect("an address"), 4_711);
+    app.router = app.router.clone().layer(Extension(ConnectInfo(sender)));
+    app.send(get("/livez").header(header, "198.51.100.7")).await;
+    app
+}
+
+async fn proxy_finding(app: &Fixture) -> Option<Value> {
+    let diagnosis = app.send(get("/api/v1/cluster/doctor").token(OPERATOR)).await.body;
+    let mut findings = diagnosis["findings"].as_array().expect("findings").iter();
+    findings.find(|finding| finding["kind"] == "untrusted_proxy").cloned()
+}
+
+#[tokio::test]
+async fn an_unlisted_proxy_is_advice_for_a_day() {
+    let app = after_request("::ffff:10.1.0.10", "x-forwarded-for").await;
+    let finding = proxy_finding(&app).await.expect("a finding");
+    assert_eq!(finding["severity"], "advice");
+    assert!(finding["detail"].as_str().is_some_and(|it| it.starts_with("10.1.0.10 ")), "{finding}");
+
+    app.clock.advance_ms(DAY_MS);
+    assert_eq!(proxy_finding(&app).await, None);
+}
+
+#[tokio::test]
+async fn neither_a_stranger_nor_a_direct_client_is_taken_for_a_proxy() {
+    for (sender, header) in [
+        ("203.0.113.9", "x-forwarded-for"),
+        ("2001:db8::9", "x-forwarded-for"),
+        ("10.1.0.10", "user-agent"),
+    ] {
+        assert_eq!(proxy_finding(&after_request(sender, header).await).await, None, "{sender}");
+    }
 }

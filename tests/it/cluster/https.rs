@@ -162,7 +162,8 @@ async fn clients_get_https_and_a_reload_takes_only_a_good_certificate() {
 async fn commands_verify_nodes_that_they_know_by_ip_address() {
     let site = Site::prepare(2, "").start();
     let cluster = &site.cluster;
-    cluster.done(&["cluster", "status", "--check"]);
+    // A node's own TLS is no proxy.
+    assert!(!cluster.done(&["cluster", "status", "--check"]).contains("untrusted_proxy"));
     cluster.done(&["backup", &site.path("backup")]);
 
     // With a URL, the configuration is not consulted, and node 2 is known only from the membership.

@@ -4,6 +4,7 @@
 //! with more or fewer fields read each other's reports. Nodes before 0.3.0 send none.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::net::IpAddr;
 
 use serde::{Deserialize, Serialize};
 
@@ -38,6 +39,9 @@ pub struct NodeReport {
     pub repaired: Option<String>,
     /// Whether `/metrics` asks for no token.
     pub has_open_metrics: bool,
+    /// A proxy that has lately forwarded a request, and is not in `http.trusted_proxies`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub untrusted_proxy: Option<IpAddr>,
     /// See [`Alerts`](crate::use_cases::Alerts).
     pub alerts: BTreeMap<String, u32>,
     /// The items of background work that are set aside, and when each failed.

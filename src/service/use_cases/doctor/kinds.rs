@@ -14,7 +14,12 @@ pub const KINDS: [(&str, Severity, &str); 41] = {
         (
             "member_down",
             Problem,
-            "Remove the cause if one is named, and start the node; if it does not come up, its log says why. If it runs, open its peer port to the other nodes. If it was shut down for good, run `mesto cluster remove-node --id N`; until then it counts as a failure. If only its data is damaged or gone, run `mesto rejoin` on its machine. If its configuration is gone too, remove it, and use `mesto cluster token` and `mesto join`.",
+            "Remove the cause if one is named, and start the node; if it does not come up, `mesto doctor` on its machine says why. If it runs, open its peer port to the other nodes. If it was shut down for good, run `mesto cluster remove-node --id N`; until then a voter counts as a failure. If only its data is damaged or gone, run `mesto rejoin` on its machine. If its configuration is gone too, remove it, and use `mesto cluster token` and `mesto join`.",
+        ),
+        (
+            "read_only_down",
+            Problem,
+            "It has no vote, so only its own clients are affected. Start the node; if it does not come up, `mesto doctor` on its machine says why. If it runs, open its peer port to the other nodes. If it is no longer needed, run `mesto cluster remove-node --id N`.",
         ),
         (
             "no_majority",
@@ -176,6 +181,11 @@ pub const KINDS: [(&str, Severity, &str); 41] = {
             "Give the machine more processor time: check its load, its CPU limit or credits, and whether it swaps. No setting needs to change, because timeouts adapt by themselves.",
         ),
         (
+            "untrusted_proxy",
+            Advice,
+            "If that address is your reverse proxy, have it set X-Forwarded-For, list it in http.trusted_proxies on every node, and restart the nodes. Otherwise do nothing: this advice ends a day after the last such request.",
+        ),
+        (
             "metrics_open",
             Advice,
             "Name a token file in security.metrics_token_file on every node, and send SIGHUP.",
@@ -206,7 +216,7 @@ pub(super) const ROLLED_BACK_REMEDY: &str = "To keep what was booked after the r
 pub(super) const SINGLE_NODE_REMEDIES: [(&str, &str); 6] = [
     (
         "member_down",
-        "Start the node. If its data is damaged or gone, move the data directory away, and run `mesto restore` with a backup.",
+        "Start the node, or restart it if it hangs. If it does not come up, run `mesto doctor` on its machine again, which then names the cause, or read its log with `journalctl -u mesto`.",
     ),
     (
         "other_cluster",

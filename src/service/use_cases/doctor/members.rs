@@ -4,8 +4,13 @@ use super::Finding;
 use crate::shared::{NodeReport, NodeView};
 
 /// The kinds of findings that one member makes about another.
-pub const OBSERVED_KINDS: [&str; 5] =
-    ["member_down", "restarting", "network", "disk_slow", "open_files"];
+pub const OBSERVED_KINDS: [&str; 6] =
+    ["member_down", "read_only_down", "restarting", "network", "disk_slow", "open_files"];
+
+/// The kind of the finding about a member that is down.
+pub fn down_kind(is_read_only: bool) -> &'static str {
+    if is_read_only { "read_only_down" } else { "member_down" }
+}
 
 fn is_down(node: &NodeView) -> bool {
     !node.up || node.state == "stopped"
@@ -42,12 +47,15 @@ pub(super) fn finding(node: &NodeView, report: Option<&NodeReport>) -> Option<Fi
     }
 
     if is_down(node) {
-        let mut detail =
-            format!("node {id} at {} does not answer at its peer address {}", node.http, node.peer);
+        let name = if node.read_only { "the read-only node" } else { "node" };
+        let mut detail = format!(
+            "{name} {id} at {} does not answer at its peer address {}",
+            node.http, node.peer
+        );
         if let Some((_, cause)) = &node.fault {
             detail = format!("{detail}; {cause}");
         }
-        return Some(Finding::new("member_down", Some(id), detail));
+        return Some(Finding::new(down_kind(node.read_only), Some(id), detail));
     }
 
     // An earlier release sends no report.

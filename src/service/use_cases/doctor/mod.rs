@@ -3,6 +3,7 @@
 pub mod alerts;
 mod kinds;
 mod members;
+pub(super) mod proxy;
 #[cfg(test)]
 mod tests;
 mod webhooks;
@@ -13,7 +14,7 @@ use mesto_booking::query;
 use serde::Serialize;
 
 pub use kinds::KINDS;
-pub use members::{OBSERVED_KINDS, is_sound};
+pub use members::{OBSERVED_KINDS, down_kind, is_sound};
 
 use crate::shared::{
     Admin, BackupReport, ClusterView, Indexed, MailRoute, NodeReport, TIME_ZONE_DATA,
@@ -127,6 +128,7 @@ impl Service {
         let problems = problems.map(|problem| (problem.kind.to_owned(), problem.message.clone()));
         report.problems.extend(problems);
         report.set_aside = self.failed_items.report(self.now_ms());
+        report.untrusted_proxy = self.untrusted_proxy();
         TIME_ZONE_DATA.clone_into(&mut report.time_zone_data);
 
         let outage = self.read_local(|state| {
@@ -165,6 +167,7 @@ fn diagnose(view: &ClusterView, reports: &BTreeMap<u64, NodeReport>) -> Diagnosi
         if let Some(detail) = &report.unpruned_folders {
             findings.push(Finding::new("backup_not_pruned", None, detail));
         }
+        findings.extend(report.untrusted_proxy.map(|address| proxy::finding(*node, address)));
     }
 
     let voters = || view.nodes.iter().filter(|node| node.voter);

@@ -76,6 +76,20 @@ fn a_sound_cluster_has_no_finding_and_a_lost_member_uses_up_its_tolerance() {
 }
 
 #[test]
+fn a_lost_read_only_member_is_no_failure_of_a_voter() {
+    let mut view = view(&[]);
+    let lost =
+        NodeView { id: 4, voter: false, read_only: true, up: false, ..view.nodes[0].clone() };
+    view.nodes.push(lost);
+
+    let diagnosis = diagnose(&view, &(1..).zip(vec![report(&[]); 3]).collect());
+    let [finding] = &diagnosis.findings[..] else { panic!("{diagnosis:?}") };
+    assert_eq!((&*finding.kind, diagnosis.failures_tolerated), ("read_only_down", 1));
+    assert!(finding.detail.contains("read-only node 4"), "{}", finding.detail);
+    assert!(!finding.remedy.contains("failure"), "{}", finding.remedy);
+}
+
+#[test]
 fn the_node_that_differs_is_named_with_its_keys() {
     let usual = report(&[("backup.recipient", "a"), ("backup.to", "t")]);
     let mut other = report(&[("backup.recipient", "b"), ("backup.to", "t")]);
