@@ -267,7 +267,7 @@ async fn site_url(cluster: &ClusterArgs, client: &Client) -> anyhow::Result<Stri
         Some(config) if config.mail.public_url.is_some() || stored.is_none() => {
             config.public_url(node)
         }
-        _ => stored.unwrap_or_else(|| client.transport().url(node, "")),
+        _ => stored.unwrap_or_else(|| client.transport().origin(node)),
     })
 }
 

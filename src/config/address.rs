@@ -1,7 +1,7 @@
 //! Network addresses of the form `host:port`.
 
 use std::fmt;
-use std::net::IpAddr;
+use std::net::{IpAddr, Ipv6Addr, UdpSocket};
 use std::str::FromStr;
 
 use serde::de::{Deserialize, Deserializer, Error as _};
@@ -47,6 +47,19 @@ impl Address {
     pub fn is_unspecified(&self) -> bool {
         self.host().parse::<IpAddr>().is_ok_and(|ip| ip.is_unspecified())
     }
+
+    /// Where a client on this machine reaches a server that listens on this address.
+    #[must_use]
+    pub fn for_local_client(&self) -> Self {
+        if !self.is_unspecified() {
+            return self.clone();
+        }
+
+        // A container may lack `::1`. A server on `[::]` takes IPv4 connections too.
+        let is_v6 = self.host.starts_with('[') && UdpSocket::bind((Ipv6Addr::LOCALHOST, 0)).is_ok();
+        let host = if is_v6 { "[::1]" } else { "127.0.0.1" };
+        Self { host: host.to_owned(), port: self.port }
+    }
 }
 
 impl FromStr for Address {
@@ -77,7 +90,7 @@ impl FromStr for Address {
 
 fn is_host(host: &str) -> bool {
     if let Some(inner) = host.strip_prefix('[').and_then(|rest| rest.strip_suffix(']')) {
-        return inner.parse::<std::net::Ipv6Addr>().is_ok();
+        return inner.parse::<Ipv6Addr>().is_ok();
     }
 
     let is_label = |label: &str| {
@@ -143,6 +156,14 @@ mod tests {
         let with_scheme = "http://127.0.0.1:8101".parse::<Address>();
         let said = with_scheme.expect_err("it is a URL").to_string();
         assert!(said.contains("without a scheme"), "{said}");
+    }
+
+    #[test]
+    fn a_server_on_every_interface_is_reached_by_loopback() {
+        let reach = |text: &str| text.parse::<Address>().expect(text).for_local_client();
+        assert_eq!(reach("0.0.0.0:443").to_string(), "127.0.0.1:443");
+        assert!(reach("[::]:443").is_loopback());
+        assert_eq!(reach("10.0.0.1:8443").to_string(), "10.0.0.1:8443");
     }
 
     #[test]

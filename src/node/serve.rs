@@ -114,7 +114,8 @@ pub async fn serve(
     let router = local.build_router(&service, replica, metrics, http_settings, acceptor.is_some());
     let timekeeping = tokio::spawn(Arc::clone(&service).run_timers());
     let grace = Duration::from_millis(local.config.http.shutdown_grace_ms);
-    let clients = ClientServer::start(client_listener, acceptor, router, service, grace);
+    let clients =
+        ClientServer::start(client_listener, &local.settings, acceptor, router, service, grace);
     drop(progress);
     announce_serving(&local);
 

@@ -13,7 +13,7 @@ use mesto_api::server::serve_with_limits;
 use tokio::sync::{oneshot, watch};
 
 use super::https::{Acceptor, Https};
-use super::{listen::listen, systemd};
+use super::{listen::listen, presence, systemd};
 use crate::config::{Config, NodeSettings};
 
 /// How long a start may be silent.
@@ -75,7 +75,7 @@ pub async fn answer_probes<T>(
         systemd::ready();
         systemd::status(&cause.borrow());
         let router = waiting_router(kind, cause);
-        let stop = stop.map(drop).boxed();
+        let stop = presence::show_until(node.clone(), stop.map(drop)).boxed();
         serve_with_limits(listener, tls, router, &config.limits(), stop, Duration::from_secs(1))
             .await;
         anyhow::Ok(())

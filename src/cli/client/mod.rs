@@ -280,7 +280,7 @@ impl Client {
         key: &str,
     ) -> Result<NodeResponse, reqwest::Error> {
         let is_write = method != Method::GET;
-        let request = self.http.request(method, self.transport.url(node, path));
+        let request = self.http.request(method, self.transport.url(node, path).await);
         let mut request = request.timeout(self.try_timeout);
         if is_write {
             request = request.header("Idempotency-Key", key);
@@ -298,7 +298,7 @@ impl Client {
         path: &str,
         file: bytes::Bytes,
     ) -> Result<NodeResponse, reqwest::Error> {
-        let request = self.http.post(self.transport.url(node, path)).body(file);
+        let request = self.http.post(self.transport.url(node, path).await).body(file);
         self.execute(request.timeout(UPLOAD_TIMEOUT)).await
     }
 
@@ -331,7 +331,7 @@ impl Client {
         path: &str,
         timeout: Duration,
     ) -> Result<Result<reqwest::Response, NodeResponse>, reqwest::Error> {
-        let mut request = self.http.get(self.transport.url(node, path));
+        let mut request = self.http.get(self.transport.url(node, path).await);
         if let Some(token) = &self.token {
             request = request.bearer_auth(token);
         }

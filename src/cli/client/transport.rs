@@ -1,4 +1,7 @@
-//! HTTP or HTTPS to the nodes: the values of `--server`, and how a certificate is verified.
+//! The way to the nodes: HTTP or HTTPS, how a certificate is verified, and where to connect.
+//!
+//! A node's address for clients may be that of a router, which need not lead back to the machine
+//! behind it. So a node on this machine is reached where it listens.
 
 use std::path::PathBuf;
 use std::str::FromStr;
@@ -10,6 +13,7 @@ use rustls::pki_types::ServerName;
 use rustls::{CertificateError, ClientConfig};
 
 use crate::config::{Address, Config};
+use crate::node::is_present;
 use crate::tls::{Trust, read_chain};
 
 /// Why a node that serves plain HTTP cannot be reached over HTTPS.
@@ -88,8 +92,12 @@ impl TlsArgs {
             servers.iter().all(|server| is_https(server) == all_https),
             "every --server needs the same scheme: write https:// before each, or http://"
         );
+
+        // `--server` is taken literally. HTTPS that the nodes do not speak ends at a proxy.
+        let direct = config.filter(|config| servers.is_empty() && config.tls.is_on() == all_https);
+        let direct = direct.cloned().map(Arc::new);
         if !all_https {
-            return Ok(Transport::default());
+            return Ok(Transport { tls: None, direct });
         }
 
         let follows_config = servers.iter().all(|server| server.is_https.is_none());
@@ -100,11 +108,15 @@ impl TlsArgs {
         // The members that a server names by IP address have its certificate.
         let hosts = servers.iter().map(|server| server.address.host().to_owned());
         trust.names.extend(hosts.chain(self.tls_name.clone()));
+        // A node has the same certificate where it listens.
+        let nodes = direct.iter().flat_map(|config| &config.nodes);
+        let translated = nodes.filter(|node| node.http_listen.is_some());
+        trust.names.extend(translated.map(|node| node.http.host().to_owned()));
 
         if let Some(file) = &self.ca_file {
             trust.authorities = read_chain("--ca-file", file)?;
         }
-        Transport::https(trust)
+        Ok(Transport { direct, ..Transport::https(trust)? })
     }
 }
 
@@ -129,25 +141,44 @@ pub(super) fn trust_of(config: &Config) -> Trust {
 
 /// How requests travel to the nodes. The default is plain HTTP.
 #[derive(Clone, Debug, Default)]
-pub struct Transport(Option<Arc<ClientConfig>>);
+pub struct Transport {
+    tls: Option<Arc<ClientConfig>>,
+    /// The configuration whose nodes are reached where they listen, if that is on this machine.
+    direct: Option<Arc<Config>>,
+}
 
 impl Transport {
     pub(crate) fn https(trust: Trust) -> anyhow::Result<Self> {
-        Ok(Self(Some(Arc::new(trust.client_config()?))))
+        Ok(Self { tls: Some(Arc::new(trust.client_config()?)), direct: None })
     }
 
     /// A builder of clients that follow no redirect and use no proxy.
     pub(crate) fn client_builder(&self) -> reqwest::ClientBuilder {
         let builder = mesto_raft::http_client_builder().redirect(reqwest::redirect::Policy::none());
-        match &self.0 {
+        match &self.tls {
             Some(config) => builder.tls_backend_preconfigured(ClientConfig::clone(config)),
             None => builder,
         }
     }
 
-    pub(crate) fn url(&self, node: &Address, path: &str) -> String {
-        let scheme = if self.0.is_some() { "https" } else { "http" };
-        format!("{scheme}://{node}{path}")
+    /// The URL under which others know `node`.
+    pub(crate) fn origin(&self, node: &Address) -> String {
+        let scheme = if self.tls.is_some() { "https" } else { "http" };
+        format!("{scheme}://{node}")
+    }
+
+    /// The URL to request now. A node may start or stop between two requests of a command.
+    pub(crate) async fn url(&self, node: &Address, path: &str) -> String {
+        let local = self.local_address(node).await;
+        self.origin(local.as_ref().unwrap_or(node)) + path
+    }
+
+    /// Where `node` listens, if that is on this machine and not its address for clients.
+    async fn local_address(&self, node: &Address) -> Option<Address> {
+        let config = self.direct.as_ref()?;
+        let settings = config.nodes.iter().find(|settings| settings.http == *node)?;
+        let listen = settings.http_listen.as_ref()?;
+        is_present(config, settings).await.then(|| listen.for_local_client())
     }
 }
 

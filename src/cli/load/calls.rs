@@ -4,6 +4,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
 use bytes::Bytes;
+use futures_util::future::join_all;
 use serde::Deserialize;
 
 use super::mix::RequestKind;
@@ -49,9 +50,9 @@ struct Problem {
 }
 
 impl Nodes {
-    pub(super) fn new(transport: &Transport, addresses: &[Address]) -> anyhow::Result<Self> {
+    pub(super) async fn new(transport: &Transport, addresses: &[Address]) -> anyhow::Result<Self> {
         let http = transport.client_builder().connect_timeout(CONNECT_TIMEOUT).build()?;
-        let addresses = addresses.iter().map(|address| transport.url(address, "")).collect();
+        let addresses = join_all(addresses.iter().map(|address| transport.url(address, ""))).await;
         Ok(Self { http, addresses, next: AtomicUsize::new(0) })
     }
 
@@ -173,12 +174,12 @@ mod tests {
             key: None,
         };
 
-        let nodes = Nodes::new(&Transport::default(), &[down.clone(), down.clone(), up])?;
+        let nodes = Nodes::new(&Transport::default(), &[down.clone(), down.clone(), up]).await?;
         for retried in [true, true, false] {
             let reply = nodes.send(&call).await;
             assert_eq!((reply.outcome, reply.retried), (RequestOutcome::Done, retried));
         }
-        let reply = Nodes::new(&Transport::default(), &[down])?.send(&call).await;
+        let reply = Nodes::new(&Transport::default(), &[down]).await?.send(&call).await;
         assert_eq!(reply.outcome, RequestOutcome::Failed("no connection".to_owned()));
         Ok(())
     }

@@ -25,7 +25,7 @@ const REFRESH_EVERY: Duration = Duration::from_secs(20);
 /// Sends requests for the given time, and returns their summary.
 pub(super) async fn run(args: &LoadArgs, fixture: Fixture) -> anyhow::Result<Summary> {
     check(args)?;
-    let work = Arc::new(Workload::new(args, fixture, SystemClock.now_ms())?);
+    let work = Arc::new(Workload::new(args, fixture, SystemClock.now_ms()).await?);
     let inflight = Arc::new(AtomicU64::new(0));
     let refresher = refresh_tokens(Arc::clone(&work));
     let view = LiveDisplay::start(args, Arc::clone(&work), Arc::clone(&inflight));

@@ -62,8 +62,8 @@ struct Booked {
 }
 
 impl Workload {
-    pub(super) fn new(args: &LoadArgs, fixture: Fixture, run: u64) -> anyhow::Result<Self> {
-        let nodes = Nodes::new(&fixture.transport, &fixture.nodes)?;
+    pub(super) async fn new(args: &LoadArgs, fixture: Fixture, run: u64) -> anyhow::Result<Self> {
+        let nodes = Nodes::new(&fixture.transport, &fixture.nodes).await?;
         let timeout = Duration::from_secs(args.cluster.timeout_s);
         let client = Client::over(fixture.transport.clone(), fixture.nodes.clone(), timeout)?;
 

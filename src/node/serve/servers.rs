@@ -16,7 +16,7 @@ use tokio::task::JoinHandle;
 use super::STOP_TIMEOUT;
 use super::local_node::LocalNode;
 use crate::config::NodeSettings;
-use crate::node::listen::listen;
+use crate::node::{listen::listen, presence};
 
 /// The server for the other nodes, on the runtime of consensus. Dropping it also tells it to stop.
 pub(super) struct PeerServer {
@@ -73,14 +73,15 @@ impl ClientServer {
     /// `grace` is how long the requests in flight may take once the server is told to stop.
     pub(super) fn start(
         listener: TcpListener,
+        settings: &NodeSettings,
         tls: Option<Arc<dyn Tls>>,
         router: Router,
         service: Arc<Service>,
         grace: Duration,
     ) -> Self {
         let (stop, stop_receiver) = watch::channel(false);
-        let serving =
-            mesto_api::serve(listener, tls, router, service, stopped(stop_receiver), grace);
+        let stopping = presence::show_until(settings.clone(), stopped(stop_receiver));
+        let serving = mesto_api::serve(listener, tls, router, service, stopping, grace);
         Self { task: tokio::spawn(serving), stop }
     }
 

@@ -32,6 +32,7 @@ mod rotation;
 mod secrets;
 mod settings;
 mod systemd;
+mod translated_address;
 mod waitlist;
 
 pub(crate) use mesto_testing::api;
