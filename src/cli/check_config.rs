@@ -5,14 +5,16 @@
 //! `mesto verify`.
 
 use std::fs::{self, File, TryLockError};
-use std::io::ErrorKind;
-use std::net::TcpListener;
+use std::io::{self, ErrorKind, Write as _};
+use std::net::{TcpListener, TcpStream, ToSocketAddrs as _};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
+use std::time::Duration;
 
-use anyhow::{Context as _, anyhow, ensure};
+use anyhow::{Context as _, ensure};
 use clap::Args;
 use rustix::fs::{Access, access};
+use rustix::io::Errno;
 
 use super::output::{chain, print_error, say};
 use crate::config::{
@@ -20,6 +22,11 @@ use crate::config::{
     SMTP_PASSWORD_VARIABLE, SecretError, read_data_keys,
 };
 use crate::tls::{Certificate, read_chain};
+
+/// Larger than what a file system keeps in a file's inode, so that writing it needs free space.
+const TRIAL_BYTES: usize = 8_192;
+/// How long a listener on this machine may take to accept a connection.
+const CONNECT_TIMEOUT: Duration = Duration::from_secs(1);
 
 #[derive(Debug, Args)]
 pub(super) struct CheckConfigArgs {
@@ -38,29 +45,37 @@ pub(super) fn run(args: &CheckConfigArgs) -> anyhow::Result<ExitCode> {
         print_error(&warning);
     }
 
-    let mut checks = vec![check_certificates(&config), check_smtp_password(&config)];
-    if args.node.is_some() || is_set_up(&config) {
-        checks.extend(check_secrets(&config));
-        checks.push(check_spool(&config));
-        for node in local_nodes(&config, args)? {
-            checks.extend(check_node(&config, node));
-        }
+    let mut errors = if args.node.is_some() || is_set_up(&config) {
+        let nodes = local_nodes(&config, args)?;
+        warn_of_privileged_ports(&config, &nodes);
+        obstacles(&config, &nodes)
     } else {
         print_error(
             "warning: this machine has neither the secrets nor a node's data, so no node can start \
              here and only the file was checked. With --node N, that is an error",
         );
-    }
+        check_certificates(&config).err().into_iter().collect()
+    };
+    errors.extend(check_smtp_password(&config).err());
 
-    let errors: String = checks
-        .into_iter()
-        .filter_map(Result::err)
-        .map(|error| format!("\n  {}", chain(&error)))
-        .collect();
+    let errors: String = errors.iter().map(|error| format!("\n  {}", chain(error))).collect();
     ensure!(errors.is_empty(), "a node cannot work with {name}:{errors}");
     ensure!(config.tolerated.is_empty(), "{name} has mistakes, although a node starts with it");
     say(&format!("{name} is valid"));
     Ok(ExitCode::SUCCESS)
+}
+
+/// Everything that would stop the start of `nodes` on this machine.
+pub(super) fn obstacles(config: &Config, nodes: &[&NodeSettings]) -> Vec<anyhow::Error> {
+    let mut checks = vec![check_certificates(config), check_spool(config)];
+    checks.extend(check_secrets(config));
+    checks.extend(nodes.iter().flat_map(|node| check_node(config, node)));
+    checks.into_iter().filter_map(Result::err).collect()
+}
+
+/// Whether this machine has the node's data, or is set up for its first start.
+pub(super) fn has_files(config: &Config, node: &NodeSettings) -> bool {
+    config.data_dir(node).exists() || node.bootstrap_marker().exists()
 }
 
 /// Whether this machine has secrets or a node's files. False on a machine that only edits or
@@ -69,9 +84,7 @@ fn is_set_up(config: &Config) -> bool {
     let secrets = [config.cluster_secrets(), config.operator_tokens()];
     let is_missing =
         |secret| matches!(secret, Err(SecretError::Missing { .. } | SecretError::Lost { .. }));
-    let has_files =
-        |node: &NodeSettings| config.data_dir(node).exists() || node.bootstrap_marker().exists();
-    !secrets.into_iter().all(is_missing) || config.nodes.iter().any(has_files)
+    !secrets.into_iter().all(is_missing) || config.nodes.iter().any(|node| has_files(config, node))
 }
 
 /// Returns the node that `--node` names, or else those that seem to run on this machine.
@@ -162,13 +175,13 @@ fn check_node(config: &Config, node: &NodeSettings) -> Vec<anyhow::Result<()>> {
     checks
 }
 
-/// Checks that files can be created in `folder`, or that the folder itself can be.
+/// Checks that files can be written in `folder`, or that the folder itself can be created.
 fn check_folder(folder: &Path) -> anyhow::Result<()> {
     let existing =
         folder.ancestors().find(|path| path.symlink_metadata().is_ok()).unwrap_or(Path::new("."));
     tempfile::tempfile_in(existing)
-        .map(drop)
-        .map_err(|error| anyhow!("cannot write in {}: {}", existing.display(), error.kind()))
+        .and_then(|mut file| file.write_all(&[0; TRIAL_BYTES]))
+        .with_context(|| format!("cannot write in {}", existing.display()))
 }
 
 /// Finds a file that a command of another user has left in `folder`, such as a restore by root.
@@ -178,7 +191,7 @@ fn check_content(folder: &Path) -> anyhow::Result<()> {
         match access(&path, Access::READ_OK | Access::WRITE_OK) {
             _ if entry.file_name() == "lost+found" => {}
             // A running node removes files.
-            Err(rustix::io::Errno::NOENT) => {}
+            Err(Errno::NOENT) => {}
             Err(error) => return Err(error).context(format!("cannot write {}", path.display())),
             Ok(()) if entry.file_type()?.is_dir() => check_content(&path)?,
             Ok(()) => {}
@@ -194,14 +207,50 @@ fn is_running(data: &Path) -> bool {
 }
 
 fn check_address(address: &Address) -> anyhow::Result<()> {
-    match TcpListener::bind((address.host(), address.port())) {
+    let checked = match bind(address) {
         // A service manager can grant the node a low port that this user may not have.
-        Err(error) if error.kind() == ErrorKind::PermissionDenied => {
+        Err(error) if error.kind() == ErrorKind::PermissionDenied => check_without_binding(address),
+        bound => bound,
+    };
+    checked.with_context(|| format!("cannot listen on {address}"))
+}
+
+fn bind(address: &Address) -> io::Result<()> {
+    TcpListener::bind((address.host(), address.port())).map(drop)
+}
+
+/// Checks that this machine has the address, and that nothing accepts connections at its port.
+fn check_without_binding(address: &Address) -> io::Result<()> {
+    TcpListener::bind((address.host(), 0))?;
+
+    let local = address.for_local_client();
+    let mut targets = (local.host(), local.port()).to_socket_addrs()?;
+    if targets.any(|target| TcpStream::connect_timeout(&target, CONNECT_TIMEOUT).is_ok()) {
+        return Err(Errno::ADDRINUSE.into());
+    }
+    Ok(())
+}
+
+fn warn_of_privileged_ports(config: &Config, nodes: &[&NodeSettings]) {
+    let stopped = nodes.iter().filter(|node| !is_running(&config.data_dir(node)));
+    for address in stopped.flat_map(|node| [node.http_listen(), node.peer_listen()]) {
+        if bind(address).is_err_and(|error| error.kind() == ErrorKind::PermissionDenied) {
             print_error(&format!(
                 "warning: the node needs CAP_NET_BIND_SERVICE to listen on {address}"
             ));
-            Ok(())
         }
-        bound => bound.map(drop).with_context(|| format!("cannot listen on {address}")),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_busy_port_is_found_without_the_right_to_bind_it() {
+        let taken = TcpListener::bind("127.0.0.1:0").expect("a free port");
+        let address = taken.local_addr().expect("it is bound").to_string();
+        let checked = check_without_binding(&address.parse().expect("an address"));
+        assert_eq!(checked.map_err(|error| error.kind()), Err(ErrorKind::AddrInUse));
     }
 }

@@ -19,7 +19,11 @@ pub(super) struct DoctorArgs {
 }
 
 pub(super) async fn run(args: &DoctorArgs) -> anyhow::Result<ExitCode> {
-    let status = status::of_cluster(&args.cluster).await?;
+    let mut status = status::of_cluster(&args.cluster).await?;
+    if args.cluster.server.is_empty() {
+        status.find_local_causes(&args.cluster.load_config()?).await;
+    }
+
     let Some(diagnosis) = status.diagnosis() else {
         bail!(
             "no node gives a diagnosis, which needs the operator token and release 0.3.0:\n{}",

@@ -133,7 +133,7 @@ impl FakeCluster {
 
 fn router(memory: Shared) -> Router {
     Router::new()
-        .route("/livez", get(|| async { "ok" }))
+        .route("/livez", get(|| async { axum::Json(json!({ "status": "live" })) }))
         .route("/readyz", get(ready))
         .route("/metrics", get(|| async { "mesto_storage_flushes_total 5\n" }))
         .route("/api/v1/cluster", get(view))

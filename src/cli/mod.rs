@@ -29,13 +29,14 @@ pub mod load;
 mod manual;
 mod output;
 mod owner;
-mod permissions;
 mod rejoin;
+mod remedies;
 mod remove_node;
 mod restore;
 mod rotate;
 mod serve;
 mod setup;
+mod start_failure;
 mod status;
 #[cfg(test)]
 mod tests;
@@ -135,7 +136,8 @@ enum Command {
     Cluster(cluster::ClusterCommand),
     /// Say what is wrong with the cluster, and what to do
     ///
-    /// Also says how many voters can fail, and how old the backup is. Exit code 1 if there is a problem; advice does not count.
+    /// Also says how many voters can fail, how old the backup is, and why a node on this machine does not start.
+    /// Exit code 1 if there is a problem; advice does not count.
     Doctor(doctor::DoctorArgs),
     /// See and change the settings of mail, backup and webhooks, which the cluster stores
     #[command(subcommand)]
@@ -266,7 +268,7 @@ pub fn run() -> ExitCode {
                 _ => output::chain(&error),
             };
             output::print_error(&format!("error: {text}"));
-            if opens_store && let Some(advice) = permissions::advice(&text) {
+            if opens_store && let Some(advice) = remedies::advice(&text) {
                 output::print_error(&advice);
             }
             ExitCode::FAILURE
@@ -296,7 +298,9 @@ fn execute(command: Command) -> anyhow::Result<ExitCode> {
         Command::Init(args) => setup::init(&args),
         Command::Join(args) => client_runtime()?.block_on(Box::pin(setup::join(&args))),
         Command::Rejoin(args) => client_runtime()?.block_on(Box::pin(rejoin::run(&args))),
-        Command::Serve(args) => serve::run(&args),
+        Command::Serve(args) => {
+            serve::run(&args).inspect_err(|error| start_failure::note(&args, error))
+        }
         Command::Verify(args) => verify::run(&args),
         Command::Compact(args) => compact::run(&args),
         Command::CheckConfig(args) => check_config::run(&args),

@@ -32,7 +32,7 @@ use super::listen::listen;
 use super::outbound::Outbound;
 use super::rotation::{Secrets, data_key::DataKeyFile};
 use super::waiting::StartProgress;
-use super::{MustJoin, Reloader, descriptors, disk, first_admin, joining, systemd};
+use super::{LastFailure, MustJoin, Reloader, descriptors, disk, first_admin, joining, systemd};
 use crate::config::Config;
 
 /// How long the peer server, and then consensus, may each take to stop.
@@ -117,6 +117,7 @@ pub async fn serve(
     let clients =
         ClientServer::start(client_listener, &local.settings, acceptor, router, service, grace);
     drop(progress);
+    LastFailure::remove(&local.folder);
     announce_serving(&local);
 
     // Run until a signal or a failure ends the node.

@@ -3,10 +3,12 @@
 //! A node that is wiped, cut off or of another cluster sees little of the members, so its diagnosis
 //! counts only for itself.
 
-use mesto_service::use_cases::{Finding, doctor::OBSERVED_KINDS};
+use mesto_service::use_cases::Finding;
+use mesto_service::use_cases::doctor::{OBSERVED_KINDS, down_kind};
 use serde_json::{Value, json};
 
 use super::{NodeStatus, Status};
+use crate::cli::start_failure::Cause;
 
 impl Status {
     /// Returns the diagnosis of the best informed node, with each node's own findings merged in.
@@ -44,6 +46,10 @@ impl Status {
                 // To the other members it is only down.
                 findings.retain(|finding| !node.is_observed_in(finding));
                 findings.push(json!(waiting));
+            } else if let Some(cause) = &node.cause {
+                // The other members know less about it than its own machine does.
+                findings.retain(|finding| !node.is_down_in(finding));
+                findings.push(node.finding_with(cause));
             } else if node.is_silent_member()
                 && !findings.iter().any(|finding| node.is_observed_in(finding))
             {
@@ -61,12 +67,12 @@ impl Status {
     /// report.
     fn member_down(&self, node: &NodeStatus, diagnosis: &Value) -> Value {
         let cause = node.troubles.first().map_or("", String::as_str);
-        let mut detail = format!("node {} does not answer at {}: {cause}", node.id, node.http);
+        let mut detail = format!("{} does not answer at {}: {cause}", node.name(), node.http);
         if node.member == Some(true) && !diagnosis["failures_tolerated"].is_null() {
             detail += ". The other members have just heard from it, so if it runs, check the firewall and the name of that address";
         }
 
-        let finding = Finding::new("member_down", node.known_id(), detail);
+        let finding = Finding::new(down_kind(node.is_read_only()), node.known_id(), detail);
         match self.nodes.len() {
             1 => json!(finding.for_single_node()),
             _ => json!(finding),
@@ -92,6 +98,30 @@ impl Status {
 }
 
 impl NodeStatus {
+    fn is_read_only(&self) -> bool {
+        self.entry["read_only"] == true
+    }
+
+    fn name(&self) -> String {
+        let name = if self.is_read_only() { "the read-only node" } else { "node" };
+        format!("{name} {}", self.id)
+    }
+
+    /// Whether `finding` says that this node is down.
+    fn is_down_in(&self, finding: &Value) -> bool {
+        let kinds = [false, true].map(down_kind);
+        finding["node"] == self.id && kinds.iter().any(|kind| finding["kind"] == *kind)
+    }
+
+    /// The finding that this node is down, with the cause and the remedy for just that.
+    fn finding_with(&self, cause: &Cause) -> Value {
+        let detail = format!("{} at {} {}", self.name(), self.http, cause.detail);
+        let kind = down_kind(self.is_read_only());
+        let mut finding = json!(Finding::new(kind, self.known_id(), detail));
+        finding["remedy"] = json!(cause.remedy);
+        finding
+    }
+
     /// Whether `finding` is about this node, and of a kind that the other nodes observe.
     fn is_observed_in(&self, finding: &Value) -> bool {
         finding["node"] == self.id && OBSERVED_KINDS.iter().any(|kind| finding["kind"] == *kind)

@@ -22,8 +22,9 @@ use serde_json::Value;
 pub(super) use findings::describe_finding;
 
 use super::{
-    Client, ClusterArgs, Method,
-    client::{NO_TLS, new_key, root_cause},
+    Client, ClusterArgs, Method, NodeResponse,
+    client::{NO_TLS, root_cause},
+    start_failure::Cause,
     upgrade::Build,
 };
 use crate::config::Address;
@@ -87,6 +88,8 @@ struct NodeStatus {
     diagnosis: Value,
     /// Why its process runs no node yet.
     waiting: Option<Finding>,
+    /// Why it does not run, if it belongs on this machine.
+    cause: Option<Cause>,
 }
 
 /// Whether replicas are equal where they can be compared.
@@ -206,8 +209,7 @@ async fn ask_diagnosis(client: &Client, node: &NodeStatus, address: &Address) ->
         return None;
     }
 
-    let call = client.try_once(address, Method::GET, DOCTOR_PATH, None, "");
-    let body = tokio::time::timeout(ASK_TIMEOUT, call).await.ok()?.ok()?.body;
+    let body = get(client, address, DOCTOR_PATH).await.ok()?.body;
     body["findings"].is_array().then_some(body)
 }
 
@@ -259,11 +261,15 @@ async fn ask_repeatedly(
 /// Whether a node can serve. The error says why it did not respond at all. No token is sent,
 /// because unlisted members are asked at addresses that the configuration does not name.
 async fn ask_ready(client: &Client, address: &Address) -> Result<bool, String> {
-    let client = client.clone().without_token();
-    let call = client.try_once(address, Method::GET, READY_PATH, None, "");
+    let answer = get(&client.clone().without_token(), address, READY_PATH).await?;
+    Ok(answer.is_success())
+}
+
+/// Sends one request. The error says why there is no response.
+async fn get(client: &Client, address: &Address, path: &str) -> Result<NodeResponse, String> {
+    let call = client.try_once(address, Method::GET, path, None, "");
     match tokio::time::timeout(ASK_TIMEOUT, call).await {
-        Ok(Ok(answer)) => Ok(answer.is_success()),
-        Ok(Err(error)) => Err(root_cause(&error)),
+        Ok(answer) => answer.map_err(|error| root_cause(&error)),
         Err(_elapsed) => Err(format!("no answer within {} s", ASK_TIMEOUT.as_secs())),
     }
 }
@@ -274,9 +280,6 @@ async fn ask_all(client: &Client, asked: &[(Option<u64>, Address)]) -> Vec<NodeS
 
 /// Fetches one node's view. A failure becomes a trouble of the node.
 async fn ask(client: &Client, id: Option<u64>, address: &Address) -> NodeStatus {
-    let key = new_key();
-    let call = client.try_once(address, Method::GET, VIEW_PATH, None, &key);
-
     let status = |state: &str, up: bool, troubles: Vec<String>, view: Value| NodeStatus {
         id: view["node"].as_u64().or(id).unwrap_or(UNKNOWN_ID),
         http: address.to_string(),
@@ -292,12 +295,24 @@ async fn ask(client: &Client, id: Option<u64>, address: &Address) -> NodeStatus 
         view,
         diagnosis: Value::Null,
         waiting: None,
+        cause: None,
     };
     let down = |trouble: String| status("unreachable", false, vec![trouble], Value::Null);
 
-    match tokio::time::timeout(ASK_TIMEOUT, call).await {
-        Ok(Ok(answer)) if answer.is_success() => status("unknown", true, Vec::new(), answer.body),
-        Ok(Ok(answer)) => {
+    // While a node is down, another program may have its port, and must not get the token. An
+    // address from `--server`, which has no id, may be a proxy that hides the probes.
+    if id.is_some() {
+        match get(&client.clone().without_token(), address, "/livez").await {
+            // A node refuses plain HTTP on its HTTPS port with a problem.
+            Ok(answer) if answer.body["status"] == "live" || answer.code() == "bad_request" => {}
+            Ok(answer) => return down(format!("another program answers ({})", answer.status)),
+            Err(trouble) => return down(trouble),
+        }
+    }
+
+    match get(client, address, VIEW_PATH).await {
+        Ok(answer) if answer.is_success() => status("unknown", true, Vec::new(), answer.body),
+        Ok(answer) => {
             let problem = answer.problem();
             let trouble = match answer.status {
                 401 | 403 => format!("refuses the operator token ({problem})"),
@@ -305,8 +320,7 @@ async fn ask(client: &Client, id: Option<u64>, address: &Address) -> NodeStatus 
             };
             status("unknown", true, vec![trouble], Value::Null)
         }
-        Ok(Err(error)) => down(root_cause(&error)),
-        Err(_elapsed) => down(format!("no answer within {} s", ASK_TIMEOUT.as_secs())),
+        Err(trouble) => down(trouble),
     }
 }
 
@@ -380,6 +394,7 @@ fn unlisted_members(nodes: &[NodeStatus]) -> Vec<NodeStatus> {
                 view: Value::Null,
                 diagnosis: Value::Null,
                 waiting: None,
+                cause: None,
             });
         }
     }
@@ -388,12 +403,11 @@ fn unlisted_members(nodes: &[NodeStatus]) -> Vec<NodeStatus> {
 }
 
 impl Status {
-    /// Makes the findings about a member that was not asked its troubles: the others pass its
-    /// problems on.
+    /// Makes the problems of a member that was not asked its troubles: the others pass them on.
     fn note_troubles_of_unlisted(&mut self) {
         for finding in self.findings() {
             let kind = finding["kind"].as_str().unwrap_or_default();
-            if HARMLESS_KINDS.contains(&kind) {
+            if finding["severity"] == "advice" || HARMLESS_KINDS.contains(&kind) {
                 continue;
             }
 

@@ -20,6 +20,7 @@ fn node(id: u64, view: Value) -> NodeStatus {
         view,
         diagnosis: Value::Null,
         waiting: None,
+        cause: None,
     }
 }
 
@@ -293,4 +294,15 @@ fn the_last_line_says_healthy_only_if_no_finding_is_a_problem() {
             assert_eq!(verdict.contains("healthy"), severity == Severity::Advice, "{kind}");
         }
     }
+}
+
+#[test]
+fn advice_about_a_member_that_was_not_asked_is_no_trouble() {
+    let mut asked = view(1, "leader", 5, Some(1), 812, "aa");
+    asked.view["nodes"] = json!([{ "id": 1 }, { "id": 2, "up": true }]);
+    asked.diagnosis = json!({ "findings": [Finding::new("untrusted_proxy", Some(2), "")] });
+
+    let mut status = status(vec![asked]);
+    status.note_troubles_of_unlisted();
+    assert!(status.nodes[1].troubles.is_empty(), "{:?}", status.nodes[1]);
 }

@@ -1,4 +1,4 @@
-//! The nodes that do not report their state: which member each one is, and what it waits for.
+//! The nodes that do not report their state: which member each one is, and what holds it up.
 
 use std::collections::BTreeSet;
 
@@ -7,9 +7,10 @@ use mesto_service::use_cases::{
     doctor::{WAITING_TO_JOIN, WAITING_TO_REPAIR},
 };
 
-use super::{
-    ASK_TIMEOUT, Client, Method, NodeStatus, READY_PATH, UNKNOWN_ID, best_informed, members_of,
-};
+use super::{Client, NodeStatus, READY_PATH, Status, UNKNOWN_ID, best_informed, get, members_of};
+use crate::cli::start_failure;
+use crate::config::Config;
+use crate::node::is_present;
 
 /// Gives each such node the id of the member at its address. After a rejoin, its number in the file
 /// may be another member's id.
@@ -41,11 +42,30 @@ pub(super) async fn ask_why_waiting(client: &Client, node: &NodeStatus) -> Optio
     // The configuration may not name this address.
     let client = client.clone().without_token();
     let address = node.http.parse().ok()?;
-    let call = client.try_once(&address, Method::GET, READY_PATH, None, "");
-    let body = tokio::time::timeout(ASK_TIMEOUT, call).await.ok()?.ok()?.body;
+    let body = get(&client, &address, READY_PATH).await.ok()?.body;
 
     let kind = body["problems"][0].as_str()?;
     let detail = format!("at {}, {}", node.http, body["detail"].as_str()?);
     matches!(kind, WAITING_TO_JOIN | WAITING_TO_REPAIR)
         .then(|| Finding::new(kind, node.known_id(), detail))
+}
+
+impl Status {
+    /// Looks on this machine for what keeps the nodes of `config` from running.
+    pub(in crate::cli) async fn find_local_causes(&mut self, config: &Config) {
+        for settings in &config.nodes {
+            let http = settings.http.to_string();
+            let Some(node) = self.nodes.iter_mut().find(|node| node.http == http) else {
+                continue;
+            };
+            let runs = node.has_reported() || node.waiting.is_some();
+            if runs || node.member == Some(false) || is_present(config, settings).await {
+                continue;
+            }
+
+            // Whatever has answered in its place, such as a node of another cluster, is not it.
+            node.cause = start_failure::find(config, settings);
+            node.up &= node.cause.is_none();
+        }
+    }
 }

@@ -31,6 +31,7 @@ mod restore;
 mod rotation;
 mod secrets;
 mod settings;
+mod start_failures;
 mod systemd;
 mod translated_address;
 mod waitlist;

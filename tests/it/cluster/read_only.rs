@@ -76,4 +76,8 @@ async fn a_read_only_member_serves_clients_and_shows_as_such() {
     cluster.kill(2);
     let booked = cluster.book(1, &anna, &cells[2], None).await;
     assert_eq!(booked.expect("a response").status, 201);
+
+    let doctor = cluster.mesto(&["doctor"]).output().expect("mesto runs");
+    let said = String::from_utf8_lossy(&doctor.stdout);
+    assert!(said.contains("(read_only_down, node 2)") && !said.contains("member_down"), "{said}");
 }

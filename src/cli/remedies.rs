@@ -1,4 +1,4 @@
-//! Advice for a node's command that fails on a file's permissions, or on a read-only file system.
+//! Advice for a node that the system refuses something: a file, disk space, an address or a port.
 //!
 //! It goes by the error's text, because a failure passes through consensus and the restart for
 //! self-repair only as text.
@@ -17,11 +17,29 @@ const READ_ONLY: &str = "Mount the volume read-write, and look for disk errors w
     is not mounted with `:ro` or `readOnly`.";
 const PRIVILEGED_PORT: &str =
     "A port below 1024 needs CAP_NET_BIND_SERVICE, which mesto.service has.";
+const FULL_DISK: &str = "Free some space on that disk, or enlarge it. Delete nothing in a node's \
+    data directory: a full disk does not damage it.";
+const BUSY_PORT: &str = "Another program has that port, and `sudo ss -ltnp` names it. Stop that \
+    program, or give it another port.";
+const FOREIGN_ADDRESS: &str = "This machine does not have that address, as `ip address` shows. If \
+    it has a new one, write that into cluster.toml, and run `mesto cluster update-node` once the \
+    node runs. If a router translates the address, listen on 0.0.0.0 with `http_listen` or \
+    `peer_listen`.";
 
-/// Returns advice if the text of an error shows a denied access or a read-only file system.
+/// The advice that depends on nothing but the system's error.
+const BY_ERRNO: [(Errno, &str); 5] = [
+    (Errno::ROFS, READ_ONLY),
+    (Errno::NOSPC, FULL_DISK),
+    (Errno::DQUOT, FULL_DISK),
+    (Errno::ADDRINUSE, BUSY_PORT),
+    (Errno::ADDRNOTAVAIL, FOREIGN_ADDRESS),
+];
+
+/// Returns advice if the text of an error shows such a refusal.
 pub(super) fn advice(error: &str) -> Option<String> {
-    if failed_action(error, Errno::ROFS).is_some() {
-        return Some(READ_ONLY.to_owned());
+    let known = BY_ERRNO.iter().find(|(errno, _)| failed_action(error, *errno).is_some());
+    if let Some((_, advice)) = known {
+        return Some((*advice).to_owned());
     }
 
     let action =
@@ -102,6 +120,7 @@ mod tests {
     fn the_advice_depends_on_the_cause() {
         assert_eq!(advice_for("could not open /data/lock", Errno::ROFS), READ_ONLY);
         assert_eq!(advice_for("cannot listen on 127.0.0.1:80", Errno::ACCESS), PRIVILEGED_PORT);
-        assert_eq!(advice_for("could not open /data/lock", Errno::NOSPC), "");
+        assert_eq!(advice_for("could not open /data/lock", Errno::NOSPC), FULL_DISK);
+        assert_eq!(advice_for("could not open /data/lock", Errno::IO), "");
     }
 }
