@@ -5,7 +5,7 @@ use std::fs;
 use std::os::unix::fs::MetadataExt as _;
 use std::path::Path;
 
-use anyhow::{Context as _, bail, ensure};
+use anyhow::{bail, ensure};
 
 use super::deadline::within_timeout;
 use super::{Archive, ArchiveSettings, Location, S3Options};
@@ -42,32 +42,17 @@ fn parent_of_new_directory(path: &Path) -> anyhow::Result<&Path> {
     }
 }
 
+/// Whether a place exists, or may be created. See [`parent_of_new_directory`].
+pub(super) fn may_create(place: &Location) -> bool {
+    match place {
+        Location::Directory(path) => path.is_dir() || parent_of_new_directory(path).is_ok(),
+        Location::S3 { .. } => true,
+    }
+}
+
 pub(super) fn is_same_volume(one: &Path, other: &Path) -> bool {
     let device = |path| fs::metadata(path).ok().map(|found| found.dev());
     device(one).is_some_and(|one| Some(one) == device(other))
-}
-
-/// The last index in a cluster's folders, and when their newest file was written, in milliseconds
-/// since the epoch. `None` if they have no file.
-pub(crate) async fn end_of(
-    settings: &ArchiveSettings,
-    cluster_id: &str,
-) -> anyhow::Result<Option<(u64, u64)>> {
-    let cluster = cluster_id.to_owned();
-    within_timeout(settings, move |ArchiveSettings { location, s3, .. }| {
-        if let Location::Directory(path) = &location
-            && !fs::exists(path).with_context(|| format!("cannot list {location}"))?
-        {
-            return Ok(None);
-        }
-
-        let mut ends = Vec::new();
-        for folder in Archive::open(location.clone(), &s3)?.folders_of(&cluster)? {
-            ends.extend(Archive::open(location.join(&folder), &s3)?.end()?);
-        }
-        Ok(ends.into_iter().reduce(|a, b| (a.0.max(b.0), a.1.max(b.1))))
-    })
-    .await
 }
 
 /// The [end](Archive::end) of each folder at a location, by the folder's name. This blocks.
@@ -132,12 +117,14 @@ pub(super) mod tests {
         assert_eq!((count(""), count("empty")), (2, 0));
     }
 
-    #[tokio::test]
-    async fn the_end_is_the_last_index_and_the_latest_time_of_any_file() {
+    #[test]
+    fn the_end_is_the_last_index_and_the_latest_time_of_any_file() {
         let folder = tempfile::tempdir().expect("a temporary folder");
         let id = "7".repeat(32);
-        let end = async || end_of(&settings(folder.path()), &id).await.expect("it can be listed");
-        assert_eq!(end().await, None);
+        let location = Location::Directory(folder.path().to_owned());
+        let end =
+            || folder_ends(&location, &S3Options::default()).expect("it is there").remove(&id);
+        assert_eq!(end(), None);
         for (name, expected) in [
             ("other", None),
             ("bases/5-10-20.base", Some((5, 20))),
@@ -148,7 +135,7 @@ pub(super) mod tests {
             let file = folder.path().join(&id).join(name);
             fs::create_dir_all(file.parent().expect("it has one")).expect("it is writable");
             fs::write(file, "").expect("it is writable");
-            assert_eq!(end().await, expected, "{name}");
+            assert_eq!(end(), expected, "{name}");
         }
     }
 }

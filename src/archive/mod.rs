@@ -41,7 +41,7 @@ pub(crate) use credentials::{S3Options, check_region, parse_endpoint};
 pub(crate) use descent::ancestors_of;
 pub(crate) use encryption::{AgeRecipient, Identities, is_encrypted};
 pub(crate) use health::BackupMetrics;
-pub(crate) use inspect::{any_folder, check, end_of, folder_ends};
+pub(crate) use inspect::{any_folder, check, folder_ends};
 pub(crate) use location::Location;
 pub(crate) use marker::SEEN_FILE;
 pub(crate) use moments::Stretch;

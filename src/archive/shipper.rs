@@ -25,6 +25,7 @@ use self::branching::Branching;
 use super::backoff::Backoff;
 use super::catalog::NAME_OFFSETS_MS;
 use super::health::{Run, Task, is_voter};
+use super::inspect::may_create;
 use super::inventory::{Damage, Inventory};
 use super::maintenance::{JobResult, Maintenance, trusted_time_ms};
 use super::marker::Marker;
@@ -321,7 +322,9 @@ impl Shipper {
 
         let is_early = !peers.is_alone && clock::since(self.hearing_since) < HEARING;
         let may_exist = is_marked || (self.has_missed_marker && peers.has_silent_build);
-        let checked = marker.check(self.leads && !is_early && !may_exist);
+        // Nobody has tried a restored cluster's settings on its machine, which may lack the mount.
+        let has_place = || self.node.ancestor().is_none() || may_create(&self.settings.location);
+        let checked = marker.check(self.leads && !is_early && !may_exist && has_place());
         if checked.is_err() {
             self.has_missed_marker |= peers.leader_is_silent;
             self.view.is_stale = true;

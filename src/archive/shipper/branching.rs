@@ -107,7 +107,7 @@ impl Branching {
 
         let mut message = format!(
             "{ROLLED_BACK}. It lacks {}. The archive has them in the folder {}, and this node now \
-             ships to {}. To look at them, run `{restore} --config drill/cluster.toml --copy`. To \
+             ships to {}. To look at them, run `{restore} --config /var/tmp/drill/cluster.toml --copy`. To \
              go back to them, run `{restore}`",
             foreign.describe(),
             foreign.folder,

@@ -3,7 +3,7 @@
 use super::{COPY_IN_USE, MAIL_OUTAGE, REPAIRED, Severity, WAITING_TO_JOIN, WAITING_TO_REPAIR};
 
 /// Each kind of finding, with its severity and its remedy.
-pub const KINDS: [(&str, Severity, &str); 41] = {
+pub const KINDS: [(&str, Severity, &str); 43] = {
     use Severity::{Advice, Problem};
     [
         (
@@ -209,7 +209,7 @@ pub const KINDS: [(&str, Severity, &str); 41] = {
 };
 
 /// The remedy of `cloned` if its detail begins with [`ROLLED_BACK`](super::ROLLED_BACK).
-pub(super) const ROLLED_BACK_REMEDY: &str = "To keep what was booked after the rollback, look at a copy: run `mesto init --dir drill --http 127.0.0.1:9101 --peer 127.0.0.1:9201`, copy data.key into drill, run the restore with --copy, and then `mesto serve --config drill/cluster.toml`. Enter the missing bookings again, and move that folder out of the archive, which ends this alarm. To go back instead, save the newer bookings with `mesto backup FILE`, stop the node, move its data directory away, run the restore without --copy, and start the node.";
+pub(super) const ROLLED_BACK_REMEDY: &str = "To keep what was booked after the rollback, look at a copy: run `mesto init --dir /var/tmp/drill --http 127.0.0.1:9101 --peer 127.0.0.1:9201`, copy data.key into that directory, run the restore with --copy, and then `mesto serve --config /var/tmp/drill/cluster.toml`. Enter the missing bookings again, and move that folder out of the archive, which ends this alarm. To go back instead, save the newer bookings with `mesto backup FILE`, stop the node, move its data directory away, run the restore without --copy, and start the node.";
 
 /// The remedies that differ for a cluster of one node, which has no other member to copy from or to
 /// wait for.

@@ -164,6 +164,23 @@ async fn a_restore_is_a_copy_if_only_the_archive_shows_that_the_old_server_runs(
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn a_successor_without_the_archives_mount_raises_the_alarm() {
+    let mut old = Cluster::prepare(1, "").begin().await;
+    let mount = old.folder().join("mount");
+    fs::create_dir_all(mount.join("archive")).expect("our own folder");
+    old.typed(&format!("config set backup.to={}/archive", mount.display()), "", 0);
+    let file = old.folder().join("backup").display().to_string();
+    old.typed(&format!("backup {file}"), "", 0);
+    old.terminate(1);
+    fs::remove_dir_all(mount.join("archive")).expect("our own folder");
+
+    let (new, _) = Cluster::restored(&file).await;
+
+    new.finding("backup").await;
+    assert!(!mount.join("archive").exists());
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn a_restored_node_that_gives_way_leaves_no_archive() {
     let mut cluster = Cluster::start("[backup]\nto = 'archive'").await;
     let archive = cluster.folder().join("archive").display().to_string();
