@@ -12,6 +12,9 @@ use serde::{Deserialize, Serialize};
 use crate::log_store::{MetaError, get_meta, put_meta};
 use crate::types::{ClusterId, Member, NodeId};
 
+/// How far beyond the old state's index a restored cluster's log begins at the least: more than any cluster
+/// writes between two backups.
+pub const INDEX_LEAP: u64 = 1_000_000_000;
 const HISTORY_META: &str = "history";
 /// How many earlier clusters are remembered.
 const MAX_PREDECESSORS: usize = 8;
@@ -29,6 +32,15 @@ pub struct Ancestor {
     pub restored_at_ms: u64,
     /// Whether this cluster is a copy for a drill, which must not reach the outside.
     pub is_copy: bool,
+}
+
+/// Why a restored cluster is a copy, which must not reach the outside.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum CopyReason {
+    /// The operator has asked for one. It never takes over.
+    Requested,
+    /// The old cluster was running at the restore.
+    OldClusterRan,
 }
 
 /// An earlier cluster, and where its members were.

@@ -65,12 +65,11 @@ pub use backup::{Backup, BackupInfo};
 pub use blocking::Blocking;
 
 pub use health::{HealthProblem, MemberFault, ProblemKind, Severity, describe_ms};
-pub use history::{Ancestor, MemberList};
+pub use history::{Ancestor, CopyReason, INDEX_LEAP, MemberList};
 pub use identity::describe_formats;
 pub use node::{
-    ClusterNotice, CopyReason, Decided, EntryMark, MAX_COMMAND_BYTES, MemberStatus, Node,
-    NodeParts, ObservedStatus, ProposeError, ReadError, SNAPSHOT_TIMEOUT, StartError, Status,
-    Tuning, Vitals,
+    ClusterNotice, Decided, EntryMark, MAX_COMMAND_BYTES, MemberStatus, Node, NodeParts,
+    ObservedStatus, ProposeError, ReadError, SNAPSHOT_TIMEOUT, StartError, Status, Tuning, Vitals,
 };
 pub use peer::announcement::{Readiness, serving_cluster};
 pub use peer::dns;
@@ -86,7 +85,7 @@ pub use peer::transport::{
 pub use peer::wire::{ClusterKey, PeerRefusal};
 pub use restore::compact::compact;
 pub use restore::{
-    INDEX_LEAP, OldCluster, RestoreError, RestoreOptions, RestoreSource, RestoreTarget, Restored,
+    OldCluster, RestoreError, RestoreOptions, RestoreSource, RestoreTarget, Restored,
     SurvivingDisk, SurvivingDiskInfo, restore,
 };
 pub use runtime::{random_u64, random_u128, seed_this_thread};

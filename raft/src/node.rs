@@ -55,7 +55,7 @@ mod upgrade;
 
 pub use errors::{ProposeError, ReadError, StartError};
 pub use inspect::{EntryMark, Vitals};
-pub use other_clusters::{ClusterNotice, CopyReason};
+pub use other_clusters::ClusterNotice;
 pub use propose::{Decided, MAX_COMMAND_BYTES};
 pub use snapshots::SNAPSHOT_TIMEOUT;
 pub use status::{MemberStatus, ObservedStatus, Status};

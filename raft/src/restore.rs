@@ -56,18 +56,14 @@ use self::target::OpenTarget;
 use crate::app::App;
 use crate::backup::Provenance;
 use crate::blocking::Blocking;
-use crate::history::{Ancestor, History, MemberList, Predecessor};
-use crate::node::CopyReason;
+use crate::history::{Ancestor, CopyReason, History, INDEX_LEAP, MemberList, Predecessor};
 use crate::peer::announcement::{RestoreDecision, Takeover};
 use crate::runtime::random_u128;
 use crate::segment::LogSegment;
 use crate::state_machine::{AppliedRecord, StateMachine};
 use crate::types::{Address, ClusterId, Member, Members, NodeId, StorageId, StoredLogId};
 
-/// How far beyond the old state's index the new log begins at the least: more than any cluster
-/// writes between two backups.
-pub const INDEX_LEAP: u64 = 1_000_000_000;
-/// How much further it may begin. How far follows from the new cluster's id, so that two clusters
+/// How much further than [`INDEX_LEAP`] the new log may begin. How far follows from the new cluster's id, so that two clusters
 /// which were restored from the same state do not give the same index to different things.
 const INDEX_SPREAD: u64 = 1 << 40;
 /// The highest index that a restore goes on from, so that indexes stay far from overflowing.

@@ -32,7 +32,6 @@ use tokio::time::Instant;
 use self::addresses::{AddressToAsk, Addresses, Claim};
 pub(super) use self::ancestor_http::watch_ancestor_http;
 use self::asking::Heard;
-pub use self::decision::CopyReason;
 pub use self::relatives::ClusterNotice;
 use self::relatives::{Relatives, Source};
 use self::rivals::Rival;

@@ -15,11 +15,11 @@ use serde::{Deserialize, Serialize};
 use tokio::net::TcpStream;
 use tokio::time::timeout;
 
+use crate::history::INDEX_LEAP;
 use crate::peer::frames::Frames;
 use crate::peer::tls;
 use crate::peer::transport::NoAnnouncement;
 use crate::peer::wire::ClusterKey;
-use crate::restore::INDEX_LEAP;
 use crate::types::{ClusterId, NodeId, StorageId};
 
 /// The longest question or answer that is read.

@@ -194,7 +194,7 @@ fn a_rolled_back_server_says_what_it_lacks_and_how_to_get_it_back() {
     let mut drill = Machine::new();
     drill.set_up("init", 0);
     fs::copy(rolled_back.path("data.key"), drill.path("data.key")).expect("our own file");
-    drill.run(&restores[0].replace("drill/", "mesto/"), 0);
+    drill.run(&restores[0].replace("/var/tmp/drill/", "mesto/"), 0);
     drill.serve();
     assert_eq!(drill.members(), ["first", "night"]);
 

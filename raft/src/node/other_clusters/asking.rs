@@ -7,11 +7,11 @@ use futures_util::future::join_all;
 use tokio::time::{Instant, timeout_at};
 
 use super::addresses::{AddressToAsk, Claim};
+use crate::history::INDEX_LEAP;
 use crate::node::Inner;
 use crate::peer::announcement::{self, Announcement, AskingNode, Standing, fingerprint};
 use crate::peer::dns;
 use crate::peer::transport::NoAnnouncement;
-use crate::restore::INDEX_LEAP;
 use crate::types::ClusterId;
 
 /// Stands for a cluster of an older build with another secret, which does not tell its id.

@@ -5,17 +5,9 @@
 
 use futures_util::future::BoxFuture;
 
+use crate::history::CopyReason;
 use crate::node::{Inner, Node};
 use crate::peer::announcement::{RestoreDecision, Takeover};
-
-/// Why a restored cluster is a copy, which must not reach the outside.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum CopyReason {
-    /// The operator has asked for one. It never takes over.
-    Requested,
-    /// The old cluster was running at the restore.
-    OldClusterRan,
-}
 
 impl Node {
     /// Why this cluster is a copy; `None` if it is the real one.
