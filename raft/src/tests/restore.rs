@@ -10,10 +10,10 @@ use super::harness::{Cluster, NEW, REGISTER, place, snapshots_every};
 use crate::app::App;
 use crate::backup::BackupInfo;
 use crate::blocking::Blocking;
+use crate::history::INDEX_LEAP;
 use crate::node::Tuning;
 use crate::restore::{
-    INDEX_LEAP, RestoreError, RestoreOptions, RestoreSource, RestoreTarget, Restored,
-    SurvivingDisk, restore,
+    RestoreError, RestoreOptions, RestoreSource, RestoreTarget, Restored, SurvivingDisk, restore,
 };
 use crate::runtime::{random_u128, seed_this_thread};
 use crate::segment::LogSegment;
