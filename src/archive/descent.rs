@@ -3,7 +3,7 @@
 //! Only a notice's first predecessor counts. The others merely ran at the same addresses, and may
 //! be siblings or unrelated.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use mesto_raft::ClusterNotice;
 
@@ -22,4 +22,17 @@ pub(crate) fn ancestors_of(cluster: &str, notices: &[ClusterNotice]) -> BTreeMap
         child = parent;
     }
     ancestors
+}
+
+/// `cluster`, its ancestors, and all that descend from any of them.
+pub(crate) fn family_of(cluster: &str, notices: &[ClusterNotice]) -> BTreeSet<String> {
+    let mut line: BTreeSet<String> = ancestors_of(cluster, notices).into_keys().collect();
+    line.insert(cluster.to_owned());
+
+    let writers = notices.iter().map(ClusterNotice::cluster);
+    let descendants: Vec<String> = writers
+        .filter(|writer| ancestors_of(writer, notices).keys().any(|id| line.contains(id)))
+        .collect();
+    line.extend(descendants);
+    line
 }

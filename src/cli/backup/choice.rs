@@ -49,6 +49,13 @@ impl Span {
         other.cluster.as_ref().is_some_and(|cluster| self.ancestors.contains(cluster))
     }
 
+    /// Whether both were restored from one ancestor, and `other` has the later write. This one may
+    /// then be a drill that was not declared, beside a quiet cluster.
+    fn lacks_writes_of_sibling(&self, other: &Self) -> bool {
+        let has_same_ancestor = self.ancestors.iter().any(|id| other.ancestors.contains(id));
+        has_same_ancestor && !self.descends_from(other) && other.times_ms.1 > self.times_ms.1
+    }
+
     /// The earliest time at which this history is known to have run.
     fn first_known_ms(&self) -> u64 {
         let took_over_ms = self.took_over_ms.filter(|_| !self.is_branch);
@@ -122,6 +129,7 @@ fn choose_by_time(spans: &[&Span], time_ms: u64) -> Option<usize> {
             && chosen.is_restored()
             && !old.is_same_cluster(chosen)
             && !old.descends_from(chosen)
+            && !chosen.lacks_writes_of_sibling(old)
     };
     let ran_beside = |later: &&Span| chosen.descends_from(later) || later.may_contradict(chosen);
 
@@ -214,6 +222,18 @@ mod tests {
         let empty = [old(), span("empty", 1, (300, 400))];
         assert_eq!(choose(&empty, None), None);
         assert_eq!(choose(&empty, Some(Until::Index(9))), None);
+    }
+
+    #[test]
+    fn a_restore_without_writes_is_not_chosen_over_its_sibling() {
+        let child = |name, first, times_ms| Span {
+            ancestors: vec!["old".to_owned()],
+            ..span(name, first * INDEX_LEAP, times_ms)
+        };
+        let with_last = |times_ms| [old(), child("real", 1, (300, 400)), child("new", 2, times_ms)];
+
+        assert_eq!(choose(&with_last((500, 150)), None), None);
+        assert_eq!(choose(&with_last((500, 600)), None), Some(2));
     }
 
     #[test]

@@ -7,7 +7,7 @@ use std::time::Duration;
 use mesto_raft::{CopyReason, OldCluster, Restored};
 use mesto_service::shared::{Clock as _, SystemClock};
 
-use crate::archive::{Location, folder_ends};
+use crate::archive::{Location, family_of, folder_ends, notices_in};
 use crate::cli::backup::local_s3_options;
 use crate::cli::say;
 
@@ -37,11 +37,16 @@ impl ArchiveWatch {
         Some(Self { location, ends })
     }
 
-    /// Whether a folder of `cluster` has grown since the watch began.
+    /// Whether a folder of `cluster`, or of a relative that may have its place, has grown since the
+    /// watch began.
     async fn has_grown(&self, cluster: &str) -> bool {
+        let notices = notices_in(&self.location, &local_s3_options()).unwrap_or_default();
+        let family = family_of(cluster, &notices);
+        let is_watched = |folder: &str| family.iter().any(|id| folder.starts_with(id));
+
         let now_ms = SystemClock.now_ms();
         let is_recent = self.ends.iter().any(|(folder, (_, written_ms))| {
-            folder.starts_with(cluster) && written_ms.abs_diff(now_ms) < RECENT_MS
+            is_watched(folder) && written_ms.abs_diff(now_ms) < RECENT_MS
         });
         if is_recent {
             tokio::time::sleep(WATCH_TIME).await;
@@ -50,7 +55,7 @@ impl ArchiveWatch {
         let ends = folder_ends(&self.location, &local_s3_options()).unwrap_or_default();
         ends.iter().any(|(folder, (index, _))| {
             let known = self.ends.get(folder);
-            folder.starts_with(cluster) && known.is_none_or(|(known_index, _)| index > known_index)
+            is_watched(folder) && known.is_none_or(|(known_index, _)| index > known_index)
         })
     }
 }
