@@ -24,6 +24,19 @@ pub(crate) fn ancestors_of(cluster: &str, notices: &[ClusterNotice]) -> BTreeMap
     ancestors
 }
 
+/// The ancestors of `cluster` that have stayed replaced. They end below one that the operator has
+/// kept in place of its child.
+pub(super) fn replaced_by(cluster: &str, notices: &[ClusterNotice]) -> BTreeMap<String, u64> {
+    let is_overruled = |child: &ClusterNotice| {
+        let parent = child.predecessors().into_iter().next();
+        let mut of_parent = notices.iter().filter(|notice| Some(notice.cluster()) == parent);
+        of_parent.any(|notice| notice.overrules(&child.cluster()))
+    };
+    let standing: Vec<ClusterNotice> =
+        notices.iter().filter(|notice| !is_overruled(notice)).cloned().collect();
+    ancestors_of(cluster, &standing)
+}
+
 /// `cluster`, its ancestors, and all that descend from any of them.
 pub(crate) fn family_of(cluster: &str, notices: &[ClusterNotice]) -> BTreeSet<String> {
     let mut line: BTreeSet<String> = ancestors_of(cluster, notices).into_keys().collect();

@@ -11,7 +11,8 @@ use std::collections::BTreeMap;
 use anyhow::ensure;
 use mesto_raft::{Ancestor, ClusterNotice};
 
-use super::{Archive, ArchiveSettings, Base, FolderName, ancestors_of, retention};
+use super::descent::replaced_by;
+use super::{Archive, ArchiveSettings, Base, FolderName, retention};
 
 /// How many folders the advice names. It travels with each status of the leader.
 const MAX_NAMED: usize = 8;
@@ -151,7 +152,7 @@ impl Pruner {
         let Some(parent) = self.ancestor.as_ref().filter(|parent| !parent.is_copy) else {
             return BTreeMap::new();
         };
-        let mut ancestors = ancestors_of(&parent.cluster, notices);
+        let mut ancestors = replaced_by(&parent.cluster, notices);
         ancestors.insert(parent.cluster.clone(), parent.restored_at_ms);
         ancestors
     }

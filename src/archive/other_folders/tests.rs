@@ -136,6 +136,26 @@ fn a_notice_leads_to_the_grandparent_and_outlasts_its_folder() {
 }
 
 #[test]
+fn a_grandparent_that_was_kept_in_place_of_the_parent_keeps_its_folder() {
+    let mut place = Place::new();
+    place.leave_notice(PARENT, &[GRANDPARENT], 100);
+    place.ship(&id(GRANDPARENT), [99, 101]);
+    place.leave_notice(GRANDPARENT, &[], 101);
+
+    let file = place.path(&id(GRANDPARENT)).join("notice/notice.json");
+    let text = fs::read(&file).expect("it was just written");
+    let mut notice: serde_json::Value = serde_json::from_slice(&text).expect("it is JSON");
+    notice["announcement"]["overruled"] =
+        json!([{"cluster": PARENT, "accepts_double_bookings": false, "at_ms": 101 * DAY_MS}]);
+    fs::write(file, notice.to_string()).expect("it is writable");
+
+    let outcome = place.run_until(130);
+
+    assert_eq!(place.days(&id(GRANDPARENT)), [99, 101]);
+    assert_names(&outcome, &id(GRANDPARENT), "this cluster is not known");
+}
+
+#[test]
 fn the_bases_of_a_short_lived_parent_count_for_the_grandparents_age() {
     let mut place = Place::new();
     place.leave_notice(PARENT, &[GRANDPARENT], 100);
