@@ -5,7 +5,7 @@
 //! soon as people use it.
 
 use mesto_raft::{CopyReason, Node, ProblemKind, Severity};
-use mesto_service::shared::{Clock as _, NodeReport, SystemClock};
+use mesto_service::shared::NodeReport;
 use mesto_service::use_cases::doctor::COPY_IN_USE;
 use serde::{Deserialize, Serialize};
 
@@ -19,11 +19,19 @@ pub(super) struct AncestorSigns {
     is_gone: bool,
 }
 
-/// Decides for a restore by version 0.6 or earlier, which is a copy if that version would pause it
-/// now. To be called once the node has asked the old cluster's addresses.
+impl AncestorSigns {
+    /// Whether the restore is a copy. The old cluster may have run on while this node was stopped,
+    /// so even a sign that has expired counts.
+    fn show_copy(&self, old_cluster_serves: bool) -> bool {
+        (old_cluster_serves || self.alive_until_ms > 0) && !self.is_gone
+    }
+}
+
+/// Decides for a restore by version 0.6 or earlier, which is a copy if it has seen the old cluster
+/// run, and has not taken over since. To be called once the node has asked the old cluster's
+/// addresses.
 pub(super) async fn decide_at_start(node: &Node, signs: &AncestorSigns) {
-    let is_alive = node.ancestor_serves() || signs.alive_until_ms > SystemClock.now_ms();
-    node.decide_old_restore(is_alive && !signs.is_gone).await;
+    node.decide_old_restore(signs.show_copy(node.ancestor_serves())).await;
 
     if let Some((_, detail)) = copy_finding(node) {
         tracing::warn!("{detail}");
@@ -84,4 +92,18 @@ fn copy_finding(node: &Node) -> Option<(&'static str, String)> {
 fn takeover_advice(node: &Node) -> String {
     let old = node.ancestor().map(|ancestor| ancestor.cluster).unwrap_or_default();
     format!("To take over, stop the old cluster, and run `mesto cluster unfence --rival {old}`")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_expired_sign_of_the_old_cluster_keeps_a_restore_a_copy() {
+        let expired = AncestorSigns { alive_until_ms: 1, is_gone: false };
+        assert!(expired.show_copy(false));
+
+        assert!(!AncestorSigns { is_gone: true, ..expired }.show_copy(false));
+        assert!(!AncestorSigns::default().show_copy(false));
+    }
 }
