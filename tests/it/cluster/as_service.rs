@@ -145,3 +145,30 @@ fn a_drill_reads_a_backup_and_a_key_from_the_home() {
     let marker = fs::metadata(host.path("service/drill/data/mesto.marker")).expect("a store");
     assert_eq!(marker.uid(), SERVICE_UID);
 }
+
+#[test]
+fn a_link_of_the_service_does_not_lead_a_backup_into_the_home() {
+    let Some(host) = Host::start() else { return };
+    fs::write(host.path("home/private"), "the caller's").expect("root may");
+    host.set_owner("home/private", CALLER_UID, 0o600);
+    host.set_owner("service", SERVICE_UID, 0o755);
+    std::os::unix::fs::symlink(host.path("home"), host.path("service/backups")).expect("root may");
+
+    let output = host.run("backup ../service/backups/private");
+
+    assert!(!output.status.success(), "{output:?}");
+    assert_eq!(fs::read(host.path("home/private")).expect("it stays"), b"the caller's");
+}
+
+#[test]
+fn the_callers_processes_get_no_secret_of_the_service() {
+    let Some(host) = Host::start() else { return };
+    let log = host.path("environments");
+    let noting = format!("[ $id = {CALLER_UID} ] && env >>{}\nshift 3", log.display());
+    fs::write(host.path("runuser"), RUNUSER.replace("shift 3", &noting)).expect("root may");
+
+    let status = host.mesto("backup saved").env("AWS_SECRET_ACCESS_KEY", "hidden").output();
+
+    assert!(status.expect("the script runs").status.success());
+    assert!(!fs::read_to_string(log).expect("the caller ran something").contains("hidden"));
+}
