@@ -76,7 +76,7 @@ impl ForeignEntries {
     }
 }
 
-fn show_second(second: u64) -> jiff::Timestamp {
+pub(crate) fn show_second(second: u64) -> jiff::Timestamp {
     let time = i64::try_from(second).ok().map(jiff::Timestamp::from_second);
     time.and_then(Result::ok).unwrap_or(jiff::Timestamp::MAX)
 }

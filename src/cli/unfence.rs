@@ -15,7 +15,7 @@ pub(super) struct UnfenceArgs {
     /// The id of the other cluster
     #[arg(long, value_name = "ID")]
     rival: String,
-    /// Serve even while the other cluster serves and has accounts; both can then book the same desks
+    /// Go on even if the other cluster serves, or has bookings that this copy of it lacks; desks can then be booked twice
     #[arg(long)]
     accept_double_bookings: bool,
     #[command(flatten)]
@@ -54,7 +54,8 @@ pub(super) async fn run(args: &UnfenceArgs) -> anyhow::Result<()> {
     };
 
     let body = json!({ "rival": rival, "accept_double_bookings": args.accept_double_bookings });
-    let only = client.clone().only(node.clone());
+    // A copy first reads the archive, which may be slow.
+    let only = client.clone().only(node.clone()).patient();
     only.expect(Method::POST, "/api/v1/cluster/unfence", Some(&body)).await?;
     say(&format!(
         "the cluster {cluster} now comes before {rival}, and no longer gives way to it; `mesto doctor` reports that one until it is stopped"

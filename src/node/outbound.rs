@@ -9,12 +9,13 @@ use futures_util::future::join_all;
 use mesto_api::MetricsToken;
 use mesto_raft::Node;
 use mesto_service::Service;
-use mesto_service::shared::{BackupReport, Clock as _, DataKeys, NodeReport, Replica, SystemClock};
+use mesto_service::shared::{BackupReport, Clock as _, DataKeys, NodeReport, SystemClock};
 use mesto_service::use_cases::MailQueue;
 use tokio::sync::watch;
 use tokio::task::JoinHandle;
 
 use super::notices::NoticeExchange;
+use super::replica::ClusterReplica;
 use super::settings::LiveSettings;
 use super::{alerts, backup::Backup, mail::Mail, notes::NotesFile, restored, webhooks};
 use crate::archive::BackupMetrics;
@@ -46,7 +47,7 @@ impl Outbound {
         own: &NodeSettings,
         data_dir: &Path,
         node: &Node,
-        replica: Arc<dyn Replica>,
+        replica: Arc<ClusterReplica>,
         keys: Arc<DataKeys>,
         metrics_token: MetricsToken,
     ) -> anyhow::Result<Self> {
@@ -65,13 +66,14 @@ impl Outbound {
             config,
             own.http.clone(),
             data_dir.to_owned(),
-            Arc::clone(&replica),
+            Arc::clone(&replica) as _,
             keys,
         )
         .with_node(node.clone())
         .with_report(details);
         settings.check_start()?;
         let settings = Arc::new(settings);
+        replica.set_settings(&settings);
 
         let (stop_shipper, stopped) = watch::channel(false);
         let shipper = tokio::spawn(backup.clone().run(Arc::clone(&settings), stopped));

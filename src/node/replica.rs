@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock, Weak};
 use std::time::Duration;
 
 use bytes::Bytes;
@@ -22,8 +22,10 @@ use tokio::sync::watch;
 
 use super::adapter::{FallibleSnapshot, FallibleView};
 use super::https::Https;
+use super::restored;
 use super::rotation::data_key::{self, DataKeyFile};
 use super::rotation::{Secrets, Which, rotate, unfinished::UnfinishedRotations};
+use super::settings::LiveSettings;
 use crate::config::Secret;
 
 // A snapshot request has the same timeout as the consensus layer.
@@ -39,13 +41,27 @@ pub struct ClusterReplica {
     https: Option<Arc<Https>>,
     data_keys: Option<Arc<DataKeyFile>>,
     rotations: Option<Arc<UnfinishedRotations>>,
+    /// They read the state through this replica, so they come later, and own it.
+    settings: OnceLock<Weak<LiveSettings>>,
 }
 
 impl ClusterReplica {
     /// The replica of `node`; `initial_members` are the nodes that [`Control::initialize`] begins a
     /// cluster with.
     pub fn new(node: Node, initial_members: BTreeMap<u64, Address>) -> Self {
-        Self { node, initial_members, https: None, data_keys: None, rotations: None }
+        Self {
+            node,
+            initial_members,
+            https: None,
+            data_keys: None,
+            rotations: None,
+            settings: OnceLock::new(),
+        }
+    }
+
+    /// Tells the replica where it finds the archive, which it checks before a copy takes over.
+    pub(super) fn set_settings(&self, settings: &Arc<LiveSettings>) {
+        self.settings.get_or_init(|| Arc::downgrade(settings));
     }
 
     /// The same replica, which also reports a problem with the certificate.
@@ -284,8 +300,18 @@ impl Control for ClusterReplica {
         rival: String,
         accepts_double_bookings: bool,
     ) -> BoxFuture<'_, Result<(), ControlError>> {
-        let unfenced = self.node.unfence(rival, accepts_double_bookings);
-        async move { unfenced.await.map_err(control_error) }.boxed()
+        async move {
+            if !accepts_double_bookings
+                && let Some(settings) = self.settings.get().and_then(Weak::upgrade)
+                && let Some(why) =
+                    restored::objection_to_takeover(&self.node, &settings, &rival).await
+            {
+                return Err(ControlError::Refused(why));
+            }
+
+            self.node.unfence(rival, accepts_double_bookings).await.map_err(control_error)
+        }
+        .boxed()
     }
 
     fn new_data_key(&self) -> BoxFuture<'_, Result<DataKeyId, ControlError>> {

@@ -9,6 +9,9 @@ use mesto_service::shared::NodeReport;
 use mesto_service::use_cases::doctor::COPY_IN_USE;
 use serde::{Deserialize, Serialize};
 
+use super::settings::LiveSettings;
+use crate::archive::{later_writes, show_second};
+
 /// What version 0.6 and earlier have noted about the old cluster of a restore.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
@@ -91,7 +94,44 @@ fn copy_finding(node: &Node) -> Option<(&'static str, String)> {
 
 fn takeover_advice(node: &Node) -> String {
     let old = node.ancestor().map(|ancestor| ancestor.cluster).unwrap_or_default();
-    format!("To take over, stop the old cluster, and run `mesto cluster unfence --rival {old}`")
+    // A new restore would lack what people have done on this copy.
+    let unfence = format!("run `mesto cluster unfence --rival {old}`");
+    if node.is_used_since_restore() {
+        return format!("To take over, stop the old cluster, and {unfence}");
+    }
+    format!(
+        "To take over, stop the old cluster, and restore again into an empty directory, which \
+         brings its last bookings. If it has had none since this restore, you can {unfence} instead"
+    )
+}
+
+/// Says why this copy must not take the place of `rival`, its old cluster: the archive has writes
+/// that the copy lacks, or cannot be read. Without an archive, there is nothing to check.
+pub(super) async fn objection_to_takeover(
+    node: &Node,
+    settings: &LiveSettings,
+    rival: &str,
+) -> Option<String> {
+    let is_copy = node.copy_reason() == Some(CopyReason::OldClusterRan);
+    let ancestor = node.ancestor().filter(|ancestor| is_copy && ancestor.cluster == rival)?;
+    let archive = settings.current().config.backup.for_shipper().transpose()?;
+
+    let found = async { later_writes(&archive?, ancestor).await };
+    let cause = match found.await.transpose()? {
+        Ok(times_ms) => format!(
+            "the archive has writes of the old cluster that this copy lacks, from about {} to {}, \
+             so their desks could be booked again",
+            show_second(times_ms.start() / 1_000),
+            show_second(times_ms.end().div_ceil(1_000))
+        ),
+        Err(error) => format!(
+            "could not check whether the old cluster has bookings that this copy lacks ({error:#})"
+        ),
+    };
+    Some(format!(
+        "{cause}. Stop the old cluster, and restore again into an empty directory. To keep this \
+         copy as it is, give --accept-double-bookings"
+    ))
 }
 
 #[cfg(test)]

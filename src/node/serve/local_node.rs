@@ -58,7 +58,7 @@ impl LocalNode {
             &self.settings,
             &self.folder,
             &self.node,
-            Arc::clone(replica) as _,
+            Arc::clone(replica),
             Arc::clone(&self.data_keys.keys),
             metrics_token,
         )

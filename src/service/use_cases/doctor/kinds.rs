@@ -198,7 +198,7 @@ pub const KINDS: [(&str, Severity, &str); 43] = {
         (
             "old_cluster_alive",
             Problem,
-            "For a drill, restore with --copy. To make this the real cluster, stop the old one, and run the `mesto cluster unfence` command that this finding names.",
+            "For a drill, restore with --copy. To make this the real cluster, stop the old one, and restore again, so that no booking is lost. The `mesto cluster unfence` command that this finding names keeps this copy as it is.",
         ),
         (
             COPY_IN_USE,

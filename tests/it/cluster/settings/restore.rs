@@ -41,6 +41,14 @@ fn folders(archive: &str) -> usize {
     fs::read_dir(archive).expect("it exists").count()
 }
 
+/// Restores beside the running old cluster. Also returns the printed command that takes over.
+fn restored_beside(archive: &str) -> (Cluster, String) {
+    let new = Cluster::prepare(1, "");
+    let printed = new.typed(&format!("restore {archive}"), "", 0);
+    let command = printed.split('`').find_map(|part| part.strip_prefix("mesto cluster unfence"));
+    (new, format!("cluster unfence{}", command.expect("it names the command")))
+}
+
 #[tokio::test(flavor = "multi_thread")]
 async fn mail_and_backup_return_with_a_restore() {
     let server = MockServer::start().await;
@@ -106,10 +114,13 @@ async fn a_drill_reaches_nobody_with_or_without_the_flag() {
 async fn a_restore_beside_the_old_server_takes_over_with_the_command_that_it_prints() {
     let server = MockServer::start().await;
     let (mut old, anna, archive) = production(&server).await;
-    let mut new = Cluster::prepare(1, "");
-    let printed = new.typed(&format!("restore {archive}"), "", 0);
-    let command = printed.split('`').find_map(|part| part.strip_prefix("mesto cluster unfence"));
-    let command = format!("cluster unfence{}", command.expect("it names the command"));
+
+    // A stop records the sent email, which would otherwise be a write after the restore.
+    old.terminate(1);
+    old.spawn(1);
+    old.ready().await;
+    old.await_archive().await;
+    let (mut new, command) = restored_beside(&archive);
 
     old.terminate(1);
     new.spawn(1);
@@ -123,6 +134,39 @@ async fn a_restore_beside_the_old_server_takes_over_with_the_command_that_it_pri
     new.until("it ships", || async { folders(&archive) == 2 }).await;
     new.no_finding("copy_in_use").await;
     new.typed("doctor", "", 0);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_copy_that_lacks_a_booking_takes_over_only_with_the_flag() {
+    let server = MockServer::start().await;
+    let (mut old, anna, archive) = production(&server).await;
+    let (mut new, command) = restored_beside(&archive);
+    old.book_one(&anna).await;
+    old.terminate(1);
+    new.spawn(1);
+    new.ready().await;
+
+    let refusal = new.typed(&command, "", 1);
+    assert!(refusal.contains("that this copy lacks, from about 20"), "{refusal}");
+    let finding = new.finding("old_cluster_alive").await;
+    assert!(finding["detail"].as_str().expect("a detail").contains("restore again"), "{finding}");
+
+    new.typed(&format!("{command} --accept-double-bookings"), "", 0);
+    new.no_finding("old_cluster_alive").await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_copy_without_its_archive_says_that_it_could_not_check() {
+    let server = MockServer::start().await;
+    let (mut old, _, archive) = production(&server).await;
+    let (mut new, command) = restored_beside(&archive);
+    old.terminate(1);
+    fs::remove_dir_all(&archive).expect("our own folder");
+    new.spawn(1);
+    new.ready().await;
+
+    let refusal = new.typed(&command, "", 1);
+    assert!(refusal.contains("could not check"), "{refusal}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
