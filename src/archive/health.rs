@@ -55,6 +55,8 @@ pub(super) struct ArchiveHealth {
     pub(super) damage: Option<(Instant, String)>,
     /// The last index that this node has found in the archive.
     pub(super) index: u64,
+    /// Once a run has ended, the index up to which it knew the archive to be whole.
+    whole_to_at_stop: Option<u64>,
     /// When the newest base was written.
     pub(super) base_written_ms: u64,
     /// Whether the archive is on the file system of this node's data.
@@ -105,6 +107,15 @@ impl ArchiveHealth {
     fn age(&self) -> Duration {
         let oldest = self.unshipped.front();
         oldest.map_or(Duration::ZERO, |(_, since)| clock::since(*since))
+    }
+
+    /// The index up to which the archive restores this cluster. `None` if it has no base, has
+    /// somebody else's entries, or has lately had a gap.
+    fn whole_to(&self) -> Option<u64> {
+        let is_foreign = self.note.as_ref().is_some_and(|note| note.is_foreign);
+        let is_damaged =
+            self.damage.as_ref().is_some_and(|(at, _)| clock::since(*at) < DAMAGE_ALARM);
+        (self.base_written_ms > 0 && !is_foreign && !is_damaged).then_some(self.index)
     }
 
     fn is_hung(&self) -> bool {
@@ -198,7 +209,9 @@ impl Run {
 
     pub(super) fn end(&self, node: &Node) {
         self.update(|health| {
+            let whole_to = health.whole_to();
             health.begin_next_run(false);
+            health.whole_to_at_stop = whole_to;
             node.set_backup_problem(None);
             node.set_second_writer(None);
         });
@@ -291,6 +304,11 @@ impl BackupMetrics {
     /// Whether this node, as the leader, has seen the folder of another cluster beside its own.
     pub(crate) fn has_neighbours(&self) -> bool {
         self.0.lock().has_neighbours
+    }
+
+    /// After a stop, the index up to which the archive is known to be whole.
+    pub(crate) fn whole_to_at_stop(&self) -> Option<u64> {
+        self.0.lock().whole_to_at_stop
     }
 
     pub(crate) fn summary(&self) -> BackupSummary {

@@ -9,7 +9,7 @@ use super::output::chain;
 use super::serve::ServeArgs;
 use super::{check_config, owner, remedies};
 use crate::config::{Config, NodeSettings};
-use crate::node::LastFailure;
+use crate::node::{LastFailure, LastStop};
 
 /// The remedy for a cause that has none of its own. Such errors say what to do.
 const START_AGAIN: &str = "Remove that cause, and start the node.";
@@ -60,7 +60,9 @@ pub(super) fn find(config: &Config, node: &NodeSettings) -> Option<Cause> {
     // What is wrong now comes first: the note may be older, or name only a consequence.
     let obstacles = check_config::obstacles(config, &[node]);
     let (heading, errors) = if obstacles.is_empty() {
-        let last = last?;
+        let Some(last) = last else {
+            return LastStop::read(&data).as_ref().map(describe_stop);
+        };
         (format!("ended at {} with an error", show_time(last.time_ms)), vec![last.error])
     } else {
         ("cannot start".to_owned(), obstacles.iter().map(chain).collect())
@@ -70,4 +72,21 @@ pub(super) fn find(config: &Config, node: &NodeSettings) -> Option<Cause> {
     remedies.dedup();
     remedies.push(if remedies.is_empty() { START_AGAIN } else { "Then start the node." }.into());
     Some(Cause { detail: format!("{heading}: {}", errors.join("; ")), remedy: remedies.join(" ") })
+}
+
+fn describe_stop(stop: &LastStop) -> Cause {
+    let (outcome, remedy) = if stop.is_shipped {
+        (
+            "and all its writes are in the backup archive",
+            "Start the node, unless you are moving it to another machine.",
+        )
+    } else {
+        (
+            "but its last writes were not shipped to the backup archive, or are not known to be",
+            "Start the node, and keep its data: a restore could lack bookings. Before a move, wait \
+             until `mesto doctor` says that the backup is up to date, and stop the node again.",
+        )
+    };
+    let detail = format!("was stopped at {}, {outcome}", show_time(stop.time_ms));
+    Cause { detail, remedy: remedy.to_owned() }
 }

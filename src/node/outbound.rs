@@ -14,6 +14,7 @@ use mesto_service::use_cases::MailQueue;
 use tokio::sync::watch;
 use tokio::task::JoinHandle;
 
+use super::last_stop::LastStop;
 use super::notices::NoticeExchange;
 use super::replica::ClusterReplica;
 use super::settings::LiveSettings;
@@ -157,11 +158,21 @@ impl Outbound {
         self.notes.save(&self.backup.node);
     }
 
-    /// Ships the remaining entries.
+    /// Ships the remaining entries, and notes whether that has worked.
     pub(super) async fn stop_backup(&mut self) {
+        let Backup { node, id, data_dir, metrics, .. } = &self.backup;
+        let was_on = metrics.summary().is_on;
+        let applied = *node.applied().borrow();
+
         self.stop_shipper.send_replace(true);
         if let Err(error) = (&mut self.shipper).await {
             tracing::error!(%error, "continuous backup ended badly");
+        }
+
+        // Other voters go on writing and shipping, so a note would soon be wrong.
+        let is_only_voter = node.voters().iter().flatten().all(|voter| voter == id);
+        if was_on && is_only_voter && !node.has_lost_directory() {
+            LastStop::write(data_dir, metrics.whole_to_at_stop() >= Some(applied));
         }
     }
 }

@@ -32,7 +32,9 @@ use super::listen::listen;
 use super::outbound::Outbound;
 use super::rotation::{Secrets, data_key::DataKeyFile};
 use super::waiting::StartProgress;
-use super::{LastFailure, MustJoin, Reloader, descriptors, disk, first_admin, joining, systemd};
+use super::{
+    LastFailure, LastStop, MustJoin, Reloader, descriptors, disk, first_admin, joining, systemd,
+};
 use crate::config::Config;
 
 /// How long the peer server, and then consensus, may each take to stop.
@@ -71,6 +73,7 @@ pub async fn serve(
     joining::mark_used(&folder)?;
     let progress = StartProgress::begin("reading the journal, and opening the store");
     let data = open_store(&config, &folder)?;
+    LastStop::remove(&folder)?;
     let secrets = Secrets::load(&config, https.clone(), Arc::clone(&data_keys))?;
     progress.step("checking the log, and loading the state");
     let node = start_consensus(consensus, &config, id, &data, &secrets).await?;

@@ -215,3 +215,30 @@ async fn an_ancestors_folder_is_named_until_the_credentials_may_delete_it() {
     let is_removed = || async { !old.iter().any(|name| bucket.lock().objects.contains_key(name)) };
     cluster.until("the folder is removed", is_removed).await;
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn the_doctor_of_a_stopped_server_says_whether_its_writes_were_shipped() {
+    let (mut cluster, bucket) = start(1, Bucket::default()).await;
+    cluster.shipped().await;
+    bucket.lock().refuses_puts = true;
+    cluster.person("anna").await;
+    cluster.terminate(1);
+    let said = cluster.detail_of("member_down");
+    assert!(said.contains("its last writes were not shipped"), "{said}");
+
+    bucket.lock().refuses_puts = false;
+    cluster.spawn_for_s3(1);
+    cluster.ready().await;
+    cluster.shipped().await;
+    cluster.person("boris").await;
+    cluster.terminate(1);
+    let said = cluster.detail_of("member_down");
+    assert!(said.contains("all its writes are in the backup archive"), "{said}");
+
+    // The note of that stop says nothing about a later life.
+    cluster.spawn_for_s3(1);
+    cluster.ready().await;
+    cluster.kill(1);
+    let said = cluster.detail_of("member_down");
+    assert!(said.contains("does not answer"), "{said}");
+}
