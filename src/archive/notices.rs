@@ -10,7 +10,7 @@ use mesto_raft::ClusterNotice;
 
 use super::catalog::NOTICE;
 use super::deadline::within_timeout;
-use super::{Archive, ArchiveSettings, FolderName};
+use super::{Archive, ArchiveSettings, FolderName, Location};
 
 const FILE: &str = "notice/notice.json";
 /// Every notice is padded to this length, so that it can be replaced between a listing and a read.
@@ -66,16 +66,23 @@ fn is_denied(error: &anyhow::Error) -> bool {
     error.downcast_ref().map(io::Error::kind) == Some(io::ErrorKind::PermissionDenied)
 }
 
-/// Leaves the notice of the cluster `own`. Fails until the shipper has made that cluster's folder.
+/// Leaves the notice of the cluster `own`. Fails until the shipper has made that cluster's folder,
+/// unless the cluster `may_ship` to a bucket. There, a folder begins with its first file, and the
+/// notice must not wait for a base.
 pub(crate) async fn write(
     settings: &ArchiveSettings,
     own: String,
     notice: &ClusterNotice,
+    may_ship: bool,
 ) -> anyhow::Result<()> {
     let text = format!("{:FILE_BYTES$}", serde_json::to_string(notice)?);
     within_timeout(settings, move |ArchiveSettings { location, s3, .. }| {
         let folders = Archive::open(location.clone(), &s3)?.folders_of(&own)?;
-        let folder = folders.first().context("this cluster has no folder yet")?;
+        let may_begin = may_ship && matches!(location, Location::S3 { .. });
+        let folder = folders
+            .first()
+            .or(may_begin.then_some(&own))
+            .context("this cluster has no folder yet")?;
 
         let mut file = Archive::open(location.join(folder), &s3)?.store.create(FILE)?;
         file.write_all(text.as_bytes())?;

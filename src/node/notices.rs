@@ -9,12 +9,17 @@ use mesto_raft::{ClusterNotice, Node, ProblemKind};
 use mesto_service::shared::clock;
 use mesto_service::shared::ticks::tick;
 
+use super::restored;
 use super::settings::LiveSettings;
 use super::supervisor::CHECK_INTERVAL;
 use crate::archive::{ArchiveSettings, BackupMetrics, Location, notices};
 
 /// How long a start waits for the archive.
 const START_TIMEOUT: Duration = Duration::from_secs(3);
+/// For how long after its start a single server reads a bucket's notices more often, and how often.
+/// It may have booted between a restore and that cluster's first start.
+const EARLY_TIME: Duration = Duration::from_secs(60);
+const EARLY_INTERVAL: Duration = Duration::from_secs(5);
 
 #[derive(Clone, Copy)]
 struct Pace {
@@ -48,6 +53,7 @@ pub(super) struct NoticeExchange {
     node: Node,
     settings: Arc<LiveSettings>,
     backup: BackupMetrics,
+    started_at: Instant,
     read_at: Option<Instant>,
     has_read_failed: bool,
     tried_at: Option<Instant>,
@@ -61,6 +67,7 @@ impl NoticeExchange {
             node,
             settings,
             backup,
+            started_at: clock::monotonic(),
             read_at: None,
             has_read_failed: false,
             tried_at: None,
@@ -73,7 +80,7 @@ impl NoticeExchange {
     pub(super) async fn read_at_start(mut self) {
         // After a crash, the settings that name the archive may be only in the log. A single node
         // needs nobody to replay that. If it is slow, the stored settings must do.
-        if matches!(&self.node.voters()[..], [voters] if voters.len() == 1) {
+        if self.is_single_server() {
             let _ = self.node.read_barrier(START_TIMEOUT).await;
         }
 
@@ -82,6 +89,33 @@ impl NoticeExchange {
         {
             tracing::warn!(
                 "the backup archive does not answer, so this node starts without knowing whether a restore has replaced it"
+            );
+        }
+    }
+
+    /// Leaves a successor's notice before its first client comes, so that an old server that boots
+    /// from then on gives way at once. This too gives up soon.
+    pub(super) async fn write_at_start(mut self) {
+        let is_new_successor = self.node.ancestor().is_some()
+            && self.node.copy_reason().is_none()
+            && !self.node.is_used_since_restore();
+        let Some(archive) = self.archive().filter(|_| is_new_successor) else {
+            return;
+        };
+
+        // The takeover, and the folder in a directory, may each take another moment.
+        let writing = async {
+            while !restored::gives_way(&self.node) {
+                self.write_if_due(&archive, false).await;
+                if self.written.is_some() {
+                    break;
+                }
+                tick(CHECK_INTERVAL).await;
+            }
+        };
+        if tokio::time::timeout(START_TIMEOUT, writing).await.is_err() {
+            tracing::warn!(
+                "this restored cluster has no notice in the backup archive yet, so keep the old one stopped"
             );
         }
     }
@@ -103,13 +137,26 @@ impl NoticeExchange {
                 continue;
             };
 
-            let is_due =
-                self.read_at.is_none_or(|at| clock::since(at) >= Pace::of(&archive).interval);
-            if is_due && (has_conflict || self.backup.has_neighbours()) {
+            if self.is_read_due(&archive, has_conflict) {
                 self.read(&archive).await;
             }
             self.write_if_due(&archive, has_conflict).await;
         }
+    }
+
+    fn is_read_due(&self, archive: &ArchiveSettings, has_conflict: bool) -> bool {
+        // In a bucket, the shipper needs up to a minute to notice another cluster's folder.
+        let is_early = matches!(archive.location, Location::S3 { .. })
+            && self.is_single_server()
+            && clock::since(self.started_at) < EARLY_TIME;
+        let interval = if is_early { EARLY_INTERVAL } else { Pace::of(archive).interval };
+
+        let may_find_some = is_early || has_conflict || self.backup.has_neighbours();
+        may_find_some && self.read_at.is_none_or(|at| clock::since(at) >= interval)
+    }
+
+    fn is_single_server(&self) -> bool {
+        matches!(&self.node.voters()[..], [voters] if voters.len() == 1)
     }
 
     /// The archive, even on a copy, whose backup is off. A drill has no notice, and heeds none.
@@ -156,7 +203,7 @@ impl NoticeExchange {
             return;
         };
 
-        match notices::write(archive, cluster, &notice).await {
+        match notices::write(archive, cluster, &notice, restored::may_ship(&self.node)).await {
             Ok(()) => self.written = Some((archive.location.clone(), notice)),
             Err(error) => tracing::debug!("cannot leave a notice in the archive: {error:#}"),
         }

@@ -49,7 +49,7 @@ pub(super) fn may_ship(node: &Node) -> bool {
 }
 
 /// Whether this node does not serve because of another cluster, or because it is a clone.
-fn gives_way(node: &Node) -> bool {
+pub(super) fn gives_way(node: &Node) -> bool {
     let problem = node.problem(Severity::Refusing);
     problem.is_some_and(|problem| {
         matches!(problem.kind, ProblemKind::OtherCluster | ProblemKind::Cloned)

@@ -102,6 +102,7 @@ pub async fn serve(
     let membership = Membership::establish(&local, &progress).await?;
     warn_if_without_cluster(&membership);
     outbound.decide_at_start().await;
+    outbound.notices().write_at_start().await;
 
     // Build the service. The three futures run only once the node serves.
     let service = local.start_service(&replica, &mut outbound);

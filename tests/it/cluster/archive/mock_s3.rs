@@ -17,6 +17,7 @@ pub(super) struct Bucket {
     /// one with it.
     pub(super) wants_checksum: Option<bool>,
     pub(super) refuses_puts: bool,
+    pub(super) refuses_bases: bool,
     pub(super) refuses_deletes: bool,
     /// The only access key that works, if not all do.
     pub(super) access_key: Option<&'static str>,
@@ -57,6 +58,9 @@ impl Bucket {
         match kind {
             "LIST" => self.list(&query).into_response(),
             "PUT" if self.refuses_puts => refuse(StatusCode::FORBIDDEN, "AccessDenied"),
+            "PUT" if self.refuses_bases && uri.path().ends_with(".base") => {
+                refuse(StatusCode::FORBIDDEN, "AccessDenied")
+            }
             "PUT" if self.wants_checksum == Some(!has_checksum) => {
                 refuse(StatusCode::BAD_REQUEST, "InvalidRequest")
             }

@@ -156,8 +156,8 @@ async fn a_bucket_without_bulk_deletes_is_pruned_one_by_one() {
     assert!(bucket.lock().objects.contains_key(&base));
 }
 
-#[tokio::test(flavor = "multi_thread")]
-async fn a_server_that_returns_finds_its_successor_in_the_bucket() {
+/// A single server that is killed, and its successor, which has not started yet.
+async fn killed_and_restored() -> (Cluster, Cluster, Arc<Mutex<Bucket>>) {
     let (mut old, bucket) = start(1, Bucket::default()).await;
     old.person("anna").await;
     old.shipped().await;
@@ -171,9 +171,38 @@ async fn a_server_that_returns_finds_its_successor_in_the_bucket() {
 
     let config = fs::read_to_string(old.config()).expect("our own file");
     let (settings, _) = config.split_once("[[nodes]]").expect("it has a node");
-    let mut new = Cluster::prepare(1, settings.trim_start_matches("[raft]"));
+    let new = Cluster::prepare(1, settings.trim_start_matches("[raft]"));
     new.set_access_key("first");
     new.done(&["restore", super::text(&file)]);
+    (old, new, bucket)
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_successor_leaves_its_notice_before_it_serves() {
+    let (mut old, mut new, bucket) = killed_and_restored().await;
+    bucket.lock().refuses_bases = true;
+    new.spawn_for_s3(1);
+    new.ready().await;
+    assert_eq!(bucket.lock().names("notice.json").len(), 1);
+    new.kill(1);
+
+    old.spawn_for_s3(1);
+    old.until("it answers", || async { old.view(1).await.is_some() }).await;
+    assert!(!old.answers(1, "/readyz").await);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_successor_that_cannot_leave_its_notice_serves() {
+    let (_old, mut new, bucket) = killed_and_restored().await;
+    bucket.lock().refuses_puts = true;
+    new.spawn_for_s3(1);
+    new.ready().await;
+    assert!(new.logged(1).contains("has no notice in the backup archive yet"));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_server_that_returns_finds_its_successor_in_the_bucket() {
+    let (mut old, mut new, bucket) = killed_and_restored().await;
     new.spawn_for_s3(1);
     new.ready().await;
     new.person("boris").await;
