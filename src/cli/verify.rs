@@ -21,6 +21,9 @@ pub(super) struct VerifyArgs {
     /// The file with the secret age key of an encrypted backup
     #[arg(long, value_name = "FILE")]
     identity: Option<PathBuf>,
+    /// Look for a backup's data keys in this file, such as the copy from the safe, and not in this machine's own
+    #[arg(long, value_name = "FILE")]
+    data_key: Option<PathBuf>,
     /// For an archive, check only the newest base and the log after it
     #[arg(long)]
     latest: bool,
@@ -29,14 +32,15 @@ pub(super) struct VerifyArgs {
 pub(super) fn run(args: &VerifyArgs) -> anyhow::Result<ExitCode> {
     let directory = &args.directory;
     let identity = args.identity.as_deref();
+    let data_key = args.data_key.as_deref();
 
     if Location::is_url(directory) || backup::verify::is_archive(directory) {
         let location = Location::parse(directory)?;
-        let verifying = backup::verify::archive(&location, identity, args.latest);
+        let verifying = backup::verify::archive(&location, identity, data_key, args.latest);
         return client_runtime()?.block_on(Box::pin(verifying));
     }
     if directory.is_file() {
-        return backup::verify::file(directory, identity);
+        return backup::verify::file(directory, identity, data_key);
     }
 
     let report = check(directory)?;
@@ -89,7 +93,8 @@ mod tests {
         let directory = directory.to_owned();
         let identity = None;
         let latest = false;
-        run(&VerifyArgs { directory, identity, latest }).map(|code| format!("{code:?}"))
+        run(&VerifyArgs { directory, identity, data_key: None, latest })
+            .map(|code| format!("{code:?}"))
     }
 
     #[test]

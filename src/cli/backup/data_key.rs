@@ -2,8 +2,9 @@
 
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
+use anyhow::ensure;
 use mesto_booking::model::DataKeyId;
 use mesto_booking::query;
 use mesto_raft::{App, Stamp};
@@ -48,14 +49,23 @@ impl App for KeyNotingApp {
 
 /// Compares the data keys that backups need with this machine's.
 pub(super) struct KeyReport {
-    /// The key file that the configuration names and the keys in it, or why they are not known.
+    /// The key file and the keys in it, or why they are not known.
     own: Result<(PathBuf, BTreeSet<DataKeyId>), String>,
     missing: BTreeSet<DataKeyId>,
 }
 
 impl KeyReport {
-    pub(super) fn new() -> Self {
-        Self { own: Self::read_own_keys(), missing: BTreeSet::new() }
+    /// Takes the keys from the `named` file, which must have some, or else from this machine's own.
+    pub(super) fn new(named: Option<&Path>) -> anyhow::Result<Self> {
+        let own = match named {
+            Some(file) => {
+                let ids = read_key_ids(file)?;
+                ensure!(!ids.is_empty(), "{} is missing, unreadable or empty", file.display());
+                Ok((file.to_owned(), ids))
+            }
+            None => Self::read_own_keys(),
+        };
+        Ok(Self { own, missing: BTreeSet::new() })
     }
 
     fn read_own_keys() -> Result<(PathBuf, BTreeSet<DataKeyId>), String> {
@@ -63,11 +73,10 @@ impl KeyReport {
         let file = local_config()
             .map(|config| config.data_key_file())
             .or_else(|| Some(PathBuf::from("data.key")).filter(|path| path.exists()))
-            .ok_or("run this beside data.key, or set MESTO_CONFIG")?;
+            .ok_or("name the key file with --data-key")?;
 
-        let keys = read_data_keys(&file).map_err(|error| chain(&error))?;
-        let ids = keys.iter().map(|key| DataKeys::id_of(key.expose()));
-        Ok((file, ids.collect()))
+        let ids = read_key_ids(&file).map_err(|error| chain(&error))?;
+        Ok((file, ids))
     }
 
     /// Prints a line for each needed key, and remembers the missing ones for the verdict.
@@ -97,4 +106,9 @@ impl KeyReport {
             ids.join(" and ")
         )
     }
+}
+
+fn read_key_ids(file: &Path) -> anyhow::Result<BTreeSet<DataKeyId>> {
+    let keys = read_data_keys(file)?;
+    Ok(keys.iter().map(|key| DataKeys::id_of(key.expose())).collect())
 }

@@ -22,14 +22,18 @@ use crate::cli::client_runtime;
 use crate::cli::output::{chain, print_error, say};
 
 /// Reads a whole backup and reports whether it is valid.
-pub(in crate::cli) fn file(file: &Path, identity: Option<&Path>) -> anyhow::Result<ExitCode> {
+pub(in crate::cli) fn file(
+    file: &Path,
+    identity: Option<&Path>,
+    data_key: Option<&Path>,
+) -> anyhow::Result<ExitCode> {
     let source = Source::of_file(file, &read_identities(identity)?)?;
     let name = file.display();
     let entries = source.entries;
     say(&format!("{name}: a backup of {entries} entries"));
     print_summary(&source.info, say);
 
-    let mut keys = KeyReport::new();
+    let mut keys = KeyReport::new(data_key)?;
     if gate::HAS_DATA_KEY.is_enabled(source.info.format) {
         // The file is sound even where this machine has no room for the trial, or this build is too
         // old for it.
@@ -55,10 +59,11 @@ pub(in crate::cli) fn is_archive(directory: &Path) -> bool {
 pub(in crate::cli) async fn archive(
     location: &Location,
     identity: Option<&Path>,
+    data_key: Option<&Path>,
     is_latest_only: bool,
 ) -> anyhow::Result<ExitCode> {
     let identities = read_identities(identity)?;
-    let mut keys = KeyReport::new();
+    let mut keys = KeyReport::new(data_key)?;
     let branches = find_branches(location, &identities, is_latest_only)?;
 
     let mut count = 0;

@@ -33,6 +33,14 @@ async fn verify_names_the_data_key_and_says_whether_it_is_there() {
         let line = format!("{id} is needed, and is in {}", text(&key_file));
         assert!(printed.contains(&line) && printed.ends_with("sound\n"), "{printed}");
 
+        // The server's own key is right, but the copy in the safe is outdated.
+        let safe = cluster.folder().join("safe.key");
+        fs::copy(&key_file, &safe).expect("our own folder");
+        fs::write(&safe, &old_keys).expect("our own file");
+        let printed = cluster.done(&["verify", source, "--data-key", text(&safe)]);
+        assert!(printed.contains("is missing") && !printed.contains("sound"), "{printed}");
+        cluster.fails(&["verify", source, "--data-key", "absent.key"], "absent.key is missing");
+
         fs::write(&key_file, &old_keys).expect("our own file");
         let printed = cluster.done(&["verify", source]);
         let line = format!("{id} is needed, and is missing");
