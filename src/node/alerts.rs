@@ -7,7 +7,7 @@ use std::time::Duration;
 use futures_util::future::join_all;
 use mesto_raft::Node;
 use mesto_service::shared::ticks::tick;
-use mesto_service::shared::{MailRoute, NodeReport};
+use mesto_service::shared::{ClusterView, MailRoute, NodeReport};
 use mesto_service::use_cases::doctor::COPY_IN_USE;
 use mesto_service::use_cases::doctor::alerts::settle_time;
 use mesto_service::use_cases::{Alerts, FolderKind, Transport as _};
@@ -16,7 +16,7 @@ use tokio::time::Instant;
 
 use super::supervisor::CHECK_INTERVAL;
 use super::{mail::Mail, notes::NotesFile, settings::LiveSettings};
-use crate::archive::BackupMetrics;
+use crate::archive::{BackupMetrics, show_second};
 
 /// How long an alert may take to be sent.
 const SEND_TIMEOUT: Duration = Duration::from_secs(20);
@@ -43,6 +43,7 @@ pub(super) async fn publish_report(
 /// Every node that can send watches for problems. They take turns in the order of their ids, so the
 /// next one sends if the first cannot.
 pub(super) async fn email_alerts(
+    node: Node,
     service: Arc<Service>,
     settings: Arc<LiveSettings>,
     mail: Arc<Mail>,
@@ -63,6 +64,11 @@ pub(super) async fn email_alerts(
         alerts.note_backups(&view, &reports);
 
         let mut findings = service.diagnosis(&Admin::Operator).findings;
+        // Both clusters raise this alarm, with the same node ids and from the same sender.
+        for finding in findings.iter_mut().filter(|finding| finding.kind == "other_cluster") {
+            finding.detail = format!("{}: {}", describe_sender(&node, &view), finding.detail);
+        }
+
         let position = if current.is_copy() {
             // A drill must not alarm anybody about its own machines.
             findings.retain(|finding| finding.kind == COPY_IN_USE);
@@ -103,6 +109,19 @@ pub(super) async fn email_alerts(
             retry_at = Instant::now() + settle_time(delay);
         }
     }
+}
+
+/// Says which machine an alert comes from, and whether its cluster is a restored one.
+fn describe_sender(node: &Node, view: &ClusterView) -> String {
+    let own = view.nodes.iter().find(|member| member.id == view.node);
+    let address = own.map_or("an unknown address", |member| member.http.as_str());
+    let origin = match node.ancestor() {
+        Some(ancestor) => {
+            format!("was restored at {}", show_second(ancestor.restored_at_ms / 1_000))
+        }
+        None => "is the original, not a restore".to_owned(),
+    };
+    format!("from the server at {address}, whose cluster {origin}")
 }
 
 /// The position of the node `own` among those that send alerts: the nodes with a mail server or, if

@@ -132,7 +132,7 @@ impl Outbound {
             tokio::spawn(mail().pass_on(node(), service())),
             tokio::spawn(super::handover::watch(node(), service(), self.backup_metrics())),
             tokio::spawn(alerts::publish_report(node(), service(), notes(), self.backup_metrics())),
-            tokio::spawn(alerts::email_alerts(service(), settings(), mail(), notes())),
+            tokio::spawn(alerts::email_alerts(node(), service(), settings(), mail(), notes())),
         ];
 
         let stop = &self.stop_senders;

@@ -133,6 +133,14 @@ async fn old_cluster_returns(size: u64) {
     new.ready().await;
     new.assert_alarm().await;
     new.await_emails(&site.server, "other_cluster (node", 2).await;
+    let emails = site.server.accepted.lock().concat().replace("=\n", "");
+    for (cluster, origin) in [(&site.old, "is the original"), (&new, "was restored at")] {
+        let is_named = |id| {
+            let address = cluster.address(id);
+            emails.contains(&format!("from the server at {address}, whose cluster {origin}"))
+        };
+        assert!(cluster.ids().into_iter().any(is_named), "{emails}");
+    }
     site.assert_books_emails_and_ships(&new).await;
 
     site.old.kill_all();
