@@ -140,10 +140,14 @@ fn choose_by_time(spans: &[&Span], time_ms: u64) -> Option<usize> {
 
 /// When the history number `at` is known to have been the cluster's.
 pub(super) fn lifetime_ms(spans: &[Span], at: usize) -> RangeInclusive<u64> {
+    // A successor counts from its takeover, unless an earlier history was written to after that.
+    let span = &spans[at];
+    let follows_cleanly = spans[..at].iter().all(|old| old.times_ms.1 < span.first_known_ms());
+    let began_ms = if follows_cleanly { span.first_known_ms() } else { span.times_ms.0 };
+
     // The first state of a restore or a branch is older than the history itself. Until that began,
     // the cluster had another.
-    let span = &spans[at];
-    let start_ms = if span.is_restored() || span.is_branch { span.times_ms.0 } else { 0 };
+    let start_ms = if span.is_restored() || span.is_branch { began_ms } else { 0 };
 
     let later = originals(spans).into_iter().filter(|other| *other > at);
     let Some(next) = later.map(|other| &spans[other]).min_by_key(|next| next.first_known_ms())
@@ -238,10 +242,12 @@ mod tests {
 
     #[test]
     fn an_ancestor_lasts_until_the_takeover_or_else_its_last_write() {
-        for (replaced_ms, end_ms) in [(None, 200), (Some(250), 249), (Some(150), 200)] {
+        for (replaced_ms, end_ms, next_ms) in
+            [(None, 200, 300), (Some(250), 249, 250), (Some(150), 200, 300)]
+        {
             let next = Span { took_over_ms: replaced_ms, ..restored((300, 400)) };
             let spans = [Span { replaced_ms, ..old() }, next];
-            assert_eq!([0, 1].map(|at| lifetime_ms(&spans, at)), [0..=end_ms, 300..=u64::MAX]);
+            assert_eq!([0, 1].map(|at| lifetime_ms(&spans, at)), [0..=end_ms, next_ms..=u64::MAX]);
         }
     }
 
