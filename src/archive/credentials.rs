@@ -149,7 +149,7 @@ impl S3Credentials {
         let found = found.with_context(|| {
             format!(
                 "there are no credentials for S3: set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or {FILE_VARIABLE}. Nodes also \
-                 take backup.s3_access_key_id and backup.s3_secret_access_key from `mesto config set`"
+                 take backup.s3_access_key_id and backup.s3_secret_access_key from `mesto config set`, but other commands cannot read those"
             )
         })?;
         Ok(Self { profile, last: Mutex::new(checked(found)?) })

@@ -3,7 +3,7 @@
 //! Nodes have only the public key, so they cannot read what they have shipped.
 
 use std::fs;
-use std::io::{self, Read, Write};
+use std::io::{self, BufWriter, IntoInnerError, Read, Write};
 use std::iter;
 use std::os::unix::fs::FileExt as _;
 use std::path::Path;
@@ -40,9 +40,10 @@ impl AgeRecipient {
         fill: impl FnOnce(&mut dyn Write) -> anyhow::Result<()>,
     ) -> anyhow::Result<()> {
         let encryptor = Encryptor::with_recipients(iter::once(&self.0 as &dyn age::Recipient))?;
-        let mut writer = encryptor.wrap_output(output)?;
+        // age reports a failure to write its header in debug notation, so that goes to a buffer.
+        let mut writer = encryptor.wrap_output(BufWriter::new(output))?;
         fill(&mut writer)?;
-        writer.finish()?;
+        writer.finish()?.into_inner().map_err(IntoInnerError::into_error)?;
         Ok(())
     }
 }
@@ -109,5 +110,20 @@ impl Identities {
             }
             Err(_) => bail!("its encryption header is damaged"),
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_full_disk_is_reported_in_the_systems_words() {
+        let recipient = AgeRecipient(x25519::Identity::generate().to_public());
+        let mut full = fs::File::options().write(true).open("/dev/full").expect("Linux has it");
+
+        let error = recipient.encrypt(&mut full, |_| Ok(())).expect_err("nothing fits");
+
+        assert_eq!(error.to_string(), io::Error::from(rustix::io::Errno::NOSPC).to_string());
     }
 }

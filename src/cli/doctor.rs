@@ -58,7 +58,9 @@ pub(super) async fn run(args: &DoctorArgs) -> anyhow::Result<ExitCode> {
 fn describe_backup(backup: &Value) -> String {
     match (backup["age_s"].as_u64(), backup["base_time_ms"].as_u64()) {
         (None, _) => "off".to_owned(),
-        (_, None | Some(0)) => "on, but no full copy is written yet".to_owned(),
+        (_, None | Some(0)) => {
+            "on, but not shipping at present, or still writing its first full copy".to_owned()
+        }
         (Some(age_s), Some(base_ms)) => {
             let age = match age_s {
                 0 | 1 => "up to date".to_owned(),

@@ -18,7 +18,8 @@ const READ_ONLY: &str = "Mount the volume read-write, and look for disk errors w
 const PRIVILEGED_PORT: &str =
     "A port below 1024 needs CAP_NET_BIND_SERVICE, which mesto.service has.";
 const FULL_DISK: &str = "Free some space on that disk, or enlarge it. Delete nothing in a node's \
-    data directory: a full disk does not damage it.";
+    data directory: a full disk does not damage it. Only after a failed restore, empty the \
+    directory, and restore again.";
 const BUSY_PORT: &str = "Another program has that port, and `sudo ss -ltnp` names it. Stop that \
     program, or give it another port.";
 const FOREIGN_ADDRESS: &str = "This machine does not have that address, as `ip address` shows. If \
@@ -52,7 +53,7 @@ pub(super) fn advice(error: &str) -> Option<String> {
     let owner = describe_owner(action).unwrap_or_default();
     Some(format!(
         "This process runs as uid {uid}{owner}. Run it as the owner of the node's files, or give \
-         it the node's directory with `chown -R {uid} DIRECTORY` and `chmod -R u+rwX DIRECTORY`. \
+         the node's directory to this user with `chown -R USER DIRECTORY` and `chmod -R u+rwX DIRECTORY`. \
          The container image runs as uid 8101. Under systemd, the user is `mesto`, and a directory \
          outside /var/lib/mesto also needs `ReadWritePaths=`."
     ))

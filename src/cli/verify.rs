@@ -1,9 +1,11 @@
 //! `mesto verify`: checks a backup, an archive, or the data directory and ledger of a stopped node.
 
+use std::fs;
+use std::io::ErrorKind::PermissionDenied;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-use anyhow::Context as _;
+use anyhow::{Context as _, ensure};
 use clap::Args;
 use mesto_booking::store::state_walk::StateWalk;
 use mesto_storage::VerifyReport;
@@ -42,6 +44,14 @@ pub(super) fn run(args: &VerifyArgs) -> anyhow::Result<ExitCode> {
     if directory.is_file() {
         return backup::verify::file(directory, identity, data_key);
     }
+
+    // What cannot be listed may as well be an archive.
+    let is_denied = fs::read_dir(directory).is_err_and(|error| error.kind() == PermissionDenied);
+    ensure!(
+        !is_denied,
+        "this user may not read {}: run the command as its owner",
+        directory.display()
+    );
 
     let report = check(directory)?;
     say(&report.to_string());

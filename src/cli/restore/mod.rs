@@ -329,9 +329,12 @@ fn print_summary(restored: &Restored, targets: &Targets, settings: &[String]) {
 
     say("start these nodes; nothing has to be initialized");
     if targets.nodes.len() == 1 {
-        say(
-            "a single node tolerates no failure: run mesto rejoin on the other machines, or add nodes with mesto cluster token and mesto join, or with mesto cluster add-node",
-        );
+        // Only a restore in the place of a larger cluster has machines that can rejoin.
+        say(if restored.inherited_addresses.is_empty() {
+            "a single node tolerates no failure; if you want more, add them with mesto cluster token and mesto join"
+        } else {
+            "a single node tolerates no failure: run mesto rejoin on the other machines, or add nodes with mesto cluster token and mesto join, or with mesto cluster add-node"
+        });
     }
 }
 

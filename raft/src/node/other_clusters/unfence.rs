@@ -90,7 +90,8 @@ impl Node {
                 return refuse(format!(
                     "the cluster {rival} serves and has accounts, or did when it last answered, so \
                      both could book the same desks. Stop it and wait until it counts as stopped, \
-                     or give --accept-double-bookings"
+                     which takes up to half a minute, or four minutes if they share an archive in S3. \
+                     Or give --accept-double-bookings"
                 ));
             }
 
