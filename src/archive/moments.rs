@@ -104,7 +104,7 @@ mod tests {
     fn times_lie_within_the_lifetime_and_after_the_first_write() {
         for (catalog, lifetime_ms, times_ms) in [
             (catalog(&[10], &[(11, 20)]), 15_000..=90_000, Some(15_000..=90_000)),
-            (catalog(&[10], &[]), 15_000..=10_000, None),
+            (catalog(&[10], &[]), RangeInclusive::new(15_000, 10_000), None),
             (catalog(&[0], &[(1, 5)]), ALWAYS, Some(5_002..=u64::MAX)),
             (catalog(&[0], &[]), ALWAYS, None),
         ] {

@@ -25,7 +25,7 @@ pub(super) async fn show_until(node: NodeSettings, stop: impl Future<Output = ()
                 }
             }
         }
-        std::future::pending().await
+        std::future::pending::<()>().await;
     };
 
     tokio::select! {
