@@ -147,6 +147,18 @@ fn a_drill_reads_a_backup_and_a_key_from_the_home() {
 }
 
 #[test]
+fn verify_reads_the_safes_data_key_from_the_home() {
+    let Some(host) = Host::start() else { return };
+    host.done("backup saved");
+    fs::copy(host.path("service/data.key"), host.path("home/safe.key")).expect("root may");
+    host.set_owner("home/safe.key", CALLER_UID, 0o600);
+
+    for flag in ["--data-key safe.key", "--data-key=safe.key"] {
+        host.done(&format!("verify saved {flag}"));
+    }
+}
+
+#[test]
 fn a_link_of_the_service_does_not_lead_a_backup_into_the_home() {
     let Some(host) = Host::start() else { return };
     fs::write(host.path("home/private"), "the caller's").expect("root may");
