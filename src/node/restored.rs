@@ -128,8 +128,13 @@ pub(super) async fn objection_to_takeover(
             "could not check whether the old cluster has bookings that this copy lacks ({error:#})"
         ),
     };
+    let warning = if node.is_used_since_restore() {
+        " A new restore lacks what people have done here, so save that first with `mesto backup FILE`."
+    } else {
+        ""
+    };
     Some(format!(
-        "{cause}. Stop the old cluster, and restore again into an empty directory. To keep this \
+        "{cause}.{warning} Stop the old cluster, and restore again into an empty directory. To keep this \
          copy as it is, give --accept-double-bookings"
     ))
 }

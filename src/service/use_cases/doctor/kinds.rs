@@ -198,7 +198,7 @@ pub const KINDS: [(&str, Severity, &str); 43] = {
         (
             "old_cluster_alive",
             Problem,
-            "For a drill, restore with --copy. To make this the real cluster, stop the old one, and restore again, so that no booking is lost. The `mesto cluster unfence` command that this finding names keeps this copy as it is.",
+            "For a drill, restore with --copy. To make this the real cluster, stop the old one, and restore again, which brings its last bookings but drops any that were made here. The `mesto cluster unfence` command that this finding names keeps this copy instead.",
         ),
         (
             COPY_IN_USE,
