@@ -36,6 +36,7 @@ impl Year {
         let envelope = Envelope {
             month: Default::default(),
             timing: Default::default(),
+            max_amount: Added(None),
             dedup: DedupKey::Node(key),
             fingerprint: Fingerprint::of(&[]),
             actor: if matches!(command, Command::RegisterUser { .. }) {

@@ -72,6 +72,7 @@ fn coding(criterion: &mut Criterion) {
     let envelope = Envelope {
         month: Default::default(),
         timing: Default::default(),
+        max_amount: Default::default(),
         dedup: DedupKey::Client([7; 16]),
         fingerprint: Fingerprint::from_bytes([8; 16]),
         actor: Actor::Member(user),

@@ -2,13 +2,13 @@
 
 use mesto_booking::model::{
     AccountDetailsChange, Allowance, Command, DeskDraft, DeskKinds, FloorPlan, Grid, HallDraft,
-    ImportRow, MAX_AMOUNT, MAX_IMPORT_ROWS, MembershipChange, MembershipCommand, Point, Rules,
-    SpaceDetails, TeamChange, Unit,
+    ImportRow, MAX_AMOUNT, MAX_IMPORT_ROWS, MembershipChange, MembershipCommand, Point, Price,
+    Rate, Rules, SpaceDetails, StatementCommand, TeamChange, Unit,
 };
 use mesto_booking::values::format::NEWEST;
 use mesto_booking::values::{
-    Added, AddedChange, Change, DAY_MS, DeskId, HOUR_MS, LocalDate, LocalStart, Opening,
-    OpeningHours, PasswordHash, Since, SpaceId, UserId,
+    Added, AddedChange, Amount, Change, Code, DAY_MS, DeskId, HOUR_MS, LocalDate, LocalStart,
+    Month, Opening, OpeningHours, PasswordHash, Since, SpaceId, UserId,
 };
 use mesto_booking::{
     Actor, DedupKey, Envelope, Fingerprint, Instant, Interval, MemoryStore, Outcome, Placement,
@@ -168,6 +168,27 @@ impl Space {
         }
     }
 
+    /// Lets every hour that is booked from now on cost 20.
+    pub(crate) fn set_rate(&mut self) {
+        let code: Code = "HOUR".parse().expect("a code");
+        let from = Month::FIRST;
+        let price = Price {
+            since: Since,
+            code: code.clone(),
+            from,
+            amount: Amount(20_000),
+            per: None,
+            description: None,
+            account: None,
+            tax: None,
+            pass: Added(None),
+        };
+        self.must(StatementCommand::SetPrice { price }.into());
+
+        let rates = vec![Rate { kinds: DeskKinds::default(), unit: Unit::Hours, code }];
+        self.must(StatementCommand::SetRates { since: Since, from, rates }.into());
+    }
+
     pub(crate) fn row(&self, desk: u64, hour: u64) -> ImportRow {
         let number = |n: u64| usize::try_from(n).expect("a small number");
         let interval = hour_of(hour);
@@ -187,6 +208,7 @@ impl Space {
         Envelope {
             month: Default::default(),
             timing: Default::default(),
+            max_amount: Added(None),
             dedup: DedupKey::Node(key),
             fingerprint,
             actor,

@@ -70,6 +70,7 @@ pub(super) fn members(refusal: &Refusal) -> Map<String, Value> {
         Refusal::PlanInUse { members } | Refusal::TeamInUse { members } => {
             json!({"members": members})
         }
+        Refusal::AmountExceeded(_, amount, currency) => json!({"amount": currency.text(*amount)}),
         Refusal::PlanIsDefault => json!({"members": 0, "is_default": true}),
         Refusal::QuotaExceeded(quota) => json!({"quota": quota_json(quota)}),
         Refusal::UserAlreadyBooked { booking } => json!({"booking": booking.to_string()}),
@@ -142,6 +143,7 @@ pub(super) fn code(refusal: &Refusal) -> Code {
         Refusal::NotPending => Code::NotPending,
         Refusal::OverCapacity { .. } => Code::OverCapacity,
         Refusal::TooLateToUndo => Code::TooLateToUndo,
+        Refusal::AmountExceeded(..) => Code::AmountExceeded,
         Refusal::MonthClosed(..) => Code::MonthClosed,
         Refusal::MonthNotEnded => Code::MonthNotEnded,
         Refusal::TeamNameTaken => Code::TeamNameTaken,
@@ -312,6 +314,7 @@ mod tests {
             Refusal::ApprovalPending,
             Refusal::NotPending,
             Refusal::OverCapacity { capacity: 1 },
+            Refusal::AmountExceeded(Since, Default::default(), Default::default()),
             Refusal::MonthClosed(Since, Month::from_number(0)),
             Refusal::MonthNotEnded,
             Refusal::TooLateToUndo,

@@ -146,6 +146,7 @@ mod tests {
             let envelope = Envelope {
                 month: Default::default(),
                 timing: Default::default(),
+                max_amount: Added(None),
                 dedup: DedupKey::Node([index; 16]),
                 fingerprint: Fingerprint::of(&[]),
                 actor: Actor::Operator,

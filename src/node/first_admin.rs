@@ -52,6 +52,7 @@ async fn invite(service: &Service) -> Result<Option<String>, Failure> {
 
     // An attempt whose outcome is unknown may leave an invitation whose token nobody has.
     let write = Write {
+        max_amount: None,
         terms_start: Default::default(),
         context: Context::new("first-administrator"),
         key: None,

@@ -233,6 +233,7 @@ impl App for BadApp {
                     Envelope {
                         month: Default::default(),
                         timing: Default::default(),
+                        max_amount: Default::default(),
                         command,
                         ..envelope
                     }

@@ -296,7 +296,13 @@ impl WriteHead {
     fn into_write(self, canonical: &[u8]) -> Write {
         let fingerprint =
             Fingerprint::of(&[self.method.as_bytes(), self.path.as_bytes(), canonical]);
-        Write { terms_start: Default::default(), context: self.context, key: self.key, fingerprint }
+        Write {
+            terms_start: Default::default(),
+            max_amount: None,
+            context: self.context,
+            key: self.key,
+            fingerprint,
+        }
     }
 }
 

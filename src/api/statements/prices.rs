@@ -1,5 +1,6 @@
 //! Endpoints for the price list, and for the settings of invoices.
 
+use super::wire::price::InvoicingRequest;
 use std::sync::Arc;
 
 use axum::extract::State;
@@ -171,10 +172,21 @@ pub(crate) async fn change_invoicing(
     review: ReviewQuery,
     request: Json<InvoicingPatch>,
 ) -> Result<Response, Problem> {
-    let (from, change) = request.value.parse()?;
+    let InvoicingRequest { from, settings, rates } = request.value.parse()?;
 
     let target = review.target(&app, &admin).await?;
-    let saved = target.service().change_invoicing(&admin, &request.write, from, change).await?;
+    let service = target.service();
+
+    // The rates come first, because a cluster in an older format refuses them.
+    let mut saved = None;
+    if let Some(rates) = rates {
+        saved = Some(service.set_rates(&admin, &request.write.step("rates"), from, rates).await?);
+    }
+    if let Some(change) = settings {
+        saved = Some(service.change_invoicing(&admin, &request.write, from, change).await?);
+    }
+    let saved = saved.expect("an empty request does not parse");
+
     let response = JsonResponse::ok(saved, |(prices, from)| InvoicingBody::show(&prices, from));
     target.respond(response).await
 }

@@ -28,6 +28,7 @@
 //!   unreadable value, a desk booked twice): such a replica must stop.
 
 mod accounts;
+mod amounts;
 mod bookings;
 mod branding;
 mod decide;
@@ -52,6 +53,7 @@ use crate::model::{
 };
 use crate::rules::authorization::{self, Authority};
 use crate::rules::memberships::settlement::SettlementCause;
+use crate::store::Store;
 use crate::store::keys::pending_work::Refund;
 use crate::store::keys::stored_reply::StoredReply;
 use crate::store::scratch_store::ScratchStore;
@@ -85,6 +87,7 @@ pub fn apply(store: &mut dyn StoreMut, stamp: Stamp, command: &[u8]) -> Vec<u8> 
     // Timers fire first, so that the command meets the state as it is at its own time.
     let head = keys::HEAD.get_or_default(store);
     let mut applier = Applier::new(store, stamp, head);
+    applier.begin_pricing_if_new();
     let caught_up = applier.fire_due();
 
     // A build of the active format could not read a newer command, so no build may.
@@ -164,7 +167,8 @@ impl<'a> Applier<'a> {
     ///
     /// `caught_up` is an error while more timers are due than this entry could fire.
     fn reply_to(&mut self, envelope: Envelope, caught_up: Result<(), Refusal>) -> Reply {
-        let Envelope { dedup, fingerprint, actor, command, month, timing, draw } = envelope;
+        let Envelope { dedup, fingerprint, actor, command, month, timing, max_amount, draw } =
+            envelope;
 
         // A command may be in the log more than once, but it is decided only once.
         if let Some(stored) = keys::stored_reply::get(self.store, dedup, self.stamp.now) {
@@ -183,6 +187,7 @@ impl<'a> Applier<'a> {
             _ if command.changes_terms() && self.is_enabled(gate::KEEPS_FORMER_TERMS) => {
                 self.decide_undoably(&command)
             }
+            _ if let Some(max_amount) = max_amount.get() => self.decide_within(max_amount, command),
             _ => self.decide(command),
         };
 
@@ -216,6 +221,14 @@ impl<'a> Applier<'a> {
         &mut self,
         work: impl FnOnce(&mut Applier<'_>) -> Result<T, E>,
     ) -> Result<T, E> {
+        self.atomically_beside(|applier, _| work(applier))
+    }
+
+    /// As [`Self::atomically`]. `work` also gets the store without its own writes.
+    fn atomically_beside<T, E>(
+        &mut self,
+        work: impl FnOnce(&mut Applier<'_>, &dyn Store) -> Result<T, E>,
+    ) -> Result<T, E> {
         let mut scratch = ScratchStore::over(self.store);
         let mut copy = Applier {
             store: &mut scratch,
@@ -227,7 +240,7 @@ impl<'a> Applier<'a> {
             series: self.series.clone(),
             ..*self
         };
-        let value = work(&mut copy)?;
+        let value = work(&mut copy, self.store)?;
 
         // It has succeeded, so take over the copy's counters and notes. The pattern names every
         // field, so that a new one cannot be forgotten here.

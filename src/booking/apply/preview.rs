@@ -6,6 +6,7 @@ use crate::model::{Actor, AllowanceSource, Booking, Command, CountedBooking, Out
 use crate::rules::authorization::managed_team;
 use crate::rules::bookings::dry_run::{self, DryRun};
 use crate::rules::memberships::balance::{self, AllowanceUse};
+use crate::rules::statements::amounts::{self, Quote};
 use crate::store::scratch_store::ScratchStore;
 use crate::store::{Store, View, keys};
 use crate::values::Stamp;
@@ -18,6 +19,9 @@ pub struct Preview {
     pub makes_booking: bool,
     /// The allowances that it would use more of, as far as the actor may know them.
     pub uses: Vec<AllowanceUse>,
+    /// What it would cost, if the cluster has prices. Whoever books for others is told too, because
+    /// they commit those to it.
+    pub quote: Option<Quote>,
 }
 
 /// Decides a command as the entry after `index`, and discards the result. A command that would be
@@ -76,7 +80,8 @@ impl Applier<'_> {
                     let request = DryRun::new(self.actor, Some(wait.user), desk.id);
                     dry_run::uses(self.view(), &request, &[*wait.placements.of(desk.zone)]).ok()
                 });
-                return Preview { makes_booking: false, uses: uses.unwrap_or_default() };
+                let quote = self.quote_for_wait(&wait);
+                return Preview { makes_booking: false, uses: uses.unwrap_or_default(), quote };
             }
             _ => return Preview::default(),
         };
@@ -86,6 +91,7 @@ impl Applier<'_> {
         Preview {
             makes_booking: bookings.iter().any(is_new),
             uses: self.uses_since(before, &bookings),
+            quote: amounts::quote(View { store: before, ..self.view() }, self.view(), &bookings),
         }
     }
 

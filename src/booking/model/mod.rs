@@ -129,7 +129,8 @@ pub use meetings::{Dates, Decision, DetailsChange, MeetingCommand};
 pub use memberships::allowance::{Allowance, DeskKinds, MAX_AMOUNT, Unit};
 pub use memberships::assignment::{Assignment, DeskChange, MAX_ASSIGNED_DESKS, MAX_RELEASES};
 pub use memberships::charges::{
-    AllowanceKey, AllowanceSource, Charge, Cover, DayCharges, Left, MinutesByKind, Quantities,
+    AllowanceKey, AllowanceSource, Charge, ChargedBooking, Cover, DayCharges, Left, MinutesByKind,
+    Quantities,
 };
 pub use memberships::counted_booking::{ChargedPart, CountedBooking};
 pub use memberships::dates::{
@@ -146,8 +147,8 @@ pub use memberships::team::{
     TeamChange, TeamInvitation, TeamMembership,
 };
 pub use memberships::terms::{
-    Access, DaysOfMonth, Grant, MembershipChange, NextPlan, NextTeam, ProposerCalendar, TeamTerms,
-    Terms,
+    Access, DaysOfMonth, Grant, MembershipChange, NextPlan, NextTeam, PlanTerms, ProposerCalendar,
+    TeamTerms, Terms,
 };
 pub use memberships::timeline::{
     DayStart, MAX_STEPS, Period, PeriodChange, Span, Status, Timeline,
@@ -186,11 +187,12 @@ pub use statements::closed::{ClosedMonths, Closing};
 pub use statements::codes::{Codes, CodesChange};
 pub use statements::extras::{Buyer, Extra, ExtraDates, MAX_EXTRAS, MAX_QUANTITY, NewExtra};
 pub use statements::itemised::{Place, Row};
-pub use statements::line::{Contact, Item, Line, Overage, Payer, PayerMonth};
+pub use statements::line::{Contact, FeeDays, Item, Line, Overage, Payer, PayerMonth, Priced};
 pub use statements::prices::{
-    Cost, Invoicing, InvoicingChange, InvoicingHistory, MAX_DUE_DAYS, MAX_PRICES, Owed,
-    PartOfMonth, Price, PriceList, PricePeriod,
+    Cost, Invoicing, InvoicingChange, InvoicingHistory, MAX_DUE_DAYS, MAX_PRICES, MAX_VALID_DAYS,
+    Owed, PartOfMonth, PassOffer, Price, PriceList, PricePeriod,
 };
+pub use statements::rates::{Pricing, Rate, RateChange, RateHistory};
 pub use statements::sales::SoldPass;
 pub use statements::used::Used;
 pub use statements::{Amendment, Exception, StatementCommand};

@@ -9,6 +9,7 @@ use super::memberships::charges::Left;
 use super::spaces::block::InTheWay;
 use super::spaces::desk_kind::DeskKind;
 use crate::values::{Added, BookingId, DeskId, Instant, Interval, Month, Reason, Since, WaitId};
+use crate::values::{Amount, Currency};
 use serde::{Deserialize, Serialize};
 
 /// The reason why a command was refused. Variants are in order of precedence: if several apply, the
@@ -310,6 +311,8 @@ pub enum Refusal {
     TooLateToUndo,
     #[error("{1} is closed, so its plans, teams, passes and prices can no longer change")]
     MonthClosed(Since<10>, Month),
+    #[error("it costs {}, which is more than was agreed", .2.text(*.1))]
+    AmountExceeded(Since<12>, Amount, Currency),
 }
 
 impl Refusal {
@@ -376,6 +379,7 @@ impl Refusal {
             Refusal::OverCapacity { .. } => "over_capacity",
             Refusal::TooLateToUndo => "too_late_to_undo",
             Refusal::MonthClosed(..) => "month_closed",
+            Refusal::AmountExceeded(..) => "amount_exceeded",
             Refusal::MonthNotEnded => "month_not_ended",
             Refusal::TeamNameTaken => "team_name_taken",
             Refusal::TeamInUse { .. } => "team_in_use",

@@ -64,6 +64,8 @@ pub(crate) fn by_writes(written: &Writes, before: &dyn Store, after: &dyn Store)
     changed.affects_everybody |=
         default_plan(before, Month::LAST) != default_plan(after, Month::LAST);
     changed.affects_everybody |= PriceList::get(before) != PriceList::get(after);
+    // A correction may leave the list as it is, and still change what was booked.
+    changed.affects_everybody |= ids(written, keys::PRICE_CHANGE.kind, FIRST).next().is_some();
     changed
 }
 

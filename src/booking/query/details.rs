@@ -2,12 +2,16 @@
 //!
 //! Its texts leave the domain only through [`booking_details`] and [`part_details`].
 
+use crate::model::Pricing;
 use crate::model::{
     Actor, Answer, Approval, Attendance, Attendee, Booking, BookingInfo, Language, StoredGuest,
 };
 use crate::rules::authorization::authority;
+use crate::rules::statements::amounts::{self, BookingCost};
+use crate::store::View;
 use crate::store::lookups::is_stranger;
 use crate::store::{Store, keys};
+use crate::values::gate;
 use crate::values::ids::index_of;
 use crate::values::{Added, Description, Label, Notice, TimeZoneName, Title};
 
@@ -113,6 +117,25 @@ pub fn part_details(
     }
     booking.info = Added(Some(()));
     details_of(store, booking, info, attendees, reader)
+}
+
+/// What a booking costs, for its holder, for staff and for an outside customer. `None` for any other
+/// reader, and where there are no amounts.
+pub fn booking_cost(
+    view: View<'_>,
+    booking: &Booking,
+    reader: DetailsReader,
+) -> Option<BookingCost> {
+    if !gate::PRICES_BOOKINGS.is_enabled(view.format) || !Pricing::get(view.store)?.has_prices {
+        return None;
+    }
+
+    let may_know = match reader.audience(view.store, booking, &[]) {
+        Audience::Holder => true,
+        Audience::Guest => booking.has_no_host(),
+        Audience::Attendee | Audience::Colleague | Audience::Outsider => false,
+    };
+    if may_know { amounts::cost_of(view, std::slice::from_ref(booking)) } else { None }
 }
 
 fn details_of(

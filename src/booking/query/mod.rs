@@ -48,7 +48,7 @@ pub use bookings::{
     booking_on_timetable, bookings_of_user, group, group_interval, groups_of_organiser, stays,
 };
 pub use closed_wait::is_wait_blocked;
-pub use details::{BookingDetails, DetailsReader, booking_details, part_details};
+pub use details::{BookingDetails, DetailsReader, booking_cost, booking_details, part_details};
 pub use door::{DoorRights, door_rights};
 pub use events::{
     SpaceEvents, changes_of, event_of_email, event_of_message, event_of_wait, head, is_used_after,

@@ -358,3 +358,8 @@ pub const IGNORES_SPACES_OF_CUSTOMERS: Gate = Gate(11);
 pub const HAS_PRICES: Gate = Gate(11);
 /// Whether the default plan has a line for the days before an absence that ends within the month.
 pub const LISTS_ALL_DEFAULT_PLAN_DAYS: Gate = Gate(11);
+
+/// Whether months can be [priced by booking](crate::model::statements::rates::Pricing).
+pub const PRICES_BOOKINGS: Gate = Gate(12);
+/// Whether an import of bookings from before an account was made leaves those months without a fee.
+pub const HAS_NO_FEE_BEFORE_JOINING: Gate = Gate(12);

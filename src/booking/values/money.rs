@@ -24,6 +24,12 @@ impl Amount {
     /// A billion, which is a plausible price in rupiah or dong.
     pub const MAX_PRICE: Amount = Amount(1_000_000_000_000);
 
+    #[must_use]
+    pub const fn plus(self, other: Amount) -> Amount {
+        Amount(self.0.saturating_add(other.0))
+    }
+
+    #[must_use]
     pub const fn minus(self, other: Amount) -> Amount {
         Amount(self.0.saturating_sub(other.0))
     }

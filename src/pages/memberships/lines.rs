@@ -61,11 +61,12 @@ pub(crate) fn subject(locale: &Locale, line: &Line) -> String {
                 if line.used < 0 { "statement-pass-taken-back" } else { "statement-pass-given" };
             locale.t_with(id, &[("pass", pass.into())])
         }
-        Item::TeamAllowance | Item::PlanAllowance | Item::OutsideGuest => kinds,
+        Item::TeamAllowance | Item::PlanAllowance | Item::OutsideGuest | Item::Rate(_) => kinds,
+        Item::OtherPlanAllowance(..) => format!("{kinds} ({note})"),
         Item::TeamShare(_) => of("allowance-of-team"),
         Item::PassUsed(_) => of("allowance-of-pass"),
         Item::Unlimited => of("allowance-no-limit"),
-        Item::Guests => of("usage-guests"),
+        Item::Guests | Item::GuestRate(_) => of("usage-guests"),
         Item::Extra(..) | Item::MonthlyExtra(..) => {
             line.note.clone().or(line.code.cloned().map(String::from)).unwrap_or_default()
         }
@@ -119,7 +120,9 @@ pub(crate) fn in_words(locale: &Locale, line: &Line) -> Markup {
 pub(crate) fn use_in_words(locale: &Locale, line: &Line) -> String {
     let used = amount(locale, line, line.used);
     match line.item {
-        Item::PlanAllowance | Item::TeamAllowance => format!("{used} / {}", limit(locale, line)),
+        Item::PlanAllowance | Item::OtherPlanAllowance(..) | Item::TeamAllowance => {
+            format!("{used} / {}", limit(locale, line))
+        }
         _ => used,
     }
 }

@@ -223,6 +223,7 @@ impl Form {
 
         let is_postponed = self.first(TERMS_FROM) == Some(NEXT_MONTH);
         Write {
+            max_amount: None,
             terms_start: if is_postponed { TermsStart::NextMonth } else { TermsStart::ThisMonth },
             context: self.context.clone(),
             key: IdempotencyKey::parse(&key),

@@ -2,6 +2,7 @@
 
 use super::limits::IDEMPOTENCY_KEY_BYTES;
 use crate::shared::Context;
+use mesto_booking::values::Amount;
 use mesto_booking::{Fingerprint, Outcome};
 use std::fmt;
 
@@ -38,6 +39,8 @@ pub struct Write {
     pub fingerprint: Fingerprint,
     /// When the new terms start, for a write that changes a plan or a team.
     pub terms_start: TermsStart,
+    /// The most that its bookings may add to what is invoiced.
+    pub max_amount: Option<Amount>,
 }
 
 impl Write {
@@ -48,6 +51,7 @@ impl Write {
             key: None,
             fingerprint: Fingerprint::of(&[]),
             terms_start: TermsStart::default(),
+            max_amount: None,
         }
     }
 

@@ -85,7 +85,16 @@ impl Service {
         let reply = match command(&secret) {
             Ok(command) => {
                 let (month, timing) = self.calendar_for(actor, &command, Default::default())?;
-                let envelope = Envelope { dedup, fingerprint, actor, month, timing, command, draw };
+                let envelope = Envelope {
+                    dedup,
+                    fingerprint,
+                    actor,
+                    month,
+                    timing,
+                    max_amount: Default::default(),
+                    command,
+                    draw,
+                };
                 self.send(context, &envelope).await?
             }
             Err(failure) if key.is_some() => {

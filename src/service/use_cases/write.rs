@@ -27,8 +27,8 @@
 use std::{sync::Arc, time::Duration};
 
 use bytes::Bytes;
-use mesto_booking::values::gate::Gate;
-use mesto_booking::values::{UserId, codec, format};
+use mesto_booking::values::gate::{self, Gate};
+use mesto_booking::values::{Added, UserId, codec, format};
 use mesto_booking::{
     Actor, Command, DedupKey, Envelope, Fingerprint, Refusal, Reply, decode_reply, query,
 };
@@ -143,7 +143,17 @@ impl Service {
 
         let dedup = write.dedup(self, actor);
         let fingerprint = write.fingerprint;
-        let envelope = Envelope { dedup, fingerprint, actor, command, month, timing, draw: None };
+        // An older format has no amounts, and could not store the limit.
+        let max_amount = match write.max_amount {
+            Some(amount)
+                if self.read_local(|view| gate::PRICES_BOOKINGS.is_enabled(view.format))?.value =>
+            {
+                Added(Some(amount))
+            }
+            _ => Added(None),
+        };
+        let envelope =
+            Envelope { dedup, fingerprint, actor, command, month, timing, max_amount, draw: None };
 
         into_proposed(self.send(&write.context, &envelope).await?)
     }
@@ -158,7 +168,16 @@ impl Service {
         command: Command,
     ) -> Result<Proposed, Failure> {
         let (month, timing) = self.calendar_for(actor, &command, TermsStart::default())?;
-        let envelope = Envelope { dedup, fingerprint, actor, command, month, timing, draw: None };
+        let envelope = Envelope {
+            dedup,
+            fingerprint,
+            actor,
+            command,
+            month,
+            timing,
+            max_amount: Added(None),
+            draw: None,
+        };
         into_proposed(self.send(context, &envelope).await?)
     }
 
@@ -168,7 +187,16 @@ impl Service {
         let (month, timing) = self.calendar_for(actor, &command, TermsStart::default())?;
         let dedup = self.node_key();
         let fingerprint = Fingerprint::of(&[]);
-        let envelope = Envelope { dedup, fingerprint, actor, command, month, timing, draw: None };
+        let envelope = Envelope {
+            dedup,
+            fingerprint,
+            actor,
+            command,
+            month,
+            timing,
+            max_amount: Added(None),
+            draw: None,
+        };
 
         let index = *self.replica.applied().borrow();
         let replica = OverlayReplica::over(Arc::clone(&self.replica), self.now_ms())?;

@@ -79,6 +79,7 @@ impl Behind {
         let envelope = Envelope {
             month: Default::default(),
             timing: Default::default(),
+            max_amount: Default::default(),
             dedup: DedupKey::Node(dedup),
             fingerprint: Fingerprint::of(&[]),
             actor: Actor::Operator,

@@ -48,13 +48,14 @@ pub(super) fn taken(world: &World) -> Taken {
     let last = terms::current_month(world).next().next().next();
     for user in MEMBERS.map(|name| world.user(name).id) {
         for month in months_until(last) {
+            // A day pays for all bookings of one person on one date.
+            let mut paid = BTreeSet::new();
             for day in days(world, user, month) {
-                let mut paid = BTreeSet::new();
                 for charge in day.charges {
                     let key = (user, month, charge.allowance, charge.cover);
                     *taken.entry(key).or_default() += match charge.allowance.unit {
                         Unit::Hours => u32::from(charge.minutes),
-                        Unit::Days => u32::from(paid.insert(key)),
+                        Unit::Days => u32::from(paid.insert((day.date, day.person, key))),
                     };
                 }
             }
@@ -340,6 +341,8 @@ fn check_sources(
             Law::Totals.require(holds, "an allowance pays for another kind", detail)?;
             let own = match key.source {
                 AllowanceSource::Plan => terms.plan_allowances.clone(),
+                // These scenarios have no rates, and do not prorate. `prices` has both.
+                AllowanceSource::OtherPlan(..) | AllowanceSource::Rate(_) => Vec::new(),
                 AllowanceSource::Team(team) => {
                     let paying = terms
                         .teams()
@@ -395,7 +398,9 @@ fn check_balances(
         let count = |is_included: bool, whose: &dyn Fn(UserId) -> bool| {
             sum(taken, |payer, of, key, cover| {
                 let counts = match shown.source {
-                    AllowanceSource::Plan => payer == user && of == month,
+                    AllowanceSource::Plan
+                    | AllowanceSource::OtherPlan(..)
+                    | AllowanceSource::Rate(_) => payer == user && of == month,
                     AllowanceSource::Team(_) => of == month,
                     AllowanceSource::Pass(_) => is_included || of == month,
                 };

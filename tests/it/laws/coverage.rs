@@ -27,10 +27,13 @@ const UNRELATED: &[&str] = &[
     "ChangeConfig",
     "IndexHistory",
     "Statement RecordSales",
+    "Statement BeginPricing",
     // The months of a scenario are too small for it; those of `months` are not.
     "Statement ContinueClosing",
-    // No booking depends on these. The lived year has their law.
+    // The years of `prices`, and the lived year, have their laws.
     "Statement SetPrice",
+    "Statement CorrectPrice",
+    "Statement SetRates",
     "Statement RemovePrice",
     "Statement ChangeInvoicing",
     "Statement RecordExtra",

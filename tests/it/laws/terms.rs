@@ -83,7 +83,7 @@ pub(super) fn follow(world: &mut World) {
                         .unwrap_or_default(),
                     team: user.team(),
                     team_allowances: team.map(|it| it.allowances).unwrap_or_default(),
-                    teams_by_day: Added(None),
+                    ..Terms::default()
                 }
             });
             history.terms.insert((user.id, month), terms);

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use mesto_booking::model::{AllowanceSource, Cover, DeskKind};
+use mesto_booking::model::{Cover, DeskKind};
 use serde_json::json;
 
 use super::{
@@ -35,10 +35,7 @@ pub(super) fn check(world: &World, dry: &Response, real: &Response) -> Checked {
     }
     for (key @ (_, month, of, cover), quantity) in charges::taken(world) {
         let more = quantity.saturating_sub(world.taken.get(&key).copied().unwrap_or(0));
-        let pass = match of.source {
-            AllowanceSource::Pass(id) => Some(id.to_string()),
-            AllowanceSource::Plan | AllowanceSource::Team(_) => None,
-        };
+        let pass = of.source.pass().map(|id| id.to_string());
         let kinds = Vec::from_iter(of.kinds.listed().map(DeskKind::name));
         let key = json!([
             month.to_string(),

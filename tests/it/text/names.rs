@@ -40,6 +40,7 @@ async fn store_hall(app: &Fixture, name: &str, labels: &[&str]) {
     let envelope = Envelope {
         month: Default::default(),
         timing: Default::default(),
+        max_amount: Default::default(),
         dedup: DedupKey::for_anonymous("old", name),
         fingerprint: Fingerprint::of(&[]),
         actor: Actor::Operator,

@@ -191,6 +191,7 @@ impl Client {
         let envelope = Envelope {
             month: Default::default(),
             timing: Default::default(),
+            max_amount: Default::default(),
             dedup: DedupKey::for_anonymous("simulation", &self.key()),
             fingerprint: Fingerprint::of(&[]),
             actor,

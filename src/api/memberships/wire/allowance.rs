@@ -1,8 +1,7 @@
 //! Allowances and their balances, as plans, teams and passes share them.
 
 use mesto_booking::model::{
-    Allowance, AllowanceSource, Codes, CodesChange, Cover, DeskKind, DeskKinds, MAX_AMOUNT,
-    Overage, Unit,
+    Allowance, Codes, CodesChange, Cover, DeskKind, DeskKinds, MAX_AMOUNT, Overage, Unit,
 };
 use mesto_booking::rules::memberships::balance::{AllowanceUse, Balance};
 use mesto_booking::values::Change;
@@ -48,7 +47,7 @@ pub struct AllowanceTermsBody {
 /// One allowance in one month. Hours have up to two decimals.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct BalanceBody {
-    /// `plan`, `team` or `pass`.
+    /// `plan`, `team` or `pass`; in what a booking uses, also `rate`.
     #[schema(example = "plan")]
     pub source: String,
     /// The id of the pass; absent for another source.
@@ -135,7 +134,7 @@ impl From<Unit> for UnitBody {
 
 impl AllowanceTermsBody {
     /// Parses the allowance at the JSON pointer `at`. Errors are noted in `fields`.
-    pub(super) fn parse(&self, fields: &mut Fields, at: &str) -> Allowance {
+    pub(crate) fn parse(&self, fields: &mut Fields, at: &str) -> Allowance {
         // A negative or huge amount becomes `u32::MAX`, and so is out of range.
         let amount = self.amount.map(|amount| u32::try_from(amount).unwrap_or(u32::MAX));
         if amount > Some(MAX_AMOUNT) {
@@ -217,10 +216,7 @@ impl BalanceBody {
         let Allowance { unit, amount, kinds, overage } = balance.allowance;
         Self {
             source: balance.source.name().to_owned(),
-            pass: match balance.source {
-                AllowanceSource::Pass(id) => Some(id.to_string()),
-                AllowanceSource::Plan | AllowanceSource::Team(_) => None,
-            },
+            pass: balance.source.pass().map(|id| id.to_string()),
             unit: unit.into(),
             kinds: kind_names(kinds),
             amount,

@@ -19,11 +19,14 @@ use crate::wire::{Fields, show_utc};
 #[serde(deny_unknown_fields)]
 pub struct NewPass {
     /// The unit of `amount`.
-    pub unit: UnitBody,
+    /// Without it and `amount`, this gives the pass that `code` has on the price list.
+    #[serde(default)]
+    pub unit: Option<UnitBody>,
     /// A whole number; `null` is unlimited.
-    #[serde(deserialize_with = "Option::deserialize")]
-    #[schema(required = true, minimum = 1, maximum = 999_999)]
-    pub amount: Option<i64>,
+    /// It is required beside `unit`.
+    #[serde(default)]
+    #[schema(value_type = Option<i64>, minimum = 1, maximum = 999_999)]
+    pub amount: Change<i64>,
     /// Any of `desk`, `room` and `parking`; all if empty or left out.
     #[serde(default)]
     #[schema(max_items = 3)]
@@ -90,8 +93,18 @@ impl NewPass {
     pub fn parse(self) -> Result<passes::NewPass, Failure> {
         let Self { unit, amount, kinds, overage, expires_on, name, covers_from, code } = self;
         let mut fields = Fields::new();
-        let allowance = AllowanceTermsBody { unit, amount, kinds, overage, code: Change::Keep }
-            .parse(&mut fields, "");
+        let is_listed = code.is_some() && unit.is_none() && amount.is_keep();
+        for (pointer, is_missing) in [("/unit", unit.is_none()), ("/amount", amount.is_keep())] {
+            if is_missing && !is_listed {
+                fields.refuse(pointer, "required", "give it, or only the code of a listed pass");
+            }
+        }
+        let allowance = unit.map(|unit| {
+            let amount = amount.value();
+            let terms = AllowanceTermsBody { unit, amount, kinds, overage, code: Change::Keep };
+            terms.parse(&mut fields, "")
+        });
+
         let expires_on = expires_on.and_then(|text| fields.parse("/expires_on", text.trim()));
         let name = name.and_then(|text| fields.text("/name", &text));
         let covers_from = covers_from.and_then(|text| fields.parse("/covers_from", text.trim()));

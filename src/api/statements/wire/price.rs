@@ -1,5 +1,7 @@
 //! Request and response bodies of prices, and of the settings of invoices.
 
+use crate::memberships::wire::allowance::{AllowanceTermsBody, UnitBody, kind_names};
+use mesto_booking::model::{Allowance, DeskKind, MAX_VALID_DAYS, PassOffer, Rate};
 use mesto_booking::model::{InvoicingChange, MAX_DUE_DAYS, Price, PricePeriod};
 use mesto_booking::values::{Change, Currency, Month};
 use mesto_service::Failure;
@@ -45,6 +47,10 @@ pub struct NewPrice {
     #[serde(default)]
     #[schema(value_type = Option<String>, max_length = 60)]
     pub tax: Change<String>,
+    /// Makes it the price of a pass, which staff can then give by its code alone.
+    #[serde(default)]
+    #[schema(value_type = Option<PassOfferBody>)]
+    pub pass: Change<PassOfferBody>,
 }
 
 /// The price of a code, from a month until its next price.
@@ -65,6 +71,41 @@ pub struct PriceBody {
     pub account: Option<String>,
     /// The name of its tax rate.
     pub tax: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub pass: Option<PassOfferBody>,
+}
+
+/// The pass that is given for a price.
+#[derive(Debug, Clone, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct PassOfferBody {
+    pub unit: UnitBody,
+    /// `null` is unlimited.
+    #[serde(deserialize_with = "Option::deserialize")]
+    #[schema(required = true, minimum = 1, maximum = 999_999)]
+    pub amount: Option<i64>,
+    /// The kinds of desks. None stands for all.
+    #[serde(default)]
+    #[schema(max_items = 3)]
+    pub kinds: Option<Vec<String>>,
+    /// For how many days it is valid, with its first. Without it, the pass does not expire.
+    #[serde(default)]
+    #[schema(minimum = 1, maximum = 3_660)]
+    pub valid_days: Option<i64>,
+}
+
+/// A standard rate: the price of the time that no plan or team has an allowance for.
+#[derive(Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct RateBody {
+    /// The kinds of desks. None stands for all.
+    #[serde(default)]
+    #[schema(max_items = 3)]
+    pub kinds: Option<Vec<String>>,
+    pub unit: UnitBody,
+    /// The code whose price is that of one hour or one day.
+    #[schema(max_length = 40)]
+    pub code: String,
 }
 
 /// A change of the settings of invoices. A field that is left out stays as it is.
@@ -82,6 +123,11 @@ pub struct InvoicingPatch {
     /// Whether monthly fees are owed only for their days.
     #[serde(default)]
     pub prorate: Option<bool>,
+    /// Replaces the standard rates, for the bookings that are made from now on. A kind of desk has
+    /// at most one.
+    #[serde(default)]
+    #[schema(max_items = 3)]
+    pub rates: Option<Vec<RateBody>>,
     /// The first month of the change. If left out, the first settings are for all months that can still change, and later ones begin with the current month.
     #[serde(default)]
     #[schema(example = "2027-03")]
@@ -97,6 +143,8 @@ pub struct InvoicingBody {
     pub due_days: u16,
     /// Whether monthly fees are owed only for their days.
     pub prorate: bool,
+    /// The standard rates of a booking that is made now.
+    pub rates: Vec<RateBody>,
     /// The month in which these settings began. `1970-01` stands for all months.
     pub from: String,
 }
@@ -128,6 +176,7 @@ impl NewPrice {
         let account = fields.optional_text_change("/account", self.account.as_ref());
         let tax = fields.optional_text_change("/tax", self.tax.as_ref());
 
+        let pass = self.pass.map(|offer| offer.parse(&mut fields));
         let amount = self.amount;
         let per = self.per.map(PricePeriod::from);
         fields.finish(code.map(|code| PriceRequest {
@@ -138,15 +187,86 @@ impl NewPrice {
             description,
             account,
             tax,
+            pass,
         }))
     }
 }
 
+impl PassOfferBody {
+    fn parse(self, fields: &mut Fields) -> PassOffer {
+        let Self { unit, amount, kinds, valid_days } = self;
+        let terms = AllowanceTermsBody { unit, amount, kinds, overage: None, code: Change::Keep };
+
+        let days = valid_days.and_then(|days| u16::try_from(days).ok());
+        let days = days.filter(|days| (1..=MAX_VALID_DAYS).contains(days));
+        if valid_days.is_some() && days.is_none() {
+            let why = format!("must be 1 to {MAX_VALID_DAYS}");
+            fields.refuse("/pass/valid_days", "out_of_range", why);
+        }
+        if amount == Some(0) {
+            fields.refuse("/pass/amount", "out_of_range", "must be at least 1");
+        }
+        PassOffer { allowance: terms.parse(fields, "/pass"), valid_days: days }
+    }
+
+    fn show(offer: PassOffer) -> Self {
+        Self {
+            unit: offer.allowance.unit.into(),
+            amount: offer.allowance.amount.map(i64::from),
+            kinds: Some(kind_names(offer.allowance.kinds)),
+            valid_days: offer.valid_days.map(i64::from),
+        }
+    }
+}
+
+impl RateBody {
+    fn parse_all(all: &[Self], fields: &mut Fields) -> Vec<Rate> {
+        let mut rates: Vec<Rate> = Vec::new();
+        for (number, body) in all.iter().enumerate() {
+            let at = format!("/rates/{number}");
+            let terms = AllowanceTermsBody {
+                unit: body.unit,
+                amount: None,
+                kinds: body.kinds.clone(),
+                overage: None,
+                code: Change::Keep,
+            };
+            let Allowance { kinds, unit, .. } = terms.parse(fields, &at);
+
+            let has_rate = |kind| rates.iter().any(|rate| rate.kinds.includes(kind));
+            if DeskKind::ALL.into_iter().any(|kind| kinds.includes(kind) && has_rate(kind)) {
+                fields.refuse(&format!("{at}/kinds"), "duplicate", "a kind can have only one rate");
+            }
+            if let Some(code) = fields.text(&format!("{at}/code"), &body.code) {
+                rates.push(Rate { kinds, unit, code });
+            }
+        }
+        rates
+    }
+
+    fn show(rate: &Rate) -> Self {
+        Self {
+            kinds: Some(kind_names(rate.kinds)),
+            unit: rate.unit.into(),
+            code: rate.code.to_string(),
+        }
+    }
+}
+
+/// What an [`InvoicingPatch`] asks for.
+pub struct InvoicingRequest {
+    pub from: Option<Month>,
+    pub settings: Option<InvoicingChange>,
+    pub rates: Option<Vec<Rate>>,
+}
+
 impl InvoicingPatch {
     /// Returns the first month, and the change.
-    pub fn parse(&self) -> Result<(Option<Month>, InvoicingChange), Failure> {
+    pub fn parse(&self) -> Result<InvoicingRequest, Failure> {
         let mut fields = Fields::new();
-        if self.currency.is_none() && self.due_days.is_none() && self.prorate.is_none() {
+        let has_settings =
+            self.currency.is_some() || self.due_days.is_some() || self.prorate.is_some();
+        if !has_settings && self.rates.is_none() {
             fields.refuse("", "empty", "name something to change");
         }
 
@@ -158,7 +278,10 @@ impl InvoicingPatch {
 
         let currency = self.currency.as_ref().and_then(|it| fields.parse("/currency", it.trim()));
         let from = first_month(&mut fields, "/from", self.from.as_deref());
-        fields.finish(Some((from, InvoicingChange { currency, due_days, prorate: self.prorate })))
+        let rates = self.rates.as_deref().map(|rates| RateBody::parse_all(rates, &mut fields));
+        let settings =
+            has_settings.then_some(InvoicingChange { currency, due_days, prorate: self.prorate });
+        fields.finish(Some(InvoicingRequest { from, settings, rates }))
     }
 }
 
@@ -184,6 +307,7 @@ impl PriceBody {
             description: text_of(price.description.as_ref()),
             account: text_of(price.account.as_ref()),
             tax: text_of(price.tax.as_ref()),
+            pass: price.pass.map(PassOfferBody::show),
         }
     }
 }
@@ -197,6 +321,13 @@ impl InvoicingBody {
             currency: text_of(settings.currency.code()),
             due_days: settings.due_days,
             prorate: settings.prorate,
+            rates: prices
+                .list
+                .rates
+                .of(month.max(prices.current))
+                .iter()
+                .map(RateBody::show)
+                .collect(),
             from: from.to_string(),
         }
     }

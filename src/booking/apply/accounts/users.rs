@@ -7,6 +7,7 @@ use crate::model::{
 };
 use crate::rules::authorization::{self, Authority};
 use crate::store::keys;
+use crate::values::Month;
 use crate::values::{
     Added, Change, DisplayName, Email, MembershipPlanId, PasswordHash, SessionId, TokenHash,
     UserId, gate,
@@ -242,6 +243,7 @@ impl Applier<'_> {
 
         // Invoices may still need the name, so take it before the record is erased.
         let contact = (user.status != UserStatus::Erased).then(|| Contact::from(&user));
+        let last_day = self.last_day_to_invoice(&user);
         self.erase(user);
 
         self.leave_all_lists(id);
@@ -251,8 +253,8 @@ impl Applier<'_> {
             keys::PREFERENCES.put_unless_default(self.store, id, &Preferences::default());
         }
         if let Some(contact) = contact {
-            self.end_extras_of(Payer::Member(id));
-            self.keep_names(id, &contact);
+            self.end_extras_of(Payer::Member(id), last_day);
+            self.keep_names(id, &contact, last_day.map(Month::of));
         }
 
         let has_more_info = self.erase_booking_info_of(id);

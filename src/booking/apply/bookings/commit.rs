@@ -127,6 +127,7 @@ impl Applier<'_> {
             self.update_statements(old);
         }
         self.update_statements(new);
+        self.move_extras(old, new);
 
         // Store the record itself.
         new.version += 1;
@@ -167,6 +168,7 @@ impl Applier<'_> {
         }
         self.keep_anonymous(booking);
         self.forget_rows_of(booking);
+        self.detach_extras(booking);
         self.update_history(Some(booking), None);
         keys::BOOKING_OF_USER.remove(self.store, (booking.user, booking.id));
 
@@ -282,6 +284,7 @@ impl Applier<'_> {
         self.recount(old, new);
         self.update_statements(old);
         self.update_statements(new);
+        self.move_extras(old, new);
     }
 
     /// As [`Self::commit_local_start`], for the approved place of a waiting change, if that has

@@ -213,6 +213,7 @@ impl Applier<'_> {
             is_at_own_desk: Added(admitted.is_at_own_desk.then_some(())),
             charged_until: Added(None),
             overrides: Added(admitted.overrides.unless_empty()),
+            split_price_index: Added(None),
         }
     }
 

@@ -5,12 +5,14 @@
 //! show which desk was used when.
 
 use crate::apply::{Applier, check_version};
+use crate::model::CountedBooking;
 use crate::model::{Actor, Booking, MIN_BOOKING_MS, Outcome, Refusal};
 use crate::rules::authorization::own_booking;
 use crate::rules::bookings::judge::{
     charged_after_leaving, has_room_for_short_bookings, used_before,
 };
 use crate::store::keys;
+use crate::values::gate;
 use crate::values::{Added, BookingId, Instant, Interval, MINUTE_MS};
 
 const SECOND_MS: u64 = 1_000;
@@ -136,7 +138,9 @@ impl Applier<'_> {
 
     /// Stores the first part of a booking, which is over, as a booking of its own.
     pub(in crate::apply) fn split_off(&mut self, rest: &Booking, first_part: Booking) -> Booking {
+        let has_prices = self.is_enabled(gate::PRICES_BOOKINGS);
         let past = Booking {
+            split_price_index: Added(has_prices.then(|| CountedBooking::from(rest).price_index())),
             id: BookingId::assigned(self.stamp.index, self.ordinal()),
             version: 1,
             index: self.stamp.index,

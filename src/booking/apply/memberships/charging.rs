@@ -151,6 +151,7 @@ impl Applier<'_> {
             [from, Month::LAST].map(|month| settings.default_plan_in(month))
         });
         let is_affected = |store: &dyn Store, user: &User| match whose {
+            AffectedUsers::Everybody(_) => true,
             AffectedUsers::Team(team) => {
                 [user.team(), user.team_in(Month::LAST)].contains(&Some(team))
                     || user.dates.as_deref().is_some_and(|dates| dates.teams.has_ever(team))
@@ -194,7 +195,7 @@ impl Applier<'_> {
                         if self.save_or_restore_charges(key) {
                             continue;
                         }
-                        if is_by_date && matches!(whose, AffectedUsers::Plan(_)) {
+                        if is_by_date && !matches!(whose, AffectedUsers::Team(_)) {
                             self.settle_and_refund(key, cause, &[]);
                         } else {
                             self.settle_month(key, cause, &[]);

@@ -252,11 +252,18 @@ impl Applier<'_> {
     }
 
     /// Ends the dates of an account that is being erased. Today is still invoiced.
-    pub(super) fn end_dates_of_erased(&mut self, user: &mut User) {
-        let end = self.after_today();
+    pub(super) fn end_dates_of_erased(&mut self, user: &mut User, last_day: Option<LocalDate>) {
         let mut dates = self.dates_of(user);
-        dates.plans.end_at_once(end, Status::Left);
-        dates.teams.end_at_once(end, Status::Without);
+        if let Some(date) = last_day.and_then(|last| last.plus_days(1)) {
+            // The dates up to then are only invoiced, so all their steps are taken now.
+            let end = DayStart { date, at: self.now() };
+            dates.plans.end_after_taking_steps(end, Status::Left);
+            dates.teams.end_after_taking_steps(end, Status::Without);
+        } else {
+            let end = self.after_today();
+            dates.plans.end_at_once(end, Status::Left);
+            dates.teams.end_at_once(end, Status::Without);
+        }
         self.store_dates(user, dates, self.month());
 
         if self.is_enabled(gate::KEEPS_CUT_OFF_TERMS) {

@@ -172,6 +172,10 @@ impl Applier<'_> {
             Subject::Invoicing => {
                 SubjectTerms::Invoicing(keys::INVOICING.get_or_default(self.store))
             }
+            Subject::Rates(since) => {
+                let last = keys::RATE_CHANGE.all(self.store).pop();
+                SubjectTerms::Rates(since, last.map(|change| change.index))
+            }
             Subject::DefaultPlan => {
                 keys::settings::read(self.store, |settings| SubjectTerms::DefaultPlan {
                     plan: settings.default_plan.get(),
@@ -185,10 +189,12 @@ impl Applier<'_> {
 fn subject_of_statement(command: &StatementCommand) -> Option<Subject> {
     match command {
         StatementCommand::SetPrice { price: Price { code, from, .. } }
+        | StatementCommand::CorrectPrice { price: Price { code, from, .. }, .. }
         | StatementCommand::RemovePrice { code, from, .. } => {
             Some(Subject::Price(*from, key_of(code)))
         }
         StatementCommand::ChangeInvoicing { .. } => Some(Subject::Invoicing),
+        StatementCommand::SetRates { since, .. } => Some(Subject::Rates(*since)),
         _ => None,
     }
 }

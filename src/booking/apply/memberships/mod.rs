@@ -12,6 +12,7 @@ mod imported_accounts;
 mod imported_dates;
 mod invited_plan;
 mod next_terms;
+mod notice;
 mod passes;
 mod pauses;
 mod plans;
@@ -26,6 +27,7 @@ mod undo;
 use super::Applier;
 use crate::model::{MembershipChange, MembershipCommand, Outcome, Refusal, User};
 use crate::store::keys;
+use crate::values::LocalDate;
 use crate::values::{AddedChange, Change, gate};
 
 impl Applier<'_> {
@@ -101,10 +103,12 @@ impl Applier<'_> {
     /// Takes the plan, the team, the passes and the desks from an account whose status has become
     /// erased. The caller saves the account.
     pub(super) fn erase_membership(&mut self, user: &mut User) {
+        let last_day = self.last_day_to_invoice(user);
+        let assigned = keys::ASSIGNED_DESK.all_of(self.store, user.id);
         if user.dates.is_some() {
-            self.end_dates_of_erased(user);
+            self.end_dates_of_erased(user, last_day);
         } else {
-            self.end_terms_of_erased(user);
+            self.end_terms_of_erased(user, last_day.unwrap_or_else(|| self.today()));
         }
 
         // A pass from before format 9 may have no record of its sale yet, which must outlive it.
@@ -122,9 +126,12 @@ impl Applier<'_> {
             self.end_assignment(user.id, &desk, false);
             self.set_owner(desk, None);
         }
+        if let Some(last_day) = last_day {
+            self.keep_fees_of_desks(user.id, assigned, last_day);
+        }
     }
 
-    fn end_terms_of_erased(&mut self, user: &mut User) {
+    fn end_terms_of_erased(&mut self, user: &mut User, last_day: LocalDate) {
         // This month is still to be invoiced by its terms.
         if self.is_enabled(gate::HAS_ALLOWANCES) {
             let month = self.month();
@@ -132,7 +139,7 @@ impl Applier<'_> {
             keys::FORMER_MEMBERSHIP.keep_before(self.store, user.id, month.next(), &last);
         }
 
-        self.end_plan(user.id, self.today());
+        self.end_plan(user.id, last_day);
         self.set_plan(user, None);
         let nothing = MembershipChange {
             team: Change::Clear,

@@ -110,7 +110,7 @@ impl Applier<'_> {
 
             for mut day in days {
                 day.charges.retain(|charge| charge.allowance.source != source);
-                keys::CHARGED_DAY.put(self.store, ((month, user), (day.date, day.person)), &day);
+                keys::CHARGED_DAY.put(self.store, ((month, user), day.key()), &day);
             }
             self.mark_changed(Payer::Member(user), month);
             self.settle_and_refund((user, month), SettlementCause::Refund, &[]);

@@ -61,6 +61,8 @@ impl Applier<'_> {
         keys::MEMBERSHIP_PLAN.save(self.store, &plan);
         self.note(AccountEvent::PlanSaved { plan: plan.id });
 
+        self.keep_codes(plan.id.number(), old.codes.as_ref(), plan.codes.as_ref());
+
         // Earlier months keep the old terms, and the members are charged anew by the new ones.
         let is_in_use =
             plan.members > 0 || plan.future_members.is_some() || self.is_default_plan(plan.id);

@@ -2,6 +2,7 @@
 
 use super::charging::CHECKS_PER_MONTH;
 use crate::apply::Applier;
+use crate::model::Pricing;
 use crate::model::{AllowanceKey, AllowanceSource, Cover, SavedDay};
 use crate::query;
 use crate::rules::memberships::settlement::SettlementCause;
@@ -9,6 +10,7 @@ use crate::rules::memberships::terms::team_grant;
 use crate::rules::memberships::{balance, settlement};
 use crate::store::keys;
 use crate::store::keys::pending_work::{AffectedUsers, PendingWork, Refund};
+use crate::values::{BookingId, LocalDate, Since};
 use crate::values::{Month, TeamId, UserId, gate};
 
 impl Applier<'_> {
@@ -67,7 +69,9 @@ impl Applier<'_> {
         for refund @ Refund { team, month, .. } in refunds {
             let sum = keys::TEAM_MONTH.get(self.store, (month, team)).unwrap_or_default();
             let has_overage = sum.keys().any(|(_, cover)| *cover != Cover::Included);
-            if has_overage && !self.is_enabled(gate::CHARGES_BY_DATE) {
+            if Pricing::of_month(self.store, month).is_some() {
+                self.cover_oldest_overage(refund, None);
+            } else if has_overage && !self.is_enabled(gate::CHARGES_BY_DATE) {
                 self.resettle(AffectedUsers::Team(team), month, None);
             } else if has_overage || refund.was_spent {
                 self.pass_on(refund, None);
@@ -99,17 +103,63 @@ impl Applier<'_> {
             }
 
             self.promotion.spend_checks(CHECKS_PER_MONTH, 0);
-            // The Undo of the change that freed the time also restores the days of the colleagues
-            // who take it over.
-            let to_save = refund.change.filter(|(changed, _)| *changed != user).map(|change| {
-                (change, settlement::days_to_save(self.store, user, month, self.stamp))
-            });
-            let settlement = self.settle_month((user, month), SettlementCause::Refund, &[]);
-            if let Some(((changed, index), days)) = to_save
-                && settlement.changes().next().is_some()
-            {
-                self.save_days(changed, month, index, &days);
+            self.settle_colleague(refund, user, SettlementCause::Refund);
+        }
+    }
+
+    /// Covers the overage of a team's members, oldest booking first, as far as one entry may.
+    pub(in crate::apply) fn cover_oldest_overage(
+        &mut self,
+        refund: Refund,
+        mut after: Option<BookingId>,
+    ) {
+        let Refund { team, month, .. } = refund;
+        loop {
+            let last_key = after.map(|booking| (booking, (LocalDate::LAST, u16::MAX)));
+            let Some((user, record)) =
+                keys::TEAM_OVERAGE.list_of(self.store, (month, team), last_key, 1).pop()
+            else {
+                return;
+            };
+
+            let allowances = team_grant(self.store, team, month).map(|grant| grant.allowances);
+            let mut free =
+                balance::of_team(self.store, team, &allowances.unwrap_or_default(), month);
+            free.retain(|balance| balance.left() != Some(0));
+            if free.is_empty() {
+                return;
             }
+            if self.promotion.is_exhausted() {
+                return self.defer(&PendingWork::RefundByBooking { since: Since, refund, after });
+            }
+
+            let booking = record.booking.as_ref().expect("only a booking's record is listed").id;
+            after = Some(booking);
+            self.promotion.spend_checks(1, 0);
+
+            let kind = record.overage().expect("only a record with overage is listed").kind;
+            if free.iter().any(|balance| balance.allowance.kinds.includes(kind)) {
+                self.promotion.spend_checks(CHECKS_PER_MONTH, 0);
+                self.settle_colleague(refund, user, SettlementCause::TeamRefund(booking));
+            }
+        }
+    }
+
+    /// Lets a member take time that their team has got back.
+    fn settle_colleague(&mut self, refund: Refund, user: UserId, cause: SettlementCause) {
+        // The Undo of the change that freed the time also restores the days of the colleagues who
+        // take it over.
+        let month = refund.month;
+        let to_save = refund
+            .change
+            .filter(|(changed, _)| *changed != user)
+            .map(|change| (change, settlement::days_to_save(self.store, user, month, self.stamp)));
+
+        let settlement = self.settle_month((user, month), cause, &[]);
+        if let Some(((changed, index), days)) = to_save
+            && settlement.changes().next().is_some()
+        {
+            self.save_days(changed, month, index, &days);
         }
     }
 }

@@ -58,6 +58,7 @@ impl Applier<'_> {
                 let mut charges = balance::charges(self.store, booking.user, month).into_keys();
                 charges.all(|(key, cover)| {
                     (key.source, cover) == (AllowanceSource::Plan, Cover::Included)
+                        || key.source.is_rate()
                 })
             };
             if is_settled && !is_plain() {
@@ -147,7 +148,7 @@ impl Applier<'_> {
         days: &[SavedDay],
     ) {
         for saved in days {
-            let key = (((changed, month), index), (saved.user, (saved.day.date, saved.day.person)));
+            let key = (((changed, month), index), (saved.user, saved.day.key()));
             if keys::SAVED_DAY.get(self.store, key).is_none() {
                 keys::SAVED_DAY.put(self.store, key, saved);
             }

@@ -2,8 +2,8 @@
 
 use crate::apply::{Applier, check_version};
 use crate::model::{
-    AccountEvent, FormerMember, Invalid, Limited, MAX_TEAMS, Outcome, Payer, RecordKind, Refusal,
-    SalesPeriod, Team, TeamChange, TeamMembership, UNDO_TERMS_WITHIN_MS, User,
+    AccountEvent, ClosedMonths, FormerMember, Invalid, Limited, MAX_TEAMS, Outcome, Payer, Pricing,
+    RecordKind, Refusal, SalesPeriod, Team, TeamChange, TeamMembership, UNDO_TERMS_WITHIN_MS, User,
 };
 use crate::store::keys;
 use crate::store::keys::pending_work::AffectedUsers;
@@ -27,7 +27,7 @@ impl Applier<'_> {
     pub(super) fn save_team(
         &mut self,
         id: Option<TeamId>,
-        change: TeamChange,
+        mut change: TeamChange,
         expected_version: Option<u32>,
     ) -> Result<Team, Refusal> {
         self.require_admin()?;
@@ -52,8 +52,16 @@ impl Applier<'_> {
         };
 
         check_version(expected_version, old.version)?;
-        if let Some(paying) = change.pays_for_members.get() {
+        if let Some(paying) = change.pays_for_members.as_mut() {
             self.check_first_month(paying.from)?;
+
+            // The corrections of a closed month go to whoever has paid for each of its days.
+            let last_closed = ClosedMonths::get(self.store).last.filter(|_| id.is_some());
+            if let Some(last) = last_closed
+                && Pricing::of_month(self.store, last).is_some()
+            {
+                paying.from = paying.from.max(last.next());
+            }
         }
 
         let mut team = change.applied_to(old.clone()).map_err(Refusal::Invalid)?;
@@ -76,9 +84,24 @@ impl Applier<'_> {
             self.resettle(AffectedUsers::Team(team.id), first, None);
         }
 
+        self.follow_payments(&old, &team);
+        self.keep_codes(team.id.number(), old.codes.as_ref(), team.codes.as_ref());
+
         // A change of zones can free desks for anybody, and not only for the team's members.
         self.retry_waits_later((team.zones == old.zones).then_some(team.id));
         Ok(team)
+    }
+
+    /// Charges a team's members again from the month in which it begins or stops to pay for them,
+    /// because their overage then has another price.
+    pub(super) fn follow_payments(&mut self, old: &Team, new: &Team) {
+        let before = old.paying_months();
+        let after = new.paying_months();
+        let starts = before.0.iter().chain(&after.0).copied();
+        let changed = starts.filter(|month| before.contains(*month) != after.contains(*month));
+        if let Some(first) = changed.min() {
+            self.resettle_priced_months(AffectedUsers::Team(new.id), first);
+        }
     }
 
     /// Checks and stores a team's next version. Returns the first date that it adds or takes away.
@@ -150,7 +173,7 @@ impl Applier<'_> {
         }
 
         self.end_team_period(id);
-        self.end_extras_of(Payer::Team(id));
+        self.end_extras_of(Payer::Team(id), None);
         for invitation in keys::INVITATION_OF_TEAM.all_of(self.store, id) {
             self.remove_team_invitation(invitation);
         }

@@ -1,6 +1,7 @@
 //! Changing a user's plan and team, and the default plan: see [`crate::model::memberships::terms`].
 
 use crate::apply::Applier;
+use crate::model::Codes;
 use crate::model::{
     AccountEvent, ClosedMonths, DatedChange, Grant, Invalid, MembershipChange, MembershipDates,
     MembershipPlan, Refusal, User, UserStatus,
@@ -27,7 +28,7 @@ impl Applier<'_> {
     }
 
     /// The first month that is neither closed nor being closed.
-    pub(super) fn first_open_month(&self) -> Month {
+    pub(in crate::apply) fn first_open_month(&self) -> Month {
         let months = ClosedMonths::get(self.store);
         months.closing.map_or(months.first_open(), |closing| closing.until.next())
     }
@@ -70,6 +71,29 @@ impl Applier<'_> {
         } else {
             history.delete(self.store, (id, month));
             !old.charges_like(new) || !in_force.charges_like(new)
+        }
+    }
+
+    /// Keeps the former codes of a plan or a team for the months to which the new ones do not apply:
+    /// the closed ones, and all before the next month if the change is postponed.
+    pub(super) fn keep_codes(&mut self, owner: u64, old: Option<&Codes>, new: Option<&Codes>) {
+        let Some(old) = old.filter(|old| Some(*old) != new) else {
+            return;
+        };
+        if !self.is_enabled(gate::PRICES_BOOKINGS) {
+            return;
+        }
+
+        let month = self.month();
+        let history = &keys::FORMER_CODES;
+        if self.postponed().is_some() {
+            history.keep_before(self.store, owner, month.next(), old);
+        } else if let Some(waiting) = history.get(self.store, (owner, month)) {
+            history.keep_before(self.store, owner, month, &waiting);
+            history.delete(self.store, (owner, month));
+        } else {
+            let first_open = self.first_open_month();
+            history.keep_last_month(self.store, owner, first_open, old.clone());
         }
     }
 

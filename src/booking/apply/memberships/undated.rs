@@ -4,6 +4,7 @@ use crate::apply::Applier;
 use crate::model::{
     DayStart, MembershipChange, MembershipDates, Period, Status, UNDO_TERMS_WITHIN_MS, User,
 };
+use crate::model::{Pricing, UserStatus};
 use crate::rules::memberships::implied_dates::{self, first_day};
 use crate::rules::memberships::team::team_period;
 use crate::store::keys;
@@ -24,9 +25,23 @@ impl Applier<'_> {
         DayStart { date: today.plus_days(1).unwrap_or(today), at: self.now() }
     }
 
-    /// Whether a change of a member's team needs dates, because the member or that team has some.
+    /// Whether a change of a member's team needs dates: because the member or that team has some,
+    /// or because the earlier days of this month keep their payer.
     pub(super) fn needs_dates(&self, user: &User, team: Option<TeamId>) -> bool {
-        user.dates.is_some() || team.is_some_and(|team| self.has_dates(team))
+        let leaves_team = user.team().is_some()
+            && user.status != UserStatus::Erased
+            && Pricing::of_month(self.store, self.month()).is_some();
+        user.dates.is_some()
+            || leaves_team
+            || (team.is_some() && self.joins_from_today(user))
+            || team.is_some_and(|team| self.has_dates(team))
+    }
+
+    /// Whether a team that a member joins leaves the earlier days of this month as they are. The
+    /// first team of a new account also covers what is imported for it.
+    fn joins_from_today(&self, user: &User) -> bool {
+        let is_new = self.now().ms_since(user.created_at) <= UNDO_TERMS_WITHIN_MS;
+        !is_new && Pricing::of_month(self.store, self.month()).is_some()
     }
 
     pub(super) fn has_dates(&self, team: TeamId) -> bool {
@@ -70,8 +85,8 @@ impl Applier<'_> {
         can_return.then_some(last.before)
     }
 
-    /// Gives a member another team at once. The former team pays up to today, and the new one for
-    /// all other dates of this month.
+    /// Gives a member another team at once. The former team pays up to today, and the new one from
+    /// then on. In a month that is not priced by booking, it pays for all other dates of the month.
     pub(super) fn set_team_today(&mut self, user: &mut User, team: Option<TeamId>) {
         let now = self.now();
         let mut dates = self.dates_of(user);
@@ -90,6 +105,7 @@ impl Applier<'_> {
             .is_some_and(|membership| now.ms_since(membership.joined_at) > UNDO_TERMS_WITHIN_MS);
         let start = match present.start {
             _ if is_settled => self.after_today(),
+            _ if self.joins_from_today(user) => self.undo_mistaken_team(user, &mut dates),
             Some(start) if start.date > first.date => start,
             _ => first,
         };
@@ -107,6 +123,20 @@ impl Applier<'_> {
             _ => dates.teams.fill(before(start, present.end), present.end, team.into()),
         }
         self.store_undated(user, dates);
+    }
+
+    /// Takes a member's recent team out of `dates`, if there is one. Returns the first day that no
+    /// earlier team has begun to pay for.
+    fn undo_mistaken_team(&self, user: &User, dates: &mut MembershipDates) -> DayStart {
+        if user.team.is_some()
+            && let Some(former) = self.dates_before_mistake(user, dates)
+        {
+            dates.teams = former.teams;
+        }
+
+        let today = self.today();
+        let has_team_today = dates.teams.on(today).id().is_some();
+        if has_team_today { self.after_today() } else { DayStart { date: today, at: self.now() } }
     }
 
     /// Sets or withdraws the next plan and the next team of a member with dates.

@@ -47,7 +47,7 @@ impl Applier<'_> {
             self.delete_imported(user)?;
         }
         for former in all {
-            self.restore_terms(former)?;
+            self.restore_terms(index, former)?;
         }
 
         entry.undone_until = Some(last_index.min(self.stamp.index));
@@ -88,7 +88,7 @@ impl Applier<'_> {
         nearest.is_some_and(|entry| entry.actor == self.actor && Some(index) <= entry.undone_until)
     }
 
-    fn restore_terms(&mut self, former: FormerTerms) -> Result<(), Refusal> {
+    fn restore_terms(&mut self, index: u64, former: FormerTerms) -> Result<(), Refusal> {
         match (former.subject, former.before) {
             (Subject::Member(id), Some(SubjectTerms::Member { dates, is_manager })) => {
                 self.restore_member(id, &dates, is_manager)?;
@@ -116,8 +116,9 @@ impl Applier<'_> {
                 self.restore_default_plan(plan, this_month)?;
             }
             (Subject::Price(from, code), Some(SubjectTerms::Price(price, _))) => {
-                self.store_price(from, code, price.as_ref());
+                self.undo_price(index, (from, code), price.as_ref());
             }
+            (Subject::Rates(_), _) => self.undo_rates(index),
             (_, Some(SubjectTerms::Invoicing(history))) => self.store_invoicing(&history)?,
             _ => return Err(TOO_LATE),
         }
@@ -170,6 +171,7 @@ impl Applier<'_> {
 
         let first = first_new_date.map_or(month, |date| Month::of(date).min(month));
         self.resettle(AffectedUsers::Team(team.id), first, None);
+        self.follow_payments(&present, &team);
         self.retry_waits_later(None);
         Ok(())
     }

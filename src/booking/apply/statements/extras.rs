@@ -1,6 +1,7 @@
 //! Recording, ending and removing extras.
 
 use crate::apply::Applier;
+use crate::model::Booking;
 use crate::model::{
     AccountEvent, Buyer, Extra, ExtraDates, Invalid, MAX_BACKDATE_DAYS, MAX_EXTRAS, MAX_QUANTITY,
     NewExtra, Payer, PriceList, RecordKind, Refusal,
@@ -8,6 +9,7 @@ use crate::model::{
 use crate::rules::authorization::own_booking;
 use crate::rules::statements::extras;
 use crate::store::keys;
+use crate::values::{Added, gate};
 use crate::values::{ExtraId, LocalDate, Month, Since};
 
 impl Applier<'_> {
@@ -27,6 +29,12 @@ impl Applier<'_> {
         }
         self.check_extra_dates(payer, new.dates)?;
 
+        let booking = match (new.buyer, new.dates) {
+            (Buyer::Booking(id), ExtraDates::Once(_)) if self.is_enabled(gate::PRICES_BOOKINGS) => {
+                Some(id)
+            }
+            _ => None,
+        };
         let month = Month::of(new.dates.first());
         let prices = PriceList::get(self.store);
         let extra = Extra {
@@ -38,19 +46,71 @@ impl Applier<'_> {
             quantity: new.quantity,
             dates: new.dates,
             space: space.filter(|_| matches!(payer, Payer::Customer(_))),
+            booking: Added(booking),
         };
         if extras::sold_in(self.store, payer, extra.listed_in()).len() >= MAX_EXTRAS {
             return Err(Refusal::Invalid(Invalid::Extras));
         }
 
+        self.list_extra(&extra);
+        Ok(extra)
+    }
+
+    /// Stores an extra, and lists it under its payer, its month and its booking.
+    fn list_extra(&mut self, extra: &Extra) {
+        let payer = extra.payer;
+        let month = Month::of(extra.dates.first());
         keys::EXTRA_OF_PAYER.put(self.store, (extra.listed_in(), (payer, extra.id)), &payer);
-        self.save_extra(&extra);
+        if let Some(booking) = extra.booking.get() {
+            keys::EXTRA_OF_BOOKING.insert(self.store, (booking, extra.id));
+        }
+
+        self.save_extra(extra);
         self.note_sale_in(month);
         self.mark_changed(payer, month);
         if let Payer::Customer(id) = payer {
             self.add_month_of_customer(id, month);
         }
-        Ok(extra)
+    }
+
+    fn unlist_extra(&mut self, extra: &Extra) {
+        keys::EXTRA_OF_PAYER.delete(self.store, (extra.listed_in(), (extra.payer, extra.id)));
+        if let Some(booking) = extra.booking.get() {
+            keys::EXTRA_OF_BOOKING.remove(self.store, (booking, extra.id));
+        }
+        self.mark_changed(extra.payer, Month::of(extra.dates.first()));
+    }
+
+    /// Lets the extras of a booking follow it to another date or another user.
+    pub(in crate::apply) fn move_extras(&mut self, old: &Booking, new: &Booking) {
+        let has_moved = (old.local.date, old.user) != (new.local.date, new.user);
+        if !has_moved || !self.is_enabled(gate::PRICES_BOOKINGS) {
+            return;
+        }
+
+        for mut extra in extras::of_booking(self.store, new.id) {
+            self.unlist_extra(&extra);
+            if old.local.date != new.local.date {
+                extra.dates = ExtraDates::Once(new.local.date);
+            }
+            if old.user != new.user && !new.is_anonymous() {
+                extra.payer = Payer::Member(new.user);
+                extra.space = None;
+            }
+            self.list_extra(&extra);
+        }
+    }
+
+    /// Separates the extras from a booking that becomes anonymous, because they name its payer.
+    pub(in crate::apply) fn detach_extras(&mut self, booking: &Booking) {
+        if !self.is_enabled(gate::PRICES_BOOKINGS) {
+            return;
+        }
+
+        for extra in extras::of_booking(self.store, booking.id) {
+            keys::EXTRA_OF_BOOKING.remove(self.store, (booking.id, extra.id));
+            keys::EXTRA.save(self.store, &Extra { booking: Added(None), ..extra });
+        }
     }
 
     /// An extra that is sold once may lie in a closed month, which then gets a correction. A fee is
@@ -109,17 +169,18 @@ impl Applier<'_> {
         }
 
         keys::EXTRA.delete(self.store, id);
-        keys::EXTRA_OF_PAYER.delete(self.store, (extra.listed_in(), (extra.payer, id)));
-        self.mark_changed(extra.payer, Month::of(extra.dates.first()));
+        self.unlist_extra(&extra);
         self.note(AccountEvent::ExtraRemoved { since: Since, extra: id, payer: extra.payer });
         Ok(())
     }
 
-    /// Ends the monthly extras of an account that is erased, or of a team that is deleted.
-    pub(in crate::apply) fn end_extras_of(&mut self, payer: Payer) {
+    /// Ends the monthly extras of an account that is erased, or of a team that is deleted. They
+    /// run until `notice`, or else until today.
+    pub(in crate::apply) fn end_extras_of(&mut self, payer: Payer, notice: Option<LocalDate>) {
         // Somebody who leaves with a month is usually deleted on the next morning.
         let today = self.today();
         let last_day = if today.day() == 1 { today.previous().unwrap_or(today) } else { today };
+        let last_day = notice.unwrap_or(last_day);
 
         for mut extra in extras::monthly(self.store, payer) {
             let from = extra.dates.first();

@@ -7,6 +7,7 @@ mod exceptions;
 mod extras;
 mod names;
 mod prices;
+mod rates;
 mod sales;
 mod upgrade;
 
@@ -37,7 +38,21 @@ impl Applier<'_> {
             StatementCommand::Amend { amendment, .. } => {
                 self.atomically(|applier| applier.amend_booking(&amendment)).map(Outcome::Booking)
             }
-            StatementCommand::SetPrice { price } => self.set_price(&price).map(|()| Outcome::Done),
+            StatementCommand::SetPrice { price } => {
+                self.set_price(&price, false).map(|()| Outcome::Done)
+            }
+            StatementCommand::CorrectPrice { price, .. } => {
+                self.set_price(&price, true).map(|()| Outcome::Done)
+            }
+            StatementCommand::SetRates { from, rates, .. } => {
+                self.set_rates(from, rates).map(|()| Outcome::Done)
+            }
+            StatementCommand::BeginPricing { after, .. } => {
+                self.require_system()?;
+                self.check_first_month(after)?;
+                self.begin_pricing(after);
+                Ok(Outcome::Done)
+            }
             StatementCommand::RemovePrice { code, from, .. } => {
                 self.remove_price(from, &code).map(|()| Outcome::Done)
             }

@@ -23,7 +23,12 @@ impl Applier<'_> {
     }
 
     /// Call this once an account is erased and its upcoming bookings are cancelled.
-    pub(in crate::apply) fn keep_names(&mut self, user: UserId, contact: &Contact) {
+    pub(in crate::apply) fn keep_names(
+        &mut self,
+        user: UserId,
+        contact: &Contact,
+        last_month: Option<Month>,
+    ) {
         if !self.is_enabled(gate::KEEPS_INVOICE_NAMES) {
             return;
         }
@@ -31,7 +36,8 @@ impl Applier<'_> {
         // The lines depend on the charges, which the cancellations have only marked so far.
         self.charge_marked();
         let closed = ClosedMonths::get(self.store);
-        for month in self.months_to_invoice(Payer::Member(user), self.month().next()) {
+        let last_month = self.month().next().max(last_month.unwrap_or(Month::FIRST));
+        for month in self.months_to_invoice(Payer::Member(user), last_month) {
             if !closed.has(month) && keys::INVOICE_NAME.get(self.store, (user, month)).is_none() {
                 keys::INVOICE_NAME.put(self.store, (user, month), &(month, contact.clone()));
             }

@@ -1,12 +1,15 @@
 //! Changing prices and the settings of invoices, except where a closed month has them.
 
 use crate::apply::Applier;
+use crate::model::statements::rates::{PriceChange, PriceHistory, UnitPrice};
 use crate::model::{
     AccountEvent, ClosedMonths, Invalid, Invoicing, InvoicingChange, InvoicingHistory,
     MAX_DUE_DAYS, MAX_PRICES, Price, PriceList, RecordKind, Refusal,
 };
+use crate::model::{Pricing, memberships::allowance};
 use crate::rules::statements::pricing::key_of;
 use crate::store::keys;
+use crate::store::keys::pending_work::AffectedUsers;
 use crate::values::{Amount, Code, Month, Since};
 
 /// A first month that is further ahead has a mistyped year.
@@ -27,16 +30,26 @@ impl Applier<'_> {
         Ok(())
     }
 
-    pub(super) fn set_price(&mut self, price: &Price) -> Result<(), Refusal> {
+    /// A correction also holds for what is booked or sold already.
+    pub(super) fn set_price(&mut self, price: &Price, is_correction: bool) -> Result<(), Refusal> {
         self.require_admin()?;
         self.check_first_month(price.from)?;
         if !(Amount::ZERO..=Amount::MAX_PRICE).contains(&price.amount) {
             return Err(Refusal::Invalid(Invalid::Price));
         }
 
+        if let Some(offer) = price.pass.get() {
+            let is_empty = offer.allowance.amount == Some(0) || offer.valid_days == Some(0);
+            if is_empty || allowance::validate(&[offer.allowance]).is_err() {
+                return Err(Refusal::Invalid(Invalid::PassAmount));
+            }
+        }
+
+        // A correction to the present price still reaches what was booked at an earlier one.
         let list = PriceList::get(self.store);
         let old = list.price(&price.code, price.from);
-        if old == Some(price) {
+        let is_correction = is_correction && !self.is_closed(price.from);
+        if old == Some(price) && !(is_correction && self.has_other_prices(price)) {
             return Ok(());
         }
         if self.is_closed(price.from) && old.is_some_and(|old| !price.only_adds_to(old)) {
@@ -47,7 +60,54 @@ impl Applier<'_> {
         }
 
         self.store_price(price.from, key_of(&price.code), Some(price));
+        self.record_price(key_of(&price.code), price.from, Some(price), is_correction);
         Ok(())
+    }
+
+    /// Whether anything may have been booked or sold at another price, since the last correction.
+    fn has_other_prices(&self, price: &Price) -> bool {
+        let changes = keys::PRICE_CHANGE.all_of(self.store, key_of(&price.code));
+        changes.len() > 1 && changes.last().is_some_and(|last| !last.is_correction)
+    }
+
+    /// Adds a change to the history of a code's prices.
+    fn record_price(
+        &mut self,
+        code: [u8; 32],
+        from: Month,
+        price: Option<&Price>,
+        is_correction: bool,
+    ) {
+        if Pricing::get(self.store).is_none() {
+            return;
+        }
+
+        let index = self.stamp.index;
+        let price = price.map(UnitPrice::from);
+        let change = PriceChange { since: Since, index, from, price, is_correction };
+        keys::PRICE_CHANGE.put(self.store, (code, (index, from)), &change);
+        self.update_pricing(|pricing| pricing.has_prices = true);
+    }
+
+    /// Takes back the change of a price at a log index, and restores the `former` one.
+    pub(in crate::apply) fn undo_price(
+        &mut self,
+        index: u64,
+        (from, code): (Month, [u8; 32]),
+        former: Option<&Price>,
+    ) {
+        self.store_price(from, code, former);
+
+        // What was booked at a lower price in the meantime keeps that.
+        let history = PriceHistory(keys::PRICE_CHANGE.all_of(self.store, code));
+        let undone = history.0.iter().find(|change| (change.index, change.from) == (index, from));
+        let amount_at = |index| history.as_of(index, from).map(|price| price.amount);
+        let was_lower = amount_at(index + 1).is_some_and(|new| Some(new) < amount_at(index));
+        if undone.is_some_and(|change| change.is_correction || !was_lower) {
+            keys::PRICE_CHANGE.delete(self.store, (code, (index, from)));
+        } else {
+            self.record_price(code, from, former, false);
+        }
     }
 
     pub(super) fn remove_price(&mut self, from: Month, code: &Code) -> Result<(), Refusal> {
@@ -59,16 +119,12 @@ impl Applier<'_> {
         }
 
         self.store_price(from, code, None);
+        self.record_price(code, from, None, false);
         Ok(())
     }
 
     /// Stores or deletes the price under a key.
-    pub(in crate::apply) fn store_price(
-        &mut self,
-        from: Month,
-        code: [u8; 32],
-        price: Option<&Price>,
-    ) {
+    fn store_price(&mut self, from: Month, code: [u8; 32], price: Option<&Price>) {
         match price {
             Some(price) => keys::PRICE.put(self.store, (from, code), price),
             None => keys::PRICE.delete(self.store, (from, code)),
@@ -114,7 +170,7 @@ impl Applier<'_> {
             return Ok(());
         };
 
-        for month in starts.map(|month| month.max(first_priced)) {
+        for month in starts.clone().map(|month| month.max(first_priced)) {
             if self.is_closed(month) && !only_names_currency(old.of(month), new.of(month)) {
                 return Err(Refusal::MonthClosed(Since, month));
             }
@@ -122,6 +178,12 @@ impl Applier<'_> {
 
         keys::INVOICING.put(self.store, new);
         self.note(AccountEvent::InvoicingChanged { since: Since, from });
+
+        // Prorating also decides whether each plan has its own days.
+        let prorated = starts.filter(|month| old.of(*month).prorate != new.of(*month).prorate);
+        if let Some(first) = prorated.min() {
+            self.resettle_priced_months(AffectedUsers::Everybody(Since), first);
+        }
         Ok(())
     }
 }

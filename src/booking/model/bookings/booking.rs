@@ -79,6 +79,8 @@ pub struct Booking {
     pub charged_until: Added<10, Instant>,
     /// See [`Booking::overrides()`].
     pub overrides: Added<11, Overrides>,
+    /// For the used part of a booking that has moved: the log index of that booking's prices.
+    pub split_price_index: Added<12, u64>,
 }
 
 /// An unconfirmed offer from the waitlist.

@@ -11,6 +11,7 @@
 use crate::model::{
     Desk, DeskKind, Grid, MAX_FEATURES, MAX_ZONES, MIN_BOOKING_MS, Person, Placement, Refusal,
 };
+use crate::values::Amount;
 use crate::values::{
     Added, AddedFlag, Amenity, BookingId, DAY_MINUTES, Description, DeskId, HallId, Instant,
     Interval, LocalStart, MINUTE_MS, SpaceId, Title, UserId, WaitId, ZoneId,
@@ -56,6 +57,8 @@ pub struct Wait {
     pub retry_at: Added<10, Instant>,
     /// Set once its user has been told of a desk that is free for most of the time.
     pub knows_of_most_time: AddedFlag<11>,
+    /// The most that its booking may cost. `None` if there were no amounts when it was made.
+    pub max_amount: Added<12, Amount>,
 }
 
 /// The texts and people of the booking that an entry waits for.

@@ -2,6 +2,7 @@
 
 use super::Command;
 use crate::model::{Actor, ProposerCalendar};
+use crate::values::Amount;
 use crate::values::{Added, KeyId, Month, Seed, UserId, codec};
 use serde::{Deserialize, Serialize};
 use std::fmt;
@@ -24,6 +25,8 @@ pub struct Envelope {
     pub month: Added<8, Month>,
     /// With a command that [needs a date](Command::needs_date).
     pub timing: Added<9, ProposerCalendar>,
+    /// The command is refused if its bookings add more than this to what is invoiced.
+    pub max_amount: Added<12, Amount>,
     /// The source of the secrets that the caller is shown, if a retry must show them again. The
     /// draw of the attempt that is decided is stored with the reply, and returned to every other
     /// attempt.

@@ -503,6 +503,8 @@ impl Command {
                 | Command::Import { batch: Batch::Members { .. }, .. }
                 | Command::Statement {
                     command: StatementCommand::SetPrice { .. }
+                        | StatementCommand::CorrectPrice { .. }
+                        | StatementCommand::SetRates { .. }
                         | StatementCommand::RemovePrice { .. }
                         | StatementCommand::ChangeInvoicing { .. },
                     ..
@@ -531,6 +533,7 @@ impl Command {
             command: self.clone(),
             month: Added(self.changes_terms().then_some(Month::LAST)),
             timing: Added(self.needs_date().then(ProposerCalendar::longest)),
+            max_amount: Added(None),
             draw: None,
         };
         Envelope::is_readable(&envelope.encode())

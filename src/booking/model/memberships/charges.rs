@@ -9,6 +9,7 @@ use super::{
     terms::DaysOfMonth,
 };
 use crate::model::DeskKind;
+use crate::values::{Added, BookingId, Code, DeskId, MembershipPlanId, Since};
 use crate::values::{DAY_MINUTES, LocalDate, PassId, TeamId, ids};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -25,16 +26,37 @@ pub enum AllowanceSource {
     Plan,
     Team(TeamId),
     Pass(PassId),
+    /// A plan that the member has on some days, beside the month's last one.
+    OtherPlan(Since<12>, MembershipPlanId),
+    /// The standard rate, which includes nothing and permits overage.
+    Rate(Since<12>),
 }
 
 impl AllowanceSource {
     /// Its stable name.
     pub const fn name(self) -> &'static str {
         match self {
-            AllowanceSource::Plan => "plan",
+            AllowanceSource::Plan | AllowanceSource::OtherPlan(..) => "plan",
+            AllowanceSource::Rate(_) => "rate",
             AllowanceSource::Team(_) => "team",
             AllowanceSource::Pass(_) => "pass",
         }
+    }
+
+    pub const fn is_plan(self) -> bool {
+        matches!(self, AllowanceSource::Plan | AllowanceSource::OtherPlan(..))
+    }
+
+    pub const fn is_rate(self) -> bool {
+        matches!(self, AllowanceSource::Rate(_))
+    }
+
+    pub const fn pass(self) -> Option<PassId> {
+        if let AllowanceSource::Pass(id) = self { Some(id) } else { None }
+    }
+
+    pub const fn team(self) -> Option<TeamId> {
+        if let AllowanceSource::Team(id) = self { Some(id) } else { None }
     }
 }
 
@@ -91,6 +113,31 @@ pub struct DayCharges {
     /// Whether a pass has ever paid for it. It then may again, whatever the member's terms were in
     /// between.
     pub(crate) had_pass: bool,
+    /// Set in a month that is [priced by booking](crate::model::Pricing). The record then has only
+    /// the charges of this booking, and a date can have several records.
+    pub booking: Added<12, ChargedBooking>,
+}
+
+/// The booking behind one record of charges, and how the time that it pays for is priced.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ChargedBooking {
+    pub id: BookingId,
+    /// The log index at which it has its prices.
+    pub(crate) price_index: u64,
+    /// Its number among the records of the date.
+    pub(crate) number: u16,
+    /// `None` once the booking is anonymous.
+    pub(crate) desk: Option<DeskId>,
+    /// Whether an older booking of this person and date has been charged the day that it uses.
+    pub(crate) shares_day: bool,
+    /// See [`ChargedPart::rounding`](super::counted_booking::ChargedPart::rounding).
+    pub(crate) rounding: u16,
+    /// The code that had a price for its overage when it was booked.
+    pub(crate) code: Option<Code>,
+    /// Set if that is the room's own code: its weight, which does not multiply that price.
+    pub(crate) weight: Option<u16>,
+    /// The team whose allowance can cover its overage.
+    pub(crate) team: Option<TeamId>,
 }
 
 impl DayCharges {
@@ -102,7 +149,24 @@ impl DayCharges {
             pass_minutes: MinutesByKind::default(),
             booked_index: 0,
             had_pass: false,
+            booking: Added(None),
         }
+    }
+
+    /// The end of its key.
+    pub(crate) fn key(&self) -> (LocalDate, u16) {
+        (self.date, self.booking.as_ref().map_or(self.person, |booking| booking.number))
+    }
+
+    /// The minutes or days of each charge.
+    pub(crate) fn quantities(&self) -> impl Iterator<Item = ((AllowanceKey, Cover), u32)> {
+        let shares_day = self.booking.as_ref().is_some_and(|booking| booking.shares_day);
+        of_one_day(&self.charges).filter(move |((key, _), _)| !shares_day || key.unit != Unit::Days)
+    }
+
+    /// The charge of a booking's record that is not included.
+    pub(crate) fn overage(&self) -> Option<&Charge> {
+        self.charges.iter().find(|charge| charge.cover != Cover::Included)
     }
 
     pub(crate) fn minutes(&self, kind: DeskKind) -> u16 {
@@ -125,7 +189,7 @@ impl DayCharges {
 /// The sum of the charges of these days.
 pub fn quantities<'a>(days: impl IntoIterator<Item = &'a DayCharges>) -> Quantities {
     let mut sum = Quantities::new();
-    for (key, quantity) in days.into_iter().flat_map(|day| of_one_day(&day.charges)) {
+    for (key, quantity) in days.into_iter().flat_map(DayCharges::quantities) {
         *sum.entry(key).or_default() += quantity;
     }
     sum
@@ -166,11 +230,17 @@ pub(crate) struct Available {
     pub(crate) expires_on: Option<LocalDate>,
     /// See [`Pass::covers_from`](super::pass::Pass::covers_from).
     pub(crate) covers_from: Option<LocalDate>,
-    /// The days on which the member is in its team.
+    /// The days on which the member has its plan, or is in its team.
     pub(crate) days: DaysOfMonth,
 }
 
 impl Available {
+    /// An unlimited allowance begins with `u32::MAX`, and the largest amount is far below half of
+    /// that.
+    pub(crate) fn is_unlimited(&self) -> bool {
+        self.left > i64::from(u32::MAX / 2)
+    }
+
     /// Whether it is for a kind, and has begun by a date.
     pub(crate) fn is_for(&self, kind: DeskKind, date: LocalDate) -> bool {
         self.key.kinds.includes(kind)
@@ -206,7 +276,9 @@ impl MonthAllowances {
                 && available.key.kinds.includes(charge.kind)
         };
         match charge.allowance.source {
-            AllowanceSource::Plan => false,
+            AllowanceSource::Plan | AllowanceSource::OtherPlan(..) | AllowanceSource::Rate(_) => {
+                false
+            }
             AllowanceSource::Team(own) => Some(own) != team && !has_teams_by_day,
             AllowanceSource::Pass(_) if is_over && charge.cover == Cover::Included => true,
             AllowanceSource::Pass(_) => {
@@ -220,7 +292,7 @@ impl MonthAllowances {
     pub(crate) fn has_pass_after(&self, index: u64) -> bool {
         self.0.iter().any(|available| match available.key.source {
             AllowanceSource::Pass(id) => ids::index_of(id.number()) > index,
-            AllowanceSource::Plan | AllowanceSource::Team(_) => false,
+            _ => false,
         })
     }
 
@@ -252,7 +324,7 @@ impl MonthAllowances {
                     removed_passes.contains(&id)
                         || present.iter().any(|charge| charge.allowance == key)
                 }
-                AllowanceSource::Plan | AllowanceSource::Team(_) => true,
+                _ => true,
             }
         })
     }
@@ -443,7 +515,7 @@ fn cost(charges: &[Charge]) -> [u32; 5] {
             (Cover::Overage, _) => 1,
             (Cover::Included, AllowanceSource::Pass(_)) => 2,
             (Cover::Included, AllowanceSource::Team(_)) => 3,
-            (Cover::Included, AllowanceSource::Plan) => 4,
+            (Cover::Included, _) => 4,
         };
         cost[rank] += match allowance.unit {
             Unit::Hours => quantity,

@@ -1,6 +1,7 @@
 //! A booking as a member's month counts it.
 
 use crate::model::{Booking, DeskKind};
+use crate::values::ids::index_of;
 use crate::values::{
     Added, AddedFlag, BookingId, DeskId, Instant, Interval, LocalDate, LocalStart, MINUTE_MS, Month,
 };
@@ -23,6 +24,8 @@ pub struct CountedBooking {
     pub charge_percent: Added<10, u16>,
     /// See [`Booking::is_at_own_desk`].
     pub is_at_own_desk: AddedFlag<10>,
+    /// See [`Booking::split_price_index`].
+    pub split_price_index: Added<12, u64>,
     /// `None` once it is anonymous, since it is not stored.
     #[serde(skip)]
     pub desk: Option<DeskId>,
@@ -40,12 +43,18 @@ impl From<&Booking> for CountedBooking {
             released_index: booking.released_at.map(|_| booking.index),
             charge_percent: booking.charge_percent,
             is_at_own_desk: booking.is_at_own_desk,
+            split_price_index: booking.split_price_index,
             desk: Some(booking.desk),
         }
     }
 }
 
 impl CountedBooking {
+    /// The log index at which it has its prices.
+    pub(crate) fn price_index(&self) -> u64 {
+        self.split_price_index.unwrap_or(index_of(self.id.number()))
+    }
+
     /// Its parts on the local dates of a month.
     pub fn days_in(&self, month: Month) -> impl Iterator<Item = (LocalDate, Interval)> + use<> {
         let days = self.local.days(self.interval);
@@ -94,6 +103,14 @@ impl ChargedPart {
 
     pub(crate) fn charged_minutes(&self) -> u16 {
         u16::try_from(self.charged_ms().div_ceil(MINUTE_MS)).unwrap_or(u16::MAX)
+    }
+
+    /// The hundredths of a minute by which its weighted minutes are rounded up. Allowances count
+    /// whole minutes, but nobody pays for the rounding.
+    pub(crate) fn rounding(&self) -> u16 {
+        let minutes = self.interval.length_ms().div_ceil(MINUTE_MS);
+        let exact = minutes * u64::from(self.booking.charge_percent.unwrap_or(100));
+        u16::try_from(exact.next_multiple_of(100) - exact).expect("it is below 100")
     }
 
     /// Whether its room counts no hours.

@@ -2,7 +2,9 @@
 
 use super::charges::{DayCharges, Quantities, quantities};
 use super::terms::Terms;
+use crate::model::statements::uses::PaidUses;
 use crate::model::{DeskKind, Used};
+use crate::values::Added;
 use serde::{Deserialize, Serialize};
 
 /// The figures of a member's month.
@@ -12,6 +14,8 @@ pub(crate) struct Sums {
     /// The minutes that no allowance is charged for, by kind: the member's own, and the guests'.
     pub(crate) uncharged: [[u64; 2]; DeskKind::ALL.len()],
     pub(crate) charges: Quantities,
+    /// Set once a month that is priced by booking is reduced to sums.
+    pub(crate) paid: Added<12, PaidUses>,
 }
 
 impl Sums {

@@ -5,14 +5,17 @@
 //! month or a later one, and else the present one. New terms that begin with the next month leave
 //! the former ones under the current month.
 //!
-//! A member with [dates](super::dates) has the last plan that touches the month, and each team on
-//! its own days.
+//! A member with [dates](super::dates) has each team on its own days. Where fees are prorated in a
+//! month that is [priced by booking](crate::model::Pricing), each plan is on its own days too.
+//! Otherwise the last plan that touches the month holds for all of it.
 
 use super::allowance::Allowance;
+use super::charges::AllowanceSource;
 use super::dates::DatedChange;
 use super::plan::MembershipPlan;
 use super::team::Team;
 use crate::model::{DeskKind, User};
+use crate::values::Since;
 use crate::values::{
     Added, AddedChange, Change, Instant, LocalDate, MembershipPlanId, Month, Name, SpaceId, TeamId,
     ZoneId, gate,
@@ -169,6 +172,19 @@ pub struct Terms {
     /// Set unless one team, or none, pays for the whole month. [`Self::team`] is then the last of
     /// these.
     pub teams_by_day: Added<10, Vec<TeamTerms>>,
+    /// Set unless [`Self::plan`], or none, holds for the whole month.
+    pub plans_by_day: Added<12, Vec<PlanTerms>>,
+    /// Those of the teams that pay for their members, in a month that is priced by booking.
+    pub paying_teams: Added<12, Vec<TeamId>>,
+}
+
+/// A plan that holds for some days of a month, with its whole allowances.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PlanTerms {
+    pub plan: MembershipPlanId,
+    pub allowances: Vec<Allowance>,
+    pub charges_guests: bool,
+    pub days: DaysOfMonth,
 }
 
 /// A team that pays for some days of a month.
@@ -198,6 +214,38 @@ impl FromIterator<LocalDate> for DaysOfMonth {
 }
 
 impl Terms {
+    /// Each plan of the month, as the source of its allowances, with those and its days.
+    pub fn plans(&self) -> impl Iterator<Item = (AllowanceSource, &[Allowance], DaysOfMonth)> {
+        let by_day = self.plans_by_day.iter().flatten().map(|terms| {
+            let source = if Some(terms.plan) == self.plan {
+                AllowanceSource::Plan
+            } else {
+                AllowanceSource::OtherPlan(Since, terms.plan)
+            };
+            (source, &terms.allowances[..], terms.days)
+        });
+
+        let whole_month = (AllowanceSource::Plan, &self.plan_allowances[..], DaysOfMonth::ALL);
+        by_day.chain(self.plans_by_day.is_none().then_some(whole_month))
+    }
+
+    /// The plan that a source stands for.
+    pub fn plan_of(&self, source: AllowanceSource) -> Option<MembershipPlanId> {
+        match source {
+            AllowanceSource::Plan => self.plan,
+            AllowanceSource::OtherPlan(_, plan) => Some(plan),
+            _ => None,
+        }
+    }
+
+    /// Whether the guests of a date share the member's allowances.
+    pub fn charges_guests_on(&self, date: LocalDate) -> bool {
+        match self.plans_by_day.as_ref() {
+            Some(plans) => plans.iter().any(|plan| plan.charges_guests && plan.days.contains(date)),
+            None => self.charges_guests,
+        }
+    }
+
     /// Each team that pays in the month, with its allowances and its days.
     pub fn teams(&self) -> impl Iterator<Item = (TeamId, &[Allowance], DaysOfMonth)> {
         let by_day = self.teams_by_day.iter().flatten();
@@ -217,11 +265,13 @@ impl Terms {
     pub fn limits(&self, kind: DeskKind, date: LocalDate) -> bool {
         let teams = self.teams().filter(|(.., days)| days.contains(date));
         let of_team = teams.flat_map(|(_, allowances, _)| allowances);
-        self.plan_allowances.iter().chain(of_team).any(|allowance| allowance.kinds.includes(kind))
+        let plans = self.plans().filter(|(.., days)| days.contains(date));
+        let of_plan = plans.flat_map(|(_, allowances, _)| allowances);
+        of_plan.chain(of_team).any(|allowance| allowance.kinds.includes(kind))
     }
 
     pub fn has_allowances(&self) -> bool {
-        !self.plan_allowances.is_empty()
+        self.plans().any(|(_, allowances, _)| !allowances.is_empty())
             || self.teams().any(|(_, allowances, _)| !allowances.is_empty())
     }
 }

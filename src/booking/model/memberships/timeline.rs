@@ -275,6 +275,14 @@ impl<Id: Copy + Eq> Timeline<Id> {
         self.fill(DayStart { date: next.min(end.date), at: end.at }, None, status);
     }
 
+    /// As [`Self::end_at_once`], but the steps before the end keep their dates.
+    pub(crate) fn end_after_taking_steps(&mut self, end: DayStart, status: Status<Id>) {
+        self.fill(end, None, status);
+        for step in &mut self.steps {
+            step.day.at = step.day.at.min(end.at);
+        }
+    }
+
     /// Removes steps. The status before each then goes on.
     pub(crate) fn remove_steps(&mut self, is_removed: impl Fn(&Step<Id>) -> bool) {
         self.steps.retain(|step| !is_removed(step));

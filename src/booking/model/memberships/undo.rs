@@ -8,6 +8,7 @@ use super::team::Team;
 use super::terms::Grant;
 use super::timeline::Timeline;
 use crate::model::{Actor, InvoicingHistory, Price};
+use crate::values::Since;
 use crate::values::{DeskId, MembershipPlanId, Month, TeamId, UserId};
 use serde::{Deserialize, Serialize};
 
@@ -35,6 +36,7 @@ pub(crate) enum Subject {
     /// By its key: the first month, and the hash of the code.
     Price(Month, [u8; 32]),
     Invoicing,
+    Rates(Since<12>),
 }
 
 /// The terms of a [`Subject`]. `this_month` is set while newer terms wait for the next month.
@@ -61,6 +63,8 @@ pub(crate) enum SubjectTerms {
     /// With the first open month, so that no Undo reaches a month that has been closed since.
     Price(Option<Price>, Month),
     Invoicing(InvoicingHistory),
+    /// The log index of the last change.
+    Rates(Since<12>, Option<u64>),
 }
 
 pub(crate) type DefaultOfMonth = (Month, Option<MembershipPlanId>);

@@ -1,6 +1,7 @@
 //! Extras: things that are sold beside desks and rooms, such as a lunch or a locker.
 
 use super::line::Payer;
+use crate::values::Added;
 use crate::values::{
     BookingId, Code, ExtraId, LocalDate, Month, Since, SpaceId, TeamId, Title, UserId,
 };
@@ -26,6 +27,8 @@ pub struct Extra {
     pub dates: ExtraDates,
     /// For an outside customer: the space of their booking, whose staff may remove it.
     pub space: Option<SpaceId>,
+    /// The booking that it belongs to, until that becomes anonymous.
+    pub booking: Added<12, BookingId>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -43,8 +46,7 @@ pub enum ExtraDates {
 pub enum Buyer {
     User(UserId),
     Team(TeamId),
-    /// The booking's user, or its outside customer. The extra does not keep the booking, which may
-    /// become anonymous.
+    /// The booking's user, or its outside customer.
     Booking(BookingId),
 }
 

@@ -2,6 +2,7 @@
 
 use super::line::{Item, Line};
 use crate::model::{DeskKinds, Unit};
+use crate::values::Added;
 use crate::values::{BookingId, Code, Interval, Label, LocalDate, Slug, SpaceId};
 use serde::{Deserialize, Serialize};
 
@@ -23,6 +24,8 @@ pub struct Row {
     pub place: Place,
     pub charge_percent: Option<u16>,
     pub is_no_show: bool,
+    /// The [price key](Line::price_key) of the time that is paid for, if it has any.
+    pub price_key: Added<12, u64>,
 }
 
 /// A desk as a statement names it.

@@ -2,10 +2,13 @@
 
 use super::prices::Owed;
 use super::used::Used;
+use super::uses::price_key;
 use crate::model::{
     Allowance, AllowanceKey, AllowanceSource, Cover, DeskKind, DeskKinds, Quantities, Row, Unit,
     User,
 };
+use crate::values::Amount;
+use crate::values::MembershipPlanId;
 use crate::values::named::named;
 use crate::values::{
     Added, AddedFlag, Code, CustomerId, DeskId, DisplayName, Email, ExtraId, LocalDate, Month,
@@ -101,8 +104,38 @@ impl PayerMonth {
             row.item == Item::OutsideGuest && self.lines.iter().any(is_own)
         };
         self.rows.iter().filter(move |row| {
-            row.is_of(line) && (*line.code == row.place.code || !has_line_of_its_code(row))
+            if row.price_key.is_some() {
+                return self.share_of(row, line).is_some();
+            }
+            row.is_of(line)
+                && self.is_first_about(line, row)
+                && (*line.code == row.place.code || !has_line_of_its_code(row))
         })
+    }
+
+    /// The `used` and the `overage` of a row that count on a line; `None` if the row is not on it.
+    ///
+    /// A booking's included time is on its allowance's first line, and its overage on the line with
+    /// its price.
+    pub fn share_of(&self, row: &Row, line: &Line) -> Option<(u32, u32)> {
+        let Some(price_key) = row.price_key.get() else {
+            return Some((row.used, row.overage));
+        };
+        if !row.is_of(line) {
+            return None;
+        }
+
+        let has_price = price_key == line.price_key();
+        let has_used = if line.invoices_use() { has_price } else { self.is_first_about(line, row) };
+        let used = if has_used { row.used } else { 0 };
+        let overage = if has_price { row.overage } else { 0 };
+        (has_price || used > 0).then_some((used, overage))
+    }
+
+    /// Whether no earlier line is about the same allowance.
+    fn is_first_about(&self, line: &Line, row: &Row) -> bool {
+        let first = self.lines.iter().find(|other| row.is_of(other));
+        line.item == Item::OutsideGuest || first.is_none_or(|first| first == line)
     }
 
     /// The lines to invoice.
@@ -127,12 +160,27 @@ pub enum Item {
     OutsideGuest,
     Extra(Since<11>, ExtraId),
     MonthlyExtra(Since<11>, ExtraId),
+    /// An allowance of a plan that the member has beside the month's last one.
+    OtherPlanAllowance(Since<12>, MembershipPlanId),
+    /// Time at a standard rate: the member's own, and their guests'.
+    Rate(Since<12>),
+    GuestRate(Since<12>),
 }
 
 impl Item {
     /// Whether it is booked time without an allowance, whose code is that of its desk.
     pub const fn is_priced_by_desk(self) -> bool {
         matches!(self, Item::Unlimited | Item::Guests | Item::OutsideGuest)
+    }
+
+    /// Whether it is time at a standard rate.
+    pub const fn is_rate(self) -> bool {
+        matches!(self, Item::Rate(_) | Item::GuestRate(_))
+    }
+
+    /// Whether it is sold once, at the price of that moment.
+    pub const fn is_sale(self) -> bool {
+        matches!(self, Item::PassGiven(_) | Item::Extra(..))
     }
 
     pub const fn is_extra(self) -> bool {
@@ -150,6 +198,8 @@ impl Item {
             AllowanceSource::Plan => Item::PlanAllowance,
             AllowanceSource::Team(team) => Item::TeamShare(team),
             AllowanceSource::Pass(pass) => Item::PassUsed(pass),
+            AllowanceSource::OtherPlan(since, plan) => Item::OtherPlanAllowance(since, plan),
+            AllowanceSource::Rate(since) => Item::Rate(since),
         }
     }
 }
@@ -158,7 +208,9 @@ named! { Item:
     Item::Team => "team",
     Item::TeamAllowance => "team_allowance",
     Item::Plan => "plan",
-    Item::PlanAllowance => "plan_allowance",
+    Item::PlanAllowance | Item::OtherPlanAllowance(..) => "plan_allowance",
+    Item::Rate(_) => "rate",
+    Item::GuestRate(_) => "guest_rate",
     Item::TeamShare(_) => "team_share",
     Item::PassUsed(_) => "pass_used",
     Item::PassGiven(_) => "pass_given",
@@ -198,12 +250,42 @@ pub struct Line {
     pub is_suspended: AddedFlag<10>,
     /// The team that is invoiced for it, in place of the member.
     pub paid_by: Added<11, TeamId>,
+    /// Set for bookings and sales with a price, in a month that is
+    /// [priced by booking](super::rates::Pricing).
+    pub priced: Added<12, Priced>,
+    /// Set for a prorated fee in such a month.
+    pub fee_days: Added<12, FeeDays>,
     /// Set by [pricing](crate::rules::statements::pricing), unless the line only informs.
     #[serde(skip)]
     pub owed: Option<Owed>,
 }
 
+/// The amount of a line, at the price of the time when it was booked or sold.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Priced {
+    pub unit_amount: Amount,
+    /// The quantity to invoice, in the line's stored unit.
+    pub quantity: i64,
+    pub amount: Amount,
+}
+
+/// The days for which one payer owes a fee.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct FeeDays {
+    /// The fee's quantity in a whole month.
+    pub quantity: i64,
+    /// Its days that earlier payers owe. The parts are rounded so that they add up to the whole.
+    pub before: u8,
+    pub days: u8,
+}
+
 impl Line {
+    /// Tells apart the lines about one allowance or rate, which differ in code, price or payer.
+    pub fn price_key(&self) -> u64 {
+        let unit_amount = self.priced.map(|priced| priced.unit_amount);
+        price_key(self.code.as_ref(), unit_amount, self.paid_by.get())
+    }
+
     pub(crate) fn new(item: Item, kinds: DeskKinds, unit: Option<Unit>, used: i64) -> Line {
         Line {
             item,
@@ -221,6 +303,8 @@ impl Line {
             former_plan: Added(None),
             is_suspended: Added(None),
             paid_by: Added(None),
+            priced: Added(None),
+            fee_days: Added(None),
             owed: None,
         }
     }
@@ -234,10 +318,13 @@ impl Line {
             | Item::AssignedDesk(_)
             | Item::PassGiven(_)
             | Item::OutsideGuest
+            | Item::Rate(_)
+            | Item::GuestRate(_)
             | Item::Extra(..)
             | Item::MonthlyExtra(..) => true,
             Item::TeamAllowance
             | Item::PlanAllowance
+            | Item::OtherPlanAllowance(..)
             | Item::TeamShare(_)
             | Item::PassUsed(_)
             | Item::Unlimited
@@ -246,7 +333,7 @@ impl Line {
     }
 
     /// How many of its stored quantities make one hour, day, month or extra.
-    fn scale(&self) -> i64 {
+    pub(crate) fn scale(&self) -> i64 {
         match self.unit {
             Some(unit) => unit.scale().into(),
             None if self.item.is_extra() => 100,
@@ -255,10 +342,11 @@ impl Line {
     }
 
     /// The quantity to invoice, as a numerator and a denominator.
-    pub(crate) fn exact_quantity(&self) -> (i64, i64) {
+    pub fn exact_quantity(&self) -> (i64, i64) {
         match self.item {
             // A pass has a unit, but is sold whole.
             Item::PassGiven(_) => (self.used, 1),
+            _ if let Some(priced) = self.priced.get() => (priced.quantity, self.scale()),
             _ if self.invoices_use() => (self.used, self.scale()),
             _ => (self.overage, self.scale()),
         }

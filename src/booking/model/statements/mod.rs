@@ -19,11 +19,14 @@ pub mod extras;
 pub mod itemised;
 pub mod line;
 pub mod prices;
+pub mod rates;
 pub mod sales;
 pub mod used;
+pub mod uses;
 
 use self::extras::NewExtra;
 use self::prices::{InvoicingChange, Price};
+use self::rates::Rate;
 use crate::model::{NewInfo, Overrides, Placement};
 use crate::values::named::named;
 use crate::values::{
@@ -78,6 +81,13 @@ pub enum StatementCommand {
     EndExtra { since: Since<11>, extra: ExtraId, until: Option<LocalDate> },
     /// Takes back an extra that was a mistake. As [`Self::RecordExtra`].
     RemoveExtra { since: Since<11>, extra: ExtraId },
+    /// As [`Self::SetPrice`], also for what is booked or sold already.
+    CorrectPrice { since: Since<12>, price: Price },
+    /// Replaces the standard rates, for later bookings in a month and after it. As
+    /// [`Self::SetPrice`].
+    SetRates { since: Since<12>, from: Month, rates: Vec<Rate> },
+    /// Lets the months after this one be [priced by booking](rates::Pricing). System only.
+    BeginPricing { since: Since<12>, after: Month },
 }
 
 /// How a booking that is over really was.

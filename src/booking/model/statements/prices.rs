@@ -1,15 +1,21 @@
 //! Net prices by code, and the settings of invoices. Each holds from a month on.
 //!
-//! No line stores its price. A closed month keeps its amounts because its prices cannot change, and
-//! a price that it lacks can still be filled in.
+//! A fee has the price of its month, and a booking or a sale [that of its own time](super::rates). A
+//! closed month keeps its amounts because its prices cannot change, and a price that it lacks can
+//! still be filled in.
 
 use super::line::Item;
+use super::rates::{RateHistory, UnitPrice};
+use crate::model::Allowance;
+use crate::values::Added;
 use crate::values::{Amount, Code, Currency, Month, Name, Since, Title};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
 /// The most prices, over all codes and months. The list is always read whole.
 pub const MAX_PRICES: usize = 2_000;
+/// The longest that a pass on the price list is valid.
+pub const MAX_VALID_DAYS: u16 = 3_660;
 pub const MAX_DUE_DAYS: u16 = 365;
 const USUAL_DUE_DAYS: u16 = 14;
 
@@ -27,6 +33,16 @@ pub struct Price {
     /// The account and the tax rate, as the owner's accounting program names them.
     pub account: Option<Code>,
     pub tax: Option<Name>,
+    /// Set if it is the price of a pass.
+    pub pass: Added<12, PassOffer>,
+}
+
+/// The pass that is given for a price.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PassOffer {
+    pub allowance: Allowance,
+    /// For how many days it is valid, with its first. `None` if it does not expire.
+    pub valid_days: Option<u16>,
 }
 
 /// The period of a place's price. Its one code is on lines in both units: the months of a member
@@ -40,13 +56,7 @@ pub enum PricePeriod {
 impl Price {
     /// Whether it is a price for the lines of this item. A month's rent is none for an hour.
     pub fn applies_to(&self, item: Item) -> bool {
-        match item {
-            Item::OutsideGuest => self.per != Some(PricePeriod::Month),
-            Item::AssignedDesk(_) => self.per != Some(PricePeriod::Hour),
-            // The line has the code of the whole pass, and counts the days or hours beyond it.
-            Item::PassUsed(_) => false,
-            _ => true,
-        }
+        UnitPrice::from(self).applies_to(item)
     }
 
     /// Whether it has the amount of `old`, and each text that `old` has.
@@ -128,6 +138,7 @@ pub struct PriceList {
     /// By code, and then by first month.
     pub prices: BTreeMap<Code, BTreeMap<Month, Price>>,
     pub invoicing: InvoicingHistory,
+    pub rates: RateHistory,
 }
 
 impl PriceList {

@@ -13,6 +13,7 @@ use crate::model::{
 };
 use crate::rules::authorization::{self, authority, own_booking};
 use crate::rules::memberships::balance::{AllowanceUse, Proposal};
+use crate::rules::statements::amounts::Quote;
 use crate::store::{Store, View, keys};
 use crate::values::{BookingId, DeskId, Email, Instant, Interval, SpaceId, TokenHash, UserId};
 use std::collections::BTreeMap;
@@ -180,6 +181,49 @@ pub fn uses(
 ) -> Result<Vec<AllowanceUse>, Refusal> {
     let store = view.store;
 
+    let Some((user, mut uses)) =
+        with_proposal(view, dry_run, placements, |proposal| (proposal.user, proposal.uses(store)))?
+    else {
+        return Ok(Vec::new());
+    };
+
+    // A team's manager does not see a member's own passes.
+    let authority = authority(store, dry_run.actor)?;
+    let desk = keys::DESK.get(store, dry_run.desk);
+    if !authority.covers(user) && !desk.is_some_and(|desk| authority.manages(desk.space)) {
+        uses.retain(|usage| !matches!(usage.after.source, AllowanceSource::Pass(_)));
+    }
+    Ok(uses)
+}
+
+/// What the bookings would cost together. `None` if there are no amounts, or the caller is neither
+/// their user nor staff.
+///
+/// # Errors
+/// As [`uses`].
+pub fn quote(
+    view: View<'_>,
+    dry_run: &DryRun,
+    placements: &[Placement],
+) -> Result<Option<Quote>, Refusal> {
+    let authority = authority(view.store, dry_run.actor)?;
+    let desk = keys::DESK.get(view.store, dry_run.desk);
+    let is_staff = desk.is_some_and(|desk| authority.manages(desk.space));
+
+    let quote = with_proposal(view, dry_run, placements, |proposal| {
+        let may_know = is_staff || authority.covers(proposal.user);
+        if may_know { proposal.quote(view.store) } else { None }
+    });
+    Ok(quote?.flatten())
+}
+
+/// Runs `work` on the bookings that the placements would become. `None` if nobody would be charged.
+fn with_proposal<T>(
+    view: View<'_>,
+    dry_run: &DryRun,
+    placements: &[Placement],
+    work: impl FnOnce(&Proposal<'_>) -> T,
+) -> Result<Option<T>, Refusal> {
     // Collect the bookings that would be charged. All have the same payer.
     let mut added = Vec::new();
     let mut payer = None;
@@ -192,17 +236,9 @@ pub fn uses(
         replaced = admission.moving().map(CountedBooking::from);
     }
     let Some(user) = payer else {
-        return Ok(Vec::new());
+        return Ok(None);
     };
 
     let proposal = Proposal { user, replaced, added: &added, now: view.now, format: view.format };
-    let mut uses = proposal.uses(store);
-
-    // A team's manager does not see a member's own passes.
-    let authority = authority(store, dry_run.actor)?;
-    let desk = keys::DESK.get(store, dry_run.desk);
-    if !authority.covers(user) && !desk.is_some_and(|desk| authority.manages(desk.space)) {
-        uses.retain(|usage| !matches!(usage.after.source, AllowanceSource::Pass(_)));
-    }
-    Ok(uses)
+    Ok(Some(work(&proposal)))
 }

@@ -5,8 +5,12 @@
 
 use super::charged_time::parts;
 use super::month;
+use super::settlement::by_booking::delete_record;
 use crate::model::{ChargedPart, CountedBooking, DayCharges, DeskKind, Sums, Unit, Used};
+use crate::rules::statements::amounts;
+use crate::rules::statements::price_book::PriceBook;
 use crate::store::{Store, StoreMut, keys};
+use crate::values::Added;
 use crate::values::{Instant, MINUTE_MS, Month, Stamp, UserId, gate};
 
 impl Sums {
@@ -97,9 +101,32 @@ pub(crate) fn keep(
 
     // With the month's last booking, the times and the charged dates are reduced to sums.
     if month::bookings(store, user, month).is_empty() {
-        let sums = Sums::of_month(store, user, month, stamp.now, stamp.format);
+        let mut sums = Sums::of_month(store, user, month, stamp.now, stamp.format);
+        keep_amounts(store, user, month, &mut sums);
         keys::ANONYMOUS_SUMS.put_unless_default(store, key, &sums);
         keys::ANONYMOUS_BOOKING.delete_all_of(store, key);
-        keys::CHARGED_DAY.delete_all_of(store, key);
+        for record in keys::CHARGED_DAY.all_of(store, key) {
+            delete_record(store, user, month, &record);
+        }
+    }
+}
+
+/// Keeps what the charges cost the member and their teams, because the sums name no booking by
+/// which to price them.
+fn keep_amounts(store: &mut dyn StoreMut, user: UserId, month: Month, sums: &mut Sums) {
+    let Some(prices) = PriceBook::of(store, month) else {
+        return;
+    };
+    let records = keys::CHARGED_DAY.all_of(store, (month, user));
+    let (own, of_teams) = amounts::by_invoice(&prices, user, &records);
+
+    let mut paid = sums.paid.take().unwrap_or_default();
+    paid.absorb(own);
+    sums.paid = Added((!paid.0.is_empty()).then_some(paid));
+
+    for (team, added) in of_teams {
+        let mut paid = keys::ANONYMOUS_TEAM_OVERAGE.get(store, (month, team)).unwrap_or_default();
+        paid.absorb(added);
+        keys::ANONYMOUS_TEAM_OVERAGE.put(store, (month, team), &paid);
     }
 }

@@ -64,11 +64,13 @@ pub fn has_overage(store: &dyn Store, booking: &Booking) -> bool {
     let booked = CountedBooking::from(booking);
     let is_over = |day: &DayCharges| {
         (day.person > 0) == booked.is_guest
+            && day.booking.as_ref().is_none_or(|charged| charged.id == booked.id)
             && booked.local.days(booked.interval).any(|(date, _)| date == day.date)
-            && day
-                .charges
-                .iter()
-                .any(|charge| charge.kind == booked.kind && charge.cover != Cover::Included)
+            && day.charges.iter().any(|charge| {
+                charge.kind == booked.kind
+                    && charge.cover != Cover::Included
+                    && !charge.allowance.source.is_rate()
+            })
     };
     booking.is_active()
         && !booking.is_waived()
@@ -92,10 +94,10 @@ pub fn of_member(store: &dyn Store, user: UserId, month: Month) -> Vec<Balance> 
     let terms = settlement::terms(store, user, month);
     let own = charges(store, user, month);
 
-    let of_plan = terms.plan_allowances.iter();
-    let mut all = Vec::from_iter(
-        of_plan.map(|allowance| Balance::of(AllowanceSource::Plan, allowance, &own)),
-    );
+    let mut all = Vec::new();
+    for (source, allowances, _) in terms.plans() {
+        all.extend(allowances.iter().map(|allowance| Balance::of(source, allowance, &own)));
+    }
     for (team, allowances, _) in terms.teams() {
         all.extend(of_team(store, team, allowances, month));
     }
@@ -143,8 +145,9 @@ pub fn minutes_that_fit(
 
     // If the date has already cost a day of an allowance, more time on it is free.
     let month = Month::of(date);
-    let day = keys::CHARGED_DAY.get(store, ((month, user), (date, 0)));
-    let mut charged = day.iter().flat_map(|day| &day.charges).map(|charge| charge.allowance);
+    let days = charged_days(store, user, month);
+    let own = days.iter().filter(|day| (day.date, day.person) == (date, 0));
+    let mut charged = own.flat_map(|day| &day.charges).map(|charge| charge.allowance);
     if charged.any(|key| key.unit == Unit::Days && key.kinds.includes(kind)) {
         return None;
     }
@@ -231,7 +234,10 @@ impl Terms {
     /// The amount of one of its allowances.
     pub(crate) fn amount(&self, key: AllowanceKey) -> u32 {
         let own = match key.source {
-            AllowanceSource::Plan => &self.plan_allowances[..],
+            source if source.is_plan() => {
+                let plan = self.plans().find(|(own, ..)| *own == source);
+                plan.map_or(&[][..], |(_, allowances, _)| allowances)
+            }
             source => {
                 let team = self.teams().find(|(team, ..)| AllowanceSource::Team(*team) == source);
                 team.map_or(&self.team_allowances[..], |(_, allowances, _)| allowances)

@@ -3,6 +3,7 @@
 pub mod access;
 pub(crate) mod anonymous;
 pub mod balance;
+pub(crate) mod by_day;
 pub mod charged_time;
 pub mod implied_dates;
 pub mod month;

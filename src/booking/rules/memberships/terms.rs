@@ -2,6 +2,7 @@
 //!
 //! They follow from the history of the member's plan and team.
 
+use super::by_day;
 use super::team;
 use crate::model::{
     Access, DaysOfMonth, Grant, MembershipDates, MembershipPlan, TeamTerms, Terms, User,
@@ -50,8 +51,10 @@ impl Terms {
         }
 
         let (plan, team) = own_terms_by_month(store, user, month);
-        let month = month.max(user.first_month());
-        Terms::with(store, plan.or_else(|| default_plan_in(store, month)), team, month)
+        let of_account = month.max(user.first_month());
+        let plan = plan.or_else(|| default_plan_in(store, of_account));
+        let terms = Terms::with(store, plan, team, of_account);
+        terms.by_day(store, month, || by_day::undated_plans(store, user, of_account))
     }
 
     pub(crate) fn by_dates(store: &dyn Store, dates: &MembershipDates, month: Month) -> Terms {
@@ -65,7 +68,9 @@ impl Terms {
         let terms = Terms::with(store, plan, teams.last().map(|last| last.team), month);
 
         let is_partial = |team: &TeamTerms| !month.dates().all(|date| team.days.contains(date));
-        Terms { teams_by_day: Added(teams.iter().any(is_partial).then_some(teams)), ..terms }
+        let teams_by_day = Added(teams.iter().any(is_partial).then_some(teams));
+        let terms = Terms { teams_by_day, ..terms };
+        terms.by_day(store, month, || by_day::dated_plans(store, dates, month))
     }
 
     fn with(
@@ -82,7 +87,7 @@ impl Terms {
             plan_allowances: of_plan.map(|grant| grant.allowances).unwrap_or_default(),
             team,
             team_allowances: of_team.map(|grant| grant.allowances).unwrap_or_default(),
-            teams_by_day: Added(None),
+            ..Terms::default()
         }
     }
 }

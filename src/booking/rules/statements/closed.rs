@@ -1,7 +1,11 @@
 //! Closed months, their corrections, and reading a statement one payer at a time.
 
+use super::price_book::PriceBook;
+use super::{corrections, fees, pricing};
 use super::{customer, extras, member, team};
+use crate::model::Pricing;
 use crate::model::{ClosedMonths, Item, Line, Payer, PayerMonth, Used};
+use crate::rules::memberships::by_day::{PayersByDay, is_prorated};
 use crate::rules::memberships::team::present_or_deleted;
 use crate::store::{Store, StoreMut, View, keys};
 use crate::values::{Added, BookingId, CustomerId, DAY_MS, Instant, Month, TeamId, UserId, gate};
@@ -148,8 +152,21 @@ pub fn lines_now(view: View<'_>, payer: Payer, month: Month) -> Option<PayerMont
             let mut figures = with_extras(view, payer, month, own)?;
 
             figures.paid_by = Added(team::paying_for(view.store, &user, month, &figures));
+
+            // Where a month is priced by booking, the time that is paid for has its payer already.
+            let is_by_day = Pricing::of_month(view.store, month).is_some();
             for line in &mut figures.lines {
-                line.paid_by = figures.paid_by;
+                if !is_by_day || (line.overage == 0 && !line.item.is_rate()) {
+                    line.paid_by = figures.paid_by;
+                }
+            }
+
+            if is_by_day {
+                if is_prorated(view.store, month) {
+                    fees::count_days(month, &mut figures.lines);
+                }
+                let payers = PayersByDay::of(view.store, &user, month);
+                figures.lines = fees::assign_payers(month, &payers, figures.lines);
             }
             Some(figures)
         }
@@ -163,12 +180,15 @@ fn with_extras(
     own: Option<PayerMonth>,
 ) -> Option<PayerMonth> {
     let extras = extras::lines(view.store, payer, month);
-    if extras.is_empty() {
-        return own;
-    }
+    let mut own = match own {
+        None if extras.is_empty() => return None,
+        own => own.unwrap_or_else(|| without_lines(view.store, payer, month)),
+    };
 
-    let mut own = own.unwrap_or_else(|| without_lines(view.store, payer, month));
     own.lines.extend(extras);
+    if let Some(prices) = PriceBook::of(view.store, month) {
+        pricing::price_sales(&prices, &mut own.lines);
+    }
     Some(own)
 }
 
@@ -184,6 +204,36 @@ fn corrections(view: View<'_>, payer: Payer, month: Month) -> Vec<Line> {
     let invoiced: Vec<_> =
         stored.chain(keys::CORRECTION.all_of(view.store, (month, payer))).collect();
 
+    let closed = keys::CLOSED_PAYER.get(view.store, (month, payer));
+
+    let changed = match PriceBook::of(view.store, month) {
+        Some(prices) => corrections::by_price(&prices, now.collect(), &invoiced),
+        None => by_subject(view, (payer, month), now.collect(), &invoiced, closed.as_ref()),
+    };
+
+    // Only a pass that was given shows an amount, which takes the sign of the correction.
+    let former_plan = gate::ITEMISES_STATEMENTS
+        .is_enabled(view.format)
+        .then(|| closed.and_then(|stored| stored.plan));
+    let with_amount = |line: Line| {
+        let included = match line.item {
+            Item::PassGiven(_) => line.included.map(|amount| amount.abs() * line.used),
+            _ => None,
+        };
+        Line { included, former_plan: Added(former_plan.clone()), ..line }
+    };
+    changed.into_iter().map(with_amount).collect()
+}
+
+/// The differences in a month that is not priced by booking: one line for each subject.
+fn by_subject(
+    view: View<'_>,
+    (payer, month): (Payer, Month),
+    now: Vec<Line>,
+    invoiced: &[Line],
+    closed: Option<&PayerMonth>,
+) -> Vec<Line> {
+    let now = now.into_iter();
     let is_by_code = matches!(payer, Payer::Customer(_)) && customer::is_by_code(view, month);
 
     let mut sums = BTreeMap::new();
@@ -205,32 +255,19 @@ fn corrections(view: View<'_>, payer: Payer, month: Month) -> Vec<Line> {
 
     if gate::INVOICES_BY_CODE.is_enabled(view.format) && !is_by_code {
         for sum in sums.values_mut() {
-            keep_invoiced_code(sum, &invoiced);
+            keep_invoiced_code(sum, invoiced);
         }
     }
 
     // A correction goes to whoever has paid for its month.
-    let closed = keys::CLOSED_PAYER.get(view.store, (month, payer));
-    let of_month = closed.as_ref().map(|stored| stored.paid_by);
+    let of_month = closed.map(|stored| stored.paid_by);
     if let Some(paid_by) = invoiced.first().map(|old| old.paid_by).or(of_month) {
         for sum in sums.values_mut() {
             sum.paid_by = paid_by;
         }
     }
 
-    // Only a pass that was given shows an amount, which takes the sign of the correction.
-    let changed = sums.into_values().filter(|line| (line.used, line.overage) != (0, 0));
-    let former_plan = gate::ITEMISES_STATEMENTS
-        .is_enabled(view.format)
-        .then(|| closed.and_then(|stored| stored.plan));
-    let with_amount = |line: Line| {
-        let included = match line.item {
-            Item::PassGiven(_) => line.included.map(|amount| amount.abs() * line.used),
-            _ => None,
-        };
-        Line { included, former_plan: Added(former_plan.clone()), ..line }
-    };
-    changed.map(with_amount).collect()
+    sums.into_values().filter(|line| (line.used, line.overage) != (0, 0)).collect()
 }
 
 /// Gives a correction the code that its line was invoiced with, which may have changed since.

@@ -3,14 +3,18 @@
 //! Guests without a host who have the same name and address are one.
 
 use super::itemised::{Rows, describe_lines, shared};
+use super::price_book::PriceBook;
+use crate::model::statements::uses::{PaidUses, UseKey, UseSum};
 use crate::model::{
     Booking, ChargedPart, ClosedMonths, CountedBooking, DeskKind, Guest, Item, Line, Payer,
     PayerMonth, Row, Unit, Used,
 };
+use crate::model::{DeskKinds, PricePeriod};
 use crate::rules::memberships::charged_time::parts;
 use crate::store::{Store, View, keys};
 use crate::values::{Added, CustomerId, MINUTE_MS, Month, codec, gate};
 use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 
 /// Stands for all guests who had no name when their bookings were recorded.
 pub const UNNAMED: CustomerId = CustomerId::from_number(0);
@@ -56,11 +60,12 @@ pub(super) fn is_by_code(view: View<'_>, month: Month) -> bool {
 }
 
 pub(crate) fn lines_now(view: View<'_>, id: CustomerId, month: Month) -> Option<PayerMonth> {
-    let ids = keys::BOOKING_OF_CUSTOMER.last_parts_of(view.store, month, id);
-    let bookings = Vec::from_iter(
-        ids.into_iter().filter_map(|booking| keys::BOOKING.get(view.store, booking)),
-    );
-    lines_of(view, id, month, &bookings)
+    lines_of(view, id, month, &bookings_of(view.store, id, month))
+}
+
+fn bookings_of(store: &dyn Store, id: CustomerId, month: Month) -> Vec<Booking> {
+    let ids = keys::BOOKING_OF_CUSTOMER.last_parts_of(store, month, id);
+    ids.into_iter().filter_map(|booking| keys::BOOKING.get(store, booking)).collect()
 }
 
 /// A customer's lines for these bookings; `None` if none of them has time in the month. A request
@@ -81,7 +86,9 @@ pub fn lines_of(
     let used = Used::of(&time(&|booking| booking.is_active()), view.now);
     let sold = time(&|booking| is_sold(view.store, booking));
 
-    let (lines, rows) = if is_by_code(view, month) {
+    let (lines, rows) = if let Some(prices) = PriceBook::of(view.store, month) {
+        lines_by_price(&prices, sold)
+    } else if is_by_code(view, month) {
         lines_by_code(view.store, month, sold)
     } else {
         lines_by_kind(view, month, &sold)
@@ -98,6 +105,95 @@ fn is_sold(store: &dyn Store, booking: &Booking) -> bool {
     let is_charged =
         booking.released_at.is_none() || keys::CHARGED_CUSTOMER_NO_SHOW.contains(store, booking.id);
     is_charged && booking.cancelled_at.is_none() && !booking.is_pending()
+}
+
+/// A part of a customer's booking, with what it adds to which line.
+pub(super) struct SoldTime {
+    pub(super) part: ChargedPart,
+    pub(super) key: UseKey,
+    pub(super) sum: UseSum,
+}
+
+/// The time that a customer pays for in a month, or will once their requests are approved.
+pub(super) fn sold_time(view: View<'_>, prices: &PriceBook<'_>, id: CustomerId) -> Vec<SoldTime> {
+    let mut bookings = bookings_of(view.store, id, prices.month);
+    bookings.retain(|booking| {
+        is_sold(view.store, booking) || (booking.is_active() && booking.is_pending())
+    });
+
+    let counted = bookings.iter().map(CountedBooking::from).collect();
+    price_parts(prices, parts(counted, prices.month, view.format))
+}
+
+/// Prices each part by its place's own code, or else by the standard rate.
+fn price_parts(prices: &PriceBook<'_>, mut parts: Vec<ChargedPart>) -> Vec<SoldTime> {
+    let mut places = Rows::with_codes_of(prices.store, prices.month);
+    let mut paid_days = BTreeSet::new();
+    let mut all = Vec::new();
+
+    // The oldest booking of a date pays for a day.
+    parts.sort_by_key(|part| part.booking.id);
+    for mut part in parts {
+        let index = part.booking.price_index();
+        let hourly_amount = |code| {
+            let price = prices.price(code, index)?;
+            (price.per != Some(PricePeriod::Month)).then_some(price.amount)
+        };
+
+        let own_code = part.booking.desk.and_then(|desk| places.place(desk)?.code.clone());
+        let has_own_price = own_code
+            .as_ref()
+            .is_some_and(|code| prices.had_price(code, index) && hourly_amount(code).is_some());
+        let rate = prices.rate(part.booking.kind, index).filter(|_| !has_own_price);
+
+        let (code, unit, unit_amount) = match rate {
+            Some(rate) => {
+                (Some(rate.code.clone()), rate.unit, prices.unit_amount(&rate.code, index))
+            }
+            None => (own_code.clone(), Unit::Hours, own_code.as_ref().and_then(hourly_amount)),
+        };
+        // A room with a code has a price of its own, so its weight would count twice.
+        if rate.is_none() && code.is_some() {
+            part.booking.charge_percent = Added(None);
+        }
+
+        let counted = match unit {
+            Unit::Hours => part.charged_minutes().into(),
+            Unit::Days => (!part.is_free() && paid_days.insert((part.date, code.clone()))).into(),
+        };
+        let kinds: DeskKinds = [part.booking.kind].into_iter().collect();
+        let key =
+            UseKey { item: Item::OutsideGuest, kinds, unit, code, unit_amount, paid_by: None };
+        let sum = prices.sum(unit_amount, (counted, part.rounding()), unit, 100);
+        all.push(SoldTime { part, key, sum });
+    }
+    all
+}
+
+/// A line for each kind of desk, code and price, with their rows.
+fn lines_by_price(prices: &PriceBook<'_>, sold: Vec<ChargedPart>) -> (Vec<Line>, Vec<Row>) {
+    let mut sold = price_parts(prices, sold);
+    sold.retain(|sold| sold.sum.counted > 0);
+    sold.sort_by_key(|sold| (sold.part.interval, sold.part.booking.id));
+
+    let mut rows = Rows::with_codes_of(prices.store, prices.month);
+    let mut paid = PaidUses::default();
+    for SoldTime { part, key, sum } in sold {
+        if let Some(row) = rows.row(&part, key.item, key.kinds, key.unit) {
+            row.used += u32::try_from(sum.counted).unwrap_or(0);
+            row.price_key = Added(Some(key.price_key()));
+        }
+        paid.add(key, sum);
+    }
+
+    let mut lines = Vec::new();
+    paid.put_on(&mut lines);
+    for line in &mut lines {
+        let price_key = Some(line.price_key());
+        let own = rows.all.iter().filter(|row| row.is_of(line) && *row.price_key == price_key);
+        line.space = Added(shared(own.map(|row| &row.place.slug)).cloned());
+    }
+    (lines, rows.all)
 }
 
 /// A line for each kind of desk and each code, with their rows.

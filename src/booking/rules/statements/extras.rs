@@ -9,6 +9,7 @@ use crate::model::{
 };
 use crate::rules::memberships::team::team_period;
 use crate::store::{Store, keys};
+use crate::values::BookingId;
 use crate::values::{Added, ExtraId, LocalDate, Month, Since};
 
 /// The payer of a buyer's extras, with their name.
@@ -46,6 +47,12 @@ pub fn payer_of(store: &dyn Store, buyer: Buyer) -> Result<(Payer, String), Refu
 /// The extras that a payer has bought once in a month, oldest first.
 pub fn sold_in(store: &dyn Store, payer: Payer, month: Month) -> Vec<Extra> {
     let ids = keys::EXTRA_OF_PAYER.last_parts_of(store, month, payer);
+    ids.into_iter().filter_map(|id| keys::EXTRA.get(store, id)).collect()
+}
+
+/// The extras that belong to a booking, oldest first.
+pub fn of_booking(store: &dyn Store, booking: BookingId) -> Vec<Extra> {
+    let ids = keys::EXTRA_OF_BOOKING.all_of(store, booking);
     ids.into_iter().filter_map(|id| keys::EXTRA.get(store, id)).collect()
 }
 

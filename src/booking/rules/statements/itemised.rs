@@ -4,11 +4,13 @@
 //! of their starts. An anonymous booking has no row, and whoever lists the rows adds one for the
 //! rest of each line.
 
+use super::amounts::MemberPrices;
 use crate::model::{
     Charge, ChargedPart, Cover, DayCharges, DeskKinds, Item, Line, Place, Row, Unit,
 };
 use crate::rules::memberships::charged_time::GuestNumbers;
 use crate::store::{Store, keys};
+use crate::values::{Added, Since};
 use crate::values::{DeskId, Month, Slug};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -62,7 +64,12 @@ impl<'a> Rows<'a> {
         parts: &[ChargedPart],
         days: &[DayCharges],
         charges_guests: bool,
+        prices: Option<&MemberPrices<'_>>,
     ) {
+        if let Some(prices) = prices {
+            return self.add_by_booking(parts, days, prices);
+        }
+
         let mut unclaimed = BTreeMap::from_iter(
             days.iter().map(|day| ((day.date, day.person), day.charges.clone())),
         );
@@ -102,18 +109,91 @@ impl<'a> Rows<'a> {
         }
     }
 
-    fn add_charge(&mut self, part: &ChargedPart, charge: &Charge, quantity: u32) {
-        let allowance = charge.allowance;
-        let item = Item::of_member(allowance.source);
-        let Some(row) = self.row(part, item, allowance.kinds, allowance.unit) else {
+    /// As [`Self::add_member`], in a month whose records name their bookings.
+    fn add_by_booking(
+        &mut self,
+        parts: &[ChargedPart],
+        records: &[DayCharges],
+        prices: &MemberPrices<'_>,
+    ) {
+        let mut unclaimed = BTreeMap::<_, Vec<DayCharges>>::new();
+        for record in records {
+            let id = record.booking.as_ref().map(|booking| booking.id);
+            unclaimed.entry((id, record.date)).or_default().push(record.clone());
+        }
+
+        for part in parts {
+            let booking = &part.booking;
+            let mut rest = part.charged_minutes();
+            for record in unclaimed.get_mut(&(Some(booking.id), part.date)).into_iter().flatten() {
+                self.add_record(part, record, &mut rest, prices);
+            }
+
+            // A no-show counts only where it is charged.
+            if booking.released_index.is_none() {
+                let item = if booking.is_guest { Item::Guests } else { Item::Unlimited };
+                self.add_minutes(part, item, rest);
+            }
+        }
+    }
+
+    /// Adds the rows for as much of a record as the `rest` of a part has, and takes that off both.
+    fn add_record(
+        &mut self,
+        part: &ChargedPart,
+        record: &mut DayCharges,
+        rest: &mut u16,
+        prices: &MemberPrices<'_>,
+    ) {
+        let price_key = prices.paid_use(record).map(|(key, _)| key.price_key());
+        let Some(booking) = record.booking.as_mut() else {
             return;
         };
 
-        if charge.cover == Cover::Included {
+        for charge in record.charges.iter_mut().filter(|it| it.kind == part.booking.kind) {
+            // A free room takes no minutes, but may still use a day.
+            let is_day = charge.allowance.unit == Unit::Days;
+            let taken = charge.minutes.min(*rest);
+            if taken == 0 && !(is_day && part.is_free()) {
+                continue;
+            }
+            *rest -= taken;
+            charge.minutes -= taken;
+
+            // Only the first part that uses a day counts it.
+            let quantity = if is_day {
+                (!std::mem::replace(&mut booking.shares_day, true)).into()
+            } else {
+                taken.into()
+            };
+            if let Some(row) = self.add_charge(part, charge, quantity)
+                && charge.cover != Cover::Included
+                && quantity > 0
+            {
+                row.price_key = Added(price_key);
+            }
+        }
+    }
+
+    fn add_charge(
+        &mut self,
+        part: &ChargedPart,
+        charge: &Charge,
+        quantity: u32,
+    ) -> Option<&mut Row> {
+        let allowance = charge.allowance;
+        let item = match Item::of_member(allowance.source) {
+            Item::Rate(_) if part.booking.is_guest => Item::GuestRate(Since),
+            item => item,
+        };
+        let row = self.row(part, item, allowance.kinds, allowance.unit)?;
+
+        if charge.cover == Cover::Included || item.is_rate() {
             row.used += quantity;
         } else {
             row.overage += quantity;
         }
+        Some(row)
     }
 
     /// Adds minutes that no allowance is charged for.
@@ -127,7 +207,7 @@ impl<'a> Rows<'a> {
     }
 
     /// The row of a part on a line, which is added unless it is the last one.
-    fn row(
+    pub(super) fn row(
         &mut self,
         part: &ChargedPart,
         item: Item,
@@ -154,6 +234,7 @@ impl<'a> Rows<'a> {
                 place,
                 charge_percent: booking.charge_percent.get(),
                 is_no_show: booking.released_index.is_some(),
+                price_key: Added(None),
             });
         }
         self.all.last_mut()
@@ -170,12 +251,18 @@ pub fn shared<T: PartialEq>(values: impl IntoIterator<Item = T>) -> Option<T> {
 /// Gives each line of booked time the space that its bookings share. One without an allowance also
 /// gets the code that their desks share.
 pub(super) fn describe_lines(lines: &mut [Line], rows: &[Row]) {
+    // The lines about one allowance share its rows.
+    let mut totals = BTreeMap::<_, i64>::new();
+    for line in lines.iter() {
+        *totals.entry((line.item, line.kinds, line.unit)).or_default() += line.used + line.overage;
+    }
+
     for line in lines.iter_mut().filter(|line| line.unit.is_some()) {
         let own = Vec::from_iter(rows.iter().filter(|row| row.is_of(line)));
 
         // The bookings that have no row may have been anywhere.
         let listed: i64 = own.iter().map(|row| i64::from(row.used) + i64::from(row.overage)).sum();
-        if own.is_empty() || listed != line.used + line.overage {
+        if own.is_empty() || listed != totals[&(line.item, line.kinds, line.unit)] {
             continue;
         }
 

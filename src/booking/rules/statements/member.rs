@@ -1,12 +1,17 @@
 //! A member's lines in a month, as the stored facts are now.
 
 use super::itemised::{Rows, describe_lines, only_space, shared};
+use super::price_book::{PriceBook, codes_of_plan};
 use super::sales;
+use super::{amounts, fees};
+use crate::model::FeeDays;
+use crate::model::Quantities;
 use crate::model::{
     AllowanceSource, DeskKind, DeskKinds, Item, Line, MembershipDates, MembershipPlan, Payer,
     PayerMonth, Period, Place, SoldPass, Span, Status, Terms, User, UserStatus,
 };
 use crate::rules::memberships::anonymous;
+use crate::rules::memberships::by_day::is_prorated;
 use crate::rules::memberships::charged_time::parts;
 use crate::rules::memberships::terms::{default_plan_in, plan_grant, team_grant};
 use crate::store::{Store, View, keys};
@@ -50,17 +55,27 @@ pub fn lines_now(
         last.dates.until = sales::names_last_day(store, user.id, &dates.effective_plans(), month)
             .then_some(last_day);
     }
+    // Imported bookings are charged under the account's first plan, whose fee is not owed for them.
+    if !is_member
+        && user.status != UserStatus::Erased
+        && gate::HAS_NO_FEE_BEFORE_JOINING.is_enabled(format)
+    {
+        plans.clear();
+    }
     let mut lines = Vec::from_iter(plans.iter().map(|plan| plan.line(view, month)));
 
+    let prices = PriceBook::of(store, month);
+    if prices.is_some() && is_member && is_prorated(store, month) {
+        fees::count_days(month, &mut lines);
+        add_default_plan(view, user, month, &terms, &mut lines);
+    }
+
     // What was charged to each allowance.
-    let item = Item::of_member;
     let sold = |pass| {
         let former = || unrecorded.iter().find(|sale| sale.pass.id == pass).cloned();
         keys::SOLD_PASS.get(store, (user.id, pass)).or_else(former)
     };
-    for mut line in
-        Line::of_allowances(&sums.charges, AllowanceSource::Plan, &terms.plan_allowances, item)
-    {
+    for mut line in allowance_lines(store, month, &terms, &sums.charges) {
         if let Item::PassUsed(pass) = line.item
             && let Some(sold) = sold(pass)
         {
@@ -88,8 +103,14 @@ pub fn lines_now(
 
     let mut rows = Rows::new(store);
     if gate::ITEMISES_STATEMENTS.is_enabled(format) {
-        rows.add_member(&parts, &days, terms.charges_guests);
-        describe(store, user, month, terms.plan, &mut lines);
+        let member = prices.as_ref().map(|prices| amounts::MemberPrices::new(prices, user.id));
+        rows.add_member(&parts, &days, terms.charges_guests, member.as_ref());
+        describe(store, user, month, &terms, &mut lines);
+        if let Some(prices) = &prices {
+            let (mut paid, _) = amounts::by_invoice(prices, user.id, &days);
+            paid.absorb(sums.paid.cloned().unwrap_or_default());
+            paid.put_on(&mut lines);
+        }
         describe_lines(&mut lines, &rows.all);
     }
 
@@ -116,26 +137,90 @@ pub fn lines_now(
     })
 }
 
-/// Adds what the lines have from the plan, the cluster's only space, and a suspension.
-fn describe(
+/// A line for each allowance of the member's plans, and for every other one that has charges.
+fn allowance_lines(
     store: &dyn Store,
+    month: Month,
+    terms: &Terms,
+    charges: &Quantities,
+) -> Vec<Line> {
+    let mut rest = charges.clone();
+    rest.retain(|(key, _), _| !key.source.is_rate());
+
+    let mut lines = Vec::new();
+    for (source, allowances, _) in terms.plans() {
+        let AllowanceSource::OtherPlan(_, plan) = source else {
+            continue;
+        };
+        let own: Quantities = rest.extract_if(.., |(key, _), _| key.source == source).collect();
+        let note = plan_grant(store, plan, month).map(|grant| String::from(grant.name));
+        let of_plan = Line::of_allowances(&own, source, allowances, Item::of_member);
+        lines.extend(of_plan.into_iter().map(|line| Line { note: note.clone(), ..line }));
+    }
+
+    let last_plan = &terms.plan_allowances;
+    lines.extend(Line::of_allowances(&rest, AllowanceSource::Plan, last_plan, Item::of_member));
+    lines
+}
+
+/// Adds the days on which a member has the default plan, in a month that also has a plan of their
+/// own. `lines` are the prorated lines of those.
+fn add_default_plan(
+    view: View<'_>,
     user: &User,
     month: Month,
-    plan: Option<MembershipPlanId>,
-    lines: &mut [Line],
+    terms: &Terms,
+    lines: &mut Vec<Line>,
 ) {
+    let is_owed = |date: LocalDate| {
+        lines.iter().any(|line| {
+            let first = line.from.map_or(1, LocalDate::day);
+            line.fee_days.is_some_and(|fee| (first..first + fee.days).contains(&date.day()))
+        })
+    };
+    let is_member = |date: LocalDate| user.joined_on.is_none_or(|joined| joined <= date);
+
+    let mut added = Vec::new();
+    for plan in terms.plans_by_day.iter().flatten() {
+        if Some(plan.plan) != default_plan_in(view.store, month) {
+            continue;
+        }
+
+        let dates: Vec<LocalDate> = month
+            .dates()
+            .filter(|date| plan.days.contains(*date) && is_member(*date) && !is_owed(*date))
+            .collect();
+        for run in dates.chunk_by(|date, next| date.day() + 1 == next.day()) {
+            let dates = Period { from: run.first().copied(), until: run.last().copied() };
+            let days = u8::try_from(run.len()).expect("a month has few days");
+            added.push(Line {
+                fee_days: Added(Some(FeeDays { quantity: 1, before: 0, days })),
+                ..PlanOfMonth { id: plan.plan, months: 0, dates }.line(view, month)
+            });
+        }
+    }
+
+    lines.extend(added);
+    lines.sort_by_key(|line| line.from);
+}
+
+/// Adds what the lines have from the plan, the cluster's only space, and a suspension.
+fn describe(store: &dyn Store, user: &User, month: Month, terms: &Terms, lines: &mut [Line]) {
     if lines.is_empty() {
         return;
     }
-    let codes = plan.and_then(|id| present_or_deleted(store, id)?.codes.into_inner());
     let only_space = only_space(store);
     let was_suspended = keys::FORMER_SUSPENSION.first_from(store, user.id, month);
     let is_suspended = was_suspended.unwrap_or(user.status == UserStatus::Disabled);
 
     for line in lines {
-        if line.item == Item::PlanAllowance {
-            *line.code =
-                codes.as_ref().and_then(|codes| codes.of_allowances.get(&line.kinds)).cloned();
+        let plan = match line.item {
+            Item::PlanAllowance => terms.plan,
+            Item::OtherPlanAllowance(_, plan) => Some(plan),
+            _ => None,
+        };
+        if let Some(plan) = plan {
+            *line.code = codes_of_plan(store, plan, month).of_allowances.remove(&line.kinds);
         }
         if line.space.is_none() {
             (*line.space).clone_from(&only_space);
@@ -173,7 +258,7 @@ impl PlanOfMonth {
         {
             let space = shared(&plan.spaces).and_then(|id| keys::space::get_shared(store, *id));
             *line.space = space.map(|space| space.details.slug.clone());
-            *line.code = plan.codes.into_inner().and_then(|codes| codes.own);
+            *line.code = codes_of_plan(store, self.id, month).own;
         }
         line
     }

@@ -1,11 +1,15 @@
 //! The lines of a statement, worked out from charges, bookings and sales.
 
+pub mod amounts;
 pub mod closed;
+mod corrections;
 pub mod customer;
 pub mod extras;
+mod fees;
 pub mod itemised;
 pub mod member;
 pub mod names;
+pub mod price_book;
 pub mod pricing;
 pub mod sales;
 pub mod team;

@@ -1,7 +1,12 @@
 //! Pricing: what each line of a statement adds to an invoice.
 
+use super::price_book::PriceBook;
 use crate::model::{Cost, Item, Line, Owed, PartOfMonth, PayerMonth, PriceList};
+use crate::model::{FeeDays, Priced, RateHistory};
 use crate::store::{Store, keys};
+use crate::values::Added;
+use crate::values::ids::index_of;
+use crate::values::{Amount, Currency};
 use crate::values::{Code, LocalDate, Month};
 use std::collections::BTreeSet;
 
@@ -15,6 +20,7 @@ pub(crate) fn key_of(code: &Code) -> [u8; 32] {
 pub fn eventful_months(store: &dyn Store, current: Month) -> BTreeSet<Month> {
     let mut months = keys::PRICE.months_after(store, current);
     months.extend(keys::INVOICING.get_or_default(store).0.into_keys());
+    months.extend(RateHistory::get(store).0.iter().map(|change| change.from));
     months.extend(keys::EXTRA_OF_PAYER.months_after(store, current));
     months.extend(keys::TEAM.all(store).iter().flat_map(|team| team.paying_months().0));
     months.split_off(&current.next())
@@ -28,6 +34,7 @@ impl PriceList {
 
     pub fn get(store: &dyn Store) -> PriceList {
         let mut list = PriceList::without_prices(store);
+        list.rates = RateHistory::get(store);
         for price in keys::PRICE.all(store) {
             list.prices.entry(price.code.clone()).or_default().insert(price.from, price);
         }
@@ -48,6 +55,21 @@ impl PriceList {
             return None;
         }
 
+        if let Some(fee) = line.fee_days.get()
+            && self.invoicing.of(month).prorate
+        {
+            return self.owed_for_days(month, line, fee);
+        }
+        if let Some(priced) = line.priced.get() {
+            let is_owed = priced.quantity != 0 || priced.amount != Amount::ZERO;
+            let cost = self.currency_of(month, line).map(|currency| Cost {
+                unit_amount: priced.unit_amount,
+                amount: priced.amount,
+                currency,
+            });
+            return is_owed.then_some(Owed { part: None, cost });
+        }
+
         let (mut numerator, mut denominator) = line.exact_quantity();
         let mut part = None;
         if line.item.is_fee() && self.invoicing.of(month).prorate {
@@ -62,6 +84,26 @@ impl PriceList {
             .then(|| Owed { part, cost: self.cost(month, line, numerator, denominator) })
     }
 
+    /// One payer's part of a prorated fee. It is the difference of two rounded sums, so that the
+    /// parts of all payers add up to the fee.
+    fn owed_for_days(&self, month: Month, line: &Line, fee: FeeDays) -> Option<Owed> {
+        let days_of_month = month.dates().last().map_or(31, LocalDate::day);
+        let denominator = line.scale() * i64::from(days_of_month);
+        let up_to = |days: u8| self.cost(month, line, fee.quantity * i64::from(days), denominator);
+
+        let cost = up_to(fee.before + fee.days)
+            .zip(up_to(fee.before))
+            .map(|(all, earlier)| Cost { amount: all.amount.minus(earlier.amount), ..all });
+        let part = PartOfMonth { days: fee.days, days_of_month };
+        (fee.days > 0).then(|| Owed { part: (fee.days < days_of_month).then_some(part), cost })
+    }
+
+    /// The currency of a line. Nothing converts a correction of a month that had another one.
+    fn currency_of(&self, month: Month, line: &Line) -> Option<Currency> {
+        let currency = self.currency(month);
+        currency.agrees_with(self.currency(line.corrects.unwrap_or(month))).then_some(currency)
+    }
+
     fn cost(&self, month: Month, line: &Line, numerator: i64, denominator: i64) -> Option<Cost> {
         let own_month = line.corrects.unwrap_or(month);
         let price = self.price(line.code.as_ref()?, own_month)?;
@@ -69,20 +111,35 @@ impl PriceList {
             return None;
         }
 
-        // Nothing converts a correction of a month that had another currency.
-        let currency = self.currency(month);
-        if !currency.agrees_with(self.currency(own_month)) {
-            return None;
-        }
-
+        let currency = self.currency_of(month, line)?;
         let unit_amount = currency.share(price.amount, 1, 1);
         let amount = currency.share(unit_amount, numerator, denominator);
         Some(Cost { unit_amount, amount, currency })
     }
 }
 
+/// Gives passes and extras the prices that they were sold at.
+pub(super) fn price_sales(prices: &PriceBook<'_>, lines: &mut [Line]) {
+    for line in lines {
+        let id = match line.item {
+            Item::PassGiven(id) => id.number(),
+            Item::Extra(_, id) => id.number(),
+            _ => continue,
+        };
+        let Some(unit_amount) =
+            line.code.as_ref().and_then(|code| prices.unit_amount(code, index_of(id)))
+        else {
+            continue;
+        };
+
+        let (quantity, scale) = line.exact_quantity();
+        let amount = prices.currency().share(unit_amount, quantity, scale);
+        line.priced = Added(Some(Priced { unit_amount, quantity, amount }));
+    }
+}
+
 /// The days of a month for which a fee is owed.
-fn owed_part(month: Month, line: &Line, later: &[Line]) -> PartOfMonth {
+pub(super) fn owed_part(month: Month, line: &Line, later: &[Line]) -> PartOfMonth {
     let days_of_month = month.dates().last().map_or(31, LocalDate::day);
     let first = line.from.map_or(1, LocalDate::day);
     let mut last = line.until.map_or(days_of_month, LocalDate::day);

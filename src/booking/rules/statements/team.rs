@@ -1,6 +1,8 @@
 //! A team's lines in a month, as the stored facts are now.
 
+use super::amounts;
 use super::itemised::only_space;
+use super::price_book::{PriceBook, codes_of_team};
 use crate::model::{
     AllowanceSource, Item, Line, Payer, PayerMonth, Period, SalesPeriod, Status, Team, User,
 };
@@ -28,7 +30,7 @@ pub fn lines_now(view: View<'_>, id: TeamId, month: Month) -> Option<PayerMonth>
     if let Some(team) = team
         && gate::ITEMISES_STATEMENTS.is_enabled(view.format)
     {
-        let codes = team.codes.into_inner().unwrap_or_default();
+        let codes = codes_of_team(store, id, month);
         let space = only_space(store);
         for line in &mut found.lines {
             *line.code = match line.item {
@@ -38,6 +40,9 @@ pub fn lines_now(view: View<'_>, id: TeamId, month: Month) -> Option<PayerMonth>
             (*line.space).clone_from(&space);
         }
         found.customer_ref = team.customer_ref;
+    }
+    if let Some(prices) = PriceBook::of(store, month) {
+        amounts::of_team(&prices, id).put_on(&mut found.lines);
     }
     Some(found)
 }

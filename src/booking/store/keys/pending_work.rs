@@ -8,6 +8,7 @@
 
 use crate::model::RecountProgress;
 use crate::store::{Order, Store, StoreMut};
+use crate::values::{BookingId, Since};
 use crate::values::{DeskId, Interval, MembershipPlanId, Month, SpaceId, TeamId, UserId, WaitId};
 use serde::{Deserialize, Serialize};
 
@@ -49,6 +50,13 @@ pub(crate) enum PendingWork {
         /// The last member who was looked at.
         after: Option<UserId>,
     },
+    /// As [`Self::Refund`], in a month that is priced by booking.
+    RefundByBooking {
+        since: Since<12>,
+        refund: Refund,
+        /// The last booking that was looked at.
+        after: Option<BookingId>,
+    },
 }
 
 /// Time that a team has got back.
@@ -68,6 +76,7 @@ pub(crate) enum AffectedUsers {
     /// Those with this plan now or next; with `None`, those without one.
     Plan(Option<MembershipPlanId>),
     Team(TeamId),
+    Everybody(Since<12>),
 }
 
 /// The key of a record; `kind` is [`PENDING_WORK`], [`STALE`] or [`RECOUNT`].

@@ -7,6 +7,8 @@ use super::{
     table::{Index, KeyPart, Keyed, Number, Single, Table},
 };
 use crate::model::bookings::recheck;
+use crate::model::statements::rates::PriceChange;
+use crate::model::statements::uses::PaidUses;
 use crate::model::{
     ActiveDataKey, AddressSearch, Answer, ApiToken, Assignment, AssignmentPeriod, Attendee, Block,
     Booking, Branding, ClosedMonths, Contact, CountedBooking, Credential, Customer, CutOff,
@@ -18,6 +20,7 @@ use crate::model::{
     SettledMonth, SigningKey, SoldPass, Space, SpaceMessages, StartCursor, Sums, Team,
     TeamInvitation, Timeline, UndoableEntry, User, Visitor, Wait, Webhook, Wrappable,
 };
+use crate::model::{Codes, Pricing, RateChange};
 use crate::values::{
     ApiTokenId, BlockId, BookingId, Code, CustomerId, DeskId, DeviceId, Email, EmailId, ExtraId,
     GroupId, HallId, Instant, Interval, InviteId, KeyId, KeySecret, LocalDate, MembershipPlanId,
@@ -210,6 +213,20 @@ pub(crate) const INVOICING: Single<InvoicingHistory> = Single::new(0x1d);
 pub(crate) const EXTRA: Table<ExtraId, Extra> = Table::new(0x1e);
 /// Each extra under the month that it is [listed in](Extra::listed_in).
 pub(crate) const EXTRA_OF_PAYER: Table<(Month, (Payer, ExtraId)), Payer> = Table::new(0x1f);
+pub(crate) const PRICING: Single<Pricing> = Single::new(0x55);
+/// By log index.
+pub(crate) const RATE_CHANGE: Table<u64, RateChange> = Table::new(0x56);
+/// By the hash of the code, and then by log index and first month.
+pub(crate) const PRICE_CHANGE: Table<([u8; 32], (u64, Month)), PriceChange> = Table::new(0x57);
+/// The charges with overage on the dates for which a team has an allowance, oldest booking first.
+pub(crate) const TEAM_OVERAGE: Table<((Month, TeamId), TeamOverageKey), (UserId, DayCharges)> =
+    Table::new(0x58);
+type TeamOverageKey = (BookingId, (LocalDate, u16));
+/// A team's overage from the months of members that are reduced to sums.
+pub(crate) const ANONYMOUS_TEAM_OVERAGE: Table<(Month, TeamId), PaidUses> = Table::new(0x59);
+/// The codes of a plan or a team up to a month, by the number of its id.
+pub(crate) const FORMER_CODES: Table<(u64, Month), Codes> = Table::new(0x5a);
+pub(crate) const EXTRA_OF_BOOKING: Index<(BookingId, ExtraId)> = Index::new(0x5b);
 /// The teams that were deleted on the first of a month, and are not invoiced for it.
 pub(crate) const DELETED_ON_FIRST: Table<TeamId, Month> = Table::new(0x4f);
 /// By log index.

@@ -11,6 +11,7 @@ pub(crate) fn encode(dedup: DedupKey, actor: Actor, command: Command) -> Vec<u8>
     let envelope = Envelope {
         month: Default::default(),
         timing: Default::default(),
+        max_amount: Default::default(),
         dedup,
         fingerprint: Fingerprint::of(&[]),
         actor,

@@ -139,6 +139,7 @@ fn a_booking() -> impl Strategy<Value = Booking> {
             charge_percent: Added(None),
             charged_until: Added(None),
             overrides: Added(None),
+            split_price_index: Added(None),
             is_at_own_desk: Added(None),
         })
 }
@@ -165,7 +166,7 @@ proptest! {
         let command = Command::CreateBooking { for_user: None, desk: DeskId::from_number(desk), placement };
         let fingerprint = Fingerprint::from_bytes(key);
         let envelope =
-            Envelope { dedup: DedupKey::Client(key), fingerprint, actor: Actor::System, command, draw,
+            Envelope { max_amount: Default::default(), dedup: DedupKey::Client(key), fingerprint, actor: Actor::System, command, draw,
 month: Default::default(), timing: Default::default(),
 };
         prop_assert_eq!(Envelope::decode(&envelope.encode()), Ok(envelope));

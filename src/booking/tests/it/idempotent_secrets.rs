@@ -11,6 +11,7 @@ fn open_feed(world: &mut World, user: UserId, number: u8) -> Reply {
     let envelope = Envelope {
         month: Default::default(),
         timing: Default::default(),
+        max_amount: Default::default(),
         dedup: DedupKey::Client([1; 16]),
         fingerprint: Fingerprint::of(&[]),
         actor: Actor::Member(user),

@@ -75,6 +75,7 @@ impl World {
         let envelope = Envelope {
             month: Default::default(),
             timing: Default::default(),
+            max_amount: Added(None),
             dedup,
             fingerprint: Fingerprint::of(&[body]),
             actor,

@@ -7,6 +7,7 @@ use mesto_api::{
     problem::{Code, Problem},
 };
 use mesto_booking::model::{Allowance, AllowanceSource, DeskKind, Pass, Unit};
+use mesto_booking::values::Change;
 use mesto_booking::values::gate;
 use mesto_service::Failure;
 use mesto_service::use_cases::MemberDetails;
@@ -186,8 +187,8 @@ fn pass_of_form(form: &Form) -> Result<NewPass, Failure> {
     }
 
     Ok(NewPass {
-        unit: terms.unit,
-        amount: terms.amount,
+        unit: Some(terms.unit),
+        amount: terms.amount.map_or(Change::Clear, Change::Set),
         kinds: terms.kinds,
         overage: None,
         expires_on,

@@ -279,7 +279,7 @@ fn summary(locale: &Locale, invoice: &Invoice<'_>) -> Markup {
             _ if line.corrects.is_some() => locale.t("statement-correction"),
             Item::Plan | Item::AssignedDesk(_) => line.note.clone().unwrap_or_default(),
             Item::PassGiven(_) => line.note.clone().unwrap_or_else(|| locale.t("statement-pass")),
-            Item::OutsideGuest => {
+            Item::OutsideGuest | Item::Rate(_) | Item::GuestRate(_) => {
                 format!("{}: {}", lines::subject(locale, line), lines::use_in_words(locale, line))
             }
             _ if line.invoices_use() => lines::subject(locale, line),

@@ -193,6 +193,7 @@ fn edit_of(
     let description = priced.description.as_ref().filter(|_| is_new);
     let period = PERIODS.iter().find(|(_, value, _)| *value == form.text(PER));
     Ok(Some(PriceRequest {
+        pass: Change::Keep,
         code,
         amount,
         from: waits.then_some(month),

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use axum::{extract::RawQuery, response::Response};
 use maud::{Markup, html};
 use mesto_api::problem::{Code as ProblemCode, Problem};
-use mesto_api::statements::wire::price::{InvoicingPatch, NewPrice};
+use mesto_api::statements::wire::price::{InvoicingPatch, InvoicingRequest, NewPrice};
 use mesto_booking::model::{MAX_DUE_DAYS, Price};
 use mesto_booking::values::{Change, Code, Month};
 use mesto_service::use_cases::statements::prices::code_from;
@@ -290,6 +290,7 @@ pub(crate) async fn set(admin_ctx: AdminContext, form: Form) -> PageResult {
             text => Change::to(text),
         };
         let price = NewPrice {
+            pass: Change::Keep,
             amount: form.text("amount"),
             from: month_in(&form, "from"),
             per: Change::Keep,
@@ -341,12 +342,14 @@ pub(crate) async fn change_settings(admin_ctx: AdminContext, form: Form) -> Page
         let has_edit = ["currency", "due_days", "prorate"].into_iter().any(is_edited);
         let is_sent = |name| is_edited(name) || !has_edit;
         let patch = InvoicingPatch {
+            rates: None,
             currency: form.optional("currency").filter(|_| is_sent("currency")),
             due_days: due_days.filter(|_| is_sent("due_days")).map(i64::from),
             prorate: is_sent("prorate").then(|| form.has("prorate")),
             from: month_in(&form, "from"),
         };
-        let (from, wanted) = patch.parse()?;
+        let InvoicingRequest { from, settings, .. } = patch.parse()?;
+        let wanted = settings.expect("the patch has no rates, and an empty one does not parse");
 
         let change = |service: Arc<Service>| async move {
             service.change_invoicing(admin, write, from, wanted).await.map(drop)

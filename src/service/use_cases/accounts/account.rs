@@ -245,6 +245,7 @@ impl Service {
         let hash = self.hash(key, &format!("password {}", caller.user), new).await?;
         let fingerprint = Fingerprint::of(&[b"POST /me/password", hash.expose().as_bytes()]);
         let write = Write {
+            max_amount: None,
             terms_start: Default::default(),
             context: context.clone(),
             key: key.cloned(),

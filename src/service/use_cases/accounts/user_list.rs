@@ -189,6 +189,7 @@ impl Service {
 
         // The request's own fingerprint is a fast hash of the password, and must not be stored.
         let write = Write {
+            max_amount: None,
             terms_start: Default::default(),
             context: write.context.clone(),
             key: write.key.clone(),

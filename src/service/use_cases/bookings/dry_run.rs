@@ -5,9 +5,10 @@
 //! and this node's clock.
 
 use mesto_booking::model::{Booking, RecordKind};
-use mesto_booking::rules::bookings::dry_run::{DryRun, RuleResult, check, uses};
+use mesto_booking::rules::bookings::dry_run::{DryRun, RuleResult, check, quote, uses};
 use mesto_booking::rules::bookings::judge::Rule;
 use mesto_booking::rules::memberships::balance::AllowanceUse;
+use mesto_booking::rules::statements::amounts::Quote;
 use mesto_booking::values::{BookingId, DeskId, TimeZoneName, UserId};
 use mesto_booking::{Actor, Instant, Interval, Refusal, query};
 
@@ -48,6 +49,8 @@ pub struct DryRunResult {
     pub intervals: Vec<(Interval, Vec<RuleResult>)>,
     /// The allowances that the intervals which pass would use together.
     pub uses: Vec<AllowanceUse>,
+    /// What they would cost together, where there are amounts.
+    pub quote: Option<Quote>,
 }
 
 impl Service {
@@ -193,6 +196,7 @@ fn judge(
     }
 
     Ok(DryRunResult {
+        quote: quote(view.judged(), &dry_run, &passed).map_err(refused)?,
         uses: uses(view.judged(), &dry_run, &passed).map_err(refused)?,
         desk,
         time_zone: space.details.time_zone.clone(),

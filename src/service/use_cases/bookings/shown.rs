@@ -23,7 +23,12 @@ impl ReadView<'_> {
     }
 
     pub(crate) fn show(&self, booking: &Booking, reader: impl Into<DetailsReader>) -> ShownBooking {
-        ShownBooking { status: booking.status(self.now), details: self.details(booking, reader) }
+        let reader = reader.into();
+        ShownBooking {
+            status: booking.status(self.now),
+            details: self.details(booking, reader),
+            cost: query::booking_cost(self.judged(), booking, reader),
+        }
     }
 }
 
@@ -72,14 +77,16 @@ impl Service {
             let show = |booking: &Booking| {
                 let details = query::booking_details(view.store, booking.clone(), reader)?;
                 let status = booking.status(view.now);
-                Some(ShownBooking { details, status })
+                let cost = query::booking_cost(view.judged(), booking, reader);
+                Some(ShownBooking { details, status, cost })
             };
             bookings.iter().map(show).collect::<Option<Vec<_>>>()
         };
         let read = || self.read_local(show_each).map_err(Failure::after);
 
-        // A text is not in the reply, so this node must have the entry itself.
+        // A text or an amount is not in the reply, so this node must have the entry itself.
         if bookings.iter().all(|booking| booking.info.is_none())
+            && !self.has_amounts()
             && let Some(all) = read()?.value
         {
             return Ok(all);

@@ -82,7 +82,11 @@ fn write_line(
     let price = code.and_then(|code| statement.prices.price(code, line.corrects.unwrap_or(month)));
 
     // A plan or a desk that another has followed counts no month, but is owed for its days.
-    let quantity = if line.item.is_fee() && line.used == 0 { ONE_ITEM } else { line.quantity() };
+    let quantity = match line.fee_days.get() {
+        Some(fee) if line.item.is_extra() => fee.quantity,
+        _ if line.item.is_fee() && line.used == 0 => ONE_ITEM,
+        _ => line.quantity(),
+    };
 
     // Programs round a product in different ways, so a line that needs rounding is written as one
     // item at the line's whole amount.
@@ -134,8 +138,8 @@ fn subject(line: &Line, price: Option<&Price>) -> String {
             format!("{text} {label}")
         }
         (_, Some(text), _) => text,
-        (_, None, Some(name)) => name.clone(),
-        (_, None, None) => line.code.as_ref().map_or(unnamed(line.item), Code::as_str).to_owned(),
+        (_, None, Some(name)) if !matches!(line.item, Item::OtherPlanAllowance(..)) => name.clone(),
+        (_, None, _) => line.code.as_ref().map_or(unnamed(line.item), Code::as_str).to_owned(),
     }
 }
 
@@ -143,9 +147,12 @@ fn subject(line: &Line, price: Option<&Price>) -> String {
 const fn unnamed(item: Item) -> &'static str {
     match item {
         Item::Team | Item::Plan => "Monthly fee",
-        Item::TeamAllowance | Item::PlanAllowance | Item::TeamShare(_) => {
-            "Use beyond the allowance"
-        }
+        Item::TeamAllowance
+        | Item::PlanAllowance
+        | Item::OtherPlanAllowance(..)
+        | Item::TeamShare(_) => "Use beyond the allowance",
+        Item::Rate(_) => "Booked time",
+        Item::GuestRate(_) => "Booked time of guests",
         Item::PassGiven(_) => "Pass",
         Item::PassUsed(_) => "Use beyond the pass",
         Item::AssignedDesk(_) => "Assigned desk",
@@ -171,10 +178,24 @@ fn dates(line: &Line) -> Option<String> {
 fn calculation(line: &Line, owed: Owed, quantity: i64, rounded: Option<Cost>) -> Option<String> {
     let mut factors = Vec::new();
     if rounded.is_some() && (quantity != ONE_ITEM || owed.part.is_none()) {
-        let unit = if line.unit == Some(Unit::Hours) { " h" } else { "" };
-        factors.push(format!("{}{unit}", decimal_text(quantity)));
+        factors.push(quantity_text(line, quantity));
     }
     factors.extend(owed.part.map(|part| format!("{}/{}", part.days, part.days_of_month)));
     factors.extend(rounded.map(|cost| cost.currency.text(cost.unit_amount)));
     (!factors.is_empty()).then(|| factors.join(" × "))
+}
+
+/// Writes a quantity exactly. Hours that have no exact decimals are written with their minutes.
+fn quantity_text(line: &Line, hundredths: i64) -> String {
+    if line.unit != Some(Unit::Hours) {
+        return decimal_text(hundredths);
+    }
+
+    let (minutes, _) = line.exact_quantity();
+    let sign = if minutes < 0 { "-" } else { "" };
+    match (minutes.abs() / 60, minutes.abs() % 60) {
+        _ if minutes * ONE_ITEM % 60 == 0 => format!("{} h", decimal_text(hundredths)),
+        (0, rest) => format!("{sign}{rest} min"),
+        (hours, rest) => format!("{sign}{hours} h {rest} min"),
+    }
 }

@@ -1,5 +1,6 @@
 //! Passes: staff give, list and remove them.
 
+use mesto_booking::model::PriceList;
 use mesto_booking::model::{
     Allowance, ClosedMonths, Cover, Invalid, MembershipCommand, Pass, PassDetails, Role,
 };
@@ -19,11 +20,38 @@ use crate::use_cases::write::outcome;
 /// A pass to give.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NewPass {
-    pub allowance: Allowance,
+    /// `None` gives the pass that its code has on the price list.
+    pub allowance: Option<Allowance>,
     pub expires_on: Option<LocalDate>,
     pub name: Option<Name>,
     pub covers_from: Option<LocalDate>,
     pub code: Option<Code>,
+}
+
+impl NewPass {
+    /// Its allowance, its last day and its name: its own, or else those on the price list.
+    fn terms(
+        &self,
+        view: &ReadView<'_>,
+        today: LocalDate,
+    ) -> Result<(Allowance, Option<LocalDate>, Option<Name>), Failure> {
+        if let Some(allowance) = self.allowance {
+            return Ok((allowance, self.expires_on, self.name.clone()));
+        }
+
+        let first_day = self.covers_from.unwrap_or(today);
+        let prices = PriceList::get(view.store);
+        let price =
+            self.code.as_ref().and_then(|code| prices.price_or_first(code, Month::of(first_day)));
+        let Some((price, offer)) = price.and_then(|price| Some((price, price.pass.get()?))) else {
+            let why = "the price list has no pass with this code; or give a unit and an amount";
+            return Err(Failure::field("/code", "not_a_pass", why));
+        };
+
+        let last_day = offer.valid_days.and_then(|days| first_day.plus_days(u32::from(days) - 1));
+        let listed_name = price.description.as_ref().and_then(|text| text.as_str().parse().ok());
+        Ok((offer.allowance, self.expires_on.or(last_day), self.name.clone().or(listed_name)))
+    }
 }
 
 impl Service {
@@ -65,12 +93,15 @@ impl Service {
         staff: &Staff,
         write: &Write,
         name: &str,
-        NewPass { allowance, expires_on, name: pass_name, covers_from, code }: &NewPass,
+        wanted: &NewPass,
     ) -> Result<Indexed<Pass>, Failure> {
+        let NewPass { covers_from, code, .. } = wanted;
         let prepared = self.read(staff, Consistency::Linearizable, |view| {
             let user = member_named(view, name)?;
             check_recipient(view, name, &user)?;
-            if covers_from.zip(*expires_on).is_some_and(|(first, last)| last < first) {
+            let (allowance, expires_on, pass_name) =
+                wanted.terms(view, today_for(view, user.id))?;
+            if covers_from.zip(expires_on).is_some_and(|(first, last)| last < first) {
                 let why = Invalid::EndBeforeStart.to_string();
                 return Err(Failure::field("/expires_on", "before_start", why));
             }
@@ -102,8 +133,8 @@ impl Service {
             Ok(command(MembershipCommand::GivePass {
                 since: Since,
                 user: user.id,
-                allowance: *allowance,
-                expires_on: *expires_on,
+                allowance,
+                expires_on,
                 details: Added(has_details.then_some(details)),
             }))
         });

@@ -1,5 +1,7 @@
 //! Closing months, and the background steps of closing and of the upgrade to format 9.
 
+use crate::use_cases::memberships::balances::current_month;
+use mesto_booking::model::Pricing;
 use std::time::Duration;
 
 use mesto_booking::model::{ClosedMonths, StatementCommand};
@@ -133,6 +135,10 @@ fn next_step(view: &ReadView<'_>) -> Option<Command> {
     }
 
     let Some(after) = sales::next_step(store) else {
+        if gate::PRICES_BOOKINGS.is_enabled(view.format) && Pricing::get(store).is_none() {
+            let after = current_month(view, None);
+            return Some(StatementCommand::BeginPricing { since: Since, after }.into());
+        }
         return is_closing.then(|| StatementCommand::ContinueClosing.into());
     };
     let users = query::users(store, Some(after), USERS_PER_STEP).items;

@@ -26,11 +26,12 @@ impl PayerStatement {
         let mut used = RunningSum::default();
         let mut overage = RunningSum::default();
         for row in self.figures.rows_of(line) {
+            let (own_used, own_overage) = self.figures.share_of(row, line).unwrap_or_default();
             rows.push(ChargeRow {
                 line,
                 booking: Some(row),
-                used: used.add(line, row.used.into()),
-                overage: overage.add(line, row.overage.into()),
+                used: used.add(line, own_used.into()),
+                overage: overage.add(line, own_overage.into()),
             });
         }
 

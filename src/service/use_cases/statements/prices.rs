@@ -1,5 +1,7 @@
 //! The price list, and the settings of invoices.
 
+use mesto_booking::model::{PassOffer, Pricing, Rate, RateHistory};
+use mesto_booking::values::{Added, gate};
 use std::collections::BTreeSet;
 
 use mesto_booking::model::{
@@ -20,6 +22,9 @@ pub struct Prices {
     pub current: Month,
     /// The first month that is neither closed nor being closed.
     pub first_open: Month,
+    /// The first month in which rates count, and bookings have amounts. `None` until the cluster
+    /// is upgraded.
+    pub first_with_amounts: Option<Month>,
 }
 
 /// A price to set. A period or a text that is `Keep` stays as the code has it in that month.
@@ -34,13 +39,15 @@ pub struct PriceRequest {
     pub description: Change<Title>,
     pub account: Change<Code>,
     pub tax: Change<Name>,
+    pub pass: Change<PassOffer>,
 }
 
 impl Prices {
     pub(super) fn read(view: &ReadView<'_>) -> Self {
         let first_open = ClosedMonths::get(view.store).first_untouched();
         let current = current_month(view, None).max(first_open);
-        Self { list: PriceList::get(view.store), current, first_open }
+        let first_with_amounts = Pricing::get(view.store).map(|pricing| pricing.first_month);
+        Self { list: PriceList::get(view.store), current, first_open, first_with_amounts }
     }
 
     /// When a price begins, unless a month is named. A code's first price is for all open months,
@@ -68,7 +75,8 @@ impl Prices {
     }
 
     fn price_for(&self, request: &PriceRequest) -> Result<Price, Failure> {
-        let PriceRequest { code, amount, from, per, description, account, tax } = request.clone();
+        let PriceRequest { code, amount, from, per, description, account, tax, pass } =
+            request.clone();
         let month = from.unwrap_or_else(|| self.usual_first_month(&code));
 
         // A price that is filled in for a closed month is in the currency of that month.
@@ -93,6 +101,7 @@ impl Prices {
             description: description.applied_to(old.and_then(|old| old.description.clone())),
             account: account.applied_to(old.and_then(|old| old.account.clone())),
             tax: tax.applied_to(old.and_then(|old| old.tax.clone())),
+            pass: Added(pass.applied_to(old.and_then(|old| old.pass.get()))),
             code,
         })
     }
@@ -113,7 +122,17 @@ impl Service {
         Ok(self.read_local(Prices::read)?.value)
     }
 
-    /// Gives a code a price from a month on, and returns it with its currency.
+    /// Whether bookings have amounts, in this node's state.
+    pub fn has_amounts(&self) -> bool {
+        let read = self.read_local(|view| {
+            gate::PRICES_BOOKINGS.is_enabled(view.format)
+                && Pricing::get(view.store).is_some_and(|pricing| pricing.has_prices)
+        });
+        read.is_ok_and(|read| read.value)
+    }
+
+    /// Gives a code a price from a month on, and returns it with its currency. What is booked or
+    /// sold keeps its price, unless the request names a month that has begun.
     ///
     /// # Errors
     /// Fails if the amount is unclear, or the price of a closed month would change.
@@ -128,7 +147,12 @@ impl Service {
         let price = prices.price_for(request)?;
         let currency = prices.currency_of(&price.code, price.from);
 
-        let command = StatementCommand::SetPrice { price: price.clone() };
+        let names_begun_month = request.from.is_some_and(|from| from <= prices.current);
+        let command = if names_begun_month && prices.first_with_amounts.is_some() {
+            StatementCommand::CorrectPrice { since: Since, price: price.clone() }
+        } else {
+            StatementCommand::SetPrice { price: price.clone() }
+        };
         let index = self.propose(admin.actor(), write, command.into()).await?.index;
         Ok(Indexed { value: (price, currency), index })
     }
@@ -168,6 +192,25 @@ impl Service {
         Ok(Indexed { value: (after.value, from), index })
     }
 
+    /// Replaces the standard rates for the bookings that are made from now on, in a month and after
+    /// it. Returns the prices, and that month.
+    #[boxed]
+    pub async fn set_rates(
+        &self,
+        admin: &Admin,
+        write: &Write,
+        from: Option<Month>,
+        rates: Vec<Rate>,
+    ) -> Result<Indexed<(Prices, Month)>, Failure> {
+        let before = self.read_as_admin(admin, Prices::read).await?.value;
+        let from = from.unwrap_or(before.current);
+        let command = StatementCommand::SetRates { since: Since, from, rates };
+        let index = self.propose(admin.actor(), write, command.into()).await?.index;
+
+        let after = self.read_as_admin(admin, Prices::read).await.map_err(Failure::after)?;
+        Ok(Indexed { value: (after.value, from), index })
+    }
+
     /// The codes that a price, a plan, a team or a desk has. A new one must be none of them.
     #[boxed]
     pub async fn codes_in_use(&self, admin: &Admin) -> Result<BTreeSet<Code>, Failure> {
@@ -175,6 +218,8 @@ impl Service {
             let store = view.store;
             let mut all: BTreeSet<_> = PriceList::get(store).prices.into_keys().collect();
             all.extend(codes_of_plans_and_teams(store));
+            let rates = RateHistory::get(store).0.into_iter().flat_map(|change| change.rates);
+            all.extend(rates.map(|rate| rate.code));
 
             for space in all_spaces(view) {
                 let desks = query::desks_of_space(store, space.id);

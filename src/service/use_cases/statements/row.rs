@@ -38,8 +38,13 @@ impl<'a> StatementRow<'a> {
         let PayerStatement { figures, contact, .. } = entry;
         let is_correction = line.corrects.is_some();
         let item = line.item.name();
-        let has_overage =
-            matches!(line.item, Item::TeamAllowance | Item::PlanAllowance | Item::PassUsed(_));
+        let has_overage = matches!(
+            line.item,
+            Item::TeamAllowance
+                | Item::PlanAllowance
+                | Item::OtherPlanAllowance(..)
+                | Item::PassUsed(_)
+        );
         let used = match line.item {
             Item::PassGiven(_) => is_correction.then_some(0),
             _ => Some(line.used),
@@ -49,6 +54,7 @@ impl<'a> StatementRow<'a> {
             (Item::Plan, name) => {
                 (name.as_deref(), line.is_suspended.map(|()| "suspended".to_owned()))
             }
+            (Item::OtherPlanAllowance(..), name) => (name.as_deref(), None),
             (_, note) => {
                 let plan = line.former_plan.as_ref().unwrap_or(&figures.plan);
                 (plan.as_ref().map(Name::as_str), note.clone())

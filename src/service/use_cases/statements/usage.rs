@@ -201,7 +201,8 @@ impl Service {
 
 /// Whether a line of the month itself has used an allowance.
 fn is_charge(line: &Line) -> bool {
-    matches!(line.item, Item::PlanAllowance | Item::TeamShare(_) | Item::PassUsed(_))
+    let is_of_plan = matches!(line.item, Item::PlanAllowance | Item::OtherPlanAllowance(..));
+    (is_of_plan || matches!(line.item, Item::TeamShare(_) | Item::PassUsed(_)))
         && line.corrects.is_none()
         && line.used + line.overage > 0
 }

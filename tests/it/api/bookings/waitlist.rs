@@ -268,6 +268,7 @@ async fn propose(app: &Fixture, command: Command) {
     let envelope = Envelope {
         month: Default::default(),
         timing: Default::default(),
+        max_amount: Default::default(),
         dedup: DedupKey::Node(key),
         fingerprint: Fingerprint::of(&[]),
         actor: Actor::Operator,

@@ -65,6 +65,7 @@ async fn store_return(club: &Club, series: &Value, from: LocalDate) {
         command: Command::ChangeSeries { since: Since, change },
         month: Added(None),
         timing: Added(None),
+        max_amount: Added(None),
         draw: None,
     };
 

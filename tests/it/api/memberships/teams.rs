@@ -63,7 +63,7 @@ async fn the_charges_of_a_day_stay_with_the_team_that_a_member_leaves_on_it() {
         (&json!("Acme"), &json!(1)),
         "{teams}"
     );
-    club.try_move("boris", &booking, "03-09", (9, 13)).await.is_problem(409, "quota_exceeded");
+    club.try_move("boris", &booking, "03-10", (9, 12)).await.is_problem(409, "quota_exceeded");
     succeeded(club.try_move("boris", &booking, "03-09", (9, 10)).await);
     assert_eq!(club.balances("anna", "03").await, "team 1/2");
 }

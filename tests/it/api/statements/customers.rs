@@ -4,7 +4,7 @@ use mesto_booking::values::UserId;
 use serde_json::json;
 
 use super::cells;
-use crate::api::club::{Club, hours, succeeded, with_overage};
+use crate::api::club::{Club, email, hours, succeeded, with_overage};
 use crate::api::fixture::post;
 
 async fn rent(club: &Club, name: &str, desk: &str, date: &str, hours: (i64, i64)) -> String {
@@ -92,8 +92,8 @@ async fn a_correction_of_overage_keeps_its_code_too() {
 
 #[tokio::test]
 async fn a_month_that_format_10_closed_is_corrected_by_its_own_rules() {
-    let club = Club::with_front_desk(&[]).await;
-    club.app.replica.set_format(10);
+    let club = Club::in_format(10, &[]).await;
+    club.app.front_desk(&email("desk"), "berlin").await;
     club.set_desk(&club.room, json!({"charge_percent": 200, "code": "OLD"})).await;
     let first = rent(&club, "Quokka", &club.room, "03-03", (9, 10)).await;
     rent(&club, "Quokka", &club.room, "03-04", (9, 12)).await;
@@ -112,8 +112,8 @@ async fn a_month_that_format_10_closed_is_corrected_by_its_own_rules() {
 
 #[tokio::test]
 async fn hours_at_another_desk_do_not_get_the_code_of_an_older_months_line() {
-    let club = Club::with_front_desk(&[]).await;
-    club.app.replica.set_format(10);
+    let club = Club::in_format(10, &[]).await;
+    club.app.front_desk(&email("desk"), "berlin").await;
     let desks = club.add_desks(2).await;
     club.set_desk(&desks[0], json!({"code": "CHEAP"})).await;
     club.set_desk(&desks[1], json!({"code": "COSTLY"})).await;

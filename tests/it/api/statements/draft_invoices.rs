@@ -65,9 +65,9 @@ async fn a_day_beyond_a_pass_does_not_cost_another_pass() {
         club.book("anna", &club.desk, date, (9, 10)).await;
     }
 
-    let mut lines = club.invoices("03").await;
-    lines.retain(|line| line.contains("FLEX"));
-    assert_eq!(lines, ["anna FLEX 1", "anna FLEX 1 310.00"]);
+    let file = club.file("invoices?month=2026-03").await;
+    let lines = cells(&file, &["Description", "Quantity", "UnitAmount"]);
+    assert_eq!(lines[1..], ["Use beyond the pass 1", "FLEX · 2026-03-02 1 310.00"]);
 }
 
 #[tokio::test]

@@ -14,7 +14,7 @@ async fn a_wrong_team_pays_nothing_whether_it_is_taken_back_or_replaced() {
     succeeded(
         club.admin_post("teams", &json!({"name": "Right", "allowances": [hours(9, "room")]})).await,
     );
-    club.book("anna", &club.room, "03-02", (9, 17)).await;
+    club.book("anna", &club.room, "03-25", (9, 17)).await;
     club.go_to("03-20", 9).await;
     let before = club.lines("03").await;
     for team in [json!("Acme"), json!(null)] {

@@ -11,7 +11,10 @@ use crate::model::{
 use crate::rules::authorization::{Authority, account_booked_for};
 use crate::rules::bookings::series::rivals::has_earlier_claim;
 use crate::rules::memberships::balance;
+use crate::rules::statements::amounts;
 use crate::store::keys::{self, series_details};
+use crate::values::gate;
+use crate::values::ids::index_of;
 use crate::values::{Month, Since};
 
 /// Why a date was not booked.
@@ -100,6 +103,13 @@ impl Applier<'_> {
             }
             applier.settle_marked();
             if intent.accepts_costs.is_none() && applier.costs_around(series, new) > allowed_costs {
+                return Err(Obstacle::OfDate(SkipReason::OVERAGE));
+            }
+
+            let agreed_index = intent.agreed_index.unwrap_or(index_of(series.id.number()));
+            if applier.is_enabled(gate::PRICES_BOOKINGS)
+                && amounts::costs_more_than_at(applier.view(), &booking, agreed_index)
+            {
                 return Err(Obstacle::OfDate(SkipReason::OVERAGE));
             }
             Ok(booking)

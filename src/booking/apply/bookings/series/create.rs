@@ -104,6 +104,7 @@ impl Applier<'_> {
         let mut intent = Intent {
             is_rolling: new.is_rolling,
             accepts_costs: new.accepts_costs,
+            agreed_index: Added(None),
             ..Intent::new(template, new.until)
         };
         for date in &new.left_out {

@@ -86,8 +86,10 @@ impl Applier<'_> {
             moves_booking: Added(moves_booking.then_some(())),
             knows_of_free_desk: Added(None),
             knows_of_most_time: Added(None),
+            max_amount: Added(None),
             retry_at: Added(None),
         };
+        wait.max_amount = Added(self.quote_for_wait(&wait).map(|quote| quote.added));
 
         let passed_over = self.check_must_wait(&wait, &desks)?;
         self.check_waits_once(user, &wait.wanted, &wait.placements)?;

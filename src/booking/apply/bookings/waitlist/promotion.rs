@@ -416,6 +416,9 @@ impl Applier<'_> {
             }
             Some(PendingWork::Resettle { whose, from, after }) => self.resettle(whose, from, after),
             Some(PendingWork::Refund { refund, after }) => self.pass_on(refund, after),
+            Some(PendingWork::RefundByBooking { refund, after, .. }) => {
+                self.cover_oldest_overage(refund, after);
+            }
             None => {}
         }
 
@@ -669,6 +672,9 @@ impl Applier<'_> {
             }
             Err(_) => return Offer::Unavailable,
         };
+        if self.agreed_amount(wait).is_some_and(|agreed| case.costs_more_than(agreed)) {
+            return Offer::PassedOver;
+        }
 
         let Some(fallback) = &seeker.moving else {
             self.book_for_wait(wait, admitted, &context.limits());

@@ -75,6 +75,9 @@ pub struct Intent {
     pub is_waiting: AddedFlag<11>,
     /// Set if the dates that it books by itself may cost overage and use passes.
     pub accepts_costs: AddedFlag<11>,
+    /// The log index at which that was last agreed to, unless it was with the series. Those dates
+    /// may have no higher price than there was then.
+    pub agreed_index: Added<12, u64>,
     /// The log index of the last change that has given it new places.
     pub claimed_index: Added<11, u64>,
 }
@@ -398,6 +401,7 @@ impl Intent {
             interruption: Added(None),
             is_waiting: Added(None),
             accepts_costs: Added(None),
+            agreed_index: Added(None),
             claimed_index: Added(None),
         }
     }

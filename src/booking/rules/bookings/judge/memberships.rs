@@ -1,6 +1,7 @@
 //! The rules of memberships (rule 5): the user's plan, team and allowances.
 
 use super::{Case, MAX_DAYS_TOUCHED, Verdict, charge_percent_after, only_shrinks, require};
+use crate::model::Pricing;
 use crate::model::meetings::approval::charged_while_waiting;
 use crate::model::memberships::counted_booking::part_in;
 use crate::model::{AllowanceKey, CountedBooking, Cover, MembershipPlan, Quota, Refusal, User};
@@ -13,6 +14,7 @@ use crate::rules::memberships::terms::plan_in_force;
 use crate::rules::memberships::{balance, settlement};
 use crate::store::keys;
 use crate::store::scratch_store::ScratchStore;
+use crate::values::Amount;
 use crate::values::{Added, HOUR_MS, Interval, Month, UserId, gate};
 use std::cell::OnceCell;
 
@@ -201,7 +203,7 @@ impl Case<'_> {
         let Some(payer) = self.payer() else {
             return Verdict::Satisfied;
         };
-        if self.membership().is_none() {
+        if self.membership().is_none() && !self.has_rates() {
             return Verdict::Satisfied;
         }
 
@@ -215,6 +217,25 @@ impl Case<'_> {
             return self.fits_allowances(payer, &charged);
         }
         verdict
+    }
+
+    /// Whether the candidate adds more than this to what is invoiced.
+    pub(crate) fn costs_more_than(&self, max_amount: Amount) -> bool {
+        let Some(user) = self.payer() else {
+            return false;
+        };
+
+        let added: Vec<CountedBooking> = self.as_booked().collect();
+        let replaced = self.moving_booking().map(CountedBooking::from);
+        let proposal =
+            Proposal { user, replaced, added: &added, now: self.now, format: self.format };
+        proposal.quote(self.store).is_some_and(|quote| quote.added > max_amount)
+    }
+
+    /// Whether a user without a plan or a team may be charged too.
+    fn has_rates(&self) -> bool {
+        gate::PRICES_BOOKINGS.is_enabled(self.format)
+            && Pricing::get(self.store).is_some_and(|pricing| pricing.has_rates)
     }
 
     /// Judges the charges that `user` would have with `added` in place of the booking that moves.
@@ -294,11 +315,13 @@ impl Case<'_> {
             released_index: None,
             charge_percent,
             is_at_own_desk: Added(self.is_at_own_desk().then_some(())),
+            split_price_index: Added(None),
             desk: Some(self.desk.id),
         };
         let used = old.zip(used_time).map(|(old, interval)| CountedBooking {
             id: PROPOSED,
             interval,
+            split_price_index: Added(Some(CountedBooking::from(old).price_index())),
             ..CountedBooking::from(old)
         });
         std::iter::once(new).chain(used)

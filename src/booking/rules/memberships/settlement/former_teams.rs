@@ -107,7 +107,7 @@ fn charge_late(
     let index = match cause {
         SettlementCause::Booked(index) => index,
         SettlementCause::Other => stamp.index,
-        SettlementCause::NewTerms | SettlementCause::Refund => return false,
+        _ => return false,
     };
 
     let mut has_any = false;
@@ -168,7 +168,7 @@ fn with_former_team(
     budget.0.sort_by_key(|available| match available.key.source {
         AllowanceSource::Plan => 0,
         AllowanceSource::Team(_) => 1,
-        AllowanceSource::Pass(_) => 2,
+        _ => 2,
     });
     budget
 }

@@ -4,20 +4,27 @@
 //! state after it has written one. The work depends on the member's own month and passes, never on
 //! the size of the team, whose use is one stored sum.
 
+pub(crate) mod by_booking;
+mod cover;
 mod days;
 pub(crate) mod format_8;
+mod former_charges;
 mod former_teams;
 mod new_dates;
+pub(crate) mod overage;
 mod saved;
 
 use super::anonymous;
 use super::charged_time::{DayToCharge, parts, wanted_days};
+use crate::model::MinutesByKind;
+use crate::model::Pricing;
 use crate::model::memberships::charges::quantities;
 use crate::model::{
     Allowance, AllowanceKey, AllowanceSource, Available, Charge, CountedBooking, Cover, DayCharges,
     DaysOfMonth, DeskKind, MonthAllowances, Pass, Quantities, SavedDay, SettledMonth, Terms, Unit,
 };
 use crate::store::{Store, StoreMut, keys};
+use crate::values::BookingId;
 use crate::values::{Added, Month, Stamp, UserId, gate};
 use days::charge_all;
 use former_teams::FormerTeams;
@@ -33,6 +40,8 @@ pub(crate) enum SettlementCause {
     NewTerms,
     /// The team has more to give.
     Refund,
+    /// The same in a month that is priced by booking, for the bookings up to this one.
+    TeamRefund(BookingId),
 }
 
 /// The circumstances of one settlement.
@@ -88,6 +97,11 @@ pub(crate) fn settle(
     let Occasion { stamp, saved, .. } = occasion;
     if !gate::CHARGES_BY_DATE.is_enabled(stamp.format) {
         return format_8::settle(store, (user, month), occasion, edit);
+    }
+    if gate::PRICES_BOOKINGS.is_enabled(stamp.format)
+        && let Some(pricing) = Pricing::of_month(store, month)
+    {
+        return by_booking::settle(store, (user, month), pricing, occasion, edit);
     }
 
     let stored = format_8::read_unfrozen(store, (user, month), stamp.format);
@@ -232,8 +246,9 @@ fn days_of(
 fn has_hours_for(store: &dyn Store, user: UserId, terms: &Terms, kind: DeskKind) -> bool {
     let passes = keys::PASS.all_of(store, user);
     let of_passes = passes.iter().map(|pass| &pass.allowance);
+    let of_plans = terms.plans().flat_map(|(_, allowances, _)| allowances);
     let of_teams = terms.teams().flat_map(|(_, allowances, _)| allowances);
-    let mut all = terms.plan_allowances.iter().chain(of_teams).chain(of_passes);
+    let mut all = of_plans.chain(of_teams).chain(of_passes);
     all.any(|allowance| allowance.unit == Unit::Hours && allowance.kinds.includes(kind))
 }
 
@@ -246,20 +261,24 @@ pub(crate) fn days_to_save(
 ) -> Vec<SavedDay> {
     let terms = terms(store, user, month);
     let stored = keys::CHARGED_DAY.all_of(store, (month, user));
-    let days = days_of(store, (user, month), &terms, &stored, stamp, &|_| {});
-
-    let removed_pass = |charge: &Charge| match charge.allowance.source {
-        AllowanceSource::Pass(id) => keys::PASS.get(store, (user, id)).is_none().then_some(id),
-        AllowanceSource::Plan | AllowanceSource::Team(_) => None,
+    let days: Vec<(DayCharges, MinutesByKind)> = if Pricing::of_month(store, month).is_some() {
+        stored.into_iter().map(|record| (record, MinutesByKind::default())).collect()
+    } else {
+        let days = days_of(store, (user, month), &terms, &stored, stamp, &|_| {});
+        days.into_iter().map(|wanted| (wanted.day, wanted.minutes)).collect()
     };
-    let saved = |DayToCharge { day, minutes, .. }| SavedDay {
+
+    let removed_pass = |charge: &Charge| {
+        charge.allowance.source.pass().filter(|id| keys::PASS.get(store, (user, *id)).is_none())
+    };
+    let saved = days.into_iter().map(|(day, minutes)| SavedDay {
         removed_passes: day.charges.iter().filter_map(removed_pass).collect(),
         user,
         terms: terms.clone(),
         minutes,
         day,
-    };
-    days.into_iter().map(saved).collect()
+    });
+    saved.collect()
 }
 
 /// The allowances of a member, given the member's own charges in the month.
@@ -289,7 +308,9 @@ pub(crate) fn budget(
             });
         }
     };
-    add(AllowanceSource::Plan, &terms.plan_allowances, own, DaysOfMonth::ALL);
+    for (source, allowances, days) in terms.plans() {
+        add(source, allowances, own, days);
+    }
     for (team, allowances, days) in terms.teams() {
         let sum = keys::TEAM_MONTH.get(store, (month, team)).unwrap_or_default();
         add(AllowanceSource::Team(team), allowances, &sum, days);
@@ -332,7 +353,7 @@ fn update_sums(
                     keys::PASS.save(store, pass);
                 }
             }
-            AllowanceSource::Plan | AllowanceSource::Pass(_) => {}
+            _ => {}
         }
     }
 }

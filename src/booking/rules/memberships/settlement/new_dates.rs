@@ -33,7 +33,7 @@ pub(crate) fn applies(
 
     let is_of_other_team = |source| match source {
         AllowanceSource::Team(paying) => terms.teams().all(|(team, ..)| team != paying),
-        AllowanceSource::Plan | AllowanceSource::Pass(_) => false,
+        _ => false,
     };
     let mut charges = days.iter().flat_map(|day| &day.charges);
     stored.is_none_or(|settled| !settled.terms.has_dates_of(terms))
@@ -58,7 +58,7 @@ pub(crate) fn release(budget: &mut MonthAllowances, days: &mut [DayToCharge], pa
 
         budget.release(day, |_, charge| match charge.allowance.source {
             AllowanceSource::Pass(id) => passes.iter().all(|pass| pass.id != id),
-            AllowanceSource::Plan | AllowanceSource::Team(_) => false,
+            _ => false,
         });
         wanted.is_over = false;
     }

@@ -139,6 +139,8 @@ fn allowances_keep_their_bytes() {
     golden.pin(
         "terms",
         Terms {
+            plans_by_day: Added(None),
+            paying_teams: Added(None),
             plan,
             plan_allowances: allowances,
             charges_guests: true,

@@ -29,6 +29,7 @@ mod pauses;
 mod people;
 mod prices;
 mod privacy_and_removal;
+mod rates;
 mod reviews;
 mod room_limits;
 mod rooms;
@@ -424,6 +425,7 @@ pub(crate) fn envelopes() -> Vec<(&'static str, Envelope)> {
             Envelope {
                 month: Default::default(),
                 timing: Default::default(),
+                max_amount: Added(None),
                 dedup,
                 fingerprint: Fingerprint::of(&[name.as_bytes()]),
                 actor,

@@ -20,6 +20,7 @@ fn prices_and_extras_keep_their_bytes() {
     let currency = "EUR".parse().unwrap();
 
     let price = Price {
+        pass: Added(None),
         since: Since,
         code: code.clone(),
         from,
@@ -45,6 +46,7 @@ fn prices_and_extras_keep_their_bytes() {
     golden.pin(
         "extra",
         Extra {
+            booking: Added(None),
             since: Since,
             id,
             payer,

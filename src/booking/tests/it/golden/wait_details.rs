@@ -53,6 +53,7 @@ fn the_details_of_an_entry_keep_their_bytes() {
         moves_booking: Added(Some(())),
         knows_of_free_desk: Added(Some(())),
         knows_of_most_time: Added(None),
+        max_amount: Added(None),
         retry_at: Added(Some(placement().interval.ends())),
     };
     golden.pin("wait", wait);

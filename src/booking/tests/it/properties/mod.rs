@@ -139,6 +139,7 @@ impl Pair {
         Envelope {
             month: Default::default(),
             timing: Default::default(),
+            max_amount: Default::default(),
             dedup: DedupKey::Client(key),
             fingerprint,
             actor,

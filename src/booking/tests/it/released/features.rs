@@ -23,7 +23,7 @@ use crate::{
     world::{World, desk_draft, hour, import_row, moment},
 };
 
-pub(super) fn worlds() -> [(String, World); 21] {
+pub(super) fn worlds() -> [(String, World); 22] {
     [
         ("keys", keys()),
         ("guests and titles", guests()),
@@ -44,6 +44,7 @@ pub(super) fn worlds() -> [(String, World); 21] {
         ("new rules of a time zone", shifts()),
         ("arrival instructions", arrival_instructions()),
         ("prices and extras", super::statements::world_with_prices()),
+        ("rates and amounts", super::rates::world()),
         ("set, keep and clear", super::edits::world()),
         ("timelines and exceptions by staff", super::timelines::world()),
     ]

@@ -14,6 +14,7 @@ mod edge_cases;
 mod edits;
 mod features;
 mod meetings;
+pub(crate) mod rates;
 mod record;
 mod series;
 pub(crate) mod statements;

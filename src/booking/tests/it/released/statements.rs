@@ -151,6 +151,7 @@ pub(crate) fn world_with_prices() -> World {
     let code: Code = "LOCKER".parse().unwrap();
 
     let price = Price {
+        pass: Default::default(),
         since: Since,
         code: code.clone(),
         from,

@@ -26,6 +26,7 @@ allowance-over = Mehrverbrauch: { $amount }
 allowance-of-plan = Tarif
 allowance-of-team = Team
 allowance-of-pass = Pass
+allowance-of-rate = Standardpreis
 allowance-uses = Verbraucht { $amount } ({ $source }, { $month }). Danach sind { $left } übrig.
 allowance-uses-unlimited = Unbegrenzt enthalten ({ $source }).
 allowance-uses-overage = { $amount } im { $month } wären Mehrverbrauch, der in Rechnung gestellt werden kann.

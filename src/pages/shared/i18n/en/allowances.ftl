@@ -26,6 +26,7 @@ allowance-over = Overage: { $amount }
 allowance-of-plan = plan
 allowance-of-team = team
 allowance-of-pass = pass
+allowance-of-rate = standard rate
 allowance-uses = Uses { $amount } ({ $source }, { $month }), which leaves { $left }.
 allowance-uses-unlimited = Included without limit ({ $source }).
 allowance-uses-overage = { $amount } in { $month } would be overage, which your space may invoice.

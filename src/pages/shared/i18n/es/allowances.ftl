@@ -26,6 +26,7 @@ allowance-over = Exceso: { $amount }
 allowance-of-plan = plan
 allowance-of-team = equipo
 allowance-of-pass = bono
+allowance-of-rate = tarifa estándar
 allowance-uses = Usa { $amount } ({ $source }, { $month }). Después quedan { $left }.
 allowance-uses-unlimited = Incluido sin límite ({ $source }).
 allowance-uses-overage = { $amount } en { $month } contarían como exceso, que su espacio puede facturar.

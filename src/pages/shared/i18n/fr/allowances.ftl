@@ -26,6 +26,7 @@ allowance-over = Dépassement : { $amount }
 allowance-of-plan = formule
 allowance-of-team = équipe
 allowance-of-pass = pass
+allowance-of-rate = tarif standard
 allowance-uses = Utilise { $amount } ({ $source }, { $month }). Il restera { $left }.
 allowance-uses-unlimited = Inclus sans limite ({ $source }).
 allowance-uses-overage = { $amount } en { $month } compteraient en dépassement, que votre espace peut facturer.

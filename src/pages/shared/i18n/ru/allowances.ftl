@@ -27,6 +27,7 @@ allowance-over = Перерасход: { $amount }
 allowance-of-plan = тариф
 allowance-of-team = команда
 allowance-of-pass = абонемент
+allowance-of-rate = стандартная цена
 allowance-uses = Спишется { $amount } ({ $source }, { $month }). Останется { $left } в запасе.
 allowance-uses-unlimited = Включено без ограничений ({ $source }).
 allowance-uses-overage = { $amount } ({ $month }) пойдёт в перерасход, за который могут выставить счёт.

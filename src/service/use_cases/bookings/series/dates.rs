@@ -8,6 +8,7 @@
 //!
 //! A week that was cancelled or left out gets no new weekday either.
 
+use mesto_booking::model::Pricing;
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem::discriminant;
 
@@ -71,6 +72,8 @@ impl Planner<'_> {
         };
         if let Some(accepts) = self.edit.accepts_costs {
             plan.intent.accepts_costs = Added(accepts.then_some(()));
+            let has_amounts = Pricing::get(self.view.store).is_some_and(|it| it.has_prices);
+            plan.intent.agreed_index = Added((accepts && has_amounts).then(|| self.view.index + 1));
         }
         self.set_end(&mut plan.intent)?;
         self.edit_parts(&mut plan.intent)?;

@@ -2,6 +2,7 @@
 //!
 //! All prices rise in October. Fees are prorated from July, and Acme pays for its people.
 
+use super::facts::PRORATED_FROM;
 use std::collections::BTreeMap;
 
 use jiff::{
@@ -14,9 +15,11 @@ use super::extras::{LOCKER_FROM, RESIDENT, TEAMS, is_paused};
 use super::facts::{FIRST_DAY, Facts, MEMBERS, PLANS, customer, days_of};
 use crate::api::club::{Club, succeeded};
 
-const PRORATED_FROM: Date = date(2026, 7, 1);
 const RISE: Date = date(2026, 10, 1);
+/// Before anybody books for October, because a booking keeps its price.
+const ANNOUNCED: Date = date(2026, 9, 1);
 /// In minor units, before and after the rise. They are odd, so that halves must be rounded.
+/// ROOM is even: each booking is rounded, and which ones are paid for depends on their order.
 const PRICES: [(&str, i64, i64); 13] = [
     ("BASIC", 6_001, 6_503),
     ("PLUS", 14_007, 14_999),
@@ -27,7 +30,7 @@ const PRICES: [(&str, i64, i64); 13] = [
     ("DESK", 32_005, 33_007),
     ("PASS", 4_501, 4_703),
     ("DAY", 2_501, 2_703),
-    ("ROOM", 1_801, 1_903),
+    ("ROOM", 1_802, 1_904),
     ("RENT", 3_001, 3_203),
     ("4400", 851, 903),
     ("LOCKER", 1_001, 1_103),
@@ -71,7 +74,7 @@ impl Currency {
         for (code, first, later) in PRICES {
             let body = match day {
                 FIRST_DAY => json!({"amount": self.text(first)}),
-                RISE => json!({"amount": self.text(later)}),
+                ANNOUNCED => json!({"amount": self.text(later), "from": "2026-10"}),
                 _ => continue,
             };
             succeeded(club.try_price(code, body).await);
@@ -108,7 +111,7 @@ impl Facts {
             |code: &str| PLANS.iter().any(|it| it.code == code) || ["TEAM", "DESK"].contains(&code);
         for ((customer, code), quantity) in self.count(month, false) {
             if !is_fee(&code) {
-                add(&self.payer(&customer, month), amount(&code, month, quantity, 100));
+                add(&self.payer(&customer, &code, month), amount(&code, month, quantity, 100));
             }
         }
         if month > FIRST_DAY {
@@ -116,12 +119,14 @@ impl Facts {
             let invoiced = self.count(previous, false);
             for (key @ (customer, code), quantity) in &self.count(previous, true) {
                 let difference = quantity - invoiced[key];
-                add(&self.payer(customer, previous), amount(code, previous, difference, 100));
+                add(&self.payer(customer, code, previous), amount(code, previous, difference, 100));
             }
         }
 
         for member in 0..MEMBERS {
-            add(&self.payer(&customer(member), month), self.fees(member, month));
+            for (payer, amount) in self.fees(member, month) {
+                add(&payer, amount);
+            }
         }
         for team in TEAMS.into_iter().chain(["C-ACME"]) {
             add(team, fee("TEAM", month, 1, |_| true));
@@ -136,23 +141,56 @@ impl Facts {
         totals
     }
 
-    /// A member's plans and desk. A month that is not prorated has only its last plan.
-    fn fees(&self, member: usize, month: Date) -> i64 {
-        let plan_on = |day| self.status(member, day).plan;
-        let last = days_of(month).into_iter().rev().find_map(plan_on);
-        let plans = PLANS.into_iter().filter(|plan| month >= PRORATED_FROM || Some(*plan) == last);
+    /// The fees of a member's plans and desk, each with its payer.
+    fn fees(&self, member: usize, month: Date) -> Vec<(String, i64)> {
+        let days = days_of(month);
+        let plan_on = |day: &Date| self.status(member, *day).plan.map(|plan| plan.code);
+        let desk_on = |day: &Date| self.status(member, *day).has_desk.then_some("DESK");
 
-        let of_plans = plans.map(|plan| fee(plan.code, month, 1, |day| plan_on(day) == Some(plan)));
-        of_plans.sum::<i64>() + fee("DESK", month, 1, |day| self.status(member, day).has_desk)
+        let mut fees = Vec::new();
+        for code_on in [&plan_on as &dyn Fn(&Date) -> _, &desk_on] {
+            if month >= PRORATED_FROM {
+                for run in days.chunk_by(|day, next| code_on(day) == code_on(next)) {
+                    let code = code_on(&run[0]);
+                    fees.extend(code.into_iter().flat_map(|code| self.split(member, code, run)));
+                }
+                continue;
+            }
+
+            // The month has only its last plan, and the first payer owes it.
+            let first = days.iter().find(|day| code_on(day).is_some());
+            if let Some((first, code)) = first.zip(days.iter().rev().find_map(code_on)) {
+                fees.push((self.payer_on(member, *first), amount(code, month, 1, 1)));
+            }
+        }
+        fees
     }
 
-    /// Acme pays for the members who are in it on their last day of a month.
-    fn payer(&self, number: &str, month: Date) -> String {
-        let last_status =
-            (0..MEMBERS).find(|member| customer(*member) == number).and_then(|member| {
-                let statuses = days_of(month).into_iter().map(|day| self.status(member, day));
-                statuses.rev().find(|status| status.plan.is_some())
-            });
-        if last_status.is_some_and(|it| it.is_in_team) { "C-ACME" } else { number }.to_owned()
+    /// Splits the fee for some days in a row among their payers, so that it keeps its total.
+    fn split(&self, member: usize, code: &str, days: &[Date]) -> Vec<(String, i64)> {
+        let month = days[0].first_of_month();
+        let up_to = |count: i64| amount(code, month, count, month.days_in_month().into());
+        let parts = days
+            .iter()
+            .zip(1..)
+            .map(|(day, count)| (self.payer_on(member, *day), up_to(count) - up_to(count - 1)));
+        parts.collect()
+    }
+
+    /// Who pays for a customer's use of a code. A member who sits at desks has one payer that month.
+    fn payer(&self, number: &str, code: &str, month: Date) -> String {
+        let Some(member) = (0..MEMBERS).find(|member| customer(*member) == number) else {
+            return number.to_owned();
+        };
+
+        let pass_date = self.pass_date(member, month).filter(|_| code == "PASS");
+        let mut days = days_of(month).into_iter();
+        let first_day = days.find(|day| self.status(member, *day).plan.is_some());
+        self.payer_on(member, pass_date.or(first_day).unwrap_or(month))
+    }
+
+    /// Acme pays for its members' days.
+    fn payer_on(&self, member: usize, day: Date) -> String {
+        if self.status(member, day).is_in_team { "C-ACME".to_owned() } else { customer(member) }
     }
 }

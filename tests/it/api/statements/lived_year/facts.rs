@@ -14,6 +14,7 @@ pub(super) const MEMBERS: usize = 8;
 /// These first members may be in the team, and have plans without room hours.
 const EMPLOYEES: usize = 3;
 pub(super) const FIRST_DAY: Date = date(2026, 3, 2);
+pub(super) const PRORATED_FROM: Date = date(2026, 7, 1);
 pub(super) const TEAM_HOURS: i64 = 4;
 pub(super) const PASS_DAYS: usize = 2;
 /// The weight of each room, in percent.
@@ -134,14 +135,22 @@ impl Facts {
         days.retain(|day| self.status(member, *day).plan.is_some());
         rng.shuffle(&mut days);
 
+        // The first booking is covered first. The year's offices book in different orders, so the
+        // member's own allowance must not be shared between two payers, or a pass between two plans.
+        let first = days.first().map(|day| self.status(member, *day)).unwrap_or_default();
+        let statuses: Vec<Status> = days.iter().map(|day| self.status(member, *day)).collect();
+        let has_one_payer = statuses.iter().all(|status| status.is_in_team == first.is_in_team);
+        let has_one_plan = statuses.iter().all(|status| status.plan == first.plan);
+
         for date in days.iter().take(7).copied() {
-            let room = rng.one_in(3).then(|| rng.index(ROOMS.len()));
+            let room = (rng.one_in(3) || !has_one_payer).then(|| rng.index(ROOMS.len()));
             let hours = if rng.one_in(2) { 1 } else { 2 };
             let is_disputed = hours == 2 && rng.one_in(5);
             self.stays.push(Stay { member: Some(member), date, room, hours, is_disputed });
         }
         if let Some(date) = days.first()
             && rng.one_in(4)
+            && (has_one_plan || month < PRORATED_FROM)
         {
             self.passes.push((member, *date));
         }
@@ -210,23 +219,35 @@ impl Facts {
             let customer = customer(member);
             add(&customer, plan.code, 100);
             add(&customer, "DESK", 100 * i64::from(statuses.iter().any(|status| status.has_desk)));
-            if let Some(included) = plan.room_hours {
-                add(
-                    &customer,
-                    "ROOM",
-                    room_hours(&|stay| stay.member == Some(member)) - included * 100,
-                );
-            }
+            let pass_from = self.pass_date(member, month);
+            add(&customer, "PASS", 100 * i64::from(pass_from.is_some()));
 
-            let pass = self
-                .passes
-                .iter()
-                .find(|(own, from)| *own == member && from.first_of_month() == month);
-            let pass_from = pass.map(|(_, from)| *from);
-            add(&customer, "PASS", 100 * i64::from(pass.is_some()));
-            add(&customer, "DAY", 100 * self.extra_days(member, &stays, plan, pass_from));
+            // Each plan gives its whole allowances on its own days, if fees go by the day.
+            let plan_on = |date| match self.status(member, date).plan {
+                Some(own) if month >= PRORATED_FROM => own,
+                _ => plan,
+            };
+            let mut hours = 0;
+            let mut days = 0;
+            for plan in PLANS {
+                let is_own =
+                    |stay: &Stay| stay.member == Some(member) && plan_on(stay.date) == plan;
+                if let Some(included) = plan.room_hours {
+                    hours += (room_hours(&is_own) - included * 100).max(0);
+                }
+                let own: Vec<&Stay> = stays.iter().copied().filter(|stay| is_own(stay)).collect();
+                days += self.extra_days(member, &own, plan, pass_from);
+            }
+            add(&customer, "ROOM", hours);
+            add(&customer, "DAY", 100 * days);
         }
         all
+    }
+
+    /// The day on which a member has got a pass in a month.
+    pub(super) fn pass_date(&self, member: usize, month: Date) -> Option<Date> {
+        let own = self.passes.iter().filter(|(own, _)| *own == member);
+        own.map(|(_, from)| *from).find(|from| from.first_of_month() == month)
     }
 
     /// The plan pays for the first dates, and a pass for the next ones on which it is valid.

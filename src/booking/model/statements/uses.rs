@@ -1,0 +1,113 @@
+//! Time that is paid for, added up by what decides its line: its subject, its price and its payer.
+
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+
+use super::line::{Item, Line, Priced};
+use crate::model::{DeskKinds, Unit};
+use crate::values::Amount;
+use crate::values::{Added, Code, TeamId, codec};
+
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub(crate) struct UseKey {
+    pub(crate) item: Item,
+    pub(crate) kinds: DeskKinds,
+    pub(crate) unit: Unit,
+    pub(crate) code: Option<Code>,
+    /// `None` if the code has no price.
+    pub(crate) unit_amount: Option<Amount>,
+    pub(crate) paid_by: Option<TeamId>,
+}
+
+impl UseKey {
+    /// See [`Line::price_key`].
+    pub(crate) fn price_key(&self) -> u64 {
+        price_key(self.code.as_ref(), self.unit_amount, self.paid_by)
+    }
+
+    fn is_about(&self, line: &Line) -> bool {
+        (self.item, self.kinds, Some(self.unit)) == (line.item, line.kinds, line.unit)
+    }
+}
+
+pub(super) fn price_key(
+    code: Option<&Code>,
+    unit_amount: Option<Amount>,
+    paid_by: Option<TeamId>,
+) -> u64 {
+    let hash = blake3::hash(&codec::encode(&(code, unit_amount, paid_by)));
+    u64::from_le_bytes(*hash.as_bytes().first_chunk().expect("a hash has 32 bytes"))
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct UseSum {
+    /// Minutes or days, as allowances count them.
+    pub(crate) counted: i64,
+    /// Minutes or days, as they are invoiced. A room's own price is for its hours without its
+    /// weight.
+    pub(crate) invoiced: i64,
+    /// Each booking's amount is rounded before it is added.
+    pub(crate) amount: Amount,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct PaidUses(pub(crate) BTreeMap<UseKey, UseSum>);
+
+impl PaidUses {
+    pub(crate) fn add(&mut self, key: UseKey, added: UseSum) {
+        let sum = self.0.entry(key).or_default();
+        sum.counted += added.counted;
+        sum.invoiced += added.invoiced;
+        sum.amount = sum.amount.plus(added.amount);
+    }
+
+    pub(crate) fn absorb(&mut self, other: PaidUses) {
+        for (key, sum) in other.0 {
+            self.add(key, sum);
+        }
+    }
+
+    /// Puts the uses on a payer's lines. An allowance's first price stays on its line, and each
+    /// further price or payer gets a line of its own after that.
+    pub(crate) fn put_on(self, lines: &mut Vec<Line>) {
+        let mut previous: Option<UseKey> = None;
+        for (key, sum) in self.0 {
+            let last = lines.iter().rposition(|line| key.is_about(line));
+            let is_further =
+                last.zip(previous).is_some_and(|(last, previous)| previous.is_about(&lines[last]));
+
+            let position = match last {
+                Some(last) if is_further => {
+                    let further = Line { included: None, used: 0, ..lines[last].clone() };
+                    lines.insert(last + 1, further);
+                    last + 1
+                }
+                Some(last) => last,
+                None => {
+                    lines.push(Line::new(key.item, key.kinds, Some(key.unit), 0));
+                    lines.len() - 1
+                }
+            };
+
+            fill(&mut lines[position], &key, sum);
+            previous = Some(key);
+        }
+    }
+}
+
+fn fill(line: &mut Line, key: &UseKey, sum: UseSum) {
+    if line.invoices_use() {
+        line.used = sum.counted;
+    } else {
+        line.overage = sum.counted;
+    }
+
+    line.code = Added(key.code.clone());
+    line.paid_by = Added(key.paid_by);
+    line.priced = Added(key.unit_amount.map(|unit_amount| Priced {
+        unit_amount,
+        quantity: sum.invoiced,
+        amount: sum.amount,
+    }));
+}

@@ -1,0 +1,127 @@
+//! Looks up the rates and prices of one month, as they stood when something was booked or sold.
+
+use std::cell::{OnceCell, RefCell};
+use std::collections::BTreeMap;
+
+use super::pricing::key_of;
+use crate::model::statements::rates::{PriceHistory, UnitPrice};
+use crate::model::{Codes, DeskKind, PricePeriod, Pricing, Rate, RateHistory};
+use crate::store::{Store, keys};
+use crate::values::{Amount, Currency};
+use crate::values::{Code, DeskId, MembershipPlanId, Month, TeamId};
+
+impl Pricing {
+    /// `None` until the cluster's format has reached 12, and for a moment after that.
+    pub fn get(store: &dyn Store) -> Option<Pricing> {
+        keys::PRICING.get(store)
+    }
+
+    /// The record, if this month is priced by booking.
+    pub fn of_month(store: &dyn Store, month: Month) -> Option<Pricing> {
+        Pricing::get(store).filter(|pricing| pricing.first_month <= month)
+    }
+}
+
+impl RateHistory {
+    pub fn get(store: &dyn Store) -> RateHistory {
+        RateHistory(keys::RATE_CHANGE.all(store))
+    }
+}
+
+/// The prices of a month that is priced by booking. It reads each code's history once.
+pub(crate) struct PriceBook<'a> {
+    pub(crate) store: &'a dyn Store,
+    pub(crate) month: Month,
+    pricing: Pricing,
+    rates: RateHistory,
+    histories: RefCell<BTreeMap<Code, PriceHistory>>,
+    currency: OnceCell<Currency>,
+}
+
+impl<'a> PriceBook<'a> {
+    /// `None` if the month is not priced by booking.
+    pub(crate) fn of(store: &'a dyn Store, month: Month) -> Option<Self> {
+        Some(Self::new(store, month, Pricing::of_month(store, month)?))
+    }
+
+    pub(crate) fn new(store: &'a dyn Store, month: Month, pricing: Pricing) -> Self {
+        let rates =
+            if pricing.has_rates { RateHistory::get(store) } else { RateHistory::default() };
+        let histories = RefCell::default();
+        Self { store, month, pricing, rates, histories, currency: OnceCell::new() }
+    }
+
+    pub(crate) fn currency(&self) -> Currency {
+        let read = || keys::INVOICING.get_or_default(self.store).of(self.month).currency;
+        *self.currency.get_or_init(read)
+    }
+
+    /// The rate of a booking that was made at a log index.
+    pub(crate) fn rate(&self, kind: DeskKind, index: u64) -> Option<&Rate> {
+        self.rates.for_kind(kind, index, self.month)
+    }
+
+    /// Whether a code had a price at a log index.
+    pub(crate) fn had_price(&self, code: &Code, index: u64) -> bool {
+        self.look_up(code, |history| history.as_of(index, self.month)).is_some()
+    }
+
+    /// The code of a desk, if that had a price for an hour at a log index.
+    pub(crate) fn own_code(&self, desk: DeskId, index: u64) -> Option<Code> {
+        let desk = keys::DESK.get(self.store, desk)?;
+        let code = desk.code.as_ref()?;
+
+        // Where the owner has not said, a desk's price is the rent of an assigned one.
+        let is_hourly = match self.look_up(code, |history| history.as_of(index, self.month))?.per {
+            Some(period) => period == PricePeriod::Hour,
+            None => desk.kind() == DeskKind::Room,
+        };
+        is_hourly.then(|| code.clone())
+    }
+
+    /// The price of what was booked or sold at a log index, rounded to the currency.
+    pub(crate) fn price(&self, code: &Code, index: u64) -> Option<UnitPrice> {
+        let price = self.look_up(code, |history| history.as_of_or_first(index, self.month))?;
+        Some(UnitPrice { amount: self.currency().share(price.amount, 1, 1), ..price })
+    }
+
+    pub(crate) fn unit_amount(&self, code: &Code, index: u64) -> Option<Amount> {
+        self.price(code, index).map(|price| price.amount)
+    }
+
+    fn look_up(
+        &self,
+        code: &Code,
+        find: impl FnOnce(&PriceHistory) -> Option<UnitPrice>,
+    ) -> Option<UnitPrice> {
+        if !self.pricing.has_prices {
+            return None;
+        }
+
+        let read = || PriceHistory(keys::PRICE_CHANGE.all_of(self.store, key_of(code)));
+        find(self.histories.borrow_mut().entry(code.clone()).or_insert_with(read))
+    }
+}
+
+/// The codes that a plan has in a month, even if it has been deleted since.
+pub fn codes_of_plan(store: &dyn Store, id: MembershipPlanId, month: Month) -> Codes {
+    let plan = keys::MEMBERSHIP_PLAN.get(store, id).or_else(|| keys::DELETED_PLAN.get(store, id));
+    codes_in(store, id.number(), month, plan.and_then(|plan| plan.codes.into_inner()))
+}
+
+/// As [`codes_of_plan`], for a team.
+pub fn codes_of_team(store: &dyn Store, id: TeamId, month: Month) -> Codes {
+    let team = super::team::invoiced(store, id);
+    codes_in(store, id.number(), month, team.and_then(|team| team.codes.into_inner()))
+}
+
+/// A month keeps the codes that it had when later months got new ones. A code that it lacked can
+/// still be entered.
+fn codes_in(store: &dyn Store, owner: u64, month: Month, present: Option<Codes>) -> Codes {
+    let mut codes = present.unwrap_or_default();
+    if let Some(former) = keys::FORMER_CODES.first_from(store, owner, month) {
+        codes.own = former.own.or(codes.own);
+        codes.of_allowances.extend(former.of_allowances);
+    }
+    codes
+}

@@ -1,0 +1,91 @@
+//! A history with every command and record of standard rates, and of prices as booked.
+
+use mesto_booking::model::{
+    AccountDetailsChange, Allowance, Buyer, DeskKinds, ExtraDates, MembershipChange,
+    MembershipCommand, NewExtra, PassOffer, PayingChange, Price, Rate, StatementCommand,
+    TeamChange, Unit,
+};
+use mesto_booking::values::{Added, AddedChange, Amount, Change, Code, Month, Since};
+use mesto_booking::{Actor, Command, DedupKey, Envelope, Fingerprint, Outcome};
+
+use crate::commands;
+use crate::world::{World, hour, local_of, moment};
+
+pub(crate) fn world() -> World {
+    let mut world = World::new();
+    let (_, _, desk) = world.make_one_desk();
+    let [anna, boris] = ["anna", "boris"].map(|name| world.register(name));
+    let today = local_of(moment(1, 0)).date;
+    let from = Month::of(today);
+    let code: Code = "HOUR".parse().unwrap();
+    let kinds = DeskKinds::default();
+    let allowance = Allowance { unit: Unit::Hours, amount: Some(1), kinds, overage: true };
+
+    let price = Price {
+        since: Since,
+        code: code.clone(),
+        from,
+        amount: Amount(20_000),
+        per: None,
+        description: None,
+        account: None,
+        tax: None,
+        pass: Added(Some(PassOffer { allowance, valid_days: Some(30) })),
+    };
+    let rates = vec![Rate { kinds, unit: Unit::Hours, code: code.clone() }];
+    let begin = StatementCommand::BeginPricing { since: Since, after: from };
+    world.must(Actor::System, begin.into());
+    world.must(Actor::Operator, StatementCommand::SetPrice { price: price.clone() }.into());
+    world.must(Actor::Operator, StatementCommand::SetRates { since: Since, from, rates }.into());
+
+    let change = TeamChange {
+        name: "Acme".parse().ok(),
+        allowances: Some(vec![allowance]),
+        pays_for_members: Added(Some(PayingChange { pays: true, from })),
+        ..TeamChange::default()
+    };
+    let command =
+        MembershipCommand::SaveTeam { since: Since, team: None, change, expected_version: None };
+    let Outcome::Team(team) =
+        world.must(Actor::Operator, Command::Membership { since: Since, command })
+    else {
+        panic!("a team is saved");
+    };
+    let membership = MembershipChange { team: Change::Set(team.id), ..MembershipChange::default() };
+    let joining = Command::ChangeUser {
+        user: boris,
+        role: None,
+        disabled: None,
+        plan: AddedChange(Change::Keep),
+        details: Added(Some(AccountDetailsChange {
+            membership,
+            ..AccountDetailsChange::default()
+        })),
+        expected_version: None,
+    };
+    world.must(Actor::Operator, joining);
+
+    let booking = world.book(anna, desk, hour(2, 9));
+    for at in [10, 11] {
+        world.book(boris, desk, hour(2, at));
+    }
+    let dates = ExtraDates::Once(today);
+    let extra = NewExtra { buyer: Buyer::Booking(booking), code, quantity: 100, dates };
+    world.must(Actor::Operator, StatementCommand::RecordExtra { since: Since, extra }.into());
+
+    let price = Price { amount: Amount(25_000), ..price };
+    world.must(Actor::Operator, StatementCommand::CorrectPrice { since: Since, price }.into());
+
+    let too_little = Envelope {
+        dedup: DedupKey::Node([9; 16]),
+        fingerprint: Fingerprint::of(&[]),
+        actor: Actor::Member(anna),
+        month: Default::default(),
+        timing: Default::default(),
+        max_amount: Added(Some(Amount(20_000))),
+        command: commands::book(desk, world.place(desk, hour(3, 9))),
+        draw: None,
+    };
+    world.submit_bytes(&too_little.encode()).result.unwrap_err();
+    world
+}
