@@ -8,6 +8,7 @@
 //! [`Problem`]. The doc comment and the `#[utoipa::path]` of a handler are its entry in the OpenAPI
 //! document, so they are written for clients.
 
+use crate::bookings::wire::amount::limited;
 use std::sync::Arc;
 
 use axum::extract::State;
@@ -57,7 +58,7 @@ use crate::{
                 with `alternatives`, which this user could book; `slot_taken` with `booking` where \
                 the user has the desk already; `user_already_booked`, `not_in_plan`, \
                 `quota_exceeded`, `desk_inactive`, `space_closed`, `over_capacity`, \
-                `approval_required`",
+                `approval_required`, `amount_exceeded`",
         ),
     ),
 )]
@@ -69,6 +70,7 @@ pub(crate) async fn create(
     // `user` is an id or an email address. An address is taken out first, because `parse` accepts
     // only an id. Beside `without_host` it stays, so that `parse` refuses it.
     let address = if request.without_host { None } else { take_address(&mut request.user)? };
+    let write = limited(&write, request.max_amount.as_deref())?;
     let wanted = request.parse()?;
     let details = NewDetails {
         info: request.info()?,
@@ -318,13 +320,12 @@ pub(crate) async fn change(
 ) -> Result<JsonResponse<BookingBody>, Problem> {
     let wanted = request.value.parse(id?, if_match.version()?)?;
     let edit = request.value.details()?;
+    let write = limited(&request.write, request.value.max_amount.as_deref())?;
 
     let service = &app.service;
     let result = match request.value.user()? {
-        Some(user) => service.amend_booking(&caller, &request.write, wanted, Some(user)).await?,
-        None => {
-            service.change_booking(&caller, &request.write, Channel::Api, wanted, &edit).await?
-        }
+        Some(user) => service.amend_booking(&caller, &write, wanted, Some(user)).await?,
+        None => service.change_booking(&caller, &write, Channel::Api, wanted, &edit).await?,
     };
     Ok(shown(result))
 }

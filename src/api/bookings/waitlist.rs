@@ -1,5 +1,6 @@
 //! Endpoints for waitlists and holds.
 
+use crate::bookings::wire::amount::limited;
 use std::sync::Arc;
 
 use axum::extract::State;
@@ -62,6 +63,7 @@ pub(crate) async fn join(
     // An email address in `user` is taken out first, because `parse` accepts only an id.
     let address = take_address(&mut request.user)?;
     let wanted = request.parse()?;
+    let write = limited(&write, request.max_amount.as_deref())?;
     let space = request.space.as_deref();
 
     let result = match address {

@@ -93,6 +93,9 @@ pub struct RefusalMembersBody {
     /// `quota_exceeded`: the limit that is used up.
     #[schema(nullable = false)]
     pub quota: Option<ExceededQuotaBody>,
+    /// `amount_exceeded`: what the request would add to what is invoiced, net.
+    #[schema(nullable = false, example = "50.00")]
+    pub amount: Option<String>,
     /// `too_short`: the slots of the shortest booking.
     #[schema(nullable = false)]
     pub min_slots: Option<u16>,

@@ -51,6 +51,25 @@ pub fn sign(currency: Currency) -> Option<&'static str> {
     SIGNS.iter().find(|(code, _)| Some(*code) == currency.code()).map(|(_, sign)| *sign)
 }
 
+/// Reads an amount as the API writes one: digits with a point and at most three decimals, and
+/// perhaps a minus.
+///
+/// # Errors
+/// Fails for any other text.
+pub fn parse_decimal(pointer: &str, text: &str) -> Result<Amount, FieldError> {
+    let unsigned = text.trim().trim_start_matches('-');
+    let (whole, decimals) = unsigned.split_once('.').unwrap_or((unsigned, ""));
+    let digits = format!("{whole}{decimals:0<3}");
+
+    let is_plain =
+        !whole.is_empty() && decimals.len() <= 3 && digits.bytes().all(|it| it.is_ascii_digit());
+    match digits.parse().map(Amount) {
+        Ok(amount) if is_plain && text.trim().starts_with('-') => Ok(Amount::ZERO.minus(amount)),
+        Ok(amount) if is_plain => Ok(amount),
+        _ => Err(FieldError::new(pointer, "not_an_amount", "must be an amount, such as 20.00")),
+    }
+}
+
 /// Parses a price in a currency.
 ///
 /// # Errors

@@ -2,6 +2,7 @@
 
 pub mod wire;
 
+use crate::bookings::wire::amount::limited;
 use std::sync::Arc;
 
 use axum::extract::State;
@@ -39,7 +40,8 @@ pub(crate) async fn create(
     request: Json<GroupRequest>,
 ) -> Result<JsonResponse<GroupBody>, Problem> {
     let wanted = request.value.parse()?;
-    let result = app.service.book_group(&caller, &request.write, Channel::Api, &wanted).await?;
+    let write = limited(&request.write, request.value.max_amount.as_deref())?;
+    let result = app.service.book_group(&caller, &write, Channel::Api, &wanted).await?;
     Ok(JsonResponse::created(result, |shown| GroupBody::show(&shown))
         .at(|body| format!("/api/v1/bookings/groups/{}", body.id)))
 }

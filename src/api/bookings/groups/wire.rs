@@ -28,6 +28,11 @@ pub struct GroupRequest {
     #[serde(default)]
     #[schema(value_type = Object, required = false)]
     pub answers: GivenAnswers,
+    /// The most that this may add to what is invoiced, net, such as the `amount` of a check. If it
+    /// would add more, nothing is booked, and the response is 409 `amount_exceeded`.
+    #[serde(default)]
+    #[schema(example = "40.00")]
+    pub max_amount: Option<String>,
 }
 
 /// A seat of a group.

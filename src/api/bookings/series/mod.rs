@@ -2,6 +2,7 @@
 
 pub mod wire;
 
+use crate::bookings::wire::amount::limited;
 use std::sync::Arc;
 
 use axum::extract::State;
@@ -45,6 +46,7 @@ pub(crate) async fn create(
         value.take_place_of(&booking.value.details);
     }
 
+    let write = limited(&write, value.max_amount.as_deref())?;
     let address = take_address(&mut value.user)?;
     let wanted = value.parse()?;
     let result = match address {
@@ -105,6 +107,7 @@ pub(crate) async fn change(
     let service = &app.service;
     let id = id?;
 
+    let write = limited(&write, value.max_amount.as_deref())?;
     let result = match value.successor()? {
         Some(user) => service.hand_over_series(&caller, &write, Channel::Api, id, user).await?,
         None => service.change_series(&caller, &write, Channel::Api, id, &value.parse()?).await?,

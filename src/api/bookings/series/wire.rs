@@ -97,6 +97,11 @@ pub struct SeriesRequest {
     #[serde(default)]
     #[schema(pattern = "^bkg_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$")]
     pub booking: Option<String>,
+    /// The most that this may add to what is invoiced, net, such as the `amount` of a check. If it
+    /// would add more, nothing is booked, and the response is 409 `amount_exceeded`.
+    #[serde(default)]
+    #[schema(example = "40.00")]
+    pub max_amount: Option<String>,
 }
 
 /// How to restore a series.
@@ -210,6 +215,11 @@ pub struct SeriesChangeRequest {
     /// Whether a date that is refused is listed in `skipped`, instead of refusing all. A booking that cannot move stays where it is.
     #[serde(default)]
     pub skip_conflicts: bool,
+    /// The most that this may add to what is invoiced, net, such as the `amount` of a check. If it
+    /// would add more, nothing is booked, and the response is 409 `amount_exceeded`.
+    #[serde(default)]
+    #[schema(example = "40.00")]
+    pub max_amount: Option<String>,
 }
 
 /// A series.

@@ -71,6 +71,11 @@ pub struct BookingRequest {
     /// For staff: books despite opening hours, closures, notice, window, length, buffer and quotas.
     #[serde(default)]
     pub override_rules: bool,
+    /// The most that this may add to what is invoiced, net, such as the `amount` of a check. If it
+    /// would add more, nothing is booked, and the response is 409 `amount_exceeded`.
+    #[serde(default)]
+    #[schema(example = "40.00")]
+    pub max_amount: Option<String>,
 }
 
 /// A change of a booking. Omitted fields keep their values; a new start without an end keeps the length.
@@ -115,6 +120,11 @@ pub struct BookingChange {
     /// For staff: moves it despite opening hours, closures, notice, window, length, buffer and quotas.
     #[serde(default)]
     pub override_rules: bool,
+    /// The most that this may add to what is invoiced, net, such as the `amount` of a check. If it
+    /// would add more, nothing is booked, and the response is 409 `amount_exceeded`.
+    #[serde(default)]
+    #[schema(example = "40.00")]
+    pub max_amount: Option<String>,
 }
 
 /// A booking.
@@ -222,6 +232,14 @@ pub struct BookingBody {
     pub answers: GivenAnswers,
     /// The people who are invited. An attendee does not see them.
     pub attendees: Vec<AttendeeBody>,
+    /// What its time costs, net, without its extras. Only its holder and staff see it, and only
+    /// where there are prices.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "40.00")]
+    pub amount: Option<String>,
+    /// The id of the member, the team or the outside customer who is invoiced for it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub paid_by: Option<String>,
 }
 
 /// The time that a booking is charged for.
@@ -445,6 +463,8 @@ impl BookingBody {
             title: details.title.as_ref().map(ToString::to_string),
             description: details.description.clone().map(String::from),
             arrival_instructions: None,
+            amount: shown.cost.as_ref().map(|cost| cost.currency.text(cost.amount)),
+            paid_by: shown.cost.as_ref().and_then(|cost| Some(cost.paid_by?.to_string())),
             guest: GuestBody::show(details),
             starts_at: local(booking.interval.starts()),
             ends_at: local(booking.interval.ends()),

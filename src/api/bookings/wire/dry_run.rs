@@ -71,6 +71,11 @@ pub struct CheckBody {
     /// The allowances that the allowed intervals would use, if all of them were booked; absent if there are none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub uses: Vec<AllowanceUseBody>,
+    /// What the intervals that pass would add to what is invoiced, net. For a move it is the
+    /// difference, which may be negative. Absent where there are no prices.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "40.00")]
+    pub amount: Option<String>,
 }
 
 /// The result for one interval.
@@ -180,6 +185,7 @@ impl CheckBody {
             desk: checked.desk.to_string(),
             time_zone: time_zone.to_string(),
             intervals,
+            amount: checked.quote.as_ref().map(|quote| quote.cost.currency.text(quote.added)),
             uses: checked.uses.iter().map(AllowanceUseBody::show).collect(),
         }
     }

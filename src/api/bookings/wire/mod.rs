@@ -5,6 +5,7 @@
 //! `show`. The doc comments of these types and their fields appear in the OpenAPI document.
 
 pub mod admin;
+pub(crate) mod amount;
 pub mod booking;
 pub mod check_in;
 pub mod dry_run;

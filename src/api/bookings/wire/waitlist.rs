@@ -82,6 +82,10 @@ pub struct WaitRequest {
     #[serde(default)]
     #[schema(max_items = 50)]
     pub attendees: Vec<AttendeeRequest>,
+    /// The most that the booking may cost, net. Without it, that is what it would cost now.
+    #[serde(default)]
+    #[schema(example = "40.00")]
+    pub max_amount: Option<String>,
 }
 
 /// A waitlist entry.

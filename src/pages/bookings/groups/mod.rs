@@ -345,6 +345,7 @@ fn seat_line(ctx: &PageContext, number: usize, seat: &SeatLine) -> Markup {
 pub(crate) async fn create(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let request = GroupRequest {
+        max_amount: None,
         starts_at: form.text("starts_at"),
         ends_at: form.optional("ends_at"),
         seats: seats_of(&form),
@@ -384,7 +385,9 @@ async fn with_addresses(ctx: &PageContext, form: &Form) -> Result<NewGroup, Fail
 
     let starts_at = form.text("starts_at");
     let ends_at = form.optional("ends_at");
-    match (GroupRequest { starts_at, ends_at, seats, answers: form.answers() }).parse() {
+    match (GroupRequest { max_amount: None, starts_at, ends_at, seats, answers: form.answers() })
+        .parse()
+    {
         Err(Failure::Fields(malformed)) => Err(Failure::Fields([errors, malformed].concat())),
         Ok(_) if !errors.is_empty() => Err(Failure::Fields(errors)),
         parsed => parsed,
