@@ -19,7 +19,7 @@ pub(crate) mod imports;
 mod lagging_node;
 pub(crate) mod mail;
 pub(crate) mod meetings;
-mod memberships;
+pub(crate) mod memberships;
 mod openapi;
 mod permissions;
 mod reports;

@@ -28,6 +28,7 @@ mod months;
 mod offers;
 mod page_offers;
 mod passwords;
+mod prices;
 mod private_text;
 mod rights;
 mod terms;

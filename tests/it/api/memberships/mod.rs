@@ -37,7 +37,7 @@ fn set_plan(email: &str, plan: &Value) -> Call {
     call.json(&json!({"plan": plan}))
 }
 
-pub(super) fn id(body: &Value) -> &str {
+pub(crate) fn id(body: &Value) -> &str {
     body["id"].as_str().expect("an id")
 }
 

@@ -1,5 +1,6 @@
 //! Statements: sales, closing, waivers, and who pays after new terms.
 
+mod amounts;
 mod closing;
 mod customers;
 mod date_events;
@@ -18,6 +19,7 @@ mod lived_year;
 mod new_terms;
 mod past;
 mod pauses;
+pub(crate) mod price_list;
 mod prices;
 mod sales;
 mod team_ending;
