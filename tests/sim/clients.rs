@@ -20,6 +20,7 @@ mod maintenance;
 mod meetings;
 pub(crate) mod memberships;
 mod placement;
+mod prices;
 mod removal;
 mod requests;
 mod responses;

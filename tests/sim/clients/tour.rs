@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use super::{Client, accounts, maintenance};
 
-const STORIES: u64 = 29;
+const STORIES: u64 = 30;
 /// The longest pause between two stories, in milliseconds.
 const PAUSE_MS: u64 = 200;
 
@@ -69,6 +69,7 @@ impl Client {
             25 => self.keep_local_times().await,
             26 => self.book_anyway().await,
             27 => self.sell_extras().await,
+            28 => self.book_at_a_rate().await,
             _ => self.suspend_by_old_command().await,
         }
     }
