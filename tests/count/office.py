@@ -1,0 +1,244 @@
+"""What staff do: each method asks the server, and enters in the book only what succeeded."""
+
+from dataclasses import asdict
+from datetime import date, datetime, timedelta
+from fractions import Fraction
+from typing import Any
+from zoneinfo import ZoneInfo
+
+from book import (
+    RATES,
+    UNITS,
+    Book,
+    Booking,
+    Pass,
+    Person,
+    Place,
+    Price,
+    Sale,
+    Terms,
+    month_of,
+)
+from node import PASSWORD, Node, Refused
+from rules import Line, charge_now
+
+ZONE = "Europe/Berlin"
+ONE_DAY = timedelta(days=1)
+
+
+def interval(booking: Booking) -> dict[str, str]:
+    midnight = datetime(booking.day.year, booking.day.month, booking.day.day, tzinfo=ZoneInfo(ZONE))
+    start, end = (midnight + timedelta(minutes=minute) for minute in (booking.start, booking.end))
+    return {"starts_at": start.isoformat(), "ends_at": end.isoformat()}
+
+
+class Office:
+    def __init__(self, node: Node, book: Book, today: date) -> None:
+        self.node = node
+        self.book = book
+        self.today = today
+        self.ids: dict[str, str] = {}
+        self.has_rates = False
+        self.amounts_compared = 0
+        self.differences: list[tuple[str, str]] = []
+
+    def note(self, name: str | None, text: str) -> None:
+        """Writes the diary. An entry without a name concerns everybody."""
+        self.book.diary.append((name, f"{self.today} {name or 'owner'}: {text}"))
+
+    def differs(self, name: str, text: str) -> None:
+        self.differences.append((name, f"{self.today} {name}: {text}"))
+
+    # The space and its prices
+
+    def open_space(self, places: list[Place]) -> None:
+        desks = [
+            {"label": place.label, "kind": place.kind, "x": 50 + 100 * number, "y": 50}
+            | ({"charge_percent": place.percent} if place.kind == "room" else {})
+            for number, place in enumerate(places)
+        ]
+        space = {
+            "slug": "spree",
+            "name": "Spree",
+            "time_zone": ZONE,
+            "slot_minutes": 15,
+            "opening_hours": {day: [["08:00", "20:00"]] for day in ("mon", "tue", "wed", "thu", "fri", "sat", "sun")},
+            "rules": {"days_ahead": 90, "guests_per_member": 20},
+            "halls": [{"name": "Hall", "plan": {"width": 100 * len(places), "height": 100}, "desks": desks}],
+        }
+        self.node.call("PUT", "/admin/spaces/spree", space)
+        self.node.call("PATCH", "/admin/invoicing", {"currency": "EUR", "prorate": self.book.prorate})
+
+        for hall in self.node.call("GET", "/spaces/spree")["halls"]:
+            self.ids |= {desk["label"]: desk["id"] for desk in hall["desks"]}
+        for place in places:
+            if place.code:
+                self.node.call("PATCH", f"/admin/desks/{self.ids[place.label]}", {"code": place.code})
+
+    def enter_rates(self) -> None:
+        """A server that refuses rates fails the count, but the months are still lived, to show what else differs."""
+        rates = [{"kinds": [kind], "unit": UNITS[kind], "code": code} for kind, code in RATES.items()]
+        try:
+            self.node.call("PATCH", "/admin/invoicing", {"rates": rates})
+            self.has_rates = True
+        except Refused as refusal:
+            self.differs("owner", str(refusal))
+
+        self.book.rates_since = self.book.moment
+        self.note(None, "enters the standard rates")
+
+    def set_price(self, code: str, amount: str, month: date | None = None, more: dict[str, object] | None = None) -> None:
+        self.node.call("PUT", f"/admin/prices/{code}", {"amount": amount} | ({"from": f"{month:%Y-%m}"} if month else {}) | (more or {}))
+
+        # A code's first price does not replace the rate that a booking was confirmed with.
+        is_correction = month is not None and month <= self.today
+        self.book.prices.append(Price(code, Fraction(amount), month or month_of(self.today), self.book.moment, is_correction))
+        self.note(None, f"{code} costs {amount}" + (f" from {month:%B}" if month else ""))
+
+    def add_terms(self, path: str, terms: Terms, more: dict[str, object]) -> None:
+        allowances = [
+            {"kinds": [each.kind], "unit": UNITS[each.kind], "amount": each.amount, "overage": each.overage, "code": each.code}
+            for each in terms.allowances
+        ]
+        body = {"name": terms.name, "code": terms.name, "allowances": allowances} | more
+        self.ids[terms.name] = self.node.call("POST", path, body)["id"]
+
+    def add_plan(self, plan: Terms) -> None:
+        self.add_terms("/admin/plans", plan, {"charge_guests": plan.charge_guests})
+
+    def add_team(self, team: Terms) -> None:
+        self.add_terms("/admin/teams", team, {"pays_for_members": team.pays_for_members})
+        self.book.teams.append(team)
+        self.note(team.name, f"is founded: {asdict(team)}")
+
+    # People and their terms
+
+    def add_person(self, person: Person) -> None:
+        if not person.is_outside:
+            account = {"email": person.email, "password": PASSWORD, "display_name": person.name}
+            self.ids[person.name] = self.node.call("POST", "/users", account, token="")["id"]
+        self.book.people[person.name] = person
+
+    def account(self, person: Person) -> str:
+        return f"/admin/users/{self.ids[person.name]}"
+
+    def set_plan(self, person: Person, plan: Terms, first: date) -> None:
+        self.node.call("PATCH", self.account(person), {"plan": plan.name, "plan_from": first})
+        person.plans.entries.append((first, plan))
+        self.note(person.name, f"has from {first} the plan {asdict(plan)}")
+
+    def set_team(self, person: Person, team: Terms, first: date) -> None:
+        self.node.call("PATCH", self.account(person), {"team": team.name, "team_from": first})
+        person.teams.entries.append((first, team))
+        self.note(person.name, f"is in {team.name} from {first}")
+
+    def leave_team(self, person: Person, last: date) -> None:
+        self.node.call("PATCH", self.account(person), {"team_until": last})
+        person.teams.entries.append((last + ONE_DAY, None))
+        self.note(person.name, f"is in the team until {last}")
+
+    def remove_from_team(self, person: Person, manager: Person) -> None:
+        """The day of the removal has begun, so it is still the team's."""
+        self.node.call("PATCH", self.account(manager), {"manages_team": True})
+        self.node.call("DELETE", f"/me/team/members/{self.ids[person.name]}", token=self.node.sign_in(manager.email))
+        person.teams.entries.append((self.today + ONE_DAY, None))
+        self.note(person.name, f"is removed from the team by {manager.name}")
+
+    def pause(self, person: Person, first: date, last: date) -> None:
+        self.node.call("POST", f"{self.account(person)}/membership/pause", {"from": first, "until": last, "cancel_bookings": True})
+        self.enter_absence(person, first, last)
+        self.note(person.name, f"pauses from {first} to {last}, and loses the bookings of those days")
+
+    def end_membership(self, person: Person, last: date) -> None:
+        self.node.call("POST", f"{self.account(person)}/membership/end", {"until": last, "cancel_bookings": True})
+        self.enter_absence(person, last + ONE_DAY, date.max)
+        self.note(person.name, f"leaves after {last}, and loses later bookings")
+
+    def enter_absence(self, person: Person, first: date, last: date) -> None:
+        person.absences.append((first, last))
+        for booking in self.book.bookings:
+            if booking.holder is person and person.is_away(booking.day):
+                booking.is_cancelled = True
+
+    # Passes and extras
+
+    def give_pass(self, person: Person, code: str, kind: str, amount: int, last: date | None = None) -> None:
+        """A pass without a last day is one of the price list, where its code says everything."""
+        spelled_out = {"unit": UNITS[kind], "amount": amount, "kinds": [kind], "expires_on": last}
+        self.node.call("POST", f"{self.account(person)}/passes", {"code": code} | (spelled_out if last or not self.has_rates else {}))
+        self.book.passes.append(Pass(person, code, kind, amount, self.today, last or date.max, self.book.moment))
+        self.note(person.name, f"gets the pass {code}: {amount} {UNITS[kind]}" + (f" until {last}" if last else ""))
+
+    def sell(self, person: Person, code: str, quantity: int, booking: Booking | None = None, is_monthly: bool = False) -> None:
+        target = {"booking": booking.id} if booking else {"user": self.ids[person.name], "from" if is_monthly else "date": str(self.today)}
+        self.node.call("POST", "/admin/sales", {"code": code, "quantity": quantity} | target)
+        self.book.sales.append(Sale(person, code, quantity, self.today, self.book.moment, booking, is_monthly))
+        self.note(person.name, f"buys {quantity} {code}" + (f" on {booking}" if booking else ""))
+
+    # Bookings
+
+    def compare_amount(self, booking: Booking, answer: dict[str, Any], expected: Line | None, where: str) -> None:
+        """The design does not say whether a booking's amount includes its extras, so those are left to the invoice."""
+        if not self.has_rates or expected is None or any(sale.booking is booking for sale in self.book.sales):
+            return
+
+        self.amounts_compared += 1
+        if Fraction(answer.get("amount") or 0) != expected.amount:
+            counted = f"{float(expected.amount):.2f} for {expected.reason}"
+            self.differs(booking.holder.name, f"{where} shows {answer.get('amount')}; counted {counted}")
+
+    def ask_for(self, booking: Booking, method: str, path: str, body: object, expected: Line | None) -> bool:
+        """Sends a booking or a change that the book already has. The server must refuse exactly what a hard limit forbids."""
+        try:
+            answer = self.node.call(method, path, body)
+        except Refused as refusal:
+            if refusal.code != "quota_exceeded":
+                raise
+            if expected:
+                self.differs(booking.holder.name, f"refused, though no hard limit forbids {expected.reason}")
+            return False
+
+        if expected is None:
+            self.differs(booking.holder.name, f"accepted, though a hard limit forbids {booking}")
+        booking.id = answer["id"]
+        self.compare_amount(booking, answer, expected, f"the answer to {method}")
+        return True
+
+    def reserve(self, person: Person, place: Place, day: date, start: int, minutes: int, guest: str | None = None) -> Booking | None:
+        booking = Booking(person, place, day, start, self.book.moment, [(self.book.moment, minutes)], guest)
+        self.book.bookings.append(booking)
+        expected = charge_now(self.book, booking)
+
+        body: dict[str, object] = {"desk": self.ids[place.label]}
+        if person.is_outside:
+            body |= {"guest": {"name": person.name, "email": person.email}, "without_host": True}
+        else:
+            body |= {"user": self.ids[person.name]}
+            check = self.node.call("POST", "/bookings/check", body | {"for_guest": bool(guest), "intervals": [interval(booking)]})
+            self.compare_amount(booking, check["intervals"][0] | check, expected, "the check")
+            body |= {"guest": {"name": guest}} if guest else {}
+
+        if not self.ask_for(booking, "POST", "/bookings", body | interval(booking), expected):
+            self.book.bookings.remove(booking)
+            return None
+        self.note(person.name, f"books {booking}")
+        return booking
+
+    def change(self, booking: Booking, day: date, added_minutes: int = 0) -> None:
+        """Time that is added, or brought into another month, queues behind what is booked there, so that it raises nobody's amount."""
+        before = (booking.day, booking.parts)
+        if month_of(day) != month_of(booking.day):
+            booking.parts = [(self.book.moment, booking.end - booking.start)]
+        if added_minutes:
+            booking.parts = [*booking.parts, (self.book.moment, added_minutes)]
+        booking.day = day
+
+        if self.ask_for(booking, "PATCH", f"/bookings/{booking.id}", interval(booking), charge_now(self.book, booking)):
+            self.note(booking.holder.name, f"{'extends' if added_minutes else 'moves'} to {booking}")
+        else:
+            booking.day, booking.parts = before
+
+    def cancel(self, booking: Booking) -> None:
+        self.node.call("POST", f"/bookings/{booking.id}/cancel", {})
+        booking.is_cancelled = True
+        self.note(booking.holder.name, f"cancels {booking}")
