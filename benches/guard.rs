@@ -46,6 +46,7 @@ const PIECES: &[Piece] = &[
     ("apply-cancelling", cancelling),
     ("apply-booking-in-team-of-5", || booking_in_team(5)),
     ("apply-booking-in-team-of-500", || booking_in_team(500)),
+    ("apply-booking-at-rate", booking_at_rate),
     ("apply-booking-on-disk", booking_on_disk),
     ("http-booking", || Node::new().booking()),
     ("http-refusal", || Node::new().refusal()),
@@ -95,6 +96,17 @@ fn booking_among(days: u64) -> Work {
 fn booking_in_team(members: usize) -> Work {
     let mut space = Space::booked_for(FEW_DAYS);
     space.form_team(members);
+    booking_of_five(space)
+}
+
+/// The same five members book at a standard rate.
+fn booking_at_rate() -> Work {
+    let mut space = Space::booked_for(FEW_DAYS);
+    space.set_rate();
+    booking_of_five(space)
+}
+
+fn booking_of_five(mut space: Space) -> Work {
     let mut n = 0;
     Box::new(move || {
         let bytes = space.create(n / 5 * support::DESKS + n % 5);
