@@ -84,7 +84,10 @@ impl Service {
         booking: BookingId,
     ) -> Result<Indexed<BookingWithPlace>, Failure> {
         let indexed = self.booking(caller, consistency, booking).await?;
-        let placed = self.read_local(|view| PlaceCache::default().place(view, indexed.value))?;
+
+        // What ending it early would charge depends on who ends it.
+        let place = |view: &ReadView<'_>| PlaceCache::default().place(view, indexed.value.clone());
+        let placed = self.read_own(caller, Consistency::LOCAL, place).await?;
         Ok(Indexed { value: placed.value.ok_or(MISSING)?, index: indexed.index })
     }
 
