@@ -11,6 +11,7 @@ use mesto_booking::model::{
 use mesto_booking::rules::mail::notification::{
     Addressee, Notification, Subject, notification_of_any_age, part_of,
 };
+use mesto_booking::rules::statements::amounts::BookingCost;
 use mesto_booking::values::{LocalDate, LocalStart, TimeZoneName, WaitId, gate};
 use mesto_booking::{Actor, Instant, Interval, query};
 
@@ -158,6 +159,14 @@ pub(super) enum EmailDetail {
     Time,
     HeldUntil(Instant),
     CheckInBy(Instant),
+    /// What the booking costs. In a series, that is the amount of one date.
+    Amount {
+        cost: BookingCost,
+        is_of_series: bool,
+    },
+    /// The note of time beyond an allowance, for which there is no price yet.
+    Unpriced,
+    /// The same note where there are no amounts.
     Overage,
     Reason(Quoted),
 }

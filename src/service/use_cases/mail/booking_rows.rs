@@ -2,10 +2,10 @@
 
 use mesto_booking::model::{Booking, Event, EventKind, Topic};
 use mesto_booking::rules::mail::notification::Addressee;
-use mesto_booking::rules::memberships::balance;
 use mesto_booking::{Actor, query};
 
 use super::{
+    amount,
     booking_email::{ChangeReason, EmailDetail},
     booking_event::{Date, EventRecipient},
     quoting::{Quoted, name_of},
@@ -73,8 +73,8 @@ pub(super) fn rows(
     {
         rows.push(EmailDetail::CheckInBy(window.ends()));
     }
-    if to_user && !is_removal && balance::has_overage(store, booking) {
-        rows.push(EmailDetail::Overage);
+    if !is_removal {
+        rows.extend(amount::rows(viewer, booking));
     }
 
     // The reason belongs to the cancellation or the decision that is in force, and to no earlier

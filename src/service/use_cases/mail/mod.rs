@@ -12,6 +12,7 @@
 
 mod account_email;
 mod address_guard;
+mod amount;
 mod booking_email;
 mod booking_event;
 mod booking_rows;

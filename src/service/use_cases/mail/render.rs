@@ -9,7 +9,7 @@ use mesto_booking::values::{LocalDate, TimeZoneName};
 use mesto_booking::{Instant, Interval};
 
 use super::{
-    Brand, Email,
+    Brand, Email, amount,
     booking_email::{About, BookingEmail, ChangeReason, EmailDetail, Wording},
     i18n::Texts,
     quoting::Quoted,
@@ -188,6 +188,11 @@ impl BookingEmail {
                 "row-check-in",
                 texts.format("check-in-deadline", [("time", moment(self, *at).into())]),
             ),
+            EmailDetail::Amount { cost, is_of_series } => {
+                let label = if *is_of_series { "row-amount-of-date" } else { "row-amount" };
+                (label, amount::in_words(texts, cost))
+            }
+            EmailDetail::Unpriced => ("row-note", texts.get("amount-unpriced")),
             EmailDetail::Overage => ("row-overage", texts.get("booking-overage")),
             EmailDetail::Reason(text) => ("row-reason", text.as_str().to_owned()),
         }
