@@ -36,6 +36,30 @@ impl Service {
         consistency: Consistency,
         month: Month,
     ) -> Result<Indexed<Statement>, Failure> {
+        let Indexed { value: (mut statement, own_entries), index } =
+            self.statement_with_colleagues(caller, consistency, month).await?;
+
+        // The other members' own lines are not the manager's to see.
+        statement.entries.truncate(own_entries);
+
+        // A booking's line stores its amount, which may be a team's to pay. `own_invoice` has the
+        // amounts that are the caller's.
+        let lines = statement.entries.iter_mut().flat_map(|entry| &mut entry.figures.lines);
+        for owed in lines.filter_map(|line| line.owed.as_mut()) {
+            owed.cost = None;
+        }
+        Ok(Indexed { value: statement, index })
+    }
+
+    /// As [`Self::own_statement`], followed by the entries of the team's other members. Also returns
+    /// how many entries come before those.
+    #[boxed]
+    pub(super) async fn statement_with_colleagues(
+        &self,
+        caller: &Caller,
+        consistency: Consistency,
+        month: Month,
+    ) -> Result<Indexed<(Statement, usize)>, Failure> {
         let first = self.read_own(caller, consistency, |view| {
             let team = query::managed_team(view.store, caller.actor());
             let payers = team.map(Payer::Team).into_iter().chain([Payer::Member(caller.user)]);
@@ -44,13 +68,13 @@ impl Service {
                 ..Statement::empty(view, month)
             };
 
-            // A member sees for which days a fee is owed, but no amounts.
+            // This says for which days a fee is owed, and keeps the price list from a member.
             statement.apply_prices(PriceList::without_prices(view.store));
             (statement, team.map(|team| people_of(view, team)).unwrap_or_default())
         });
         let Indexed { value: (mut statement, mut colleagues), index } = first.await?;
 
-        // The team's rows come from its members, whose own lines are not the manager's to see.
+        // The team's rows come from its members.
         let own_entries = statement.entries.len();
         colleagues.remove(&caller.user);
         for users in Vec::from_iter(colleagues).chunks(PAYERS_PER_VIEW) {
@@ -61,8 +85,7 @@ impl Service {
             tokio::task::yield_now().await;
         }
         statement.itemise_teams();
-        statement.entries.truncate(own_entries);
-        Ok(Indexed { value: statement, index })
+        Ok(Indexed { value: (statement, own_entries), index })
     }
 
     /// The month of one member, who is named by id or email.

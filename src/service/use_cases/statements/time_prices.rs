@@ -1,0 +1,144 @@
+//! These are the prices of an hour or a day, which pages name before a time is chosen.
+//!
+//! They are today's, in the order in which settlement chooses one. A booking's own amount comes from
+//! its quote.
+
+use mesto_booking::Store;
+use mesto_booking::model::{
+    AllowanceSource, Desk, DeskKind, PriceList, PricePeriod, Pricing, Unit,
+};
+use mesto_booking::query;
+use mesto_booking::rules::memberships::balance::{self, Balance};
+use mesto_booking::rules::statements::price_book::{codes_of_plan, codes_of_team};
+use mesto_booking::rules::statements::team;
+use mesto_booking::values::{Amount, Code, Currency, Month, UserId};
+
+use crate::shared::ReadView;
+use crate::use_cases::Service;
+
+/// The price of an hour or a day.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct TimePrice {
+    pub unit: Unit,
+    pub amount: Amount,
+    pub currency: Currency,
+}
+
+/// What one person pays in a month for time that is not included.
+#[derive(Debug, Clone)]
+pub struct TimePrices {
+    list: PriceList,
+    month: Month,
+    is_customer: bool,
+    /// The allowances of the plan and the team, each with the code of the time beyond it. A priced
+    /// one of a team that pays for the member comes first.
+    allowances: Vec<(Balance, Option<Code>)>,
+}
+
+impl Service {
+    /// The prices for a member, for an outside customer ([`UserId::NOBODY`]), or without `user` the
+    /// standard ones. `None` in a month without amounts.
+    pub fn time_prices(&self, user: Option<UserId>, month: Month) -> Option<TimePrices> {
+        let read = self.read_local(|view| {
+            Pricing::of_month(view.store, month).filter(|pricing| pricing.has_prices)?;
+            let list = PriceList::get(view.store);
+            let member = user.filter(|user| *user != UserId::NOBODY);
+            let allowances = member.map(|member| allowances_of(view, &list, member, month));
+            Some(TimePrices {
+                list,
+                month,
+                is_customer: user == Some(UserId::NOBODY),
+                allowances: allowances.unwrap_or_default(),
+            })
+        });
+        read.ok()?.value
+    }
+
+    /// The currency of a month's amounts, in this node's state.
+    pub fn currency_in(&self, month: Month) -> Currency {
+        let read = self.read_local(|view| PriceList::without_prices(view.store).currency(month));
+        read.map(|read| read.value).unwrap_or_default()
+    }
+}
+
+impl TimePrices {
+    /// The price of a kind of place; `None` if it is free, has no price, or has a hard limit.
+    pub fn of_kind(&self, kind: DeskKind) -> Option<TimePrice> {
+        self.choose(kind, None, 100)
+    }
+
+    /// As [`Self::of_kind`], with the own price or the weight of one place.
+    pub fn of_desk(&self, desk: &Desk) -> Option<TimePrice> {
+        let is_hourly = |code: &&Code| {
+            self.list.price(code, self.month).is_some_and(|price| match price.per {
+                Some(period) => period == PricePeriod::Hour,
+                None => self.is_customer || desk.kind() == DeskKind::Room,
+            })
+        };
+        let own_code = desk.code.as_ref().filter(is_hourly);
+        self.choose(desk.kind(), own_code, desk.charge_percent().unwrap_or(100))
+    }
+
+    fn choose(&self, kind: DeskKind, own_code: Option<&Code>, percent: u16) -> Option<TimePrice> {
+        let of_kind = || self.allowances.iter().filter(|(it, _)| it.allowance.kinds.includes(kind));
+        if of_kind().any(|(balance, _)| balance.left().is_none()) {
+            return None;
+        }
+
+        if of_kind().next().is_some() {
+            let (balance, code) = of_kind().find(|(balance, _)| balance.allowance.overage)?;
+            if let Some(code) = code {
+                return self.price(code, balance.allowance.unit, percent);
+            }
+        }
+
+        // Members pay a room's own price only once rooms have a rate by the hour.
+        let rate = self.list.rates.for_kind(kind, u64::MAX, self.month);
+        let has_hourly_rate = rate.is_some_and(|rate| rate.unit == Unit::Hours);
+        match own_code {
+            Some(code) if self.is_customer || has_hourly_rate => self.price(code, Unit::Hours, 100),
+            _ => rate.and_then(|rate| self.price(&rate.code, rate.unit, percent)),
+        }
+    }
+
+    fn price(&self, code: &Code, unit: Unit, percent: u16) -> Option<TimePrice> {
+        let currency = self.list.currency(self.month);
+        let listed = self.list.price(code, self.month)?.amount;
+
+        // A weight multiplies hours, but not days.
+        let percent = if unit == Unit::Hours { percent } else { 100 };
+        Some(TimePrice { unit, amount: currency.share(listed, percent.into(), 100), currency })
+    }
+}
+
+fn allowances_of(
+    view: &ReadView<'_>,
+    list: &PriceList,
+    user: UserId,
+    month: Month,
+) -> Vec<(Balance, Option<Code>)> {
+    let store = view.store;
+    let plan = query::plan_in_month(store, user, month, view.format);
+
+    let with_code = |balance: Balance| {
+        let mut codes = match balance.source {
+            AllowanceSource::Plan => codes_of_plan(store, plan.as_ref()?.id, month),
+            AllowanceSource::Team(team) => codes_of_team(store, team, month),
+            _ => return None,
+        };
+        let code = codes.of_allowances.remove(&balance.allowance.kinds);
+        Some((balance, code.filter(|code| list.price(code, month).is_some())))
+    };
+    let mut all: Vec<_> =
+        balance::of_member(store, user, month).into_iter().filter_map(with_code).collect();
+
+    all.sort_by_key(|(balance, code)| code.is_none() || !is_of_paying_team(store, balance, month));
+    all
+}
+
+fn is_of_paying_team(store: &dyn Store, balance: &Balance, month: Month) -> bool {
+    let AllowanceSource::Team(id) = balance.source else {
+        return false;
+    };
+    team::invoiced(store, id).is_some_and(|team| team.paying_months().contains(month))
+}
