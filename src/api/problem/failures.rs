@@ -76,7 +76,7 @@ impl From<Failure> for Problem {
             ),
 
             // Defects. The first two are warnings, which a page shows instead of failing.
-            Failure::Overage(_) | Failure::Affects(_) => {
+            Failure::Costs(_) | Failure::Affects(_) => {
                 Self::defect("a page has not shown its warning")
             }
             Failure::Internal(what) => Self::defect(what),

@@ -99,7 +99,7 @@ async function move({ event, delta, startDelta, endDelta, newResource, revert })
   const { response } = /** @type {{ response: Response | null }} */ (await answer(form, body));
   const result = new DOMParser().parseFromString((await response?.text().catch(() => "")) ?? "", "text/html");
   const data = result.getElementById("grid")?.dataset.grid;
-  // A move that needs an approval, answers or the consent to overage leads to the sheet.
+  // A move that needs an approval, answers or the consent to its costs leads to the sheet.
   if (response?.redirected && !data) {
     settle(revert);
     return showSheetOf(result) || location.assign(response.url);

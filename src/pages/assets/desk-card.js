@@ -104,6 +104,12 @@ function fillForm(desk, offer) {
     field.value = offer?.get(name) ?? "";
   }
   write("desk-when", desk.dataset.when);
+  write("desk-price", desk.dataset.price);
+
+  // The form agrees to an amount only if the card has shown one.
+  const { amount } = desk.dataset;
+  const agreed = form.querySelector("[name=max_amount]");
+  if (agreed) Object.assign(agreed, { value: amount ?? "", disabled: !amount });
 
   const noticeMs = Date.parse(offer?.get("starts_at") ?? "") - Date.now();
   for (const terms of /** @type {NodeListOf<HTMLElement>} */ (form.querySelectorAll("[data-terms]"))) {

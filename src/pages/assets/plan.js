@@ -67,7 +67,7 @@ function repaintDesk(element, now) {
 
   const { dataset } = element;
   const hasOtherLink = dataset.link !== now.link;
-  for (const name of ["cells", "times", "link", "when", "uses", "refusal"]) {
+  for (const name of ["cells", "times", "link", "when", "uses", "price", "amount", "refusal"]) {
     if (dataset[name] === now[name]) continue;
     if (now[name] === undefined) delete dataset[name];
     else dataset[name] = now[name];

@@ -1,14 +1,14 @@
 //! The page of one booking.
 
 use maud::{Markup, html};
-use mesto_booking::model::{Booking, BookingStatus, User};
+use mesto_booking::model::{Booking, BookingStatus, Cost, Extra, User};
 use mesto_booking::values::BookingId;
 use mesto_service::use_cases::{BookingWithPlace, Day, WhichDay};
 use mesto_service::{Caller, Consistency, Failure};
 
 use super::{
-    actions, arrival, deadlines, is_anothers, late_check_in, overrides, picture, running, series,
-    sheet, status_label, title, unavailable_id, undo, waitlist, whose,
+    actions, amount, arrival, deadlines, is_anothers, late_check_in, overrides, picture, running,
+    series, sheet, status_label, title, unavailable_id, undo, waitlist, whose,
 };
 use crate::{
     PageResult,
@@ -51,6 +51,7 @@ pub(crate) async fn show(ctx: PageContext, id: PathId<BookingId>) -> PageResult 
         related_links: related_links(&ctx, &caller, placed).await,
         asked: Asked::at(&ctx, booking.desk).await,
         holder: ctx.service().whose(&caller, booking)?,
+        extras: ctx.service().extras_of_booking(&caller, booking)?,
     };
     let main = view.show();
 
@@ -96,6 +97,7 @@ struct BookingView<'a> {
     related_links: Markup,
     asked: Asked,
     holder: Option<User>,
+    extras: Vec<(Extra, Option<Cost>)>,
 }
 
 impl BookingView<'_> {
@@ -196,6 +198,8 @@ impl BookingView<'_> {
                     (placed.space.details.name) ", " (placed.hall.name)
                     @if let Some(name) = placed.zone_name() { ", " (name) }
                 }
+
+                (amount::facts(ctx, placed.shown.cost.as_ref(), &self.extras))
 
                 @if !traits.is_empty() {
                     dt { (locale.t("has")) }

@@ -196,9 +196,9 @@ fn move_here(ctx: &PageContext, placed: &BookingWithPlace, desk: DeskId) -> Mark
     let booking = &placed.shown.details.booking;
     html! {
         p { (locale.t_with("scan-elsewhere", &[("desk", placed.desk.label.to_string().into())])) }
-        (move_form(ctx, booking, (desk, booking.interval.ends()), &html! {
+        (move_form(ctx, booking, (desk, booking.interval.ends()), locale.t("move-here"), |label| html! {
             input type="hidden" name="arrived" value="yes";
-            button.main { (icon("check")) (locale.t("move-here")) }
+            button.main { (icon("check")) (label) }
         }))
     }
 }

@@ -3,6 +3,7 @@
 //! This file has the parts that they share, and the handlers that cancel, restore and move a
 //! booking.
 
+pub(crate) mod amount;
 pub(crate) mod arrival;
 mod booking_page;
 pub(crate) mod check_in;

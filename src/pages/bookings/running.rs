@@ -3,13 +3,14 @@
 use maud::{Markup, html};
 use mesto_booking::model::Booking;
 use mesto_booking::query::BookingDetails;
-use mesto_booking::values::{BookingId, DeskId, gate};
+use mesto_booking::values::{Amount, BookingId, DeskId, gate};
 use mesto_booking::{Instant, Refusal};
 use mesto_service::use_cases::{BookingWithPlace, EarlyEnd};
 
 use super::{is_anothers, messages::with_promotions};
 use crate::{
     PageError, PageResult,
+    memberships::{amounts, consent},
     shared::{
         calls::with_timed_retries, context::PageContext, dates, flash::Flash, form::Form,
         layout::icon, links, path::PathId,
@@ -76,8 +77,9 @@ pub(crate) fn actions(ctx: &PageContext, placed: &BookingWithPlace, now: Instant
         @if let Some(running) = placed.running {
             div.running-do {
                 @if let Some(at) = running.later_end {
-                    (move_form(ctx, booking, (booking.desk, at), &html! {
-                        button.small { (with_time(ctx, placed, "extend-to", at, now)) }
+                    @let action = with_time(ctx, placed, "extend-to", at, now);
+                    (move_form(ctx, booking, (booking.desk, at), action, |label| html! {
+                        button.small { (label) }
                     }))
                 }
 
@@ -106,6 +108,9 @@ pub(crate) fn end_form(ctx: &PageContext, details: &BookingDetails, end: EarlyEn
         (true, false) => "end-frees-for-waitlist",
         (false, _) => "end-frees-later",
     };
+    let quote =
+        ctx.caller().and_then(|it| ctx.service().quote_for_end(it, booking, end.is_at_once));
+    let quote = quote.filter(|it| it.cost.amount != Amount::ZERO || it.added != Amount::ZERO);
 
     html! {
         details.end-fold id={ "end-" (booking.id) } {
@@ -114,6 +119,7 @@ pub(crate) fn end_form(ctx: &PageContext, details: &BookingDetails, end: EarlyEn
                 (ctx.hidden_fields())
                 input type="hidden" name="version" value=(booking.version);
                 p { (with_charge(ctx, message, details, end.charged_until)) }
+                @if let Some(quote) = &quote { p { (amounts::total(locale, quote)) } }
                 button.main.small { (locale.t("end-confirm")) }
             }
         }
@@ -142,13 +148,16 @@ fn with_charge(ctx: &PageContext, id: &str, details: &BookingDetails, until: Ins
     locale.t_with(id, &values)
 }
 
-/// A form that gives a running booking this desk and this end.
+/// A form that gives a running booking this desk and this end. `button` gets the words of `action`
+/// with what that adds to the amount.
 pub(super) fn move_form(
     ctx: &PageContext,
     booking: &Booking,
     (desk, ends): (DeskId, Instant),
-    button: &Markup,
+    action: String,
+    button: impl FnOnce(String) -> Markup,
 ) -> Markup {
+    let quote = ctx.caller().and_then(|it| ctx.service().quote_for_move(it, booking, desk, ends));
     html! {
         form method="post" action={ "/bookings/" (booking.id) "/move" } data-send {
             (ctx.hidden_fields())
@@ -156,7 +165,8 @@ pub(super) fn move_form(
             input type="hidden" name="starts_at" value=(links::instant(booking.charged().starts()));
             input type="hidden" name="ends_at" value=(links::instant(ends));
             input type="hidden" name="version" value=(booking.version);
-            (button)
+            (consent::amount_field(quote.as_ref()))
+            (button(amounts::label(&ctx.locale, action, quote.as_ref())))
         }
     }
 }

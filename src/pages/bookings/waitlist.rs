@@ -10,7 +10,7 @@ use mesto_api::{
 };
 use mesto_booking::model::{Desk, DeskKind, Hall, NewInfo, Person};
 use mesto_booking::query::Fallback;
-use mesto_booking::values::{Amenity, DeskId, Slug, WaitId, gate};
+use mesto_booking::values::{Amenity, Amount, DeskId, Month, Slug, WaitId, gate};
 use mesto_booking::{Instant, Interval, Refusal};
 use mesto_service::shared::collation::sorted_by_name;
 use mesto_service::use_cases::{BookingWithPlace, Day, WaitWithPlace};
@@ -19,6 +19,7 @@ use mesto_service::{Failure, Write};
 use super::{conflict_page, is_anothers, tabs};
 use crate::{
     PageError, PageResult,
+    memberships::amounts,
     shared::{
         calls::{read, with_retries},
         context::PageContext,
@@ -301,6 +302,10 @@ fn row(ctx: &PageContext, placed: &WaitWithPlace) -> Markup {
     let details = &placed.waiting.details;
     let people = Vec::from_iter(details.attendees.iter().map(Person::label));
     let will_hold = wait.hold || interval.starts().as_ms() <= ctx.service().now_ms();
+    let limit = wait.max_amount.get().filter(|amount| *amount > Amount::ZERO).map(|amount| {
+        let currency = ctx.service().currency_in(Month::of(date));
+        amounts::with_amount(locale, "amount-at-most", amount, currency)
+    });
 
     html! {
         li.booking.now[placed.held.is_some()] {
@@ -318,6 +323,7 @@ fn row(ctx: &PageContext, placed: &WaitWithPlace) -> Markup {
                 }
                 @if let Some(title) = &details.title { p.user-text { (title) } }
                 @if !people.is_empty() { p.fine.user-text { (people.join(", ")) } }
+                @if let Some(limit) = limit { p.fine { (limit) } }
                 @match (&placed.held, wait.held) {
                     (Some(held), Some(hold)) => p { (held_until(ctx, held, hold.until)) },
                     _ if placed.is_blocked => p.fine { (locale.t("wait-closed")) },

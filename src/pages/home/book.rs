@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use axum::http::StatusCode;
 use mesto_booking::Refusal;
 use mesto_booking::model::Booking;
-use mesto_booking::values::LocalDate;
+use mesto_booking::values::{Amount, LocalDate};
 use mesto_service::shared::ShownBooking;
 use mesto_service::use_cases::{NewBooking, NewDetails};
 use mesto_service::{Caller, Consistency, Failure, Write};
@@ -25,15 +25,10 @@ use crate::{
     PageError, PageResult,
     bookings::deadlines,
     meetings::details::Asked,
-    memberships::{allowances, overage},
+    memberships::consent,
     shared::{
-        calls::with_retries,
-        context::PageContext,
-        flash::Flash,
-        form::{Form, OVERAGE_ACCEPTED},
-        layout::redirect,
-        locale::Locale,
-        path::parse_id,
+        calls::with_retries, context::PageContext, flash::Flash, form::Form, layout::redirect,
+        locale::Locale, path::parse_id,
     },
 };
 
@@ -65,8 +60,8 @@ pub(crate) async fn submit(ctx: PageContext, mut form: Form) -> PageResult {
     let seats = if form.text(SHOWN) == choice.summary() {
         promised_seats(&home, &form)
     } else {
-        // Whatever overage the page has shown was that of another choice.
-        form.remove(OVERAGE_ACCEPTED);
+        // The costs that the page has shown were those of another choice.
+        consent::withdraw(&mut form);
         plain_seats(&home, &choice).await?
     };
 
@@ -84,7 +79,7 @@ pub(crate) async fn submit(ctx: PageContext, mut form: Form) -> PageResult {
     Ok(outcome.flash(&ctx, &member.caller).at(&ctx, &Choice { days, ..choice }.link(), ""))
 }
 
-/// The seats that the page has named, unless they would be more overage than it has shown.
+/// The seats that the page has named, unless they would cost more than it has shown.
 fn promised_seats(home: &Home<'_>, form: &Form) -> Option<Vec<Seat>> {
     let seats: Vec<Seat> =
         form.all(SEAT).iter().map(|seat| Seat::parse(seat)).collect::<Option<_>>()?;
@@ -94,7 +89,9 @@ fn promised_seats(home: &Home<'_>, form: &Form) -> Option<Vec<Seat>> {
 
     let places = Vec::from_iter(not_booked(home, &seats).iter().map(Seat::place));
     let forecast = home.ctx.service().forecast(&home.member.caller, &places).ok()?;
-    (!overage::is_more_than_shown(form, &forecast.uses)).then_some(seats)
+    let costs_more = forecast.costs.exceed(form.write().max_amount)
+        || consent::has_more_unpriced(form, &forecast.costs);
+    (!costs_more).then_some(seats)
 }
 
 /// The chosen desk and hours on each ticked day, for a choice that no page has answered: without
@@ -127,7 +124,8 @@ async fn plain_seats(home: &Home<'_>, choice: &Choice) -> Result<Option<Vec<Seat
     let is_sent_again = open.len() < seats.len();
     let is_binding =
         |seat: &Seat| deadlines::is_binding(home.ctx, desk.space, &[desk.id], seat.time.starts());
-    let needs_a_look = allowances::has_overage(&forecast.uses)
+    let needs_a_look = forecast.costs.exceed(None)
+        || !forecast.costs.unpriced.is_empty()
         || offered.needs_approval(desk)
         || open.iter().any(is_binding)
         || !is_sent_again && forecast.refusals.iter().any(Option::is_some);
@@ -152,8 +150,11 @@ async fn book_all(
     seats: &[Seat],
 ) -> Result<Outcome, Failure> {
     let mut outcome = Outcome::default();
+    // The form's amount is for all days together, so each may spend what the earlier ones left.
+    let mut max_amount = form.write().max_amount;
+
     for seat in seats {
-        let write = write_for(form, &seat.to_string());
+        let write = Write { max_amount, ..write_for(form, &seat.to_string()) };
         let wanted = NewBooking {
             user: None,
             desk: seat.desk,
@@ -168,10 +169,13 @@ async fn book_all(
         let book = || ctx.service().book(caller, &write, form.channel(), wanted, &details);
         let why = match with_retries(book).await {
             Ok(booked) => {
+                let spent = booked.value.cost.as_ref().map_or(Amount::ZERO, |cost| cost.amount);
+                max_amount = max_amount.map(|left| left.minus(spent).max(Amount::ZERO));
                 outcome.booked.push(booked.value);
                 continue;
             }
-            Err(Failure::Overage(_)) => format!("{}.", ctx.locale.t("overage-title")),
+            Err(Failure::Costs(costs)) if costs.quote.is_some() => ctx.locale.t("amount-is-higher"),
+            Err(Failure::Costs(_)) => format!("{}.", ctx.locale.t("overage-title")),
             Err(failure @ (Failure::Refused(_) | Failure::NotFound(_) | Failure::Fields(_))) => {
                 explanation(&ctx.locale, failure)
             }

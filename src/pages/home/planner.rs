@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use mesto_api::problem::Problem;
 use mesto_booking::model::Desk;
-use mesto_booking::rules::memberships::balance::AllowanceUse;
 use mesto_booking::values::{BookingId, LocalDate};
 use mesto_service::Failure;
+use mesto_service::shared::Costs;
 
 use super::{
     choice::{Choice, Hours, MAX_DAYS, Seat},
@@ -40,7 +40,7 @@ pub(super) struct Planner<'a> {
     pub(super) later: Option<LocalDate>,
     /// The ticked days of any week, each with its seat or the reason why it is skipped.
     pub(super) ticked: BTreeMap<LocalDate, Result<Seat, String>>,
-    pub(super) uses: Vec<AllowanceUse>,
+    pub(super) costs: Costs,
 }
 
 impl<'a> Planner<'a> {
@@ -96,7 +96,7 @@ impl<'a> Planner<'a> {
             earlier: if first > earliest { earlier } else { None },
             later: dates::plus_days(first, SHOWN_DAYS).filter(|date| *date <= last),
             ticked,
-            uses: Vec::new(),
+            costs: Costs::default(),
         };
         planner.judge_together(home)?;
         Ok(planner)
@@ -114,7 +114,7 @@ impl<'a> Planner<'a> {
                 self.ticked.insert(seat.date, Err(why));
             }
         }
-        self.uses = forecast.uses;
+        self.costs = forecast.costs;
         Ok(())
     }
 

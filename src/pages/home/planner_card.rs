@@ -16,7 +16,7 @@ use super::{
 };
 use crate::{
     bookings::deadlines,
-    memberships::{allowances, overage},
+    memberships::{amounts, consent},
     shared::{context::PageContext, field::Field, layout::icon, links, locale::Locale},
 };
 
@@ -71,7 +71,7 @@ impl Planner<'_> {
                     // This stays in view, so that nobody books without seeing an exception.
                     div.planner-end {
                         div role="status" { (self.notes(locale, is_binding.then_some(&terms))) }
-                        (self.foot(locale, alert))
+                        (self.foot(ctx, alert))
                     }
                 }
             }
@@ -305,8 +305,9 @@ impl Planner<'_> {
         locale.t_with("planner-other-desk", &with)
     }
 
-    /// What the days use, and the button. A script shows the button's dates while they are true.
-    fn foot(&self, locale: &Locale, alert: Option<&str>) -> Markup {
+    /// What the days cost, and the button. A script shows the button's dates while they are true.
+    fn foot(&self, ctx: &PageContext, alert: Option<&str>) -> Markup {
+        let locale = &ctx.locale;
         let choice = self.choice();
         let promised = self.promised();
         let dates = Vec::from_iter(promised.iter().map(|seat| seat.date));
@@ -314,6 +315,8 @@ impl Planner<'_> {
             [("dates", date_list::show(locale, &dates).into()), ("count", dates.len().into())];
         let is_request = self.seats.needs_approval(self.desk);
         let id = if is_request { "planner-request" } else { "planner-book" };
+        let named = amounts::label_for(locale, locale.t_with(id, &with), &self.costs);
+        let summary = amounts::summary(locale, &self.costs, ctx.caller().map(|it| it.user));
         let total = locale.length(promised.iter().map(|seat| seat.time.length_ms()).sum());
         let is_shown = |date: &&LocalDate| self.shown.iter().any(|(other, _)| other == *date);
 
@@ -324,17 +327,17 @@ impl Planner<'_> {
                 }
                 input type="hidden" name=(SHOWN) value=(choice.summary());
                 @for seat in &promised { input type="hidden" name=(SEAT) value=(seat); }
-                (overage::accepted(&self.uses))
+                (consent::fields(&self.costs))
 
                 @if let Some(alert) = alert { p.alert role="alert" { (alert) } }
-                (allowances::uses(locale, &self.uses))
-                @if self.uses.is_empty() && !promised.is_empty() {
+                (summary)
+                @if summary.0.is_empty() && !promised.is_empty() {
                     p { (locale.t_with("planner-total", &[("time", total.into())])) }
                 }
 
                 button.main {
                     span {
-                        @if !promised.is_empty() { span.named { (locale.t_with(id, &with)) } }
+                        @if !promised.is_empty() { span.named { (named) } }
                         span { (locale.t("planner-book-ticked")) }
                     }
                 }

@@ -15,6 +15,7 @@ use mesto_service::use_cases::{DisplayAction, DisplayedMeeting, RoomNow, RoomSta
 
 use crate::{
     PageError, PageResult,
+    memberships::{amounts, consent},
     shared::{
         alert::alert,
         calls::with_retries,
@@ -193,6 +194,8 @@ fn action_form(
         DisplayAction::End(id, at) => ("end", id.to_string(), at, with_time("display-end", at)),
         DisplayAction::Undo(id) => ("undo", id.to_string(), screen.now, locale.t("display-undo")),
     };
+    let quote = room.quotes.iter().find(|(other, _)| *other == action).map(|(_, quote)| quote);
+    let label = amounts::label(locale, label, quote);
 
     html! {
         form method="post" action={ (PATH) "/press" } data-send {
@@ -200,6 +203,7 @@ fn action_form(
             input type="hidden" name="action" value=(name);
             input type="hidden" name="id" value=(id);
             input type="hidden" name="at" value=(links::instant(at));
+            (consent::amount_field(quote))
             button.user-text.main[matches!(name, "check-in" | "book")] { (label) }
         }
     }
@@ -240,7 +244,8 @@ pub(crate) async fn press(ctx: PageContext, headers: HeaderMap, form: Form) -> P
     let pressed = async {
         let device = device(&ctx, &headers).await?;
         let action = action_of(&form).ok_or(Failure::NotFound("page"))?;
-        with_retries(|| ctx.service().press(&device, form.write(), action)).await
+        let write = ctx.service().as_shown(form.write());
+        with_retries(|| ctx.service().press(&device, &write, action)).await
     };
 
     match pressed.await {

@@ -10,8 +10,8 @@ use mesto_api::{
     meetings::wire::request::RoomRequest,
     problem::{Code, Problem},
 };
-use mesto_booking::model::{Approval, BookingStatus, Space};
-use mesto_booking::values::{DeskId, HOUR_MS, LocalDate, TimeZoneName};
+use mesto_booking::model::{Approval, BookingStatus, Desk, Space};
+use mesto_booking::values::{DeskId, HOUR_MS, LocalDate, TimeZoneName, UserId};
 use mesto_booking::{Instant, Interval};
 use mesto_service::Failure;
 use mesto_service::shared::schedule::at_clock;
@@ -20,6 +20,7 @@ use mesto_service::use_cases::{NewRequest, PublicRoom, PublicRooms, RequestState
 use super::{details, questions};
 use crate::{
     PageError, PageResult,
+    memberships::amounts,
     shared::{
         alert::alert,
         calls::read,
@@ -164,6 +165,16 @@ fn room_list(ctx: &PageContext, space: &str, all: &PublicRooms) -> Markup {
     }
 }
 
+/// The net price that an outside customer pays for a room, if it has one.
+fn price(ctx: &PageContext, room: &Desk, date: LocalDate) -> Markup {
+    let price = amounts::room_price(ctx, UserId::NOBODY, room, date);
+    html! {
+        @if let Some(price) = price {
+            p #room-price { (ctx.locale.t_with("amount-net", &[("amount", price.into())])) }
+        }
+    }
+}
+
 /// The form that asks for one room. `from` and `to` are the times to preselect, if any were
 /// dragged.
 fn request_form(
@@ -213,6 +224,7 @@ fn request_form(
             div #request-day data-part {
                 (about(ctx, room, &all.time_zone))
                 div.side-by-side { (start.show(ctx, None)) (end.show(ctx, None)) }
+                (price(ctx, &room.desk, all.date))
             }
 
             (contact(Field::text("name", locale.t("name"))))
@@ -356,6 +368,7 @@ pub(crate) async fn state(ctx: PageContext, RawQuery(query): RawQuery) -> PageRe
             html! {
                 h1 { (room.label) }
                 dl.facts { (when(interval, &time_zone)) }
+                (price(&ctx, &room, dates::local_date(interval.starts(), &time_zone)))
                 (button("/requests/confirm", "request-confirm"))
             },
         ),
@@ -376,6 +389,7 @@ pub(crate) async fn state(ctx: PageContext, RawQuery(query): RawQuery) -> PageRe
                     h1 { (all.desk_label) }
                     dl.facts {
                         (when(booking.interval, &all.time_zone)) (details::facts(&ctx, all))
+                        (crate::bookings::amount::facts(&ctx, shown.cost.as_ref(), &[]))
                         (crate::bookings::arrival::facts(&ctx, instructions))
                     }
                     @if booking.is_pending() { p { (locale.t("pending-why")) } }

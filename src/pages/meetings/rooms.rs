@@ -11,6 +11,7 @@ use mesto_booking::values::HOUR_MS;
 use mesto_booking::{Instant, Interval};
 use mesto_service::use_cases::{Cell, Day, WhichDay};
 
+use crate::memberships::amounts;
 use crate::{
     PageResult,
     shared::{
@@ -72,6 +73,7 @@ pub(crate) fn offer(ctx: &PageContext, day: &Day) -> Markup {
     let can_book = |(room, time): &&(&Desk, Interval)| {
         ctx.caller().and_then(|caller| ctx.service().refusal_of(caller, room.id, *time)).is_none()
     };
+    let price_of = |room| amounts::room_price(ctx, ctx.caller()?.user, room, day.date);
 
     html! {
         @if rooms(day).next().is_some() {
@@ -87,6 +89,7 @@ pub(crate) fn offer(ctx: &PageContext, day: &Day) -> Markup {
                                     @if let Some(capacity) = crate::spaces::capacity(locale, room) {
                                         " · " (capacity)
                                     }
+                                    @if let Some(price) = price_of(room) { " · " (price) }
                                 }
                                 em { (locale.t("book")) }
                             }

@@ -73,6 +73,20 @@ pub(crate) fn overage_tag(locale: &Locale, unit: Unit, overage: impl Into<u64>) 
 
 /// Each allowance with a bar of what is left.
 pub(crate) fn balances(locale: &Locale, balances: &[Balance]) -> Markup {
+    balances_with(locale, balances, |_| None)
+}
+
+/// The balances without their overage, for a space that names amounts instead.
+pub(crate) fn without_overage(balances: &[Balance]) -> Vec<Balance> {
+    balances.iter().map(|balance| Balance { overage: 0, ..*balance }).collect()
+}
+
+/// As [`balances`], with a note below each bar.
+pub(super) fn balances_with(
+    locale: &Locale,
+    balances: &[Balance],
+    note: impl Fn(&Balance) -> Option<String>,
+) -> Markup {
     html! {
         @if !balances.is_empty() {
             ul.balances {
@@ -104,6 +118,7 @@ pub(crate) fn balances(locale: &Locale, balances: &[Balance]) -> Markup {
                         {
                             meter max=(all) value=(left) aria-label=(name) {}
                         }
+                        @if let Some(note) = note(balance) { span.fine { (note) } }
                     }
                 }
             }
@@ -111,39 +126,45 @@ pub(crate) fn balances(locale: &Locale, balances: &[Balance]) -> Markup {
     }
 }
 
-pub(crate) fn has_overage(uses: &[AllowanceUse]) -> bool {
-    uses.iter().any(|used| used.cover != Cover::Included)
-}
-
-/// The share of each allowance that a booking would take, and the rest. Overage is a warning.
-pub(crate) fn uses(locale: &Locale, uses: &[AllowanceUse]) -> Markup {
-    let sentence = |used: &AllowanceUse| {
-        let unit = used.after.allowance.unit;
-        let left = used.after.left().map(|left| quantity(locale, unit, left));
-        let id = match (used.cover, &left) {
-            (Cover::Included, Some(_)) => "allowance-uses",
-            (Cover::Included, None) => "allowance-uses-unlimited",
-            (Cover::Overage | Cover::Excess, _) => "allowance-uses-overage",
-        };
-
-        locale.t_with(
-            id,
-            &[
-                ("amount", quantity(locale, unit, used.quantity).into()),
-                ("source", locale.t(&format!("allowance-of-{}", used.after.source.name())).into()),
-                ("month", month_name(locale, used.month).into()),
-                ("left", left.unwrap_or_default().into()),
-            ],
-        )
-    };
-
+/// Where there are no amounts: the share of each allowance that a booking would take, and the rest,
+/// which is a warning.
+pub(super) fn uses(locale: &Locale, uses: &[AllowanceUse]) -> Markup {
+    let has_overage = uses.iter().any(|used| used.cover != Cover::Included);
     html! {
         @if !uses.is_empty() {
-            div.banner.uses.overage[has_overage(uses)] #uses {
-                div { @for used in uses { p { (sentence(used)) } } }
+            div.banner.uses.overage[has_overage] #uses {
+                div { @for used in uses { p { (use_in_words(locale, used)) } } }
             }
         }
     }
+}
+
+pub(super) fn use_in_words(locale: &Locale, used: &AllowanceUse) -> String {
+    let id = match (used.cover, used.after.left()) {
+        (Cover::Included, Some(_)) => "allowance-uses",
+        (Cover::Included, None) => "allowance-uses-unlimited",
+        (Cover::Overage | Cover::Excess, _) => "allowance-uses-overage",
+    };
+    about_use(locale, id, used)
+}
+
+/// The warning of time beyond an allowance that has no amount, although other time has one.
+pub(crate) fn unpriced_use(locale: &Locale, used: &AllowanceUse) -> String {
+    about_use(locale, "amount-unpriced", used)
+}
+
+fn about_use(locale: &Locale, id: &str, used: &AllowanceUse) -> String {
+    let unit = used.after.allowance.unit;
+    let left = used.after.left().map(|left| quantity(locale, unit, left));
+    locale.t_with(
+        id,
+        &[
+            ("amount", quantity(locale, unit, used.quantity).into()),
+            ("source", locale.t(&format!("allowance-of-{}", used.after.source.name())).into()),
+            ("month", month_name(locale, used.month).into()),
+            ("left", left.unwrap_or_default().into()),
+        ],
+    )
 }
 
 /// The sentence that says how long a booking of a room with a weight counts.

@@ -75,7 +75,7 @@ pub(crate) fn subject(locale: &Locale, line: &Line) -> String {
 
 /// The small print after a line: the dates between which it applies, and how much of the month
 /// counts.
-fn dates(locale: &Locale, line: &Line) -> Markup {
+pub(super) fn dates(locale: &Locale, line: &Line) -> Markup {
     let date = |id, date: Option<LocalDate>| {
         date.map(|date| locale.t_with(id, &[("date", locale.short_date(date).into())]))
     };

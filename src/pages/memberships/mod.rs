@@ -1,18 +1,23 @@
-//! The membership page: a member's plan with what is left of it, and their assigned desks.
+//! The membership page: a member's plan with what is left of it, their desks, and their month.
 
 pub(crate) mod allowances;
+pub(crate) mod amounts;
+pub(crate) mod consent;
 pub(crate) mod desks;
+mod invoice;
+mod left;
 pub(crate) mod lines;
 pub(crate) mod new_terms;
-pub(crate) mod overage;
 pub(crate) mod team;
 
 use axum::extract::RawQuery;
 use maud::{Markup, html};
-use mesto_booking::model::{AllowanceSource, DeskKind, MembershipPlan, Payer, Unit, Used};
+use mesto_booking::model::{
+    Allowance, AllowanceSource, DeskKind, MembershipPlan, Payer, Unit, Used,
+};
 use mesto_booking::values::{HOUR_MS, LocalDate, Month, ZoneId};
 use mesto_service::use_cases::{AssignedDesk, Cell, MemberMonth, SpaceWithHalls, WhichDay};
-use mesto_service::{Consistency, Failure, Indexed};
+use mesto_service::{Caller, Consistency, Failure, Indexed};
 
 use self::desks::RefusedForm;
 use crate::{
@@ -26,6 +31,8 @@ use crate::{
         locale::Locale,
     },
 };
+
+const PATH: &str = "/membership";
 
 pub(crate) async fn show(ctx: PageContext, RawQuery(query): RawQuery) -> PageResult {
     let month =
@@ -51,24 +58,28 @@ async fn page(
     let next = service.allowance(&caller, local, Some(allowance.month.next())).await?.value;
     let places = service.plan_places(&caller, local).await?.value;
     let desks = service.own_desks(&caller, local).await?.value;
-    let statement =
-        service.own_statement(&caller, local, month.unwrap_or(allowance.month)).await?.value;
-    let own =
-        statement.entries.iter().find(|entry| entry.figures.payer == Payer::Member(caller.user));
+    let has_amounts = service.has_amounts();
+    let shown_month = month.unwrap_or(allowance.month);
+
+    let mut fee = None;
+    let statement = if has_amounts {
+        fee = invoice::plan_fee(locale, &service.own_invoice(&caller, allowance.month).await?);
+        month_with_amounts(ctx, &caller, shown_month, allowance.month).await?
+    } else {
+        month_without_amounts(ctx, &caller, shown_month).await?
+    };
 
     let main = html! {
         h1 { (locale.t("membership")) }
+        @if let Some((plan, fee)) = allowance.plan.as_ref().zip(fee) {
+            p.lead #plan-fee { span.user-text { (plan.name) } " · " (fee) }
+        }
+
         div.cards {
-            @for month in [allowance, &next]
-                .into_iter()
-                .filter(|month| !month.balances.is_empty() || month.left_ms().is_some())
-            {
-                section.card data-month=(month.month) {
-                    h2 { (month_name(locale, month.month)) }
-                    (allowances::balances(locale, &month.balances))
-                    @if let Some(left) = hours_left(locale, month) { p { (left) } }
-                }
-            }
+            (left::card(ctx, caller.user, allowance, true))
+            // With amounts, the month's total comes before the plan's small print.
+            @if has_amounts { (statement) }
+            (left::card(ctx, caller.user, &next, false))
 
             section.card {
                 @if allowance.has_ended {
@@ -78,7 +89,7 @@ async fn page(
                     h2 { (locale.t("people-paused")) }
                 } @else if let Some(plan) = &allowance.plan {
                     h2 { (plan.name) }
-                    (terms(locale, plan, &places))
+                    (terms(locale, plan, &places, has_amounts))
                 } @else {
                     h2 { (locale.t("membership-no-plan")) }
                     @if allowance.team.is_none() { p { (locale.t("membership-no-plan-why")) } }
@@ -94,16 +105,53 @@ async fn page(
             @for desk in &desks { (desks::card(ctx, desk, refused)) }
         }
 
-        div.own-statement {
-            (month_links(locale, "/membership", statement.month))
-            (lines::card(locale, &statement, own))
-            @if own.is_some() { (lines::own_file_links(locale, statement.month)) }
-        }
+        @if !has_amounts { (statement) }
     };
 
     let problem = refused.map(|refused| &refused.problem);
     let page = Page::new(locale.t("membership"), NavItem::Bookings, main).as_of(&this);
     Ok(page.status_of(problem).show(ctx))
+}
+
+/// The member's lines of a month with their total, and the totals of the months before `current`.
+async fn month_with_amounts(
+    ctx: &PageContext,
+    caller: &Caller,
+    month: Month,
+    current: Month,
+) -> Result<Markup, Failure> {
+    let locale = &ctx.locale;
+    let own = ctx.service().own_invoice(caller, month).await?;
+    let earlier = ctx.service().earlier_invoices(caller, current).await?;
+
+    Ok(html! {
+        div.own-statement.with-amounts {
+            (invoice::card(locale, &own, current))
+            (month_links(locale, PATH, month))
+            @if !own.lines.is_empty() { (lines::own_file_links(locale, month)) }
+            (invoice::earlier(locale, PATH, &earlier))
+        }
+    })
+}
+
+/// The member's quantities of a month, in a space without prices.
+async fn month_without_amounts(
+    ctx: &PageContext,
+    caller: &Caller,
+    month: Month,
+) -> Result<Markup, Failure> {
+    let locale = &ctx.locale;
+    let statement = ctx.service().own_statement(caller, Consistency::LOCAL, month).await?.value;
+    let own =
+        statement.entries.iter().find(|entry| entry.figures.payer == Payer::Member(caller.user));
+
+    Ok(html! {
+        div.own-statement {
+            (month_links(locale, PATH, month))
+            (lines::card(locale, &statement, own))
+            @if own.is_some() { (lines::own_file_links(locale, month)) }
+        }
+    })
 }
 
 /// Meters for other pages, with what is left in a month and a link here. Empty for a member without
@@ -127,7 +175,10 @@ pub(crate) async fn summary(ctx: &PageContext, month: Option<Month>) -> Result<M
             !matches!(balance.source, AllowanceSource::Pass(_)) || balance.left() != Some(0)
         })
         .filter(|balance| balance.allowance.amount != Some(0));
-    let balances = Vec::from_iter(balances.cloned());
+    let mut balances = Vec::from_iter(balances.cloned());
+    if service.has_amounts() {
+        balances = allowances::without_overage(&balances);
+    }
 
     Ok(html! {
         @if let Some((_, team)) = invitations.first() && allowance.team.is_none() {
@@ -174,7 +225,7 @@ pub(crate) async fn summary(ctx: &PageContext, month: Option<Month>) -> Result<M
                     @if let Some(end) = last_day(locale, &allowance) { p { (end) } }
                     @for own in &desks { p { (desks::title(locale, own)) } }
                 }
-                a.button.small href="/membership" { (locale.t("membership")) }
+                a.button.small href=(PATH) { (locale.t("membership")) }
                 @if allowance.team.is_some() {
                     a.button.small href=(team::PATH) { (locale.t("team")) }
                 }
@@ -305,8 +356,13 @@ pub(crate) fn zones(places: &[SpaceWithHalls]) -> Vec<(ZoneId, String)> {
     all
 }
 
-/// Renders a plan's terms.
-pub(crate) fn terms(locale: &Locale, plan: &MembershipPlan, places: &[SpaceWithHalls]) -> Markup {
+/// Renders a plan's terms. With amounts, the page says elsewhere what more time costs.
+fn terms(
+    locale: &Locale,
+    plan: &MembershipPlan,
+    places: &[SpaceWithHalls],
+    has_amounts: bool,
+) -> Markup {
     // A plan that lists nothing allows all. A plan may also list only things that have no name
     // here.
     let list = |allows_all: bool, names: Vec<String>| match (allows_all, names.is_empty()) {
@@ -338,7 +394,8 @@ pub(crate) fn terms(locale: &Locale, plan: &MembershipPlan, places: &[SpaceWithH
                 dt { (locale.t("allowances-monthly")) }
                 dd {
                     @for allowance in plan.allowances() {
-                        div { (allowances::describe(locale, allowance)) }
+                        @let overage = allowance.overage && !has_amounts;
+                        div { (allowances::describe(locale, &Allowance { overage, ..*allowance })) }
                     }
                 }
             }

@@ -6,13 +6,13 @@
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
 use mesto_api::problem::{Code, Problem};
-use mesto_booking::model::{TeamInvitation, Unit, User};
+use mesto_booking::model::{Overage, TeamInvitation, Unit, User};
 use mesto_booking::values::{Email, Month, Name, TeamInvitationId};
 use mesto_service::shared::{ShownBooking, TermsStart, text};
 use mesto_service::use_cases::{MyTeam, TeamMember};
-use mesto_service::{Consistency, Failure};
+use mesto_service::{Caller, Consistency, Failure};
 
-use super::{allowances, booked_kinds, lines, month_links, new_terms};
+use super::{allowances, booked_kinds, invoice, lines, month_links, new_terms};
 use crate::{
     PageError, PageResult,
     shared::{
@@ -68,7 +68,11 @@ async fn page(ctx: &PageContext, query: &str, sent: Option<(&Form, &Problem)>) -
                 section.card {
                     h2 { (locale.t("allowances")) }
                     @if mine.balances.is_empty() { p { (locale.t("team-no-allowances")) } }
-                    (allowances::balances(locale, &mine.balances))
+                    @if service.has_amounts() {
+                        (allowances::balances(locale, &allowances::without_overage(&mine.balances)))
+                    } @else {
+                        (allowances::balances(locale, &mine.balances))
+                    }
                 }
             } @else if invitations.is_empty() {
                 p.lead { (locale.t("team-none")) }
@@ -112,8 +116,7 @@ async fn managed(
 
     let bookings =
         ctx.service().team_bookings(&caller, Consistency::LOCAL, Some(mine.month)).await?.value;
-    let statement =
-        ctx.service().own_statement(&caller, Consistency::LOCAL, mine.month).await?.value;
+    let statement = statement_card(ctx, &caller, mine.month).await?;
     let mut spaces = all_spaces(ctx).await?.indexed.value;
     spaces.retain(|space| !space.is_archived());
 
@@ -123,7 +126,7 @@ async fn managed(
     let url = links::with_query(PATH, [("month", mine.month.to_string())]);
 
     Ok(html! {
-        (lines::card(locale, &statement, statement.teams().next()))
+        (statement)
         (lines::own_file_links(locale, mine.month))
 
         section.card #members {
@@ -157,6 +160,22 @@ async fn managed(
             }
         }
     })
+}
+
+/// The team's lines of a month, with their amounts where the space has prices.
+async fn statement_card(
+    ctx: &PageContext,
+    caller: &Caller,
+    month: Month,
+) -> Result<Markup, Failure> {
+    let service = ctx.service();
+    if !service.has_amounts() {
+        let statement = service.own_statement(caller, Consistency::LOCAL, month).await?.value;
+        return Ok(lines::card(&ctx.locale, &statement, statement.teams().next()));
+    }
+
+    let current = service.allowance(caller, Consistency::LOCAL, None).await?.value.month;
+    Ok(invoice::card(&ctx.locale, &service.team_invoice(caller, month).await?, current))
 }
 
 /// The team's open invitations, and the form that sends another.
@@ -243,7 +262,12 @@ fn member_row(
                         @let unit = line.unit.unwrap_or(Unit::Hours);
                         (allowances::kinds(locale, line.kinds)) ": "
                         (allowances::quantity(locale, unit, line.used.unsigned_abs()))
-                        " " (allowances::overage_tag(locale, unit, line.overage.unsigned_abs()))
+                        " "
+                        @if ctx.service().has_amounts() {
+                            (lines::overage(locale, Overage::of([line])))
+                        } @else {
+                            (allowances::overage_tag(locale, unit, line.overage.unsigned_abs()))
+                        }
                     }
                 }
             }

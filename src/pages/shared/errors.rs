@@ -27,7 +27,7 @@ use super::{
     links,
     locale::Locale,
 };
-use crate::{meetings::questions, memberships::overage};
+use crate::{meetings::questions, memberships::consent};
 
 /// Why a handler does not return its own page.
 #[derive(Debug)]
@@ -50,7 +50,7 @@ impl PageError {
     /// A failure of a form, which may be sent again where that can help.
     pub fn of_form(failure: Failure, ctx: &PageContext, form: &Form) -> Self {
         let page = match &failure {
-            Failure::Overage(uses) => overage::warning(ctx, form, uses),
+            Failure::Costs(costs) => consent::question(ctx, form, costs),
             Failure::Questions(open) => questions::page(ctx, form, open),
             Failure::Affects(bookings) => crate::admin::affected::warning(ctx, form, bookings),
             _ => {

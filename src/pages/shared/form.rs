@@ -24,7 +24,7 @@ use mesto_api::{
 };
 use mesto_booking::Fingerprint;
 use mesto_booking::values::Change;
-use mesto_service::shared::{GivenAnswers, TermsStart, text};
+use mesto_service::shared::{GivenAnswers, TermsStart, money, text};
 use mesto_service::use_cases::Channel;
 use mesto_service::{Context, IdempotencyKey, Write};
 
@@ -54,7 +54,9 @@ const FILE_PREFIX: &str = "file:";
 
 /// Begins the name of a field that answers a question. The rest is the question's key.
 pub(crate) const ANSWER_PREFIX: &str = "answers/";
-/// The field of a form that has shown the warning of overage.
+/// The field with the amount that a form has shown. Nothing is booked for more.
+pub(crate) const MAX_AMOUNT: &str = "max_amount";
+/// The field of a form that has warned of time beyond an allowance that has no amount.
 pub(crate) const OVERAGE_ACCEPTED: &str = "overage";
 /// The field of a form that has shown whom its edit affects.
 pub(crate) const EDIT_CONFIRMED: &str = "confirmed";
@@ -222,8 +224,10 @@ impl Form {
         let key = format!("page-{}", &hasher.finalize().to_hex()[..40]);
 
         let is_postponed = self.first(TERMS_FROM) == Some(NEXT_MONTH);
+        // An amount that cannot be read counts as none, so the user is asked.
+        let shown = self.first(MAX_AMOUNT).map(|text| money::parse_decimal(MAX_AMOUNT, text));
         Write {
-            max_amount: None,
+            max_amount: shown.and_then(Result::ok),
             terms_start: if is_postponed { TermsStart::NextMonth } else { TermsStart::ThisMonth },
             context: self.context.clone(),
             key: IdempotencyKey::parse(&key),

@@ -9,7 +9,7 @@ use mesto_booking::model::DeskKind;
 use super::search::Search;
 use crate::{
     bookings::deadlines,
-    shared::{layout::icon, links},
+    shared::{form::MAX_AMOUNT, layout::icon, links},
 };
 
 /// Stands for the time in the button's message, which is cut there.
@@ -74,6 +74,9 @@ impl Search<'_> {
             form #desk-form method="post" action=(action) autocomplete="off" data-send {
                 (ctx.hidden_fields())
                 input type="hidden" name="desk" value="";
+                @if ctx.service().has_amounts() {
+                    input type="hidden" name=(MAX_AMOUNT) value="" disabled;
+                }
                 @if let Some(chosen) = self.chosen {
                     input type="hidden" name="starts_at" value=(links::instant(chosen.from));
                     input type="hidden" name="ends_at" value=(links::instant(chosen.to));
@@ -87,7 +90,7 @@ impl Search<'_> {
                 @if view.moving.is_none_or(|moving| moving.running.is_none()) {
                     (deadlines::for_plan(ctx, view.desks().map(|(desk, _)| desk)))
                 }
-                button.main { span { (before) b #desk-when {} (after) } }
+                button.main { span { (before) b #desk-when {} (after) span #desk-price {} } }
             }
         }
     }

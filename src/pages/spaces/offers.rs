@@ -2,7 +2,7 @@
 //!
 //! A free desk is not always one that the visitor may book: the time may be too short or too long,
 //! or the visitor may have another desk then. So the booking rules are asked in a dry run. Desks of
-//! one zone and kind get the same answer for the same time, and share one run.
+//! one zone, kind and price get the same answer for the same time, and share one run.
 
 use std::{collections::BTreeMap, sync::Arc};
 
@@ -10,14 +10,18 @@ use mesto_api::problem::Problem;
 use mesto_booking::model::{Cover, Desk, DeskKind, RulesKey};
 use mesto_booking::rules::bookings::judge::Verdict;
 use mesto_booking::rules::memberships::balance::AllowanceUse;
-use mesto_booking::values::{DeskId, MINUTE_MS};
+use mesto_booking::values::{Code, DeskId, MINUTE_MS};
 use mesto_booking::{Interval, Refusal};
+use mesto_service::shared::Costs;
 use mesto_service::use_cases::{Cell, DryRunQuery};
 use mesto_service::{Consistency, Failure};
 
 use super::{DayView, DeskState};
 use crate::{
-    memberships::{allowances::quantity, month_name},
+    memberships::{
+        allowances::{quantity, unpriced_use},
+        amounts, consent, month_name,
+    },
     shared::{errors, locale::Locale},
 };
 
@@ -26,16 +30,20 @@ pub(super) struct Offer {
     pub(super) time: Interval,
     /// The date and the time in words, for the button.
     pub(super) when: String,
-    /// What it takes of the visitor's allowances, if anything.
+    /// What it takes of the visitor's allowances and what it costs, if anything.
     pub(super) uses: Option<String>,
+    /// The words that end the button of a time that costs something, such as " for €25.00".
+    pub(super) price: Option<String>,
+    /// The amount that the form agrees to.
+    pub(super) max_amount: Option<String>,
 }
 
 /// An offer, or the sentence that says why there is none.
 type Judged = Arc<Result<Offer, String>>;
 
 /// Everything that the rules can tell apart at two free desks: its rules, its kind, whether it has
-/// an owner, and the time.
-type Case = (RulesKey, DeskKind, bool, Interval);
+/// an owner, the time, and the code and the weight that its amount depends on.
+type Case = (RulesKey, DeskKind, bool, Interval, Option<Code>, Option<u16>);
 
 #[derive(Default)]
 pub(super) struct Offers {
@@ -46,12 +54,15 @@ impl Offers {
     pub(super) async fn of(view: &DayView<'_>, desks: &[(&Desk, &[Cell])]) -> Self {
         let mut known: BTreeMap<Case, Judged> = BTreeMap::new();
         let mut by_desk = BTreeMap::new();
+        let has_amounts = view.ctx.service().has_amounts();
 
         for (desk, cells) in desks {
             // The first free piece may be too short, and a later one long enough.
             for time in times_to_judge(view, desk, cells) {
                 let is_owned = desk.owner().is_some();
-                let case = (desk.rules_key(), desk.kind(), is_owned, time);
+                let code = desk.code.cloned().filter(|_| has_amounts);
+                let weight = desk.charge_percent().get();
+                let case = (desk.rules_key(), desk.kind(), is_owned, time, code, weight);
                 let judged = match known.get(&case) {
                     Some(judged) => Arc::clone(judged),
                     None => Arc::new(judge(view, desk, time).await),
@@ -101,31 +112,45 @@ fn outside_plan(view: &DayView<'_>, desk: &Desk, cells: &[Cell]) -> Option<Strin
 
 async fn judge(view: &DayView<'_>, desk: &Desk, time: Interval) -> Result<Offer, String> {
     let locale = &view.ctx.locale;
-    let uses = dry_run(view, desk, time).await.map_err(|refusal| explain(view, desk, refusal))?;
+    let costs = dry_run(view, desk, time).await.map_err(|refusal| explain(view, desk, refusal))?;
 
-    let uses: Vec<String> = uses.iter().map(|used| describe_use(locale, used)).collect();
+    let uses = describe_costs(locale, &costs);
+    let price = amounts::label_for(locale, String::new(), &costs);
     Ok(Offer {
         time,
         when: locale.short_interval(time, &view.day.space.details.time_zone),
         uses: (!uses.is_empty()).then(|| uses.join(" · ")),
+        price: (!price.is_empty()).then_some(price),
+        max_amount: costs.quote.as_ref().map(consent::max_amount),
     })
 }
 
-/// What a booking would use, or the first rule that it would break. Where that cannot be told, the
+/// The short phrases that say what a booking uses and costs.
+fn describe_costs(locale: &Locale, costs: &Costs) -> Vec<String> {
+    let Some(quote) = &costs.quote else {
+        return costs.uses.iter().map(|used| describe_use(locale, used)).collect();
+    };
+
+    let included = costs.uses.iter().filter(|used| used.cover == Cover::Included);
+    let mut phrases: Vec<_> = included.map(|used| describe_use(locale, used)).collect();
+    if !quote.cost.paid.is_empty() {
+        phrases = vec![amounts::breakdown(locale, &quote.cost)];
+    }
+    phrases.extend(costs.unpriced.iter().map(|used| unpriced_use(locale, used)));
+    phrases
+}
+
+/// What a booking would cost, or the first rule that it would break. Where that cannot be told, the
 /// desk is offered, and booking it has the last word.
-async fn dry_run(
-    view: &DayView<'_>,
-    desk: &Desk,
-    time: Interval,
-) -> Result<Vec<AllowanceUse>, Refusal> {
+async fn dry_run(view: &DayView<'_>, desk: &Desk, time: Interval) -> Result<Costs, Refusal> {
     let ctx = view.ctx;
     let Some(caller) = ctx.caller() else {
-        return length_refusal(view, desk, time).map_or(Ok(Vec::new()), Err);
+        return length_refusal(view, desk, time).map_or(Ok(Costs::default()), Err);
     };
 
     // The sheet decides which start a running booking keeps.
     if view.moving.is_some_and(|moving| moving.running.is_some()) {
-        return Ok(Vec::new());
+        return Ok(Costs::default());
     }
 
     let wanted = DryRunQuery {
@@ -138,7 +163,7 @@ async fn dry_run(
     };
     let Ok(checked) = ctx.service().check(&ctx.context, caller, Consistency::LOCAL, &wanted).await
     else {
-        return Ok(Vec::new());
+        return Ok(Costs::default());
     };
 
     let results = checked.value.intervals.into_iter().flat_map(|(_, results)| results);
@@ -149,7 +174,7 @@ async fn dry_run(
             return Err(refusal);
         }
     }
-    Ok(checked.value.uses)
+    Ok(checked.value.costs)
 }
 
 /// Whether the desk was taken since its cells were read. That says nothing about its neighbours.

@@ -356,6 +356,8 @@ fn desk(drawing: &Drawing<'_>, spot: &DrawnDesk<'_>, scale: f64, offers: &Offers
             data-cells=(spot.cells) data-times=(spot.times) data-link=[spot.link.as_deref()]
             data-when=[spot.when.as_deref()] data-refusal=[offers.refusal_at(desk)]
             data-uses=[offers.at(desk).and_then(|offer| offer.uses.as_deref())]
+            data-price=[offers.at(desk).and_then(|offer| offer.price.as_deref())]
+            data-amount=[offers.at(desk).and_then(|offer| offer.max_amount.as_deref())]
         {
             (inner)
         }

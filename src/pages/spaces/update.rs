@@ -68,6 +68,8 @@ fn desk(search: &Search<'_>, view: &DayView<'_>, desk: &Desk, cells: &[Cell]) ->
         ("link", offer.map(|offer| view.sheet_link(desk, offer.time))),
         ("when", offer.map(|offer| offer.when.clone())),
         ("uses", offer.and_then(|offer| offer.uses.clone())),
+        ("price", offer.and_then(|offer| offer.price.clone())),
+        ("amount", offer.and_then(|offer| offer.max_amount.clone())),
         ("refusal", search.offers.refusal_at(desk).map(str::to_owned)),
     ];
     for (name, value) in details {

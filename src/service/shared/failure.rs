@@ -1,13 +1,12 @@
 //! The error type of use cases.
 
 use mesto_booking::model::DataKeyId;
-use mesto_booking::rules::memberships::balance::AllowanceUse;
 use mesto_booking::values::{BookingId, DeskId, TimeZoneName};
 use mesto_booking::{Interval, Refusal};
 use serde_json::{Value, json};
 
 use crate::shared::{
-    AffectedBookings, ControlError, Expected, OpenQuestions, ProposeError, ReadError,
+    AffectedBookings, ControlError, Costs, Expected, OpenQuestions, ProposeError, ReadError,
 };
 
 /// The reason why a use case failed. The meaning of each variant for a client is defined in one
@@ -26,9 +25,8 @@ pub enum Failure {
     Fields(Vec<FieldError>),
     /// A form's answers are missing or invalid.
     Questions(Box<OpenQuestions>),
-    /// A form would book overage without having said so. These are the allowances that it would
-    /// use.
-    Overage(Vec<AllowanceUse>),
+    /// A form would cost more than it has shown, or go beyond an allowance without having said so.
+    Costs(Box<Costs>),
     /// A form's edit would affect bookings, and its user has not seen them.
     Affects(Box<AffectedBookings>),
     /// No valid access token.
@@ -166,7 +164,7 @@ impl Failure {
 
     /// Whether a form is to be sent again after its user has been asked something.
     pub fn is_question(&self) -> bool {
-        matches!(self, Self::Questions(_) | Self::Overage(_) | Self::Affects(_))
+        matches!(self, Self::Questions(_) | Self::Costs(_) | Self::Affects(_))
     }
 
     /// The state machine's refusal, if this is one.
@@ -184,7 +182,7 @@ impl Failure {
             self,
             Self::Fields(_)
                 | Self::Questions(_)
-                | Self::Overage(_)
+                | Self::Costs(_)
                 | Self::Affects(_)
                 | Self::NotFound(_)
                 | Self::Forbidden

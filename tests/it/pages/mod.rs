@@ -3,6 +3,7 @@
 pub(crate) mod admin;
 mod admin_edge_cases;
 mod admin_fields;
+mod amounts;
 mod arrival;
 mod begun_day;
 mod bookings;

@@ -237,8 +237,8 @@ async fn a_member_is_not_told_that_prorated_days_are_free() {
 
     let mut anna = Browser::signed_in_as(&club.app, &email("anna")).await;
     let words = anna.open("/membership?month=2026-04").await.words();
-    assert!(words.contains("10 of 30 days") && !words.contains("not counted"), "{words}");
-    assert!(!words.contains('€'), "{words}");
+    assert!(words.contains("20 of 30 days") && words.contains("€206.67"), "{words}");
+    assert!(!words.contains("not counted"), "{words}");
 }
 
 #[tokio::test]

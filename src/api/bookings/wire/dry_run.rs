@@ -186,7 +186,7 @@ impl CheckBody {
             time_zone: time_zone.to_string(),
             intervals,
             amount: checked.quote.as_ref().map(|quote| quote.cost.currency.text(quote.added)),
-            uses: checked.uses.iter().map(AllowanceUseBody::show).collect(),
+            uses: checked.costs.uses.iter().map(AllowanceUseBody::show).collect(),
         }
     }
 }

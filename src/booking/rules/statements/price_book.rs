@@ -103,6 +103,12 @@ impl<'a> PriceBook<'a> {
     }
 }
 
+/// Whether any price or rate has changed at a log index or later.
+pub fn has_changed_since(store: &dyn Store, index: u64) -> bool {
+    keys::RATE_CHANGE.all(store).iter().any(|change| change.index >= index)
+        || keys::PRICE_CHANGE.all(store).iter().any(|change| change.index >= index)
+}
+
 /// The codes that a plan has in a month, even if it has been deleted since.
 pub fn codes_of_plan(store: &dyn Store, id: MembershipPlanId, month: Month) -> Codes {
     let plan = keys::MEMBERSHIP_PLAN.get(store, id).or_else(|| keys::DELETED_PLAN.get(store, id));

@@ -8,7 +8,7 @@ use mesto_service::Failure;
 use mesto_service::use_cases::Rhythm;
 use mesto_service::use_cases::bookings::series::recurrence::AS_FIRST_DATE;
 
-use super::{done, refusal_page};
+use super::{done, refusal_page, rolling};
 use crate::{
     PageResult,
     bookings::sheet::{
@@ -59,6 +59,9 @@ pub(crate) async fn change(ctx: PageContext, id: PathId<SeriesId>, form: Form) -
     let changed = async {
         let interval = rhythm.and_then(|rhythm| rhythm.interval);
         let mut edit = SeriesChangeRequest { interval, ..request }.parse()?;
+        if edit.accepts_costs == Some(true) {
+            rolling::check_shown_price(&ctx, &caller, id, &form)?;
+        }
         edit.rhythm = rhythm;
         edit.replaces_answers = false;
         // Single dates may have other people than the form has shown.

@@ -6,13 +6,16 @@
 use maud::{Markup, html};
 use mesto_api::problem::{Code, Problem};
 use mesto_booking::model::{Booking, Gap, Intent, Interruption, Series, SkipReason, StopReason};
-use mesto_booking::values::{LocalDate, SeriesId, Since, gate};
-use mesto_service::Failure;
+use mesto_booking::rules::statements::amounts::Quote;
+use mesto_booking::values::{Amount, LocalDate, SeriesId, Since, gate};
+use mesto_service::shared::Costs;
+use mesto_service::{Caller, Failure};
 
 use super::{describe_rule, done, refusal_page};
 use crate::{
     PageResult,
     bookings::sheet::repeat::ALLOW_OVERAGE,
+    memberships::{amounts, consent},
     shared::{
         calls::with_retries, context::PageContext, errors, form::Form, locale::Locale, path::PathId,
     },
@@ -41,7 +44,7 @@ pub(in crate::bookings) fn state(ctx: &PageContext, series: &Series) -> Markup {
             @let date = [("date", locale.short_date(intent.booked_until).into())];
             p #series-rolls { (locale.t_with("series-rolls-on", &date)) }
         }
-        (costs(ctx, series.id, intent))
+        (costs(ctx, series, intent))
     }
 }
 
@@ -66,24 +69,86 @@ fn interrupted(ctx: &PageContext, series: SeriesId, interruption: Interruption) 
     }
 }
 
-/// The consent to the costs of later dates, once a date has needed it.
-fn costs(ctx: &PageContext, series: SeriesId, intent: &Intent) -> Markup {
-    let over = SkipReason::OVERAGE;
-    let is_needed = intent.gaps_to_retry().any(|gap| gap.reason == Some(over))
-        || intent.stop_reason() == Some(StopReason::Refused(Since, over));
-    let (text, answer, button) = match intent.accepts_costs.get() {
-        Some(()) => ("series-costs-allowed", "no", "series-refuse-costs"),
-        None if is_needed => ("series-costs-skipped", "yes", "series-allow-costs"),
-        None => return html! {},
+/// The consent to the costs of later dates, once a date has needed it. It is asked again when a
+/// price has risen since.
+fn costs(ctx: &PageContext, series: &Series, intent: &Intent) -> Markup {
+    let locale = &ctx.locale;
+    let id = series.id;
+    let has_agreed = intent.accepts_costs.is_some();
+    let skipped = first_skipped_for_costs(intent);
+    if !ctx.service().is_enabled(gate::RETRIES_REFUSED_DATES) || !has_agreed && skipped.is_none() {
+        return html! {};
+    }
+
+    let quote = ctx.caller().and_then(|caller| quote_of_skipped(ctx, caller, series));
+    let (text, button) = if has_agreed {
+        ("series-price-risen", "series-agree-to-price")
+    } else {
+        ("series-costs-skipped", "series-allow-costs")
     };
 
     html! {
-        @if ctx.service().is_enabled(gate::RETRIES_REFUSED_DATES) {
-            div #series-costs {
-                p { (ctx.locale.t(text)) }
-                (change_form(ctx, series, (ALLOW_OVERAGE, answer), &ctx.locale.t(button), None))
+        div #series-costs {
+            @if !has_agreed || quote.is_some() {
+                p { (locale.t(text)) }
+                @if let Some((date, quote)) = skipped.zip(quote.as_ref()) {
+                    p {
+                        strong { (locale.short_date(date)) ": " (amounts::breakdown(locale, &quote.cost)) }
+                        br;
+                        (amounts::total(locale, quote))
+                    }
+                }
+                form method="post" action={ "/series/" (id) "/change" } data-send {
+                    (ctx.hidden_fields())
+                    input type="hidden" name=(ALLOW_OVERAGE) value="yes";
+                    (consent::amount_field(quote.as_ref()))
+                    button.small { (locale.t(button)) }
+                }
+            }
+            @if has_agreed {
+                @if quote.is_none() { p { (locale.t("series-costs-allowed")) } }
+                (change_form(ctx, id, (ALLOW_OVERAGE, "no"), &locale.t("series-refuse-costs"), None))
             }
         }
+    }
+}
+
+/// The first date that is not booked because it would cost more than was agreed.
+fn first_skipped_for_costs(intent: &Intent) -> Option<LocalDate> {
+    let over = SkipReason::OVERAGE;
+    let gaps = intent.gaps_to_retry().filter(|gap| gap.reason == Some(over));
+    let is_stopped = intent.stop_reason() == Some(StopReason::Refused(Since, over));
+    let stopped_from = intent.interruption.map_or(intent.booked_until, |it| it.from);
+    gaps.map(|gap| gap.date).min().or(is_stopped.then_some(stopped_from))
+}
+
+/// What that date would cost now, if that needs a consent.
+fn quote_of_skipped(ctx: &PageContext, caller: &Caller, series: &Series) -> Option<Quote> {
+    let intent = series.intent.as_deref()?;
+    let date = first_skipped_for_costs(intent)?;
+
+    // After a consent, the date stays skipped for a moment, until the leader tries it again.
+    if intent.accepts_costs.is_some() && !ctx.service().has_new_prices_for(series) {
+        return None;
+    }
+    ctx.service().quote_for_date(caller, series, date).filter(|quote| quote.added > Amount::ZERO)
+}
+
+/// Fails if a form agrees to the costs of later dates, and the price has risen since it was shown.
+/// The command itself may book nothing, and then no amount would be checked.
+pub(super) fn check_shown_price(
+    ctx: &PageContext,
+    caller: &Caller,
+    id: SeriesId,
+    form: &Form,
+) -> Result<(), Failure> {
+    let series = ctx.service().local_series(caller, id);
+    let quote = series.and_then(|series| quote_of_skipped(ctx, caller, &series));
+    let costs = Costs { quote, ..Costs::default() };
+    if costs.exceed(form.write().max_amount) {
+        Err(Failure::Costs(Box::new(costs)))
+    } else {
+        Ok(())
     }
 }
 
@@ -141,6 +206,18 @@ pub(in crate::bookings) fn gaps(
         bookings.iter().copied().filter(stands_for_it).any(Booking::is_active)
     };
 
+    // A date that is skipped for its costs has the reason of one that is over a limit.
+    let why = |gap: &Gap| {
+        let caller = ctx.caller().filter(|_| gap.reason == Some(SkipReason::OVERAGE));
+        let quote = caller.and_then(|it| ctx.service().quote_for_date(it, series, gap.date));
+        match quote.filter(|quote| quote.added > Amount::ZERO) {
+            Some(Quote { cost, added }) => {
+                amounts::with_amount(locale, "series-would-cost", added, cost.currency)
+            }
+            None => reason(locale, gap.reason),
+        }
+    };
+
     html! {
         @if !gaps.is_empty() {
             section #skipped {
@@ -152,7 +229,7 @@ pub(in crate::bookings) fn gaps(
                             div {
                                 strong { (date) }
                                 div.fine {
-                                    (reason(locale, gap.reason))
+                                    (why(gap))
                                     @if is_kept(gap) { ". " (locale.t("series-gap-kept")) }
                                 }
                             }

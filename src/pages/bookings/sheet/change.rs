@@ -193,7 +193,7 @@ impl Sheet<'_> {
     }
 
     /// Opens the sheet for a drag that needs more than a drag: an approval, answers, or the consent
-    /// to overage.
+    /// to its costs.
     pub(super) fn to_sheet(&self, old: &BookingWithPlace, wanted: NewBooking) -> Response<Body> {
         let pairs = [
             ("moving", old.shown.details.booking.id.to_string()),

@@ -1,4 +1,4 @@
-//! The sheet's footer: what the booking uses, its deadlines, and the button that names the result.
+//! The sheet's footer: what the booking costs, its deadlines, and the button that names the result.
 //!
 //! Words that name a date are true only for the fields as they were shown. They have the class
 //! `exact`, and `assets/sheet.js` shows them for as long as that holds.
@@ -12,7 +12,7 @@ use mesto_booking::values::gate;
 use super::{Sheet, view::Shown};
 use crate::{
     bookings::deadlines,
-    memberships::{allowances, overage},
+    memberships::{allowances, amounts, consent},
     shared::{field::Field, layout::icon},
     spaces::TimeRange,
 };
@@ -39,6 +39,8 @@ impl Sheet<'_> {
 
         let (plain, exact) = self.button_labels(shown, desk, *time, is_request);
         let is_refused = shown.refusal().is_some();
+        let costs = &shown.preview.costs;
+        let has_new_amount = shown.feedback.costs.as_ref().is_some_and(|it| it.quote.is_some());
         let tick = html! { @if !is_refused { (icon("check")) } };
 
         // A desk that was picked elsewhere needs one more key.
@@ -56,8 +58,9 @@ impl Sheet<'_> {
                     @if let Some(percent) = desk.charge_percent().get() && !only_shrinks {
                         (allowances::weight(&ctx.locale, percent, time.to.ms_since(time.from)))
                     }
-                    (allowances::uses(&ctx.locale, &shown.preview.uses))
-                    (overage::accepted(&shown.preview.uses))
+                    @if has_new_amount { p.alert role="alert" { (ctx.locale.t("amount-check")) } }
+                    (amounts::summary(&ctx.locale, costs, ctx.caller().map(|caller| caller.user)))
+                    (consent::fields(costs))
                     @if has_terms {
                         (deadlines::before_booking(ctx, day.space.id, &[desk.id], Some(time.from)))
                     }
@@ -83,10 +86,14 @@ impl Sheet<'_> {
         is_request: bool,
     ) -> (String, Option<String>) {
         let locale = &self.ctx.locale;
+        let costs = &shown.preview.costs;
+        let quote = costs.quote.as_ref().filter(|_| !costs.is_upper_limit);
+        let with_amount = |words| amounts::label(locale, words, quote);
+
         if self.changed_series().is_some() {
             let count = shown.preview.dates.len();
             let exact = locale.t_with("sheet-save-dates", &[("count", count.into())]);
-            return (locale.t("series-change-confirm"), (count > 0).then_some(exact));
+            return (locale.t("series-change-confirm"), (count > 0).then(|| with_amount(exact)));
         }
         let (plain, single) = match (is_request, &self.old) {
             (true, _) => ("sheet-request", "sheet-request-when"),
@@ -101,7 +108,10 @@ impl Sheet<'_> {
         } else if self.every().is_some() {
             let id = if is_request { "sheet-request-dates" } else { "sheet-book-dates" };
             let is_known = count > 0 && shown.preview.until_error.is_none();
-            is_known.then(|| locale.t_with(id, &[("count", count.into())]))
+            is_known.then(|| with_amount(locale.t_with(id, &[("count", count.into())])))
+        } else if quote.is_some() && costs.exceed(None) {
+            // A phone's button has room for the time or the amount, and the fields show the time.
+            Some(with_amount(locale.t(plain)))
         } else {
             let zone = &shown.place.day().space.details.time_zone;
             let interval = Interval::new(time.from, time.to).ok();

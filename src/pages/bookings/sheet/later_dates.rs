@@ -14,6 +14,7 @@ use mesto_booking::values::{
     Added, BookingId, Change, DAY_MINUTES, DeskId, LocalDate, SeriesId, gate,
 };
 use mesto_service::Failure;
+use mesto_service::shared::Costs;
 use mesto_service::shared::LocalTime;
 use mesto_service::shared::schedule::at_clock;
 use mesto_service::use_cases::{BookingWithPlace, Bound, DateInSeries, NewBooking, SeriesEdit};
@@ -295,6 +296,19 @@ impl Sheet<'_> {
 
         let edit = SeriesEdit { desk: None, ..self.edit_of_places(Some(wanted), old, series)? };
         self.ctx.service().dates_after_change(caller, series.series.id, &edit).await
+    }
+
+    /// What a change of several dates would cost.
+    pub(super) async fn costs_of_later_dates(&self, wanted: NewBooking) -> Result<Costs, Failure> {
+        let (Some(series), Some(old)) = (self.changed_series(), &self.old) else {
+            return Ok(Costs::default());
+        };
+        let caller = self.ctx.caller().ok_or(Failure::Unauthenticated)?;
+
+        let places = self.edit_of_places(Some(wanted), old, series)?;
+        let skips_conflicts = self.form.optional(SKIP_CONFLICTS).is_some();
+        let edit = SeriesEdit { skips_conflicts, ..places };
+        self.ctx.service().costs_of_change(caller, series.series.id, &edit).await
     }
 
     /// Returns the edit that the form asks for; `None` if it would change nothing.

@@ -30,8 +30,8 @@ mod whom;
 use maud::{Markup, html};
 use mesto_api::problem::Problem;
 use mesto_booking::model::{Booking, Desk, Space};
-use mesto_booking::rules::memberships::balance::AllowanceUse;
 use mesto_booking::values::BookingId;
+use mesto_service::shared::Costs;
 use mesto_service::use_cases::{BookingWithPlace, DateInSeries};
 use mesto_service::{Failure, RefusedPart, Write};
 
@@ -95,8 +95,8 @@ struct Feedback {
     problem: Option<Problem>,
     /// The dates of a series that were refused.
     parts: Vec<RefusedPart>,
-    /// The overage that the sheet had not shown.
-    overage: Vec<AllowanceUse>,
+    /// The costs, if they are more than the sheet had shown.
+    costs: Option<Costs>,
     /// Whether somebody would not be invited as typed, and the sheet had not said so.
     has_news_of_people: bool,
     /// For each field that somebody else has changed too: its name, and their value.

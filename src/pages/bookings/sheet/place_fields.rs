@@ -6,6 +6,8 @@ use maud::{Markup, html};
 use mesto_booking::Instant;
 use mesto_booking::model::{Desk, DeskKind};
 use mesto_booking::values::LocalDate;
+use mesto_booking::values::Month;
+use mesto_service::use_cases::TimePrices;
 use mesto_service::use_cases::{Cell, Day};
 
 use super::{
@@ -13,8 +15,10 @@ use super::{
     place::{Place, open_slots},
     time::ClockTime,
     view::Shown,
+    whom::Whom,
 };
 use crate::{
+    memberships::amounts,
     rooms,
     shared::{context::PageContext, dates, field::Field},
     spaces::{DeskState, TimeRange, another_desk, free_runs, traits},
@@ -116,10 +120,11 @@ impl Sheet<'_> {
                 @if place.kinds.len() > 1 { (kinds.class("kind").show(ctx, None)) }
                 @if let Some((desk, time)) = &place.chosen {
                     @let label = locale.t_of("desk-kind-name", desk.kind(), &[]);
+                    @let prices = self.room_prices(shown, desk);
                     @let options = if self.overrides_rules() {
-                        all_desk_options(ctx, place.day(), desk)
+                        all_desk_options(ctx, place.day(), desk, prices.as_ref())
                     } else {
-                        desk_options(ctx, place.day(), desk, *time)
+                        desk_options(ctx, place.day(), desk, *time, prices.as_ref())
                     };
                     (Field::select_of("desk", label, options).show(ctx, shown.problem()))
                     (self.place_link(place.day(), desk, *time))
@@ -132,6 +137,21 @@ impl Sheet<'_> {
                 }
             }
         }
+    }
+
+    /// The prices to show in the choice of rooms: those of whoever the sheet books for.
+    fn room_prices(&self, shown: &Shown, chosen: &Desk) -> Option<TimePrices> {
+        if chosen.kind() != DeskKind::Room {
+            return None;
+        }
+
+        let user = match (self.old_booking(), self.whom()) {
+            (Some(old), _) => (!old.is_guest() || old.has_no_host()).then_some(old.user),
+            (None, Whom::Me) => self.ctx.caller().map(|caller| caller.user),
+            (None, Whom::Guest) => None,
+            (None, Whom::Member | Whom::Customer) => shown.user,
+        };
+        self.ctx.service().time_prices(user, Month::of(shown.place.day().date))
     }
 
     /// The link to a room's photo and description, or to the plan with the other desks.
@@ -181,7 +201,13 @@ impl ClockSelect<'_> {
 
 /// The desks of the chosen one's kind: those that are free at this time, and then those that are
 /// free at another.
-fn desk_options(ctx: &PageContext, day: &Day, chosen: &Desk, time: TimeRange) -> Markup {
+fn desk_options(
+    ctx: &PageContext,
+    day: &Day,
+    chosen: &Desk,
+    time: TimeRange,
+    prices: Option<&TimePrices>,
+) -> Markup {
     let locale = &ctx.locale;
     let zone = &day.space.details.time_zone;
     let is_offered = |(desk, cells): &&(Desk, Vec<Cell>)| {
@@ -202,10 +228,10 @@ fn desk_options(ctx: &PageContext, day: &Day, chosen: &Desk, time: TimeRange) ->
     };
 
     html! {
-        @for (desk, _) in free { (option(desk, chosen, &facts_of(ctx, day, desk))) }
+        @for (desk, _) in free { (option(ctx, desk, chosen, &facts_of(ctx, day, desk), prices)) }
         @if !busy.is_empty() {
             optgroup label=(locale.t("sheet-not-free")) {
-                @for (desk, cells) in busy { (option(desk, chosen, &free_times(cells))) }
+                @for (desk, cells) in busy { (option(ctx, desk, chosen, &free_times(cells), prices)) }
             }
         }
     }
@@ -213,17 +239,32 @@ fn desk_options(ctx: &PageContext, day: &Day, chosen: &Desk, time: TimeRange) ->
 
 /// Every desk of the chosen one's kind that is in service. The day does not know which are free
 /// while the space is closed.
-fn all_desk_options(ctx: &PageContext, day: &Day, chosen: &Desk) -> Markup {
+fn all_desk_options(
+    ctx: &PageContext,
+    day: &Day,
+    chosen: &Desk,
+    prices: Option<&TimePrices>,
+) -> Markup {
     let is_offered =
         |desk: &&Desk| desk.id == chosen.id || desk.kind() == chosen.kind() && desk.active;
     let desks = day.desks.iter().map(|(desk, _)| desk).filter(is_offered);
-    html! { @for desk in desks { (option(desk, chosen, &facts_of(ctx, day, desk))) } }
+    html! { @for desk in desks { (option(ctx, desk, chosen, &facts_of(ctx, day, desk), prices)) } }
 }
 
-fn option(desk: &Desk, chosen: &Desk, facts: &[String]) -> Markup {
+fn option(
+    ctx: &PageContext,
+    desk: &Desk,
+    chosen: &Desk,
+    facts: &[String],
+    prices: Option<&TimePrices>,
+) -> Markup {
+    // A narrow list cuts off the end, so the price comes before the facts.
+    let price = prices.and_then(|prices| prices.of_desk(desk));
     html! {
         option value=(desk.id) selected[desk.id == chosen.id] {
-            (desk.label) @for fact in facts.iter().take(MAX_TRAITS) { " · " (fact) }
+            (desk.label)
+            @if let Some(price) = price { " · " (amounts::time_price(&ctx.locale, price)) }
+            @for fact in facts.iter().take(MAX_TRAITS) { " · " (fact) }
         }
     }
 }

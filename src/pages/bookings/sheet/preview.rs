@@ -1,12 +1,12 @@
-//! The sheet's dry run: which dates it would book, what they would use, or why it would be refused.
+//! The sheet's dry run finds the dates that it would book and their costs, or why it would fail.
 
 use mesto_api::problem::Problem;
 use mesto_booking::model::{Desk, MAX_OCCURRENCES, Overrides};
 use mesto_booking::rules::bookings::dry_run::RuleResult;
 use mesto_booking::rules::bookings::judge::Verdict;
-use mesto_booking::rules::memberships::balance::AllowanceUse;
 use mesto_booking::values::{BookingId, DeskId, LocalDate, TimeZoneName, UserId};
 use mesto_booking::{Interval, Refusal};
+use mesto_service::shared::Costs;
 use mesto_service::use_cases::bookings::series::recurrence::MAX_SPAN_DAYS;
 use mesto_service::use_cases::{Cell, Day, DryRunQuery, NewBooking};
 use mesto_service::{Consistency, Failure, RefusedPart};
@@ -17,7 +17,7 @@ use crate::{
     spaces::{TimeRange, refusal_title},
 };
 
-/// The field that says for which booking the sheet has shown its overage and its skipped dates.
+/// The field that says for which booking the sheet has shown its costs and its skipped dates.
 pub(super) const SHOWN: &str = "shown";
 
 /// The outcome of a dry run.
@@ -32,7 +32,7 @@ pub(super) struct Preview {
     /// Whether it has dates beyond the booking window, which are booked later.
     pub(super) rolls_on: bool,
     pub(super) until_error: Option<String>,
-    pub(super) uses: Vec<AllowanceUse>,
+    pub(super) costs: Costs,
     /// The rules that "Book anyway" would override.
     pub(super) overrides: Overrides,
     /// Why nothing would be booked.
@@ -50,7 +50,7 @@ pub(super) struct Candidate<'a> {
 }
 
 impl Sheet<'_> {
-    /// Names a booking, as far as its overage and its skipped dates depend on it.
+    /// Names a booking, as far as its costs and its skipped dates depend on it.
     pub(super) fn fingerprint(&self, desk: DeskId, time: TimeRange, dates: &[LocalDate]) -> String {
         let whom = self.whom();
         let user = if whom == Whom::Member { self.form.text("user") } else { String::new() };
@@ -60,7 +60,7 @@ impl Sheet<'_> {
     }
 
     /// Dry-runs the rules, so that nobody fills in a booking that will be refused, and everybody
-    /// sees what it uses.
+    /// sees what it costs.
     pub(super) async fn preview(&self, candidate: Candidate<'_>, feedback: &Feedback) -> Preview {
         let Candidate { day, desk, time, user } = candidate;
         let zone = &day.space.details.time_zone;
@@ -86,6 +86,7 @@ impl Sheet<'_> {
                 Err(failure @ Failure::Fields(_)) => preview.refusal = Some(failure.into()),
                 Err(_) => {}
             }
+            preview.costs = self.costs_of_later_dates(first).await.unwrap_or_default();
         }
 
         // A dry run cannot judge the change of a series, or a booking for nobody.
@@ -99,8 +100,9 @@ impl Sheet<'_> {
             self.judge(candidate, &mut preview).await;
         }
 
-        if !feedback.overage.is_empty() {
-            preview.uses.clone_from(&feedback.overage);
+        // The attempt knows more than a dry run: staff's exceptions, and the waitlist.
+        if let Some(costs) = &feedback.costs {
+            preview.costs.clone_from(costs);
         }
         preview
     }
@@ -159,7 +161,7 @@ impl Sheet<'_> {
             // Whether it can be booked is then seen when it is tried.
             Err(_) => return,
         };
-        preview.uses = checked.uses;
+        preview.costs = checked.costs;
 
         let mut first_refusal = None;
         for (interval, results) in checked.intervals {

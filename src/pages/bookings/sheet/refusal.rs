@@ -9,12 +9,14 @@ use mesto_booking::Interval;
 use mesto_booking::model::Desk;
 use mesto_booking::values::LocalDate;
 use mesto_service::RefusedPart;
+use mesto_service::shared::Costs;
 use mesto_service::shared::MAX_ALTERNATIVES;
 use mesto_service::use_cases::Day;
 
 use super::{APPLY, Sheet, repeat::SKIPPED, time::ClockTime, view::Shown, whom::Whom};
 use crate::{
     bookings::waitlist,
+    memberships::amounts,
     shared::{
         alert::{alert, alert_with},
         context::PageContext,
@@ -102,7 +104,7 @@ impl Sheet<'_> {
                 }
             }
             @if is_taken(problem) && own_booking(problem).is_none() {
-                (self.waitlist_fold(shown.place.day(), desk))
+                (self.waitlist_fold(shown.place.day(), desk, &shown.preview.costs))
             }
         }
     }
@@ -227,16 +229,19 @@ impl Sheet<'_> {
         }
     }
 
-    fn waitlist_fold(&self, day: &Day, desk: &Desk) -> Markup {
+    fn waitlist_fold(&self, day: &Day, desk: &Desk, costs: &Costs) -> Markup {
         let locale = &self.ctx.locale;
+        let join = amounts::label_for(locale, locale.t("wait-join"), costs);
+
         html! {
             @if self.is_own_single() {
-                details.sheet-fold #sheet-wait {
+                // It is open once the sheet has come back with what a place would cost.
+                details.sheet-fold #sheet-wait open[costs.is_upper_limit] {
                     summary { (locale.t("wait-title")) (icon("down")) }
                     div.stack {
                         p.fine { (locale.t("wait-why")) }
                         (waitlist::choices(self.ctx, day, Some(desk), desk.kind(), &self.form))
-                        button name=(WAIT) value="yes" { (icon("clock")) (locale.t("wait-join")) }
+                        button name=(WAIT) value="yes" { (icon("clock")) (join) }
                     }
                 }
             }

@@ -2,7 +2,7 @@
 
 use maud::{Markup, html};
 use mesto_api::bookings::series::wire::SeriesRequest;
-use mesto_booking::model::{AllowanceSource, Cover, MAX_OCCURRENCES};
+use mesto_booking::model::{AllowanceSource, MAX_OCCURRENCES};
 use mesto_booking::values::{LocalDate, TimeZoneName, gate};
 use mesto_service::Failure;
 use mesto_service::use_cases::bookings::series::recurrence::MAX_SPAN_DAYS;
@@ -120,8 +120,10 @@ impl Sheet<'_> {
     /// Says that a series has more dates than are booked now.
     pub(super) fn rolling_note(&self, shown: &Shown) -> Markup {
         let locale = &self.ctx.locale;
-        let uses = &shown.preview.uses;
-        let has_overage = uses.iter().any(|used| used.cover != Cover::Included);
+        let costs = &shown.preview.costs;
+        let uses = &costs.uses;
+        let has_overage = !costs.unpriced.is_empty()
+            || costs.quote.as_ref().is_some_and(|quote| !quote.cost.paid.is_empty());
         let has_pass =
             uses.iter().any(|used| matches!(used.after.source, AllowanceSource::Pass(_)));
 

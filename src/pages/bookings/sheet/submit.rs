@@ -19,7 +19,7 @@ use super::{
 use crate::{
     PageError, PageResult,
     meetings::people_list::PERSON,
-    memberships::overage,
+    memberships::consent,
     shared::{date_bar, errors, flash::Flash, form::OVERAGE_ACCEPTED},
     spaces::{TimeRange, refusal_title},
 };
@@ -116,7 +116,7 @@ impl Sheet<'_> {
         Ok(Order { caller, space, wanted, people })
     }
 
-    /// The fields can change after the sheet has shown their overage and their skipped dates.
+    /// The fields can change after the sheet has shown their costs and their skipped dates.
     /// Neither then holds for the booking that is sent.
     async fn forget_outdated_consent(
         &mut self,
@@ -134,18 +134,19 @@ impl Sheet<'_> {
         let time = TimeRange { from, to: wanted.ends_at.unwrap_or(from) };
 
         if self.form.text(SHOWN) != self.fingerprint(wanted.desk, time, &dates) {
-            self.form.remove(OVERAGE_ACCEPTED);
+            consent::withdraw(&mut self.form);
+            self.write.max_amount = None;
             self.form.remove(SKIPPED);
-        } else if self.form.has(OVERAGE_ACCEPTED) && self.has_more_overage(space, wanted).await? {
+        } else if self.form.has(OVERAGE_ACCEPTED) && self.has_more_unpriced(space, wanted).await? {
             self.form.remove(OVERAGE_ACCEPTED);
         }
-        // The page that then asks about overage sends this form again, with a consent that holds.
+        // The page that then shows the costs sends this form again, with a consent that holds.
         self.form.remove(FORMER_SHOWN);
         Ok(())
     }
 
-    /// Whether other bookings have made this one's overage larger than the sheet has shown.
-    async fn has_more_overage(&self, space: &Space, wanted: NewBooking) -> Result<bool, Failure> {
+    /// Whether other bookings have left more of this one without an amount than the sheet has shown.
+    async fn has_more_unpriced(&self, space: &Space, wanted: NewBooking) -> Result<bool, Failure> {
         let place = self.place(space).await?;
         let Some((desk, time)) = &place.chosen else {
             return Ok(false);
@@ -153,7 +154,7 @@ impl Sheet<'_> {
 
         let candidate = Candidate { day: place.day(), desk, time: *time, user: wanted.user };
         let preview = self.preview(candidate, &Feedback::default()).await;
-        Ok(overage::is_more_than_shown(&self.form, &preview.uses))
+        Ok(consent::has_more_unpriced(&self.form, &preview.costs))
     }
 
     async fn carry_out(&self, order: &Order<'_>) -> Result<Response<Body>, Failure> {
@@ -201,7 +202,7 @@ impl Sheet<'_> {
         let is_sheet = self.form.has("space");
         let mut feedback = Feedback::default();
         match failure {
-            Failure::Overage(uses) if self.is_whole_sheet() => feedback.overage = uses,
+            Failure::Costs(costs) if self.is_whole_sheet() => feedback.costs = Some(*costs),
             Failure::Questions(_) if !is_sheet => return Err(self.error_page(failure)),
             _ if !is_fixable || !self.names_place() || self.read_space().await.is_err() => {
                 return Err(self.error_page(failure));

@@ -8,7 +8,8 @@ use mesto_api::{
     bookings::wire::info::{parse_description, parse_title},
     problem::{Code, Problem},
 };
-use mesto_booking::{Refusal, values::gate};
+use mesto_booking::Refusal;
+use mesto_booking::values::{UserId, gate};
 use mesto_service::Failure;
 use mesto_service::shared::LocalTime;
 
@@ -38,6 +39,8 @@ use crate::{
 pub(super) struct Shown {
     pub(super) place: Place,
     pub(super) rights: Rights,
+    /// The other member or the outside customer whom it books for.
+    pub(super) user: Option<UserId>,
     pub(super) asked: Asked,
     pub(super) people: People,
     pub(super) preview: Preview,
@@ -163,7 +166,17 @@ impl Sheet<'_> {
         let field_errors = (!errors.is_empty()).then(|| Problem::fields(errors));
 
         let unverified = self.unverified().await;
-        Ok(Shown { place, rights, asked, people, preview, feedback, unverified, field_errors })
+        Ok(Shown {
+            place,
+            rights,
+            user,
+            asked,
+            people,
+            preview,
+            feedback,
+            unverified,
+            field_errors,
+        })
     }
 
     /// Whether the sheet makes one booking for the visitor.

@@ -4,10 +4,9 @@
 //! nothing is changed or reserved. As for all reads, the time is the later of the replicated time
 //! and this node's clock.
 
-use mesto_booking::model::{Booking, RecordKind};
+use mesto_booking::model::{Booking, Pricing, RecordKind};
 use mesto_booking::rules::bookings::dry_run::{DryRun, RuleResult, check, quote, uses};
 use mesto_booking::rules::bookings::judge::Rule;
-use mesto_booking::rules::memberships::balance::AllowanceUse;
 use mesto_booking::rules::statements::amounts::Quote;
 use mesto_booking::values::{BookingId, DeskId, TimeZoneName, UserId};
 use mesto_booking::{Actor, Instant, Interval, Refusal, query};
@@ -16,10 +15,11 @@ use super::{
     booking::Move,
     placement::{for_move, in_list, interval, overriding, place_in},
     proposal::forbidden_first,
+    quotes::quote_for_another,
     running::moved_span,
 };
 use crate::shared::{
-    Caller, Consistency, Context, Failure, Indexed, ReadView, Schedule, WorkKind, boxed,
+    Caller, Consistency, Context, Costs, Failure, Indexed, ReadView, Schedule, WorkKind, boxed,
 };
 use crate::use_cases::Service;
 
@@ -47,9 +47,10 @@ pub struct DryRunResult {
     pub time_zone: TimeZoneName,
     /// Each interval with the verdict of every rule, in order of precedence.
     pub intervals: Vec<(Interval, Vec<RuleResult>)>,
-    /// The allowances that the intervals which pass would use together.
-    pub uses: Vec<AllowanceUse>,
-    /// What they would cost together, where there are amounts.
+    /// What the intervals which pass would use and cost together, as a form shows it to whoever
+    /// books them.
+    pub costs: Costs,
+    /// The same quote, but only for the booking's user and for staff.
     pub quote: Option<Quote>,
 }
 
@@ -195,9 +196,16 @@ fn judge(
         passed.truncate(1);
     }
 
+    let uses = uses(view.judged(), &dry_run, &passed).map_err(refused)?;
+    let quote = quote(view.judged(), &dry_run, &passed).map_err(refused)?;
+    let quote_for_form = quote.clone().or_else(|| {
+        Pricing::get(view.store).filter(|pricing| pricing.has_prices)?;
+        quote_for_another(view, &dry_run, booking.as_ref(), &passed)
+    });
+
     Ok(DryRunResult {
-        quote: quote(view.judged(), &dry_run, &passed).map_err(refused)?,
-        uses: uses(view.judged(), &dry_run, &passed).map_err(refused)?,
+        costs: Costs::new(view.store, uses, quote_for_form),
+        quote,
         desk,
         time_zone: space.details.time_zone.clone(),
         intervals,

@@ -24,6 +24,7 @@ pub mod my_bookings;
 pub mod outside_hours;
 pub(crate) mod placement;
 mod proposal;
+mod quotes;
 pub mod recheck;
 mod room_feeds;
 pub mod running;

@@ -113,17 +113,8 @@ impl Service {
         at_once: bool,
         expected_version: Option<u32>,
     ) -> Result<Indexed<ShownBooking>, Failure> {
-        let command = |view: &ReadView<'_>| -> Result<Command, Failure> {
-            let stored = visible_booking(view, booking)?;
-            let space = space_at(view, stored.desk)?;
-            let end = EarlyEnd::of(&Schedule::of(&space)?, &stored, view.now, at_once);
-            Ok(Command::EndBooking {
-                since: Since,
-                booking,
-                ends_at: end.charged_until,
-                expected_version,
-                at_once: Added(at_once.then_some(())),
-            })
+        let command = |view: &ReadView<'_>| {
+            end_command(view, &visible_booking(view, booking)?, at_once, expected_version)
         };
 
         let prepare = || async {
@@ -133,6 +124,23 @@ impl Service {
         let proposed = self.propose_by_schedule(caller.actor(), write, prepare).await.decided?;
         self.show(caller.actor(), proposed).await
     }
+}
+
+pub(super) fn end_command(
+    view: &ReadView<'_>,
+    booking: &Booking,
+    at_once: bool,
+    expected_version: Option<u32>,
+) -> Result<Command, Failure> {
+    let space = space_at(view, booking.desk)?;
+    let end = EarlyEnd::of(&Schedule::of(&space)?, booking, view.now, at_once);
+    Ok(Command::EndBooking {
+        since: Since,
+        booking: booking.id,
+        ends_at: end.charged_until,
+        expected_version,
+        at_once: Added(at_once.then_some(())),
+    })
 }
 
 /// Whether the booking is running, and the cluster's format allows changing it then.

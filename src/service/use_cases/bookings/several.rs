@@ -2,13 +2,13 @@
 //!
 //! Unlike in [`Service::check`], each has its own desk and counts against the limits of the next.
 
-use mesto_booking::rules::bookings::dry_run::{DryRun, check, uses};
-use mesto_booking::rules::memberships::balance::AllowanceUse;
+use mesto_booking::rules::bookings::dry_run::{DryRun, check, quote, uses};
+use mesto_booking::rules::statements::amounts::Quote;
 use mesto_booking::values::DeskId;
 use mesto_booking::{Actor, Command, Interval, Placement, Refusal, View, read_after};
 
 use super::placement::place_on;
-use crate::shared::{Caller, Failure, ReadView};
+use crate::shared::{Caller, Costs, Failure, ReadView};
 use crate::use_cases::Service;
 
 /// What would come of several bookings.
@@ -16,8 +16,8 @@ use crate::use_cases::Service;
 pub struct Forecast {
     /// For each booking, why it would be refused.
     pub refusals: Vec<Option<Refusal>>,
-    /// The allowances that the others would use together.
-    pub uses: Vec<AllowanceUse>,
+    /// What the others would use and cost together.
+    pub costs: Costs,
 }
 
 impl Service {
@@ -45,18 +45,19 @@ fn forecast(
         placed.push((*desk, place_on(view, *desk, |_| (time.starts(), time.ends()))?));
     }
 
-    let mut refusals = Vec::new();
-    judge_in_order(view.judged(), view.index, actor, &placed, &mut refusals);
+    let mut judged = Forecast::default();
+    judge_in_order(view.judged(), view.index, actor, &placed, &mut judged);
+    let Forecast { refusals, costs: Costs { quote, .. } } = judged;
 
     let passed = placed.iter().zip(&refusals).filter(|(_, refusal)| refusal.is_none());
     let (desks, placements): (Vec<DeskId>, Vec<Placement>) = passed.map(|(part, _)| *part).unzip();
     let Some(desk) = desks.first() else {
-        return Ok(Forecast { refusals, uses: Vec::new() });
+        return Ok(Forecast { refusals, costs: Costs::default() });
     };
 
     let uses = uses(view.judged(), &DryRun::new(actor, None, *desk), &placements)
         .map_err(|refusal| Failure::refused(refusal, view.index))?;
-    Ok(Forecast { refusals, uses })
+    Ok(Forecast { refusals, costs: Costs::new(view.store, uses, quote) })
 }
 
 /// Judges the first booking, and the rest in the state that it would leave.
@@ -65,22 +66,53 @@ fn judge_in_order(
     index: u64,
     actor: Actor,
     placed: &[(DeskId, Placement)],
-    refusals: &mut Vec<Option<Refusal>>,
+    judged: &mut Forecast,
 ) {
     let Some((&(desk, placement), rest)) = placed.split_first() else {
         return;
     };
 
-    refusals.push(match check(view, &DryRun::new(actor, None, desk), &placement) {
+    let request = DryRun::new(actor, None, desk);
+    let refusal = match check(view, &request, &placement) {
         Ok(results) => results.into_iter().find_map(|result| result.verdict.into_refusal()),
         Err(refusal) => Some(refusal),
-    });
+    };
+    if refusal.is_none()
+        && let Ok(Some(quote)) = quote(view, &request, &[placement])
+    {
+        add_quote(&mut judged.costs.quote, quote);
+    }
+    judged.refusals.push(refusal);
 
     let command = Command::CreateBooking { for_user: None, desk, placement };
     let after = read_after(view, index, actor, command, |store| {
-        judge_in_order(View { store, ..view }, index + 1, actor, rest, refusals);
+        judge_in_order(View { store, ..view }, index + 1, actor, rest, judged);
     });
     if after.is_none() {
-        judge_in_order(view, index, actor, rest, refusals);
+        judge_in_order(view, index, actor, rest, judged);
+    }
+}
+
+fn add_quote(total: &mut Option<Quote>, Quote { cost, added }: Quote) {
+    let Some(total) = total else {
+        *total = Some(Quote { cost, added });
+        return;
+    };
+
+    total.added = total.added.plus(added);
+    let sum = &mut total.cost;
+    sum.amount = sum.amount.plus(cost.amount);
+    sum.included_minutes += cost.included_minutes;
+    sum.included_days += cost.included_days;
+    if sum.paid.is_empty() {
+        sum.paid_by = cost.paid_by;
+    }
+
+    for paid in cost.paid {
+        let price = (paid.unit, paid.unit_amount);
+        match sum.paid.iter_mut().find(|other| (other.unit, other.unit_amount) == price) {
+            Some(same) => same.quantity += paid.quantity,
+            None => sum.paid.push(paid),
+        }
     }
 }

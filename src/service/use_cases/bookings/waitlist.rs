@@ -83,8 +83,11 @@ impl Service {
             Ok((command, ()))
         };
 
-        let proposed = self.propose_booking(caller, write, channel, prepare).await.decided?;
-        self.show_waiting(caller, proposed).await
+        let mut decided = self.propose_booking(caller, write, channel, prepare).await.decided;
+        if let Err(Failure::Costs(costs)) = &mut decided {
+            costs.is_upper_limit = true;
+        }
+        self.show_waiting(caller, decided?).await
     }
 
     /// Finds the space of a request, and builds its command.

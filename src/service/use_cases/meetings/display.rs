@@ -7,6 +7,7 @@ use mesto_booking::model::{
 };
 use mesto_booking::query::DetailsReader;
 use mesto_booking::rules::bookings::undo;
+use mesto_booking::rules::statements::amounts::Quote;
 use mesto_booking::values::{Added, BookingId, DAY_MS, DeskId, Name, Since, TimeZoneName, Title};
 use mesto_booking::{Actor, Instant, Interval, query};
 
@@ -37,6 +38,8 @@ pub struct RoomNow {
     pub meetings: Vec<DisplayedMeeting>,
     /// The buttons; a lobby's display has none.
     pub actions: Vec<DisplayAction>,
+    /// What those buttons would cost that book or extend.
+    pub quotes: Vec<(DisplayAction, Quote)>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -78,6 +81,7 @@ impl Service {
             return Err(Failure::Unauthenticated);
         }
 
+        let has_amounts = self.has_amounts();
         let read = self.read_local(|view| {
             let whole =
                 self.whole_space(view, display.settings.space).ok_or(Failure::NotFound("space"))?;
@@ -89,11 +93,18 @@ impl Service {
             let mut desks =
                 Vec::from_iter(whole.halls.iter().flat_map(|(_, desks)| desks).filter(is_shown));
             sort_by_name(&mut desks, |desk| desk.label.as_str());
-            let rooms = desks
+            let mut rooms: Vec<RoomNow> = desks
                 .into_iter()
                 .take(MAX_ROOMS)
                 .map(|desk| room(view, display, desk))
                 .collect::<Result<_, _>>()?;
+            if has_amounts {
+                for room in &mut rooms {
+                    let quoted =
+                        |action: &DisplayAction| Some((*action, quote(view, display, *action)?));
+                    room.quotes = room.actions.iter().filter_map(quoted).collect();
+                }
+            }
 
             let details = &whole.space.details;
             Ok(Screen {
@@ -177,7 +188,18 @@ fn room(view: &ReadView<'_>, display: &Device, desk: &Desk) -> Result<RoomNow, F
         state,
         meetings: bookings.iter().map(meeting).collect(),
         actions,
+        quotes: Vec::new(),
     })
+}
+
+fn quote(view: &ReadView<'_>, display: &Device, action: DisplayAction) -> Option<Quote> {
+    if !matches!(action, DisplayAction::Book(..) | DisplayAction::Extend(..)) {
+        return None;
+    }
+
+    let action = device_action(view, display, action).ok()?;
+    let command = MeetingCommand::AtDevice { token: display.token, action }.into();
+    mesto_booking::preview(view.judged(), view.index, Actor::System, command).quote
 }
 
 /// Whether a display offers to check in to a booking. Without a check-in window, it does so from

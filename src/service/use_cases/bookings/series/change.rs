@@ -22,8 +22,8 @@ use super::own_texts::own_texts;
 use super::{ShownSeries, intent_of};
 use crate::shared::schedule::at_clock;
 use crate::shared::{
-    Caller, Consistency, Failure, GivenAnswers, Indexed, LocalTime, ReadView, Schedule, WorkKind,
-    Write, boxed,
+    Caller, Consistency, Costs, Failure, GivenAnswers, Indexed, LocalTime, ReadView, Schedule,
+    WorkKind, Write, boxed,
 };
 use crate::use_cases::bookings::batch::RequestedPart;
 use crate::use_cases::bookings::placement::{
@@ -211,6 +211,23 @@ impl Service {
         let mut dates = Vec::from_iter(placements.map(|placement| placement.local.date));
         dates.sort_unstable();
         Ok(dates)
+    }
+
+    /// What a change would cost, as this node knows it; nothing if it would be refused.
+    ///
+    /// # Errors
+    /// As [`Self::dates_after_change`].
+    pub async fn costs_of_change(
+        &self,
+        caller: &Caller,
+        series: SeriesId,
+        edit: &SeriesEdit,
+    ) -> Result<Costs, Failure> {
+        let costs = |view: &ReadView<'_>| {
+            let (change, _) = prepare(view, caller, Channel::Api, series, edit)?;
+            Ok(view.costs_of(caller, &Command::ChangeSeries { since: Since, change }))
+        };
+        self.read_own(caller, Consistency::LOCAL, costs).await?.value
     }
 
     /// A booking's place in its series; `None` if the caller cannot change that series.

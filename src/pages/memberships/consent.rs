@@ -1,0 +1,95 @@
+//! A form books only what it has shown to cost.
+//!
+//! A form that shows costs sends them back in [`fields`]. If it would cost more than that, or has
+//! shown nothing, the service books nothing. The form's handler then shows the form again with the
+//! new costs, or else the user gets the [`question`] page.
+
+use axum::{body::Body, http::Response};
+use maud::{Markup, html};
+use mesto_booking::rules::statements::amounts::Quote;
+use mesto_service::shared::Costs;
+
+use super::amounts;
+use crate::shared::{
+    context::PageContext,
+    form::{Form, MAX_AMOUNT, OVERAGE_ACCEPTED},
+    layout::{NavItem, Page},
+};
+
+/// The field with the quantity without an amount that a form has warned of.
+const UNPRICED_SHOWN: &str = "overage_shown";
+const FIELDS: [&str; 3] = [MAX_AMOUNT, OVERAGE_ACCEPTED, UNPRICED_SHOWN];
+
+/// The hidden fields of a form that shows these costs.
+pub(crate) fn fields(costs: &Costs) -> Markup {
+    html! {
+        (amount_field(costs.quote.as_ref()))
+        @if !costs.unpriced.is_empty() {
+            input type="hidden" name=(OVERAGE_ACCEPTED) value="yes";
+            input type="hidden" name=(UNPRICED_SHOWN) value=(unpriced_quantity(costs));
+        }
+    }
+}
+
+/// The hidden field of a form that shows only an amount.
+pub(crate) fn amount_field(quote: Option<&Quote>) -> Markup {
+    html! {
+        @if let Some(quote) = quote {
+            input type="hidden" name=(MAX_AMOUNT) value=(max_amount(quote));
+        }
+    }
+}
+
+/// The value of [`MAX_AMOUNT`] for a quote.
+pub(crate) fn max_amount(quote: &Quote) -> String {
+    quote.cost.currency.text(quote.added)
+}
+
+/// Takes back the consent of a form whose fields have changed since it showed its costs.
+pub(crate) fn withdraw(form: &mut Form) {
+    for name in FIELDS {
+        form.remove(name);
+    }
+}
+
+/// Whether more time lacks an amount than a form has warned of.
+pub(crate) fn has_more_unpriced(form: &Form, costs: &Costs) -> bool {
+    unpriced_quantity(costs) > form.text(UNPRICED_SHOWN).parse().unwrap_or(0)
+}
+
+/// Adds up minutes and days alike, since the sum only tells whether they have grown.
+fn unpriced_quantity(costs: &Costs) -> u32 {
+    costs.unpriced.iter().map(|used| used.quantity).sum()
+}
+
+/// The page that shows what a form would cost, and sends it again with all its input.
+pub(crate) fn question(ctx: &PageContext, form: &Form, costs: &Costs) -> Response<Body> {
+    let locale = &ctx.locale;
+    let (title, button) = match &costs.quote {
+        Some(_) => {
+            let button = amounts::label_for(locale, locale.t("amount-confirm"), costs);
+            (locale.t("amount-title"), button)
+        }
+        None => (locale.t("overage-title"), locale.t("overage-book")),
+    };
+    let has_risen = form.has(MAX_AMOUNT) && costs.exceed(form.write().max_amount);
+    let kept = form.pairs().filter(|(name, _)| !FIELDS.contains(name));
+
+    let main = html! {
+        section.narrow #overage {
+            h1 { (title) }
+            @if has_risen { p.alert role="alert" { (locale.t("amount-risen")) } }
+            (amounts::summary(locale, costs, None))
+            form.actions method="post" action=(form.path()) data-send {
+                input type="hidden" name="form" value=(ctx.csrf_token());
+                @for (name, value) in kept {
+                    input type="hidden" name=(name) value=(value);
+                }
+                (fields(costs))
+                button.main { (button) }
+                a.button data-back hidden href=(ctx.back()) { (locale.t("back")) }
+            }
+        }
+    };
+    Page::new(title, NavItem::Find, main).show(ctx)
+}

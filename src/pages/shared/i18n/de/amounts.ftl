@@ -1,0 +1,56 @@
+## The amount on a form and on a booking
+
+amount-included = { $time } enthalten
+amount-without-price = { $time } noch ohne Preis
+amount-unpriced = Nicht enthalten: { $amount } im { $month }. Das kann in Rechnung gestellt werden.
+amount-net = { $amount } netto
+amount-total = { $amount } netto.
+amount-total-same = Insgesamt { $amount } netto, wie bisher.
+amount-total-more = Insgesamt { $amount } netto, { $difference } mehr als bisher.
+amount-total-less = Insgesamt { $amount } netto, { $difference } weniger als bisher.
+amount-at-most = Ein Platz von der Warteliste kostet höchstens { $amount } netto.
+amount-invoiced = Der Betrag kommt auf die Monatsrechnung.
+amount-invoiced-to-you = Der Betrag kommt auf Ihre Rechnung.
+amount-invoiced-to-member = Der Betrag kommt auf die Rechnung des Mitglieds.
+amount-invoiced-to-team = Der Betrag kommt auf die Rechnung des Teams.
+amount-invoiced-to-customer = Der Betrag kommt auf die Rechnung des Kunden.
+amount-of-booking = Betrag
+amount-an-hour = { $amount } pro Stunde
+amount-a-day = { $amount } pro Tag
+amount-a-month = { $amount } pro Monat
+
+## A button with its amount. $action is its other words, such as "Book", and must come first.
+
+amount-for = { $action } für { $amount }
+amount-for-more = { $action } für { $amount } mehr
+amount-for-up-to = { $action } für bis zu { $amount }
+
+## An amount that has not been agreed to
+
+amount-title = Betrag prüfen
+amount-confirm = Bestätigen
+amount-check = Noch ist nichts gespeichert. Bitte prüfen Sie den Betrag.
+amount-risen = Der Betrag ist inzwischen gestiegen. Noch ist nichts gespeichert.
+amount-is-higher = Es würde mehr kosten als angezeigt.
+series-price-risen = Ein Preis ist seit Ihrer Zustimmung gestiegen. Termine, die mehr kosten, fallen aus.
+series-would-cost = Er würde { $amount } kosten
+series-agree-to-price = Zum neuen Preis fortsetzen
+
+## A payer's own month
+
+month-left = Übrig im { $month }
+month-prices = Preise
+month-more = Darüber hinaus: { $price }
+month-so-far = Bisher in diesem Monat
+month-fee = Monatsbeitrag
+month-corrects = Korrektur für { $month }
+month-paid-by-team = Zahlt Ihr Team
+month-is-open = Nettobeträge, einschließlich kommender Buchungen. Sie können sich bis zum Monatsabschluss ändern.
+month-is-final = Nettobeträge. Der Monat ist abgeschlossen, sie sind endgültig.
+month-earlier = Frühere Monate
+month-not-final = noch nicht endgültig
+
+## A refusal
+
+problem-amount-exceeded = Der Betrag ist gestiegen
+problem-amount-exceeded-why = Es würde mehr kosten als angezeigt, daher wurde nichts gebucht.

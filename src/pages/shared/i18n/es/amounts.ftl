@@ -1,0 +1,56 @@
+## The amount on a form and on a booking
+
+amount-included = Incluido: { $time }
+amount-without-price = { $time } aún sin precio
+amount-unpriced = No incluido: { $amount } en { $month }. Puede facturarse.
+amount-net = { $amount } sin impuestos
+amount-total = { $amount } sin impuestos.
+amount-total-same = { $amount } en total sin impuestos, igual que ahora.
+amount-total-more = { $amount } en total sin impuestos, { $difference } más que ahora.
+amount-total-less = { $amount } en total sin impuestos, { $difference } menos que ahora.
+amount-at-most = Un lugar de la lista de espera costará como máximo { $amount } sin impuestos.
+amount-invoiced = Se añade a la factura del mes.
+amount-invoiced-to-you = Se añade a su factura.
+amount-invoiced-to-member = Se añade a la factura del miembro.
+amount-invoiced-to-team = Se añade a la factura del equipo.
+amount-invoiced-to-customer = Se añade a la factura del cliente.
+amount-of-booking = Importe
+amount-an-hour = { $amount } por hora
+amount-a-day = { $amount } por día
+amount-a-month = { $amount } al mes
+
+## A button with its amount. $action is its other words, such as "Book", and must come first.
+
+amount-for = { $action } por { $amount }
+amount-for-more = { $action } por { $amount } más
+amount-for-up-to = { $action } por hasta { $amount }
+
+## An amount that has not been agreed to
+
+amount-title = Revise el importe
+amount-confirm = Confirmar
+amount-check = Aún no se ha guardado nada. Revise el importe.
+amount-risen = El importe ha subido entretanto. Aún no se ha guardado nada.
+amount-is-higher = Costaría más de lo indicado.
+series-price-risen = Un precio ha subido desde que lo aceptó. Se omiten las fechas que cuestan más.
+series-would-cost = Costaría { $amount }
+series-agree-to-price = Continuar con el nuevo precio
+
+## A payer's own month
+
+month-left = Disponible en { $month }
+month-prices = Precios
+month-more = Adicional: { $price }
+month-so-far = En lo que va de mes
+month-fee = Cuota mensual
+month-corrects = Corrección de { $month }
+month-paid-by-team = Lo paga su equipo
+month-is-open = Importes sin impuestos, con las próximas reservas. Pueden cambiar hasta el cierre del mes.
+month-is-final = Importes sin impuestos. El mes está cerrado y son definitivos.
+month-earlier = Meses anteriores
+month-not-final = aún no definitivo
+
+## A refusal
+
+problem-amount-exceeded = El importe ha subido
+problem-amount-exceeded-why = Costaría más de lo indicado, así que no se ha reservado nada.

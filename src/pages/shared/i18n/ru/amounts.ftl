@@ -1,0 +1,56 @@
+## The amount on a form and on a booking
+
+amount-included = Включено: { $time }
+amount-without-price = { $time } пока без цены
+amount-unpriced = Не включено: { $amount } ({ $month }). За это могут выставить счёт.
+amount-net = { $amount } без налогов
+amount-total = { $amount } без налогов.
+amount-total-same = Всего { $amount } без налогов, как и сейчас.
+amount-total-more = Всего { $amount } без налогов, на { $difference } больше, чем сейчас.
+amount-total-less = Всего { $amount } без налогов, на { $difference } меньше, чем сейчас.
+amount-at-most = Место из листа ожидания обойдётся не дороже { $amount } без налогов.
+amount-invoiced = Сумма войдёт в счёт за месяц.
+amount-invoiced-to-you = Сумма войдёт в ваш счёт.
+amount-invoiced-to-member = Сумма войдёт в счёт участника.
+amount-invoiced-to-team = Сумма войдёт в счёт команды.
+amount-invoiced-to-customer = Сумма войдёт в счёт клиента.
+amount-of-booking = Сумма
+amount-an-hour = { $amount } в час
+amount-a-day = { $amount } в день
+amount-a-month = { $amount } в месяц
+
+## A button with its amount. $action is its other words, such as "Book", and must come first.
+
+amount-for = { $action } за { $amount }
+amount-for-more = { $action } с доплатой { $amount }
+amount-for-up-to = { $action }, не дороже { $amount }
+
+## An amount that has not been agreed to
+
+amount-title = Проверьте сумму
+amount-confirm = Подтвердить
+amount-check = Пока ничего не сохранено. Проверьте сумму.
+amount-risen = Сумма за это время выросла. Пока ничего не сохранено.
+amount-is-higher = Это стоило бы больше, чем было показано.
+series-price-risen = После вашего согласия цена выросла, поэтому подорожавшие даты пропускаются.
+series-would-cost = Стоила бы { $amount }
+series-agree-to-price = Продолжить по новой цене
+
+## A payer's own month
+
+month-left = Осталось: { $month }
+month-prices = Цены
+month-more = Сверх этого: { $price }
+month-so-far = Пока за этот месяц
+month-fee = Ежемесячная плата
+month-corrects = Исправление: { $month }
+month-paid-by-team = Платит команда
+month-is-open = Суммы без налогов, включая предстоящие брони. До закрытия месяца они могут измениться.
+month-is-final = Суммы без налогов. Месяц закрыт, они окончательные.
+month-earlier = Прошлые месяцы
+month-not-final = ещё не окончательно
+
+## A refusal
+
+problem-amount-exceeded = Сумма выросла
+problem-amount-exceeded-why = Это стоило бы больше, чем было показано, поэтому ничего не забронировано.

@@ -1,0 +1,160 @@
+//! The shorter forms name their amounts: the planner, the floor plan, groups, Extend and End now.
+
+use serde_json::json;
+
+use super::{amounts_of, priced_club, says};
+use crate::api::club::{Club, succeeded};
+use crate::api::fixture::Response;
+use crate::pages::browser::{Browser, Form};
+use crate::pages::calendar::browser;
+
+/// The planner of a page, with Tuesday and Wednesday ticked.
+fn two_days(page: &Response) -> Form {
+    let mut form = page.form("/");
+    form.fields.retain(|(name, _)| name != "day");
+    form.fields.extend(["03", "04"].map(|day| ("day".to_owned(), format!("2026-03-{day}"))));
+    form
+}
+
+/// Boris has the room from 9 to 12, and it is just after 9. Returns the booking's page.
+async fn running_meeting(club: &Club) -> String {
+    let id = club.book("boris", &club.room, "03-03", (9, 12)).await;
+    club.go_to("03-03", 9).await;
+    club.app.clock.advance_ms(10 * 60_000);
+    format!("/bookings/{id}")
+}
+
+async fn display_of_room(club: &Club) -> Browser<'_> {
+    let device =
+        json!({"name": "Door", "kind": "display", "space": "berlin", "desks": [club.room]});
+    let device = succeeded(club.admin_post("devices", &device).await);
+
+    let mut tablet = Browser::new(&club.app);
+    let form = tablet.open("/display").await.form("/display");
+    tablet.submit(&form.fill("code", device["token"].as_str().expect("a token"))).await;
+    tablet
+}
+
+fn extend_button(screen: &Response) -> Form {
+    let mut forms = screen.forms("/display/press").into_iter();
+    forms.find(|form| form.value("action") == "extend").expect("the button")
+}
+
+#[tokio::test]
+async fn the_planner_shows_the_amount_before_it_books() {
+    let club = priced_club().await;
+    let mut boris = browser(&club, "boris").await;
+    let home = boris.open("/").await;
+
+    let asked = boris.submit(&two_days(&home)).await;
+    says(&asked, "2 days × €25.00");
+    assert!(club.active("boris").await.is_empty());
+
+    boris.submit(&two_days(&asked)).await;
+    assert_eq!(amounts_of(&club, "boris").await, ["25.00", "25.00"]);
+}
+
+#[tokio::test]
+async fn the_planner_books_no_day_once_the_price_has_risen() {
+    let club = priced_club().await;
+    let mut boris = browser(&club, "boris").await;
+    let home = boris.open("/").await;
+    let shown = boris.submit(&two_days(&home).fill("apply", "yes")).await;
+    club.price("DESK", "30").await;
+
+    says(&boris.submit(&two_days(&shown)).await, "for €60.00");
+    assert!(club.active("boris").await.is_empty());
+}
+
+#[tokio::test]
+async fn the_floor_plan_has_each_desks_amount() {
+    let club = priced_club().await;
+    let mut boris = browser(&club, "boris").await;
+
+    let plan = boris.open("/spaces/berlin?date=2026-03-03&from=09:00&to=11:00").await;
+    assert!(plan.text.contains(r#"data-price=" for €25.00" data-amount="25.00""#), "{}", plan.text);
+}
+
+#[tokio::test]
+async fn any_free_desk_asks_before_it_costs() {
+    let club = priced_club().await;
+    let action = "/spaces/berlin/any-desk";
+    let mut boris = browser(&club, "boris").await;
+    let plan = boris.open("/spaces/berlin?date=2026-03-03&from=09:00&to=11:00").await;
+
+    let asked = boris.submit(&plan.form(action)).await;
+    says(&asked, "Confirm for €25.00");
+    boris.submit(&asked.form(action)).await;
+    assert_eq!(amounts_of(&club, "boris").await, ["25.00"]);
+}
+
+#[tokio::test]
+async fn a_group_asks_before_it_costs() {
+    let club = priced_club().await;
+    let mut boris = browser(&club, "boris").await;
+    let time = "date=2026-03-03&from=09:00&to=11:00";
+    let seats = boris.open(&format!("/spaces/berlin/together?{time}&desk={}", club.desk)).await;
+
+    let asked = boris.submit(&seats.form("/groups")).await;
+    says(&asked, "Confirm for €25.00");
+    boris.submit(&asked.form("/groups")).await;
+    assert_eq!(amounts_of(&club, "boris").await, ["25.00"]);
+}
+
+#[tokio::test]
+async fn extend_names_what_it_adds() {
+    let club = priced_club().await;
+    let path = running_meeting(&club).await;
+    let mut boris = browser(&club, "boris").await;
+
+    let page = boris.open(&path).await;
+    says(&page, "for €20.00 more");
+    assert_eq!(boris.submit(&page.form(&format!("{path}/move"))).await.status, 303);
+    assert_eq!(amounts_of(&club, "boris").await, ["80.00"]);
+}
+
+#[tokio::test]
+async fn end_now_shows_the_charge_that_it_makes() {
+    // With a day's notice to cancel, a member pays for all three hours, and staff end it after one.
+    for (name, shown, charged) in [
+        ("boris", "€60.00 net in all, the same as now.", "60.00"),
+        ("desk", "€20.00 net in all, €40.00 less than now.", "20.00"),
+    ] {
+        let club = priced_club().await;
+        club.rules(json!({"cancel_notice_minutes": 1440})).await;
+        let path = running_meeting(&club).await;
+        let mut user = browser(&club, name).await;
+
+        let page = user.open(&path).await;
+        says(&page, shown);
+        says(&page, if name == "desk" { "1 h in all" } else { "3 h in all" });
+
+        user.submit(&page.form(&format!("{path}/end"))).await;
+        let id = path.trim_start_matches("/bookings/");
+        assert_eq!(club.booking("boris", id).await["amount"], charged);
+    }
+}
+
+#[tokio::test]
+async fn a_display_extends_for_the_amount_on_its_button() {
+    let club = priced_club().await;
+    running_meeting(&club).await;
+    let mut tablet = display_of_room(&club).await;
+
+    let screen = tablet.open("/display").await;
+    says(&screen, "for €20.00 more");
+    tablet.submit(&extend_button(&screen)).await;
+    assert_eq!(amounts_of(&club, "boris").await, ["80.00"]);
+}
+
+#[tokio::test]
+async fn a_display_that_has_shown_no_amount_adds_none() {
+    let club = priced_club().await;
+    running_meeting(&club).await;
+    let mut tablet = display_of_room(&club).await;
+
+    let mut form = extend_button(&tablet.open("/display").await);
+    form.fields.retain(|(name, _)| name != "max_amount");
+    tablet.submit(&form).await;
+    assert_eq!(amounts_of(&club, "boris").await, ["60.00"]);
+}
