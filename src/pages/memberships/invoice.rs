@@ -6,7 +6,7 @@ use mesto_booking::rules::statements::amounts::PaidTime;
 use mesto_booking::values::Month;
 use mesto_service::use_cases::{OwnInvoice, OwnLine};
 
-use super::{amounts, lines, month_name};
+use super::{allowances::quantity, amounts, lines, month_name};
 use crate::shared::{links, locale::Locale};
 
 /// A month's lines and their total. `current` is the month of today.
@@ -136,20 +136,21 @@ fn details(locale: &Locale, invoice: &OwnInvoice, own: &OwnLine) -> Vec<String> 
     let (paid_quantity, _) = line.exact_quantity();
     match paid_quantity {
         0 => {}
-        quantity if own.is_paid_by_team => {
-            let time = lines::signed(locale, line, quantity);
+        beyond if own.is_paid_by_team => {
+            let time = lines::signed(locale, line, beyond);
             parts.push(time.trim_start_matches('+').to_owned());
         }
-        quantity => {
-            let paid = PaidTime { unit, quantity, unit_amount: price };
+        beyond => {
+            let paid = PaidTime { unit, quantity: beyond, unit_amount: price };
             parts.push(amounts::paid_time(locale, paid, invoice.currency));
         }
     }
     parts
 }
 
-/// Such as "Mon 1 Mar, 09:00–12:00, Boardroom".
+/// Such as "Mon 1 Mar, 09:00–12:00, Boardroom (200 %): 6 h".
 fn booking(locale: &Locale, invoice: &OwnInvoice, row: &Row, member: Option<&str>) -> Markup {
+    let counted = row.used + row.overage;
     html! {
         li {
             (locale.short_date(row.date))
@@ -157,9 +158,11 @@ fn booking(locale: &Locale, invoice: &OwnInvoice, row: &Row, member: Option<&str
                 ", " (locale.span(row.interval, zone))
             }
             ", " span.user-text { (row.place.label) }
+            @if let Some(percent) = row.charge_percent { " (" (percent) " %)" }
             @if let Some(member) = member {
                 ", " span.user-text { (lines::name_or_erased(locale, member)) }
             }
+            @if counted > 0 { ": " (quantity(locale, row.unit, counted)) }
             @if row.is_no_show { " " span.tag { (locale.t("kind-no-show")) } }
         }
     }
