@@ -231,7 +231,8 @@ pub(crate) async fn conflict_page(
     sent.set("ends_at", to);
 
     let opened_from = moving.map_or(OpenedFrom::Book, OpenedFrom::Change);
-    Sheet::new(ctx, opened_from, None, sent).await?.refuse(failure, None).await
+    let sheet = Sheet::new(ctx, opened_from, None, sent).await?;
+    Box::pin(sheet.refuse(failure, None)).await
 }
 
 /// The link to the sheet for a guest, for those who may host one. It starts with this desk and

@@ -216,3 +216,15 @@ async fn a_space_without_prices_shows_no_amount() {
         does_not_say(&page, "0.00");
     }
 }
+
+#[tokio::test]
+async fn a_cluster_from_before_amounts_keeps_its_warning() {
+    let club = Club::in_format(11, &["anna"]).await;
+    club.price("LUNCH", "9").await;
+    club.plan("anna", &[with_overage(hours(1, "room"))]).await;
+    let mut anna = browser(&club, "anna").await;
+
+    let page = anna.open(&room_sheet(&club, 9, 11)).await;
+    says(&page, "1 h in Mar 2026 would be overage");
+    assert_eq!(anna.submit(&page.form(BOOK)).await.status, 303);
+}
