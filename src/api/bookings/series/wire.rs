@@ -272,6 +272,7 @@ pub struct SkippedDateBody {
     #[schema(format = Date)]
     pub date: String,
     /// The code of the refusal. `quota_exceeded` also stands for overage or a pass that was not agreed to.
+    /// `amount_exceeded` means that the price has risen.
     #[schema(example = "closed")]
     pub code: String,
 }

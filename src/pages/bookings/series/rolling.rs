@@ -7,7 +7,7 @@ use maud::{Markup, html};
 use mesto_api::problem::{Code, Problem};
 use mesto_booking::model::{Booking, Gap, Intent, Interruption, Series, SkipReason, StopReason};
 use mesto_booking::rules::statements::amounts::Quote;
-use mesto_booking::values::{Amount, LocalDate, SeriesId, Since, gate};
+use mesto_booking::values::{Amount, LocalDate, SeriesId, gate};
 use mesto_service::shared::Costs;
 use mesto_service::{Caller, Failure};
 
@@ -115,9 +115,10 @@ fn costs(ctx: &PageContext, series: &Series, intent: &Intent) -> Markup {
 
 /// The first date that is not booked because it would cost more than was agreed.
 fn first_skipped_for_costs(intent: &Intent) -> Option<LocalDate> {
-    let over = SkipReason::OVERAGE;
-    let gaps = intent.gaps_to_retry().filter(|gap| gap.reason == Some(over));
-    let is_stopped = intent.stop_reason() == Some(StopReason::Refused(Since, over));
+    let gaps =
+        intent.gaps_to_retry().filter(|gap| gap.reason.is_some_and(SkipReason::is_for_costs));
+    let is_stopped =
+        matches!(intent.stop_reason(), Some(StopReason::Refused(_, why)) if why.is_for_costs());
     let stopped_from = intent.interruption.map_or(intent.booked_until, |it| it.from);
     gaps.map(|gap| gap.date).min().or(is_stopped.then_some(stopped_from))
 }
@@ -206,9 +207,9 @@ pub(in crate::bookings) fn gaps(
         bookings.iter().copied().filter(stands_for_it).any(Booking::is_active)
     };
 
-    // A date that is skipped for its costs has the reason of one that is over a limit.
+    // A date that is skipped for its costs may have the reason of one that is over a limit.
     let why = |gap: &Gap| {
-        let caller = ctx.caller().filter(|_| gap.reason == Some(SkipReason::OVERAGE));
+        let caller = ctx.caller().filter(|_| gap.reason.is_some_and(SkipReason::is_for_costs));
         let quote = caller.and_then(|it| ctx.service().quote_for_date(it, series, gap.date));
         match quote.filter(|quote| quote.added > Amount::ZERO) {
             Some(Quote { cost, added }) => {

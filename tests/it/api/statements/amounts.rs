@@ -215,7 +215,7 @@ async fn the_waitlist_books_only_at_the_price_that_was_agreed() {
 
 #[tokio::test]
 async fn a_series_books_no_date_at_a_higher_price() {
-    for (price, booked) in [("15", 3), ("25", 2)] {
+    for (price, booked, skipped) in [("15", 3, Value::Null), ("25", 2, json!("amount_exceeded"))] {
         let club = Club::with_price_list(&["anna"]).await;
         club.edit_space(|space| space["rules"]["days_ahead"] = 10.into()).await;
         let series = json!({"every": "week", "rolling": true, "allow_overage": true});
@@ -228,6 +228,7 @@ async fn a_series_books_no_date_at_a_higher_price() {
         let path = format!("/api/v1/bookings/series/{}", id(&series));
         let series = succeeded(club.call("anna", get(&path)).await);
         assert_eq!(series["bookings"].as_array().map(Vec::len), Some(booked), "{series}");
+        assert_eq!(series["skipped"][0]["code"], skipped);
     }
 }
 

@@ -110,7 +110,7 @@ impl Applier<'_> {
             if applier.is_enabled(gate::PRICES_BOOKINGS)
                 && amounts::costs_more_than_at(applier.view(), &booking, agreed_index)
             {
-                return Err(Obstacle::OfDate(SkipReason::OVERAGE));
+                return Err(Obstacle::OfDate(SkipReason::HIGHER_PRICE));
             }
             Ok(booking)
         };

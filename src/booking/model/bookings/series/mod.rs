@@ -193,7 +193,7 @@ pub struct SkipReason(u8);
 
 /// The [codes](Refusal::code) for which a date is skipped. The first stands for any other.
 /// Positions are stored, so a new code goes at the end.
-const SKIP_CODES: [&str; 24] = [
+const SKIP_CODES: [&str; 25] = [
     "forbidden",
     "quota_exceeded",
     "space_closed",
@@ -218,17 +218,25 @@ const SKIP_CODES: [&str; 24] = [
     "email_unverified",
     "approval_required",
     "already_started",
+    "amount_exceeded",
 ];
 
 impl SkipReason {
     /// The date would have a cost that its user has not agreed to.
     pub const OVERAGE: Self = Self(1);
+    /// The date would have a higher price than its user has agreed to.
+    pub const HIGHER_PRICE: Self = Self(24);
     pub(crate) const NOT_IN_PLAN: Self = Self(12);
     pub(crate) const TAKEN: Self = Self(16);
 
     pub(crate) fn of(refusal: &Refusal) -> Self {
         let found = SKIP_CODES.iter().zip(0..).find(|(code, _)| **code == refusal.code());
         Self(found.map_or(0, |(_, position)| position))
+    }
+
+    /// Whether the date would be booked if its user agreed to the costs.
+    pub fn is_for_costs(self) -> bool {
+        matches!(self, Self::OVERAGE | Self::HIGHER_PRICE)
     }
 
     pub fn code(self) -> &'static str {

@@ -57,6 +57,7 @@ skip-reason = { $code ->
     [desk_blocked] gesperrt
     [desk_inactive] außer Betrieb
     [user_already_booked] Sie haben eine andere Buchung
+    [amount_exceeded] der Preis ist gestiegen
     [quota_exceeded] über Ihrem Limit oder Kontingent
     [not_in_plan] Sie haben dann keinen Tarif
     [space_closed] der Standort nimmt keine Buchungen an

@@ -61,6 +61,7 @@ skip-reason = { $code ->
     [desk_blocked] blocked
     [desk_inactive] out of service
     [user_already_booked] you have another booking
+    [amount_exceeded] the price has risen
     [quota_exceeded] over your limit or allowance
     [not_in_plan] you have no plan then
     [space_closed] the space takes no bookings

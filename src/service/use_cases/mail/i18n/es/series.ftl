@@ -57,6 +57,7 @@ skip-reason = { $code ->
     [desk_blocked] bloqueado
     [desk_inactive] fuera de servicio
     [user_already_booked] tiene otra reserva
+    [amount_exceeded] el precio ha subido
     [quota_exceeded] supera su límite o cupo
     [not_in_plan] no tiene plan en esa fecha
     [space_closed] el espacio no admite reservas

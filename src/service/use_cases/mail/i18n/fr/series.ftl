@@ -58,6 +58,7 @@ skip-reason = { $code ->
     [desk_blocked] bloqué
     [desk_inactive] hors service
     [user_already_booked] vous avez une autre réservation
+    [amount_exceeded] le prix a augmenté
     [quota_exceeded] au-delà de votre limite ou quota
     [not_in_plan] vous n’avez pas de formule à cette date
     [space_closed] l’espace ne prend pas de réservations

@@ -63,6 +63,7 @@ skip-reason = { $code ->
     [desk_blocked] заблокировано
     [desk_inactive] не используется
     [user_already_booked] у вас другая бронь
+    [amount_exceeded] цена выросла
     [quota_exceeded] сверх вашего лимита
     [not_in_plan] на эту дату у вас нет тарифа
     [space_closed] пространство не принимает брони
