@@ -23,7 +23,7 @@ const SIGNS: [(&str, &str); 14] = [
     ("ILS", "₪"),
 ];
 /// Other names that people type beside an amount, in lower case.
-const WORDS: [(&str, &str); 11] = [
+const WORDS: [(&str, &str); 12] = [
     ("EUR", "euro"),
     ("EUR", "euros"),
     ("CHF", "fr"),
@@ -34,6 +34,7 @@ const WORDS: [(&str, &str); 11] = [
     ("NOK", "kr"),
     ("DKK", "kr"),
     ("RUB", "руб"),
+    ("RUB", "р"),
     ("BRL", "r$"),
 ];
 
@@ -44,6 +45,17 @@ enum Problem {
     TooPrecise,
     OtherCurrency,
     OutOfRange,
+}
+
+/// The ways to say that an amount has no cents, as in `20,-`. The longer ones come first.
+const NO_CENTS: [&str; 8] = [",--", ".--", ",-", ".-", ",–", ".–", ",—", ".—"];
+
+/// The number in a typed amount.
+#[derive(Debug, Clone, Copy)]
+struct Number<'a> {
+    digits: &'a str,
+    /// The marks that separate thousands, as far as the text around the digits tells.
+    group_marks: &'static str,
 }
 
 /// The sign of a currency, such as `€`.
@@ -87,8 +99,8 @@ pub fn parse_price(pointer: &str, typed: &str, currency: Currency) -> Result<Amo
     };
 
     let cleaned = text::clean(typed);
-    let digits = without_currency(&cleaned, currency).map_err(error)?;
-    let amount = Amount(thousandths(digits, currency.decimals()).map_err(error)?);
+    let number = without_currency(&cleaned, currency).map_err(error)?;
+    let amount = Amount(thousandths(number, currency.decimals()).map_err(error)?);
     if amount > Amount::MAX_PRICE { Err(error(Problem::OutOfRange)) } else { Ok(amount) }
 }
 
@@ -100,7 +112,7 @@ const AMBIGUOUS: &str =
 /// # Errors
 /// The text is no such quantity, or could mean two.
 pub fn parse_quantity(pointer: &str, typed: &str) -> Result<u32, FieldError> {
-    let parsed = thousandths(&text::clean(typed), 2);
+    let parsed = thousandths(Number { digits: &text::clean(typed), group_marks: "" }, 2);
     if parsed == Err(Problem::Ambiguous) {
         return Err(FieldError::new(pointer, "ambiguous_number", AMBIGUOUS));
     }
@@ -112,7 +124,7 @@ pub fn parse_quantity(pointer: &str, typed: &str) -> Result<u32, FieldError> {
 }
 
 /// The number in a text, without the name of the currency before or after it.
-fn without_currency(text: &str, currency: Currency) -> Result<&str, Problem> {
+fn without_currency(text: &str, currency: Currency) -> Result<Number<'_>, Problem> {
     let is_digit = |character: char| character.is_ascii_digit();
     let mut start = text.find(is_digit).ok_or(Problem::Malformed)?;
     let end = text.rfind(is_digit).ok_or(Problem::Malformed)? + 1;
@@ -124,15 +136,24 @@ fn without_currency(text: &str, currency: Currency) -> Result<&str, Problem> {
         start = before.len();
     }
 
-    // `20,-` is a whole amount in German.
-    let after = &text[end..];
-    let after =
-        [",-", ".-", ",–", ".–"].iter().find_map(|it| after.strip_prefix(it)).unwrap_or(after);
-
-    for name in [&text[..start], after] {
-        check_name(&name.trim().trim_end_matches('.').to_lowercase(), currency)?;
+    let without_dash = NO_CENTS.iter().find_map(|dash| text[end..].strip_prefix(dash));
+    let before = text[..start].trim();
+    let after = without_dash.unwrap_or(&text[end..]).trim();
+    for name in [before, after] {
+        check_name(&name.trim_end_matches('.').to_lowercase(), currency)?;
     }
-    Ok(&text[start..end])
+
+    // English puts the currency first and groups with commas: `£1,200`. Languages that put it last
+    // group with points, `1.200 €`, but English speakers also write `1.200 USD`.
+    let is_english = matches!(sign(currency), Some("$" | "£"));
+    let group_marks = match (before, after) {
+        _ if without_dash.is_some() => ".,",
+        ("", "") => "",
+        ("", _) if !is_english => ".",
+        (_, "") => ",",
+        _ => "",
+    };
+    Ok(Number { digits: &text[start..end], group_marks })
 }
 
 fn check_name(name: &str, currency: Currency) -> Result<(), Problem> {
@@ -161,7 +182,7 @@ fn check_name(name: &str, currency: Currency) -> Result<(), Problem> {
 }
 
 /// Parses a number that may have this many decimals.
-fn thousandths(number: &str, decimals: u32) -> Result<i64, Problem> {
+fn thousandths(number: Number<'_>, decimals: u32) -> Result<i64, Problem> {
     let (whole, fraction) = split_at_decimal_mark(number, decimals)?;
 
     let groups: Vec<&str> = whole.split(is_separator).collect();
@@ -193,7 +214,8 @@ fn is_separator(character: char) -> bool {
 }
 
 /// The digits before and after the decimal mark. Those before it may still be grouped.
-fn split_at_decimal_mark(number: &str, decimals: u32) -> Result<(&str, &str), Problem> {
+fn split_at_decimal_mark(number: Number<'_>, decimals: u32) -> Result<(&str, &str), Problem> {
+    let Number { digits: number, group_marks } = number;
     let Some(position) = number.rfind(['.', ',']) else {
         return Ok((number, ""));
     };
@@ -210,6 +232,7 @@ fn split_at_decimal_mark(number: &str, decimals: u32) -> Result<(&str, &str), Pr
     match decimals {
         _ if !may_group => Ok((whole, fraction)),
         0 => Ok((number, "")),
+        2 if group_marks.contains(mark) => Ok((number, "")),
         // This is how Mesto itself writes an amount with three decimals.
         3 if mark == "." => Ok((whole, fraction)),
         _ => Err(Problem::Ambiguous),
@@ -244,6 +267,12 @@ mod tests {
             ("¥1,500", "JPY", "1500"),
             ("1500.00", "JPY", "1500"),
             ("20.125", "KWD", "20.125"),
+            ("20.125 KWD", "KWD", "20.125"),
+            ("£1,200", "GBP", "1200.00"),
+            ("1.200 €", "EUR", "1200.00"),
+            ("1.200,-", "EUR", "1200.00"),
+            ("20.--", "CHF", "20.00"),
+            ("500 р.", "RUB", "500.00"),
         ] {
             assert_eq!(price(typed, currency).as_deref(), Ok(wanted), "{typed}");
         }
@@ -254,6 +283,9 @@ mod tests {
         for (typed, currency, wanted) in [
             ("1.234", "EUR", "ambiguous_number"),
             ("1,234", "EUR", "ambiguous_number"),
+            ("£1.200", "GBP", "ambiguous_number"),
+            ("1,200 €", "EUR", "ambiguous_number"),
+            ("1.200 USD", "USD", "ambiguous_number"),
             ("12.3456", "EUR", "too_many_decimals"),
             ("12.5", "JPY", "too_many_decimals"),
             ("$20", "EUR", "other_currency"),
