@@ -177,7 +177,9 @@ pub(crate) async fn change_invoicing(
     let target = review.target(&app, &admin).await?;
     let service = target.service();
 
-    // The rates come first, because a cluster in an older format refuses them.
+    // A refused request must save neither part. So the currency is checked first, and the rates,
+    // which a cluster in an older format refuses, are saved before the settings.
+    service.check_currency(settings.unwrap_or_default())?;
     let mut saved = None;
     if let Some(rates) = rates {
         saved = Some(service.set_rates(&admin, &request.write.step("rates"), from, rates).await?);

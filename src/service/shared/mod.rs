@@ -10,6 +10,7 @@ pub mod concurrency_quota;
 pub mod confirmation;
 mod context;
 mod costs;
+pub(crate) mod currencies;
 pub mod data_keys;
 pub mod entropy;
 pub(crate) mod failure;

@@ -1,11 +1,12 @@
 //! Extras: staff record, list, end and remove them.
 
 use mesto_booking::model::{
-    Buyer, Extra, ExtraDates, NewExtra, Payer, Period, Role, StatementCommand,
+    Buyer, Extra, ExtraDates, NewExtra, Payer, Period, Role, StatementCommand, User,
 };
 use mesto_booking::query;
+use mesto_booking::rules::memberships::access::PlanAccess;
 use mesto_booking::rules::statements::extras;
-use mesto_booking::values::{BookingId, Change, Code, ExtraId, LocalDate, Month, Since};
+use mesto_booking::values::{BookingId, Change, Code, ExtraId, LocalDate, Month, Since, UserId};
 
 use super::prices::{Prices, codes_of_plans_and_teams};
 use crate::shared::{Consistency, Failure, Indexed, ReadView, Staff, Write, boxed};
@@ -47,7 +48,7 @@ pub struct Extras {
     pub usual_date: LocalDate,
     /// Oldest first. A monthly one comes with the days for which it is owed.
     pub sold: Vec<(Extra, Option<Period>)>,
-    /// Without those of plans and teams.
+    /// Without those of plans, teams, passes and standard rates.
     pub prices: Prices,
     /// Only administrators may be shown the amounts of the prices.
     pub shows_amounts: bool,
@@ -78,8 +79,11 @@ impl Service {
 
             let shows_amounts = view.caller.is_none_or(|caller| caller.role == Role::Admin);
             let mut prices = Prices::read(view);
-            let fees = codes_of_plans_and_teams(view.store);
-            prices.list.prices.retain(|code, _| !fees.contains(code));
+            let mut unsold = codes_of_plans_and_teams(view.store);
+            unsold.extend(prices.passes().map(|(price, _)| price.code.clone()));
+            let rates = prices.list.rates.0.iter().flat_map(|change| &change.rates);
+            unsold.extend(rates.map(|rate| rate.code.clone()));
+            prices.list.prices.retain(|code, _| !unsold.contains(code));
 
             let sold = all.into_iter().map(|extra| {
                 let period = extras::period(view.store, &extra);
@@ -91,7 +95,8 @@ impl Service {
     }
 
     /// # Errors
-    /// Fails if there is no such buyer, or a monthly extra would begin in a closed month.
+    /// Fails if there is no such buyer, the code is that of a pass, or a monthly extra would begin
+    /// in a closed month.
     #[boxed]
     pub async fn record_extra(
         &self,
@@ -102,6 +107,12 @@ impl Service {
         let today = self.latest_date();
         let prepared = self.read(staff, Consistency::Linearizable, |view| {
             let (buyer, usual_date) = resolve(view, &request.buyer, today)?;
+
+            // As an extra, a pass would be invoiced without giving its days.
+            if Prices::read(view).passes().any(|(price, _)| price.code == request.code) {
+                return Err(Failure::field("/code", "is_a_pass", "give it to a member as a pass"));
+            }
+
             let extra = NewExtra {
                 buyer,
                 code: request.code.clone(),
@@ -115,6 +126,15 @@ impl Service {
         let proposed = self.propose_or_replay(staff.actor(), write, command).await;
         let proposed = proposed.map_err(|failure| at_field(failure, request.dates))?;
         outcome!(proposed, Extra).map(|recorded| recorded.map(|extra| *extra))
+    }
+
+    /// Whether a member's plan has run out by a date, while their monthly extras go on.
+    pub fn has_plan_run_out(&self, member: UserId, date: LocalDate) -> bool {
+        let read = self.read_local(|view| {
+            let user = query::user(view.store, member);
+            user.is_some_and(|user| is_without_plan(view, &user, date))
+        });
+        read.is_ok_and(|read| read.value)
     }
 
     /// Gives a monthly extra its last day, or takes that away.
@@ -142,6 +162,12 @@ impl Service {
         let command = StatementCommand::RemoveExtra { since: Since, extra };
         Ok(self.propose(staff.actor(), write, command.into()).await?.index)
     }
+}
+
+/// Whether a member can book nothing on a date, other than because of a pause.
+pub(crate) fn is_without_plan(view: &ReadView<'_>, user: &User, date: LocalDate) -> bool {
+    let access = PlanAccess::of(view.store, user, date, view.format);
+    access == PlanAccess::Nothing && !user.is_paused_on(date)
 }
 
 /// Finds a buyer, and the date that their extra has unless it names one.

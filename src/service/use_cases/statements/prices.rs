@@ -1,16 +1,20 @@
 //! The price list, and the settings of invoices.
 
-use mesto_booking::model::{PassOffer, Pricing, Rate, RateHistory};
-use mesto_booking::values::{Added, gate};
 use std::collections::BTreeSet;
 
 use mesto_booking::model::{
-    ClosedMonths, Codes, InvoicingChange, Price, PriceList, PricePeriod, StatementCommand,
+    ClosedMonths, Codes, Desk, DeskKind, InvoicingChange, PassOffer, Price, PriceList, PricePeriod,
+    Pricing, Rate, RateHistory, StatementCommand,
 };
-use mesto_booking::values::{Change, Code, Currency, Month, Name, Since, Title};
+use mesto_booking::rules::statements::price_book::codes_of_plan;
+use mesto_booking::values::{
+    Added, Change, Code, Currency, MembershipPlanId, Month, Name, Since, Title, gate,
+};
 use mesto_booking::{Store, query};
 
-use crate::shared::{Admin, Consistency, Failure, Indexed, ReadView, Write, boxed, money};
+use crate::shared::{
+    Admin, Consistency, Failure, Indexed, ReadView, Write, boxed, currencies, money,
+};
 use crate::use_cases::Service;
 use crate::use_cases::memberships::all_spaces;
 use crate::use_cases::memberships::balances::current_month;
@@ -48,6 +52,24 @@ impl Prices {
         let current = current_month(view, None).max(first_open);
         let first_with_amounts = Pricing::get(view.store).map(|pricing| pricing.first_month);
         Self { list: PriceList::get(view.store), current, first_open, first_with_amounts }
+    }
+
+    /// The standard rate of a booking that is made now.
+    pub fn rate(&self, kind: DeskKind) -> Option<&Rate> {
+        self.list.rates.of(self.current).iter().find(|rate| rate.kinds.includes(kind))
+    }
+
+    /// The passes that staff can give, each with its price.
+    pub fn passes(&self) -> impl Iterator<Item = (&Price, PassOffer)> {
+        let codes = self.list.prices.keys();
+        let present = codes.filter_map(|code| self.list.price_or_first(code, self.current));
+        present.filter_map(|price| Some((price, price.pass.get()?)))
+    }
+
+    /// Whether a request is also for what is booked or sold already.
+    pub fn is_corrected_by(&self, request: &PriceRequest) -> bool {
+        let names_begun_month = request.from.is_some_and(|from| from <= self.current);
+        names_begun_month && self.first_with_amounts.is_some()
     }
 
     /// When a price begins, unless a month is named. A code's first price is for all open months,
@@ -122,6 +144,42 @@ impl Service {
         Ok(self.read_local(Prices::read)?.value)
     }
 
+    /// The codes that a plan has in a month, in this node's state.
+    pub fn codes_of_plan(&self, plan: MembershipPlanId, month: Month) -> Result<Codes, Failure> {
+        Ok(self.read_local(|view| codes_of_plan(view.store, plan, month))?.value)
+    }
+
+    /// The desks, rooms and parking spaces that a price can be for.
+    #[boxed]
+    pub async fn places_in_use(
+        &self,
+        admin: &Admin,
+        consistency: Consistency,
+    ) -> Result<Indexed<Vec<Desk>>, Failure> {
+        let reader = |view: &ReadView<'_>| {
+            let spaces = all_spaces(view).into_iter().filter(|space| !space.is_archived());
+            let places = spaces.flat_map(|space| query::desks_of_space(view.store, space.id));
+            places.filter(|place| !place.is_archived()).collect()
+        };
+        self.read_as_admin_at(admin, consistency, reader).await
+    }
+
+    /// Checks the currency of a change of the settings. One that is stored already may be sent again.
+    ///
+    /// # Errors
+    /// Fails if there is no such currency.
+    pub fn check_currency(&self, change: InvoicingChange) -> Result<(), Failure> {
+        let Some(currency) = change.currency.filter(|it| !currencies::exists(*it)) else {
+            return Ok(());
+        };
+
+        let history = self.prices_for_form()?.list.invoicing;
+        if history.0.values().any(|settings| settings.currency == currency) {
+            return Ok(());
+        }
+        Err(Failure::field("/currency", "unknown_value", "must be a code of ISO 4217, such as EUR"))
+    }
+
     /// Whether bookings have amounts, in this node's state.
     pub fn has_amounts(&self) -> bool {
         let read = self.read_local(|view| {
@@ -147,8 +205,7 @@ impl Service {
         let price = prices.price_for(request)?;
         let currency = prices.currency_of(&price.code, price.from);
 
-        let names_begun_month = request.from.is_some_and(|from| from <= prices.current);
-        let command = if names_begun_month && prices.first_with_amounts.is_some() {
+        let command = if prices.is_corrected_by(request) {
             StatementCommand::CorrectPrice { since: Since, price: price.clone() }
         } else {
             StatementCommand::SetPrice { price: price.clone() }
@@ -184,6 +241,7 @@ impl Service {
     ) -> Result<Indexed<(Prices, Month)>, Failure> {
         let before = self.read_as_admin(admin, Prices::read).await?.value;
         let from = from.unwrap_or_else(|| before.usual_first_month_of_settings());
+        self.check_currency(change)?;
 
         let command = StatementCommand::ChangeInvoicing { since: Since, from, change };
         let index = self.propose(admin.actor(), write, command.into()).await?.index;
