@@ -122,6 +122,7 @@ pub(crate) fn routes() -> Router<Arc<App>> {
         .get("/admin/plans/{plan}", memberships::plans::show)
         .post("/admin/plans/{plan}", memberships::plans::change)
         .post("/admin/plans/{plan}/delete", memberships::plans::delete)
+        .post("/admin/rates/{kind}", memberships::rates::set)
         .get("/admin/spaces/{space}/assignments", memberships::desks::list)
         .post("/admin/spaces/{space}/assignments", memberships::desks::assign)
         .get("/admin/teams", memberships::teams::list)

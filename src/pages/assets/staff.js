@@ -14,7 +14,7 @@ const contentTop = () => scrollY + (document.querySelector("#main > :not(.toast)
 function keptFields() {
   const selector = "main form[method=post] :is(textarea, select, input:not([type=hidden], [type=password], [type=file], [type=checkbox], [type=radio], [readonly], [name*=secret], [name*=code])), main form.settings [type=checkbox]";
   const fields = /** @type {(HTMLInputElement | HTMLSelectElement)[]} */ ([...document.querySelectorAll(selector)]);
-  const keys = fields.map(({ form, name }) => `${form?.getAttribute("action")} ${name}`);
+  const keys = fields.map(({ form, name }) => `${form?.getAttribute("action")} ${form?.dataset.part ?? ""} ${name}`);
   return fields.map((field, number) => ({ field, key: keys[number] })).filter(({ key }) => keys.indexOf(key) === keys.lastIndexOf(key));
 }
 

@@ -44,12 +44,13 @@ export const alone = {
     await owner.locator("#price-list", { hasText: "€10.00" }).waitFor();
 
     await owner.goto(`/admin/plans/${plan.id}`);
+    await owner.click("#plan-price > summary");
     await owner.fill("[name=price]", "1.234");
-    await owner.click("#plan-editor form.stack button.main");
+    await owner.click("#plan-price button.main");
     await owner.getByText("thousands or decimals").waitFor();
     await owner.fill("[name=price]", "1.234,50");
     await looked(owner, desktop, "plan-with-price");
-    await owner.click("#plan-editor form.stack button.main");
+    await owner.click("#plan-price button.main");
     await owner.locator("#review .sum", { hasText: "+€1,234.50" }).first().waitFor();
     await looked(owner, desktop, "review-with-amounts");
     await confirm(owner);

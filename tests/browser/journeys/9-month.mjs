@@ -27,7 +27,7 @@ async function create(page, path, name, [kinds, amount, unit], overage) {
   await page.selectOption("[name='allowances/0/kinds']", kinds);
   await page.fill("[name='allowances/0/amount']", String(amount));
   await page.selectOption("[name='allowances/0/unit']", unit);
-  await page.setChecked("[name='allowances/0/overage']", overage);
+  await page.selectOption("[name='allowances/0/overage']", overage ? "rate" : "no");
   await looked(page, { language: "en" }, path.split("/").at(-1));
   await page.click("#new button.main");
   // A new team is a line of the statement, and a new plan is none yet.

@@ -120,6 +120,7 @@ const ACTIONS: &[&str] = &[
     "/admin/plans",
     "/admin/plans/pln_0000000002000",
     "/admin/plans/pln_0000000002000/delete",
+    "/admin/rates/room",
     "/admin/teams",
     "/admin/teams/tem_0000000002000",
     "/admin/teams/tem_0000000002000/members",

@@ -276,7 +276,8 @@ async fn mistakes_in_plans_teams_and_integrations_stand_at_their_fields() {
             ("allowances/2/amount", "5", "what this amount is for"),
         ];
         check(&mut root, &form, &mistakes).await;
-        let twice = form.fill("allowances/0/kinds", "desk").fill("allowances/2/kinds", "desk");
+        let twice = form.fill("allowances/0/amount", "1").fill("allowances/2/amount", "1");
+        let twice = twice.fill("allowances/2/kinds", "desk");
         check_group(&mut root, &twice, "allowances", "one row only").await;
     }
     let form = valid_form(&mut root, "/admin/plans", "/admin/plans", &[("name", "Flex")]).await;

@@ -63,7 +63,7 @@ async fn a_later_plan_shows_the_bookings_that_it_does_not_cover_first() {
     let mut root = admin(&club.app).await;
     let anna = page_of(&club, "anna").await;
     let passes_only = id_of(&club, "plans/Passes%20only").await;
-    for (plan, warning) in [(&passes_only[..], "permits no overage"), ("", "without any limit")] {
+    for (plan, warning) in [(&passes_only[..], "allows no more"), ("", "without any limit")] {
         let path = format!("{anna}/membership/plan");
         let form = root.open(&path).await.form(&path);
         let asked = root.submit(&form.fill("plan", plan).fill("plan_from", "2026-04-01")).await;

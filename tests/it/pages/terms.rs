@@ -238,7 +238,7 @@ async fn a_plan_for_many_shows_what_it_replaces_and_whom_it_leaves_out() {
         .await;
     let form = form.fill("users", &users).fill("plan", "Lite").fill("plan_from", "2026-04-01");
     let review = root.submit(&form).await;
-    for shown in ["Plan: Pro 1 month", "permits no overage", "1 could not be changed"] {
+    for shown in ["Plan: Pro 1 month", "allows no more", "1 could not be changed"] {
         assert!(review.words().contains(shown), "{}", review.words());
     }
 

@@ -7,20 +7,20 @@ use mesto_api::{
 };
 use mesto_booking::model::DeskKind::{Desk, Parking, Room};
 use mesto_booking::model::{Allowance, Codes, DeskKind, DeskKinds, MAX_AMOUNT, Unit};
-use mesto_booking::values::Month;
-use mesto_service::FieldError;
+use mesto_booking::values::{Code, Month};
+use mesto_service::use_cases::Prices;
+use mesto_service::{Consistency, Failure, FieldError};
 
-use super::dates;
+use super::beyond::{self, Beyond};
+use super::{dates, included, rates};
 use crate::{
     admin::{
+        context::AdminContext,
         inputs::number,
-        statements::price_fields::{self, Priced},
+        statements::price_fields::{self, PriceEdits, Priced},
     },
-    memberships::{
-        allowances::{self, describe},
-        month_name, new_terms,
-    },
-    shared::{context::PageContext, draft::Draft, field::Field, form::Form},
+    memberships::{allowances, month_name, new_terms},
+    shared::{context::PageContext, draft::Draft, field::Field, form::Form, locale::Locale},
 };
 
 /// The combinations of kinds that an allowance can be for. The empty one means all kinds.
@@ -59,8 +59,12 @@ pub(in crate::admin) fn terms(
         .and_then(|allowance| allowance.amount)
         .map(|amount| amount.to_string())
         .unwrap_or_default();
-    let amount_field =
+    let mut amount_field =
         Field::input("number", &format!("{prefix}amount"), locale.t("allowance-amount"));
+    if let Some(Allowance { amount: None, overage, .. }) = current {
+        // While the amount is blank, either all time has a price or none has.
+        amount_field = amount_field.attribute("placeholder", if *overage { "0" } else { "∞" });
+    }
 
     html! {
         (draft.choice(
@@ -70,7 +74,7 @@ pub(in crate::admin) fn terms(
             &current.map(|allowance| kinds_value(allowance.kinds)).unwrap_or_default(),
         ))
         (draft.field(amount_field, &amount))
-        div data-is-new[(current.is_none() || prefix.is_empty()) && sent.is_none()] {
+        div data-is-new[(amount.is_empty() || prefix.is_empty()) && sent.is_none()] {
             (draft.choice(
                 &format!("{prefix}unit"),
                 &locale.t("allowance-unit"),
@@ -79,6 +83,51 @@ pub(in crate::admin) fn terms(
             ))
         }
     }
+}
+
+/// What one row of the form shows at first.
+struct Row<'a> {
+    /// The beginning of its fields' names.
+    prefix: String,
+    /// A row that only suggests its kind has no amount.
+    allowance: Option<Allowance>,
+    beyond: Beyond,
+    code: Option<&'a Code>,
+}
+
+/// The stored allowances, and then rows that are ready for desks and rooms.
+fn first_rows<'a>(
+    current: &[Allowance],
+    codes: Option<&'a Codes>,
+    prices: Option<&Prices>,
+) -> Vec<Row<'a>> {
+    let is_included = |kind| current.iter().any(|allowance| allowance.kinds.includes(kind));
+    let mut unnamed = [Desk, Room].into_iter().filter(|kind| !is_included(*kind));
+
+    let mut rows = Vec::new();
+    for number in 0..DeskKind::ALL.len() {
+        let prefix = format!("allowances/{number}/");
+        let row = if let Some(allowance) = current.get(number) {
+            let code = codes.and_then(|codes| codes.of_allowances.get(&allowance.kinds));
+            let beyond = Beyond::of(allowance, code, prices);
+            let overage = matches!(beyond, Beyond::Rate | Beyond::OwnPrice);
+            Row { prefix, allowance: Some(Allowance { overage, ..*allowance }), beyond, code }
+        } else if let Some(kind) = unnamed.next() {
+            let rate = prices.and_then(|prices| prices.rate(kind));
+            let unit = rate.map_or(rates::usual_unit(kind), |rate| rate.unit);
+            let kinds = [kind].into_iter().collect();
+            let allowance = Some(Allowance { unit, amount: None, kinds, overage: rate.is_some() });
+            let beyond = if rate.is_some() { Beyond::Rate } else { Beyond::Nothing };
+            Row { prefix, allowance, beyond, code: None }
+        } else {
+            Row { prefix, allowance: None, beyond: Beyond::Nothing, code: None }
+        };
+        rows.push(row);
+    }
+
+    // Desks stay above rooms, whichever was entered first.
+    rows.sort_by_key(|row| (row.allowance.is_none(), row.allowance.map(|it| it.kinds)));
+    rows
 }
 
 /// The monthly allowances of a plan or a team.
@@ -90,24 +139,41 @@ pub(super) fn rows(
 ) -> Markup {
     let locale = &ctx.locale;
     let draft = Draft::new(ctx, sent);
-    let rows = html! {
-        p.hint { (locale.t("allowances-hint")) }
-        @for row in 0..DeskKind::ALL.len() {
-            @let name = format!("allowances/{row}/overage");
-            @let permits = current.get(row).is_some_and(|allowance| allowance.overage);
-            div.allowance role="group" aria-label={ (locale.t("allowances")) " " (row + 1) } {
-                (terms(ctx, sent, &format!("allowances/{row}/"), (current.get(row), true)))
-                (draft.checkbox(&name, locale.t("allowance-permit-overage"), permits))
-                @let code = current.get(row).and_then(|allowance| codes?.of_allowances.get(&allowance.kinds));
-                (price_fields::field(ctx, draft, (&format!("allowances/{row}/"), "overage-price"), code))
-                (dates::code_field(ctx, draft, (&format!("allowances/{row}/code"), "overage-code"), code))
+    let prices = ctx.service().prices_for_form().ok().filter(|_| price_fields::are_offered(ctx));
+    let rows = first_rows(current, codes, prices.as_ref());
+
+    let fields = html! {
+        @for (position, row) in rows.iter().enumerate() {
+            div.allowance role="group" aria-label={ (locale.t("allowances")) " " (position + 1) } {
+                (terms(ctx, sent, &row.prefix, (row.allowance.as_ref(), true)))
+                (row.beyond.field(ctx, draft, &row.prefix, prices.as_ref()))
+                div.own-price { (price_fields::field(ctx, draft, (&row.prefix, "beyond-price"), row.code)) }
             }
         }
+        p.hint { (locale.t("allowances-hint")) }
+        @if dates::are_offered(ctx) { (code_fields(ctx, draft, &rows)) }
     };
 
-    Field::group("allowances", locale.t("allowances-monthly"), rows)
+    Field::group("allowances", locale.t("allowances-monthly"), fields)
         .attribute("class", "allowance-rows")
         .show(ctx, draft.problem())
+}
+
+/// The codes of the rows. They are folded, because a price gets one by itself.
+fn code_fields(ctx: &PageContext, draft: Draft<'_>, rows: &[Row<'_>]) -> Markup {
+    let locale = &ctx.locale;
+    html! {
+        details {
+            summary { (locale.t("beyond-codes")) }
+            div.side-by-side {
+                @for (position, row) in rows.iter().enumerate() {
+                    @let label = locale.t_with("beyond-code", &[("row", (position + 1).into())]);
+                    @let code = row.code.map(ToString::to_string).unwrap_or_default();
+                    (draft.field(Field::text(&format!("{}code", row.prefix), label), &code))
+                }
+            }
+        }
+    }
 }
 
 /// The allowance in the fields whose names begin with `prefix`, unless they are blank.
@@ -157,11 +223,19 @@ pub(super) fn parse_rows(
     Some(rows.filter_map(|row| parse(form, &format!("allowances/{row}/"), wrong)).collect())
 }
 
-/// The prices in the form of a plan or a team: the month, and the overage of each row.
-/// `description` is that of the month.
-pub(super) fn priced(ctx: &PageContext, form: &Form, description: Option<String>) -> Vec<Priced> {
-    let name = form.text("name");
-    let mut all = vec![Priced { prefix: String::new(), name: name.clone(), description }];
+/// Reads the prices in the form of a plan or a team: its `fee`, and that of more in each row.
+/// Returns them, and the form that [`parse_rows`] reads.
+pub(super) async fn read_prices(
+    admin_ctx: &AdminContext,
+    form: &Form,
+    fee: Priced,
+) -> Result<(Form, PriceEdits), Failure> {
+    let AdminContext { ctx, admin, .. } = admin_ctx;
+    let prices = ctx.service().prices(admin, Consistency::Linearizable).await?.value;
+    let form = beyond::translated(form, &prices)?;
+
+    let name = fee.name.clone();
+    let mut all = vec![fee];
 
     for row in 0..DeskKind::ALL.len() {
         let prefix = format!("allowances/{row}/");
@@ -176,32 +250,33 @@ pub(super) fn priced(ctx: &PageContext, form: &Form, description: Option<String>
         let description = Some(ctx.locale.t_with(message, &kinds));
         all.push(Priced { prefix, name: format!("{name} {typed}"), description });
     }
-    all
+    price_fields::read(admin_ctx, &form, all).await
 }
 
-/// The choice of when changed allowances begin. `pending` are those that still hold for a month, if
-/// the form shows the next month's.
-pub(super) fn start(
-    ctx: &PageContext,
-    sent: Option<(&Form, &Problem)>,
-    pending: Option<(Month, Vec<Allowance>)>,
-) -> Markup {
-    let locale = &ctx.locale;
+/// The choice of when changed allowances begin.
+pub(super) fn start(ctx: &PageContext, sent: Option<(&Form, &Problem)>) -> Markup {
     html! {
-        @if let Some((month, allowances)) = pending {
-            @let words =
-                Vec::from_iter(allowances.iter().map(|allowance| describe(locale, allowance)));
-            @let until =
-                if words.is_empty() { locale.t("allowance-no-limit") } else { words.join(" · ") };
-            p.banner #pending {
-                (locale.t_with(
-                    "terms-hold-from",
-                    &[("month", month_name(locale, month.next()).into())],
-                ))
-                " " (month_name(locale, month)) ": " (until)
+        (new_terms::choice(ctx, sent.map(|(form, _)| form)))
+        p.hint { (ctx.locale.t("allowances-change-hint")) }
+    }
+}
+
+/// Names the allowances that still hold for a month, if the page shows the next month's.
+pub(super) fn pending_banner(locale: &Locale, pending: Option<(Month, Vec<Allowance>)>) -> Markup {
+    let Some((month, allowances)) = pending else {
+        return html! {};
+    };
+
+    let next_month = month_name(locale, month.next());
+    html! {
+        p.banner #pending {
+            (locale.t_with("terms-hold-from", &[("month", next_month.into())]))
+            " " (month_name(locale, month)) ": "
+            @if allowances.is_empty() {
+                (locale.t("allowance-no-limit"))
+            } @else {
+                (included::list(locale, &allowances))
             }
         }
-        (new_terms::choice(ctx, sent.map(|(form, _)| form)))
-        p.hint { (locale.t("allowances-change-hint")) }
     }
 }

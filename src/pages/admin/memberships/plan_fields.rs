@@ -1,18 +1,35 @@
-//! The fields of a plan. Its name and allowances are in view, and the rarer terms are folded.
+//! These are the terms of a plan, each as a sentence that opens to its fields.
+//!
+//! A new plan has one form. Each part of a saved plan has its own, which names it in [`PART`].
 
 use std::{collections::BTreeSet, fmt::Display};
 
 use maud::{Markup, html};
 use mesto_api::problem::{Code, Problem};
 use mesto_booking::model::{DeskKind, MAX_PLAN_PLACES, MembershipPlan};
-use mesto_service::use_cases::SpaceWithHalls;
+use mesto_service::use_cases::{Prices, SpaceWithHalls};
 
-use super::{allowances, dates};
+use super::{allowances, dates, included, plans};
 use crate::{
-    admin::{inputs::too_many, rows::Fold, statements::price_fields},
-    memberships::{kind_name, zones},
+    admin::{
+        inputs::too_many,
+        rows::{self, Fold},
+        statements::price_fields,
+    },
+    memberships::{kind_name, new_terms, zones},
     shared::{alert::alert, context::PageContext, draft::Draft, field::Field, form::Form},
 };
+
+/// The field that names the part of a plan which a form is for. Without it, the form has all parts.
+pub(super) const PART: &str = "part";
+
+// The parts. Each is also the id of its fold, and the message of its topic.
+const PRICE: &str = "plan-price";
+const INCLUDED: &str = "plan-included";
+pub(super) const WHERE: &str = "plan-where";
+pub(super) const GUESTS: &str = "plan-guests";
+const CAP: &str = "plan-cap";
+const NAME: &str = "plan-name";
 
 /// The values of a group of checkboxes, each with its label.
 type Options = Vec<(String, String)>;
@@ -22,44 +39,120 @@ pub(super) struct PlanFields<'a> {
     /// `None` for a new plan.
     pub(super) plan: Option<&'a MembershipPlan>,
     pub(super) places: &'a [SpaceWithHalls],
+    pub(super) prices: &'a Prices,
     /// The form, if it was refused.
     pub(super) sent: Option<(&'a Form, &'a Problem)>,
 }
 
 impl PlanFields<'_> {
-    pub(super) fn show(&self) -> Markup {
-        let Self { ctx, plan, sent, .. } = *self;
-        let draft = self.draft();
-
-        let name = plan.map(|plan| plan.name.to_string()).unwrap_or_default();
-        let name_field = Field::text("name", ctx.locale.t("place-name"))
-            .required(true)
-            .refused_as(Code::PlanNameTaken);
-        let codes = plan.and_then(|plan| plan.codes.as_ref());
-        let own_code = codes.and_then(|codes| codes.own.as_ref());
-
+    /// The fields of a new plan. The rarer terms are folded.
+    pub(super) fn of_new_plan(&self) -> Markup {
+        let Self { ctx, sent, .. } = *self;
         html! {
             (ctx.hidden_fields())
-            (alert(ctx, draft.problem()))
-            div.side-by-side {
-                (draft.field(name_field, &name))
-                (price_fields::field(ctx, draft, ("", "price-monthly"), own_code))
-                (dates::code_field(ctx, draft, ("code", "invoice-code"), own_code))
-            }
-            (allowances::rows(ctx, sent, plan.map_or(&[], MembershipPlan::allowances), codes))
+            (alert(ctx, sent.map(|(_, problem)| problem)))
+            div.side-by-side { (self.name_field()) (self.price_fields()) }
+            (allowances::rows(ctx, sent, &[], None))
             div.setting-rows { (self.places_fold()) (self.guests_fold()) (self.cap_fold()) }
         }
     }
 
-    fn draft(&self) -> Draft<'_> {
-        Draft::new(self.ctx, self.sent)
+    /// The sentences of a saved plan, each with its form.
+    pub(super) fn of_saved_plan(&self, plan: &MembershipPlan) -> Markup {
+        let Self { ctx, prices, .. } = *self;
+        let sent = self.sent_for(INCLUDED);
+        let allowances = allowances::rows(ctx, sent, plan.allowances(), plan.codes.as_ref());
+        let price = html! { div.side-by-side { (self.price_fields()) } };
+
+        html! {
+            div.setting-rows {
+                @if dates::are_offered(ctx) { (self.fold(PRICE, &self.fee_in_words(plan), &price)) }
+                (self.fold(INCLUDED, &included::sentences(ctx, prices, plan), &allowances))
+                (self.places_fold())
+                (self.guests_fold())
+                (self.cap_fold())
+                (self.fold(NAME, plan.name.as_str(), &self.name_field()))
+            }
+        }
     }
 
-    /// All folds belong to one form. So several may be open, and a refused form opens them all.
-    fn fold(&self, message: &str, state: &str, content: &Markup) -> Markup {
-        let topic = self.ctx.locale.t(message);
+    /// The refused form, if it has the fields of this part.
+    fn sent_for(&self, part: &str) -> Option<(&Form, &Problem)> {
+        self.sent.filter(|(form, _)| !form.has(PART) || form.text(PART) == part)
+    }
+
+    fn draft(&self, part: &str) -> Draft<'_> {
+        Draft::new(self.ctx, self.sent_for(part))
+    }
+
+    fn fold(&self, part: &str, state: &str, fields: &Markup) -> Markup {
+        let ctx = self.ctx;
+        let is_open = self.sent_for(part).is_some() || rows::is_opened(ctx, part);
         let state = html! { (state) };
-        Fold { id: message, group: None, topic, state, is_open: self.sent.is_some() }.show(content)
+        let fold = Fold { id: part, group: None, topic: ctx.locale.t(part), state, is_open };
+
+        match self.plan {
+            Some(plan) => fold.show(&self.form(plan, part, fields)),
+            None => fold.show(fields),
+        }
+    }
+
+    fn form(&self, plan: &MembershipPlan, part: &str, fields: &Markup) -> Markup {
+        let ctx = self.ctx;
+        let sent = self.sent_for(part);
+        html! {
+            form.stack method="post" action={ (plans::PATH) "/" (plan.id) } data-part=(part) data-send {
+                (ctx.hidden_fields())
+                input type="hidden" name=(PART) value=(part);
+                (self.draft(part).version("version", plan.version))
+                (fields)
+                @match part {
+                    INCLUDED => (allowances::start(ctx, sent)),
+                    CAP | NAME => {}
+                    _ => (new_terms::choice(ctx, sent.map(|(form, _)| form))),
+                }
+                button.main { (ctx.locale.t("save")) }
+            }
+        }
+    }
+
+    fn name_field(&self) -> Markup {
+        let name = self.plan.map(|plan| plan.name.to_string()).unwrap_or_default();
+        let field = Field::text("name", self.ctx.locale.t("place-name"))
+            .required(true)
+            .refused_as(Code::PlanNameTaken);
+        self.draft(NAME).field(field, &name)
+    }
+
+    fn price_fields(&self) -> Markup {
+        let draft = self.draft(PRICE);
+        let code = self.plan.and_then(|plan| plan.codes.as_ref()?.own.as_ref());
+        html! {
+            (price_fields::field(self.ctx, draft, ("", "price-monthly"), code))
+            (dates::code_field(self.ctx, draft, ("code", "invoice-code"), code))
+        }
+    }
+
+    /// Such as "€190 a month · €210.00 from May 2027".
+    pub(super) fn fee_in_words(&self, plan: &MembershipPlan) -> String {
+        let Self { ctx, prices, .. } = *self;
+
+        // A new code may only begin next month.
+        let present_codes = ctx.service().codes_of_plan(plan.id, prices.current);
+        let present_code = present_codes.ok().and_then(|codes| codes.own);
+        let present = match present_code.and_then(|code| prices.list.price(&code, prices.current)) {
+            Some(price) => {
+                let amount = price_fields::plain_amount(ctx, prices, price.amount);
+                ctx.locale.t_with("price-a-month", &[("amount", amount.into())])
+            }
+            None => ctx.locale.t("price-none"),
+        };
+
+        let code = plan.codes.as_ref().and_then(|codes| codes.own.as_ref());
+        match code.and_then(|code| price_fields::next_in_words(ctx, prices, code)) {
+            Some(next) => format!("{present} · {next}"),
+            None => present,
+        }
     }
 
     fn places_fold(&self) -> Markup {
@@ -95,22 +188,27 @@ impl PlanFields<'_> {
                 p.hint { (locale.t("membership-lists-hint")) }
                 div.columns {
                     @for (names, options, chosen) in lists {
-                        (checkboxes(ctx, self.draft(), names, options, &chosen, MAX_PLAN_PLACES))
+                        (checkboxes(ctx, self.draft(WHERE), names, options, &chosen, MAX_PLAN_PLACES))
                     }
                 }
             }
         };
-        self.fold("plan-where", &state, &content)
+        self.fold(WHERE, &state, &content)
     }
 
     fn guests_fold(&self) -> Markup {
         let locale = &self.ctx.locale;
         let is_charged = self.plan.is_some_and(|plan| plan.charges_guests.is_some());
-        let state = locale.t(if is_charged { "plan-guests-count" } else { "plan-guests-free" });
+        let has_rates = !self.prices.list.rates.of(self.prices.current).is_empty();
+        let state = locale.t(match (is_charged, has_rates) {
+            (true, _) => "plan-guests-count",
+            (false, true) => "plan-guests-at-rate",
+            (false, false) => "plan-guests-free",
+        });
 
         let label = locale.t("allowance-charge-guests");
-        let field = self.draft().checkbox("charge_guests", label, is_charged);
-        self.fold("plan-guests", &state, &field)
+        let field = self.draft(GUESTS).checkbox("charge_guests", label, is_charged);
+        self.fold(GUESTS, &state, &field)
     }
 
     fn cap_fold(&self) -> Markup {
@@ -124,7 +222,7 @@ impl PlanFields<'_> {
         let stored = hours.map(|hours| hours.to_string()).unwrap_or_default();
         let field = Field::input("number", "hours_per_month", locale.t("membership-hours"))
             .hint(locale.t("membership-hours-hint"));
-        self.fold("plan-cap", &state, &self.draft().field(field, &stored))
+        self.fold(CAP, &state, &self.draft(CAP).field(field, &stored))
     }
 }
 

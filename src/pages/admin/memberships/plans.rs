@@ -1,17 +1,18 @@
-//! The page of the membership plans: their list, and the editor of one.
+//! The page "Plans and prices" has the standard rates, the list of plans, and the editor of one.
 
 use std::sync::Arc;
 
 use axum::{extract::Path, response::Response};
 use maud::{Markup, html};
 use mesto_api::{memberships::wire::plan::MembershipPlanChange, problem::Problem};
-use mesto_booking::model::{MAX_HOURS_PER_MONTH, MembershipPlan};
+use mesto_booking::model::{DeskKind, MAX_HOURS_PER_MONTH, MembershipPlan};
 use mesto_booking::values::Change;
 use mesto_service::shared::collation::sort_by_name;
-use mesto_service::use_cases::{Owner, PlanRequest, Prices, Reviewed};
+use mesto_service::use_cases::{Owner, PlanRequest, Reviewed};
 use mesto_service::{Consistency, Failure, Service};
 
-use super::{allowances, plan_fields::PlanFields};
+use super::plan_fields::{GUESTS, PART, PlanFields, WHERE};
+use super::{allowances, included, rates::RatesCard};
 use crate::{
     PageResult,
     admin::{
@@ -21,25 +22,23 @@ use crate::{
         layout::{Section, page},
         review::{self, Heading},
         rows, settings,
-        statements::price_fields,
+        statements::price_fields::Priced,
     },
-    memberships::allowances::describe,
     shared::{
         alert::alert,
         calls::{read, with_retries},
-        context::PageContext,
-        draft::Draft,
         form::Form,
         layout::icon,
     },
 };
 
-const PATH: &str = "/admin/plans";
+pub(super) const PATH: &str = "/admin/plans";
 
 #[derive(Clone, Copy)]
-enum Refusal<'a> {
+pub(super) enum Refusal<'a> {
     OfForm(&'a Form, &'a Problem),
     OfDeletion(&'a Problem),
+    OfRate(DeskKind, &'a Form, &'a Problem),
 }
 
 pub(crate) async fn list(admin_ctx: AdminContext) -> PageResult {
@@ -51,7 +50,7 @@ pub(crate) async fn show(admin_ctx: AdminContext, Path(plan): Path<String>) -> P
 }
 
 /// Renders the list, with the editor of the plan `name`, or else with the form of a new one.
-async fn plans_page(
+pub(super) async fn plans_page(
     admin_ctx: &AdminContext,
     name: Option<&str>,
     refusal: Option<Refusal<'_>>,
@@ -67,17 +66,23 @@ async fn plans_page(
     let places = service.plan_places(caller, local).await?.value;
     let default_plan = service.settings(admin, local).await?.value.default_plan.get();
     let prices = service.prices(admin, local).await?.value;
+    let all_places = service.places_in_use(admin, local).await?.value;
     let open = match name {
         Some(name) => Some(service.plan(admin, local, name).await?.value),
         None => None,
     };
 
-    let (sent, not_deleted) = match refusal {
-        Some(Refusal::OfForm(form, problem)) => (Some((form, problem)), None),
-        Some(Refusal::OfDeletion(problem)) => (None, Some(problem)),
-        None => (None, None),
+    let (sent, sent_rate, problem) = match refusal {
+        Some(Refusal::OfForm(form, problem)) => (Some((form, problem)), None, Some(problem)),
+        Some(Refusal::OfRate(kind, form, problem)) => {
+            (None, Some((kind, form, problem)), Some(problem))
+        }
+        Some(Refusal::OfDeletion(problem)) => (None, None, Some(problem)),
+        None => (None, None, None),
     };
-    let fields = PlanFields { ctx, plan: open.as_ref(), places: &places, sent };
+    let fields = PlanFields { ctx, plan: open.as_ref(), places: &places, prices: &prices, sent };
+    let rates =
+        RatesCard { ctx, prices: &prices, places: &all_places, open_plan: name, sent: sent_rate };
 
     let locale = &ctx.locale;
     let list = html! {
@@ -85,56 +90,56 @@ async fn plans_page(
             ul {
                 @for plan in plans {
                     @let is_open = open.as_ref().is_some_and(|open| open.id == plan.id);
-                    (item(ctx, plan, &prices, is_open, default_plan == Some(plan.id)))
+                    (item(&fields, plan, is_open, default_plan == Some(plan.id)))
                 }
             }
         }
     };
-    let main = match &open {
-        Some(plan) => html! {
-            div.page-head {
-                h1 { (locale.t("membership-plans")) }
+    let main = html! {
+        div.page-head {
+            h1 { (locale.t("menu-plans")) }
+            @if open.is_some() {
                 a.button.small href=(rows::opened(PATH, "new")) {
                     (icon("plus")) (locale.t("membership-new"))
                 }
             }
-            div.plans { (list) (editor(&fields, plan, not_deleted)?) }
-        },
-        None => html! {
-            div.page-head { h1 { (locale.t("membership-plans")) } }
+        }
+        (rates.show())
+
+        @if let Some(plan) = &open {
+            div.plans { (list) (editor(&fields, plan, problem.filter(|_| sent_rate.is_none()))?) }
+        } @else {
+            h2 { (locale.t("membership-plans")) }
             p.lead {
                 (locale.t("membership-plans-why")) " "
                 a href=(settings::default_plan_url()) { (locale.t("default-plan")) }
             }
             (new_form(&fields, plans.is_empty()))
             @if !plans.is_empty() { (list) }
-        },
+        }
     };
 
-    let title = open.map_or_else(|| locale.t("membership-plans"), |plan| plan.name.to_string());
-    let problem = sent.map(|(_, problem)| problem).or(not_deleted);
+    let title = open.map_or_else(|| locale.t("menu-plans"), |plan| plan.name.to_string());
     Ok(page(ctx, Section::Plans, title, &main)
         .at_index(found.indexed.index, found.stale)
         .status_of(problem)
         .show(ctx))
 }
 
-fn item(
-    ctx: &PageContext,
-    plan: &MembershipPlan,
-    prices: &Prices,
-    is_open: bool,
-    is_default: bool,
-) -> Markup {
-    let locale = &ctx.locale;
-    let mut terms: Vec<_> = plan.allowances().iter().map(|own| describe(locale, own)).collect();
-    let cap = |hours: u16| locale.t_with("plan-cap-hours", &[("hours", hours.into())]);
-    terms.extend(plan.hours_per_month.map(cap));
-    if terms.is_empty() {
-        terms.push(locale.t("membership-unlimited"));
+fn item(fields: &PlanFields<'_>, plan: &MembershipPlan, is_open: bool, is_default: bool) -> Markup {
+    let locale = &fields.ctx.locale;
+
+    let mut terms = Vec::new();
+    if !fields.prices.list.is_empty() {
+        terms.push(fields.fee_in_words(plan));
     }
-    let code = plan.codes.as_ref().and_then(|codes| codes.own.as_ref());
-    terms.splice(0..0, code.and_then(|code| price_fields::in_words(ctx, prices, code)));
+    // A plan with only a cap is not unlimited.
+    if plan.hours_per_month.is_none() || !plan.allowances().is_empty() {
+        terms.push(included::summary(locale, fields.prices, plan));
+    }
+    if let Some(hours) = plan.hours_per_month {
+        terms.push(locale.t_with("plan-cap-hours", &[("hours", hours.into())]));
+    }
 
     html! {
         li {
@@ -155,7 +160,7 @@ fn new_form(fields: &PlanFields<'_>, is_first: bool) -> Markup {
     let form = html! {
         div.card #plan-editor {
             form.stack method="post" action=(PATH) data-send {
-                (fields.show())
+                (fields.of_new_plan())
                 button.main { (ctx.locale.t("membership-create")) }
             }
         }
@@ -163,13 +168,13 @@ fn new_form(fields: &PlanFields<'_>, is_first: bool) -> Markup {
     rows::add(ctx, &ctx.locale.t("membership-new"), is_first || fields.sent.is_some(), &form)
 }
 
-/// `not_deleted` is why the plan's deletion was refused.
+/// `problem` is why a change of the plan, or its deletion, was refused.
 fn editor(
     fields: &PlanFields<'_>,
     plan: &MembershipPlan,
-    not_deleted: Option<&Problem>,
+    problem: Option<&Problem>,
 ) -> Result<Markup, Failure> {
-    let PlanFields { ctx, sent, .. } = *fields;
+    let ctx = fields.ctx;
     let locale = &ctx.locale;
     let pending = ctx.service().allowances_until_next_month(Owner::Plan(plan.id))?;
     let delete = html! {
@@ -185,14 +190,9 @@ fn editor(
                 h2.user-text { (plan.name) }
                 (rows::more(ctx, &delete))
             }
-            (alert(ctx, not_deleted))
-
-            form.stack method="post" action={ (PATH) "/" (plan.id) } data-send {
-                (Draft::new(ctx, sent).version("version", plan.version))
-                (fields.show())
-                (allowances::start(ctx, sent, pending))
-                button.main { (locale.t("save")) }
-            }
+            (alert(ctx, problem))
+            (allowances::pending_banner(locale, pending))
+            (fields.of_saved_plan(plan))
         }
     })
 }
@@ -204,8 +204,16 @@ async fn save(
     form: &Form,
 ) -> Result<Response, Failure> {
     let AdminContext { ctx, admin, .. } = admin_ctx;
-    let (with_codes, prices) =
-        price_fields::read(admin_ctx, form, allowances::priced(ctx, form, None)).await?;
+    let name = match plan.filter(|_| !form.has("name")) {
+        Some(plan) => {
+            let found = ctx.service().plan(admin, Consistency::Linearizable, plan).await?;
+            found.value.name.to_string()
+        }
+        None => form.text("name"),
+    };
+
+    let fee = Priced { prefix: String::new(), name, description: None };
+    let (with_codes, prices) = allowances::read_prices(admin_ctx, form, fee).await?;
     let prices = &prices;
     let request = &request_of(&with_codes)?;
     let write = form.write();
@@ -222,10 +230,11 @@ async fn save(
             let title = ctx.locale.t_with("review-change-of", &[("name", name.into())]);
             review::page(admin_ctx, form, Heading::new(Section::Plans, title), &review).await
         }
-        Reviewed::Saved { undo, .. } => {
-            // The Undo of a new plan would only take its prices away.
-            let undo = if plan.is_some() { undo } else { None };
-            Ok(review::with_undo(done(ctx, "saved"), undo).at(ctx, PATH, ""))
+        // The Undo of a new plan would only take its prices away.
+        Reviewed::Saved { .. } if plan.is_none() => Ok(done(ctx, "saved").at(ctx, PATH, "")),
+        Reviewed::Saved { value, undo } => {
+            let own_page = format!("{PATH}/{}", value.value.id);
+            Ok(review::with_undo(done(ctx, "saved"), undo).at(ctx, &own_page, ""))
         }
     }
 }
@@ -236,14 +245,24 @@ fn request_of(form: &Form) -> Result<PlanRequest, Failure> {
     let allowances = allowances::parse_rows(form, &mut wrong);
     require_valid(wrong)?;
 
-    let list = |name| Change::Set(form.all(name).to_vec());
+    // Browsers leave out a checkbox that is not ticked. So only the part tells whether the form
+    // had one.
+    let is_whole = !form.has(PART);
+    let part = form.text(PART);
+    let has_guests = part == GUESTS || is_whole && allowances.is_some();
+    let list = |name| {
+        let is_sent = is_whole || part == WHERE || form.has(name);
+        Change::set_or_keep(is_sent.then(|| form.all(name).to_vec()))
+    };
+
+    let has_cap = is_whole || form.has("hours_per_month");
     let change = MembershipPlanChange {
-        name: Some(form.text("name")),
+        name: (is_whole || form.has("name")).then(|| form.text("name")),
         spaces: list("spaces"),
         zones: list("zones"),
         kinds: list("kinds"),
-        hours_per_month: Change::to(hours),
-        charge_guests: allowances.is_some().then(|| form.optional("charge_guests").is_some()),
+        hours_per_month: if has_cap { Change::to(hours) } else { Change::Keep },
+        charge_guests: has_guests.then(|| form.optional("charge_guests").is_some()),
         allowances: Change::set_or_keep(allowances),
         code: form.change("code"),
     };

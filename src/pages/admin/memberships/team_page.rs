@@ -271,7 +271,8 @@ async fn details(
         form.card.stack method="post" action=(path(team)) data-send {
             (Draft::new(ctx, sent).version("version", team.version))
             (teams::fields(ctx, Some(team), &places.indexed.value, sent))
-            (allowances::start(ctx, sent, pending))
+            (allowances::pending_banner(&ctx.locale, pending))
+            (allowances::start(ctx, sent))
             button.main { (locale.t("save")) }
         }
         form.card.stack method="post" action={ (path(team)) "/delete" } data-send {

@@ -33,7 +33,10 @@ use crate::{
         people,
         review::{self, Heading},
         rows,
-        statements::{price_fields, prices},
+        statements::{
+            price_fields::{self, Priced},
+            prices,
+        },
     },
     memberships::{allowances::describe, month_name, zones},
     shared::{
@@ -208,8 +211,12 @@ async fn save(
     form: &Form,
 ) -> Result<Response, Failure> {
     let AdminContext { ctx, admin, .. } = admin_ctx;
-    let priced = allowances::priced(ctx, form, form.optional("name"));
-    let (with_codes, prices) = price_fields::read(admin_ctx, form, priced).await?;
+    let fee = Priced {
+        prefix: String::new(),
+        name: form.text("name"),
+        description: form.optional("name"),
+    };
+    let (with_codes, prices) = allowances::read_prices(admin_ctx, form, fee).await?;
     let prices = &prices;
     let request = &request_of(&with_codes)?;
     let write = form.write();

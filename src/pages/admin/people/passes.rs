@@ -7,10 +7,10 @@ use mesto_api::{
     problem::{Code, Problem},
 };
 use mesto_booking::model::{Allowance, AllowanceSource, DeskKind, Pass, Unit};
-use mesto_booking::values::Change;
-use mesto_booking::values::gate;
+use mesto_booking::values::{Change, Month, gate};
 use mesto_service::Failure;
-use mesto_service::use_cases::MemberDetails;
+use mesto_service::shared::collation::sort_by_name;
+use mesto_service::use_cases::{MemberDetails, Prices};
 
 use super::{
     member::{Tab, page_of},
@@ -22,6 +22,7 @@ use crate::{
         context::StaffContext,
         inputs::require_valid,
         memberships::{allowances as fields, dates},
+        statements::{listed_pass, price_fields},
     },
     memberships::allowances,
     shared::{
@@ -33,9 +34,16 @@ use crate::{
     },
 };
 
+/// The field with the code of a pass from the price list.
+const LISTED: &str = "listed";
+
 /// Whether nothing would spend this pass, because the member's plan and team limit none of its
-/// kinds of desk.
-fn is_idle(member: &MemberDetails, pass: &Pass) -> bool {
+/// kinds of desk, and they have no standard rate.
+fn is_idle(ctx: &PageContext, member: &MemberDetails, pass: &Pass) -> bool {
+    let prices = ctx.service().prices_for_form().ok();
+    let month = Month::of(member.allowance.today);
+    let with_rates = prices.filter(|it| it.first_with_amounts.is_some_and(|first| first <= month));
+
     let is_limited = |kind| {
         let monthly = member
             .allowance
@@ -47,7 +55,10 @@ fn is_idle(member: &MemberDetails, pass: &Pass) -> bool {
                 .map(|balance| balance.allowance)
                 .filter(|allowance| allowance.kinds.includes(kind)),
         );
-        !of_kind.is_empty() && of_kind.iter().all(|allowance| allowance.amount.is_some())
+        if of_kind.is_empty() {
+            return with_rates.as_ref().is_some_and(|prices| prices.rate(kind).is_some());
+        }
+        of_kind.iter().all(|allowance| allowance.amount.is_some())
     };
 
     !DeskKind::ALL.into_iter().any(|kind| pass.allowance.kinds.includes(kind) && is_limited(kind))
@@ -61,6 +72,9 @@ pub(super) fn card(
 ) -> Markup {
     let locale = &ctx.locale;
     let action = format!("{}/passes", path(&member.user));
+
+    let listed = listed_form(ctx, member, &action, sent.filter(|(form, _)| form.has(LISTED)));
+    let give_own = if listed.is_some() { "pass-give-other" } else { "pass-give" };
 
     // The refused form may be another form of this page.
     let sent = sent.filter(|(form, _)| !form.all("unit").is_empty());
@@ -76,14 +90,6 @@ pub(super) fn card(
         Field::input("date", "expires_on", locale.t("pass-expires")).value(typed("expires_on"));
     let name = Field::text("name", locale.t("pass-name")).value(typed("name"));
     let code = Field::text("code", locale.t("invoice-code")).value(typed("code"));
-    let today = member.allowance.today;
-    let unpaid_day = ctx.service().unpaid_day(member.user.id, today);
-    let first_day =
-        sent.map_or_else(|| unpaid_day.unwrap_or(today).to_string(), |_| typed("covers_from"));
-    let first_day = Field::input("date", "covers_from", locale.t("pass-from"))
-        .value(first_day)
-        .hint(unpaid_day.map(|_| locale.t("pass-pays-yesterday")))
-        .refused_as(Code::MonthClosed);
     let problem = sent.map(|(_, problem)| problem);
 
     html! {
@@ -97,15 +103,16 @@ pub(super) fn card(
                 }
             }
 
+            @if let Some(form) = listed { (form) }
             details open[sent.is_some()] {
-                summary { (locale.t("pass-give")) "…" }
+                summary { (locale.t(give_own)) "…" }
                 form.stack method="post" action=(action) data-send {
                     (ctx.hidden_fields())
                     div.allowance {
                         (fields::terms(ctx, sent, "", (Some(&one_desk_day), false)))
                     }
                     div.columns {
-                        @if dates::are_offered(ctx) { (first_day.show(ctx, problem)) }
+                        @if dates::are_offered(ctx) { (first_day_field(ctx, member, sent).show(ctx, problem)) }
                         (expiry.show(ctx, problem))
                     }
                     div.columns {
@@ -120,6 +127,63 @@ pub(super) fn card(
             }
         }
     }
+}
+
+/// The form that gives a pass from the price list, if that has any.
+fn listed_form(
+    ctx: &PageContext,
+    member: &MemberDetails,
+    action: &str,
+    sent: Option<(&Form, &Problem)>,
+) -> Option<Markup> {
+    let locale = &ctx.locale;
+    let prices = ctx.service().prices_for_form().ok()?;
+
+    let mut options = Vec::new();
+    for (price, offer) in prices.passes() {
+        let name = price.description.as_ref().map_or(price.code.as_str(), |text| text.as_str());
+        let amount = price_fields::plain_amount(ctx, &prices, price.amount);
+        let text = format!("{name} · {amount} · {}", listed_pass::in_words(locale, offer));
+        options.push((price.code.to_string(), text));
+    }
+    if options.is_empty() {
+        return None;
+    }
+    sort_by_name(&mut options, |(_, text)| text.as_str());
+
+    let chosen = sent.map(|(form, _)| form.text(LISTED)).unwrap_or_default();
+    let pass =
+        Field::select(LISTED, locale.t("statement-pass"), options, &chosen).errors_at("/code");
+    let first_day = first_day_field(ctx, member, sent).attribute("id", "listed-pass-from");
+    let problem = sent.map(|(_, problem)| problem);
+
+    Some(html! {
+        details #listed-passes open[sent.is_some()] {
+            summary { (locale.t("pass-give")) "…" }
+            form.stack method="post" action=(action) data-part=(LISTED) data-send {
+                (ctx.hidden_fields())
+                (pass.show(ctx, problem))
+                (first_day.show(ctx, problem))
+                button { (locale.t("pass-give")) }
+            }
+        }
+    })
+}
+
+/// The first day of a new pass: today, or yesterday if that day is still to be paid for.
+fn first_day_field(
+    ctx: &PageContext,
+    member: &MemberDetails,
+    sent: Option<(&Form, &Problem)>,
+) -> Field {
+    let today = member.allowance.today;
+    let unpaid_day = ctx.service().unpaid_day(member.user.id, today);
+    let typed = sent.map(|(form, _)| form.text("covers_from"));
+
+    Field::input("date", "covers_from", ctx.locale.t("pass-from"))
+        .value(typed.unwrap_or_else(|| unpaid_day.unwrap_or(today).to_string()))
+        .hint(unpaid_day.map(|_| ctx.locale.t("pass-pays-yesterday")))
+        .refused_as(Code::MonthClosed)
 }
 
 /// One pass, with the form that removes it. `action` is the path of the member's passes.
@@ -143,7 +207,7 @@ fn pass_row(ctx: &PageContext, member: &MemberDetails, pass: &Pass, action: &str
                     @if let Some(last) = pass.expires_on {
                         ", " (locale.t_with("pass-until", &[("date", last.to_string().into())]))
                     }
-                    @if pass.used == 0 && is_idle(member, pass) { ". " (locale.t("pass-idle")) }
+                    @if pass.used == 0 && is_idle(ctx, member, pass) { ". " (locale.t("pass-idle")) }
                 }
             }
 
@@ -172,7 +236,20 @@ async fn details(staff_ctx: &StaffContext, user: &str) -> Result<MemberDetails, 
 }
 
 /// Reads the pass that a form describes.
-fn pass_of_form(form: &Form) -> Result<NewPass, Failure> {
+fn pass_of_form(form: &Form, prices: &Prices) -> Result<NewPass, Failure> {
+    if form.has(LISTED) {
+        return Ok(NewPass {
+            unit: None,
+            amount: Change::Keep,
+            kinds: None,
+            overage: None,
+            expires_on: None,
+            name: None,
+            covers_from: form.optional("covers_from"),
+            code: form.optional(LISTED),
+        });
+    }
+
     let mut wrong = Vec::new();
     let terms = fields::parse(form, "", &mut wrong);
     require_valid(wrong)?;
@@ -194,8 +271,17 @@ fn pass_of_form(form: &Form) -> Result<NewPass, Failure> {
         expires_on,
         name: form.optional("name"),
         covers_from: form.optional("covers_from"),
-        code: form.optional("code"),
+        code: form.optional("code").or_else(|| code_of_namesake(prices, &form.text("name"))),
     })
+}
+
+/// The code of the listed pass with this name. A pass that is named like it must not be free.
+fn code_of_namesake(prices: &Prices, name: &str) -> Option<String> {
+    let name = name.trim().to_lowercase();
+    let (price, _) = prices.passes().find(|(price, _)| {
+        price.description.as_ref().is_some_and(|own| own.as_str().to_lowercase() == name)
+    })?;
+    Some(price.code.to_string())
 }
 
 pub(crate) async fn give_pass(
@@ -207,7 +293,7 @@ pub(crate) async fn give_pass(
     let member = details(&staff_ctx, &user).await?;
 
     let given = async {
-        let wanted = pass_of_form(&form)?.parse()?;
+        let wanted = pass_of_form(&form, &ctx.service().prices_for_form()?)?.parse()?;
 
         with_retries(|| ctx.service().give_pass(staff, form.write(), &user, &wanted)).await
     };
@@ -221,7 +307,7 @@ pub(crate) async fn give_pass(
                 ("value", allowances::describe(&ctx.locale, &pass.allowance).into()),
             ];
             let mut text = ctx.locale.t_with("person-pass", &with);
-            if is_idle(&member, &pass) {
+            if is_idle(ctx, &member, &pass) {
                 text = format!("{text} {}", ctx.locale.t("pass-idle"));
             }
 

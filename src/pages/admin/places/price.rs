@@ -5,9 +5,9 @@ use std::sync::Arc;
 use axum::{extract::Path, response::Response};
 use maud::{Markup, html};
 use mesto_api::wire::Fields;
-use mesto_booking::model::{DeskKind, PricePeriod};
+use mesto_booking::model::{DeskKind, PricePeriod, Unit};
 use mesto_booking::values::DeskId;
-use mesto_service::use_cases::{AssignmentRequest, Reviewed};
+use mesto_service::use_cases::{AssignmentRequest, Prices, Reviewed};
 use mesto_service::{Consistency, Failure, Service};
 
 use super::place;
@@ -16,7 +16,7 @@ use crate::PageResult;
 use crate::admin::context::AdminContext;
 use crate::admin::done;
 use crate::admin::layout::Section;
-use crate::admin::memberships::dates;
+use crate::admin::memberships::{dates, rates};
 use crate::admin::review::{self, Heading};
 use crate::admin::statements::price_fields::{self, Priced};
 use crate::shared::{alert::alert, draft::Draft, form::Form, path::parse_id};
@@ -31,12 +31,15 @@ pub(super) fn fold(view: &PlaceView<'_>) -> Markup {
 
     let code = place.code.as_ref();
     let prices = ctx.service().prices_for_form().ok();
-    let price = prices.zip(code).and_then(|(all, code)| price_fields::in_words(ctx, &all, code));
+    let price =
+        prices.as_ref().zip(code).and_then(|(all, code)| price_fields::in_words(ctx, all, code));
+    let payers = prices.as_ref().and_then(|prices| who_pays(view, prices));
     let saved = html! {
         span {
             (price.unwrap_or_else(|| ctx.locale.t("price-none")))
             @if let Some(code) = code { " " span.tag { (code) } }
         }
+        @if let Some(payers) = payers { " " span.fine { (payers) } }
     };
 
     let draft = Draft::new(ctx, view.sent(FOLD));
@@ -51,10 +54,37 @@ pub(super) fn fold(view: &PlaceView<'_>) -> Markup {
                 (price_fields::period_field(ctx, draft, code, usual))
             }
             (dates::code_field(ctx, draft, ("code", "invoice-code"), code))
+            @if rates::are_offered(ctx) {
+                p.hint {
+                    (ctx.locale.t("place-price-hint")) " "
+                    a href=(rates::url(place.kind())) { (ctx.locale.t("rates")) }
+                }
+            }
             (view.buttons(&html! {}))
         }
     };
     view.fold(FOLD, "price", &saved, &content)
+}
+
+/// Says who pays the place's price for an hour, or that it costs the standard rate.
+fn who_pays(view: &PlaceView<'_>, prices: &Prices) -> Option<String> {
+    let PlaceView { ctx, place, .. } = view;
+    let locale = &ctx.locale;
+    let price = place.code.as_ref().and_then(|code| prices.list.price(code, prices.current));
+    let is_hourly = price.is_some_and(|price| price_fields::is_hourly(price, place.kind()));
+
+    let sentence = match prices.rate(place.kind()) {
+        Some(rate) if !is_hourly => {
+            let price = price_fields::per_unit(ctx, prices, &rate.code, rate.unit)?;
+            locale.t_with("place-at-rate", &[("price", price.into())])
+        }
+        Some(rate) if rate.unit == Unit::Hours => locale.t("place-paid-by-all"),
+        _ => return is_hourly.then(|| locale.t("place-paid-by-outsiders")),
+    };
+    Some(match rates::later_start(ctx, prices) {
+        Some(start) => format!("{sentence} {start}"),
+        None => sentence,
+    })
 }
 
 pub(in crate::admin) async fn save(

@@ -5,11 +5,7 @@
 use axum::extract::RawQuery;
 use maud::html;
 use mesto_api::{accounts::wire::settings::SettingsBody, problem::Problem};
-use mesto_booking::model::{Allowance, DeskKinds, PlanChange, Registration, Unit};
-use mesto_booking::values::{Added, Change};
-use mesto_service::shared::text;
-use mesto_service::use_cases::PlanRequest;
-use mesto_service::{Failure, Write};
+use mesto_booking::model::Registration;
 
 use super::{SetupStep, language, page, space_in};
 use crate::{
@@ -18,17 +14,8 @@ use crate::{
         context::AdminContext,
         settings::{self, POLICIES, SettingsSaved, default_plans, patch_of},
     },
-    shared::{
-        alert::alert,
-        calls::{read, with_retries},
-        field::Field,
-        form::Form,
-        layout::redirect,
-    },
+    shared::{alert::alert, calls::read, field::Field, form::Form, layout::redirect},
 };
-
-/// The choice of a default plan that includes nothing, and that this step creates.
-const PASSES_ONLY: &str = "passes-only";
 
 pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
     step_page(&admin_ctx, &space_in(query.as_deref()), None).await
@@ -67,12 +54,12 @@ async fn step_page(
         Field::checkbox("front_desk_sees_members", locale.t("settings-front-desk"), sees_members);
 
     let plans = read(|consistency| ctx.service().plans(admin, consistency)).await?.indexed.value;
-    let plan_options = default_plans(ctx, &plans)
-        .chain([(PASSES_ONLY.to_owned(), locale.t("default-plan-passes"))]);
+    let plan_options = default_plans(ctx, &plans);
     let default_plan = form
         .map_or(body.default_plan.clone().unwrap_or_default(), |form| form.text("default_plan"));
     let plan = Field::select("default_plan", locale.t("default-plan"), plan_options, &default_plan)
-        .hint(locale.t("default-plan-hint"));
+        .hint(locale.t("default-plan-hint"))
+        .hint(locale.t("setup-rates-hint"));
 
     let main = html! {
         form.card.stack method="post" action="/admin/setup/access" data-send {
@@ -112,9 +99,6 @@ pub(crate) async fn save(admin_ctx: AdminContext, form: Form) -> PageResult {
         change.verify_email =
             matches!(change.registration, Some(Registration::Domains(_))).then_some(true);
         change.front_desk_sees_members = Some(form.optional("front_desk_sees_members").is_some());
-        if form.text("default_plan") == PASSES_ONLY {
-            change.default_plan = Change::Set(plan_without_allowance(&admin_ctx).await?);
-        }
 
         language::adopt(&admin_ctx).await?;
         settings::save(&admin_ctx, &form, &change).await
@@ -130,33 +114,4 @@ pub(crate) async fn save(admin_ctx: AdminContext, form: Form) -> PageResult {
             step_page(&admin_ctx, &form.text("space"), Some((&form, &problem))).await
         }
     }
-}
-
-/// The id of the plan under which nothing can be booked without a pass or a team. It is created
-/// unless one has its name.
-async fn plan_without_allowance(admin_ctx: &AdminContext) -> Result<String, Failure> {
-    let AdminContext { ctx, admin, .. } = admin_ctx;
-    let service = ctx.service();
-    let name = ctx.locale.t("default-plan-name");
-    match read(|consistency| service.plan(admin, consistency, &name)).await {
-        Err(Failure::NotFound(_)) => {}
-        found => return Ok(found?.indexed.value.id.to_string()),
-    }
-
-    let nothing = Allowance {
-        unit: Unit::Days,
-        amount: Some(0),
-        kinds: DeskKinds::default(),
-        overage: false,
-    };
-    let change = PlanChange {
-        name: text::parse(&name).ok(),
-        allowances: Added(Some(vec![nothing])),
-        ..PlanChange::default()
-    };
-
-    let request = PlanRequest { change, ..PlanRequest::default() };
-    let unkeyed = Write::unkeyed(&ctx.context);
-    let saved = with_retries(|| service.save_plan(admin, &unkeyed, None, &request, None)).await?;
-    Ok(saved.value.id.to_string())
 }

@@ -3,15 +3,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use maud::{Markup, html};
-use mesto_booking::model::{Item, Line, Payer};
-use mesto_booking::values::{Code, Month};
+use mesto_booking::model::{DeskKind, Item, Line, Payer, Unit};
+use mesto_booking::values::{Amount, Code, Month};
 use mesto_service::Failure;
 use mesto_service::use_cases::{Invoice, PayerStatement, Statement, StatementRow};
 
-use super::{PATH, path_of, payers, prices};
-use crate::admin::context::AdminContext;
+use super::{PATH, path_of, payers, price_fields, prices};
+use crate::admin::{context::AdminContext, memberships::rates};
 use crate::memberships::lines;
-use crate::shared::locale::Locale;
+use crate::shared::{context::PageContext, locale::Locale};
 
 /// The other rows are in a fold.
 const OPEN_ROWS: usize = 3;
@@ -97,6 +97,10 @@ impl<'a> Checks<'a> {
     pub(super) async fn card(&self, admin_ctx: &AdminContext) -> Result<Markup, Failure> {
         let locale = &admin_ctx.ctx.locale;
         let mut rows = self.rows(locale);
+        if self.statement.closed_at.is_none() {
+            rows.extend(self.unpaid_rooms_row(&admin_ctx.ctx));
+            rows.extend(self.extras_without_plan_row(&admin_ctx.ctx));
+        }
         if !self.corrections.is_empty() {
             rows.push(self.corrections_row(admin_ctx).await?);
         }
@@ -160,6 +164,70 @@ impl<'a> Checks<'a> {
             rows.push(row(&title, &html! { (locale.t("check-two-units-why")) }, &html! {}));
         }
         rows
+    }
+
+    /// The rooms with a price that members have booked for free, because rooms have no rate.
+    fn unpaid_rooms_row(&self, ctx: &PageContext) -> Option<Markup> {
+        let Statement { month, prices, entries, .. } = self.statement;
+        let mut present_rates = prices.rates.of(*month).iter();
+        let has_rate =
+            present_rates.any(|it| it.kinds.includes(DeskKind::Room) && it.unit == Unit::Hours);
+        if has_rate || !rates::are_offered(ctx) {
+            return None;
+        }
+
+        let mut rooms = BTreeSet::new();
+        for booked in entries.iter().flat_map(|entry| &entry.figures.rows) {
+            let is_free = matches!(booked.item, Item::Unlimited | Item::Guests);
+            let price = booked.place.code.as_ref().and_then(|code| prices.price(code, *month));
+            let has_price = price.is_some_and(|it| {
+                it.amount > Amount::ZERO && price_fields::is_hourly(it, DeskKind::Room)
+            });
+            if is_free && has_price && booked.kinds.includes(DeskKind::Room) {
+                rooms.insert(booked.place.label.as_str());
+            }
+        }
+        if rooms.is_empty() {
+            return None;
+        }
+
+        let locale = &ctx.locale;
+        let names: Vec<_> = rooms.iter().copied().take(MAX_NAMED).collect();
+        let details = html! {
+            (names.join(", ")) (and_more(locale, rooms.len())) " · " (locale.t("check-no-rate-why"))
+        };
+        let action = html! { a href=(rates::url(DeskKind::Room)) { (locale.t("check-set-rate")) } };
+        Some(row(&locale.t("check-no-rate"), &details, &action))
+    }
+
+    /// The members whose monthly extra, such as a locker, goes on although their plan has run out.
+    fn extras_without_plan_row(&self, ctx: &PageContext) -> Option<Markup> {
+        let last_day = self.statement.month.dates().last()?;
+
+        let mut found = Vec::new();
+        for (entry, line) in self.statement.lines() {
+            let goes_on = matches!(line.item, Item::MonthlyExtra(..)) && line.until.is_none();
+            if let Payer::Member(id) = entry.figures.payer
+                && goes_on
+                && ctx.service().has_plan_run_out(id, last_day)
+            {
+                found.push((id, entry.name(), line));
+            }
+        }
+        if found.is_empty() {
+            return None;
+        }
+
+        let locale = &ctx.locale;
+        let details = html! {
+            @for (position, (id, name, line)) in found.iter().take(MAX_NAMED).enumerate() {
+                @if position > 0 { ", " }
+                a href={ "/admin/extras?user=" (id) } { (lines::name_or_erased(locale, name)) }
+                " (" (lines::subject(locale, line)) ")"
+            }
+            (and_more(locale, found.len()))
+        };
+        Some(row(&locale.t("check-extra-without-plan"), &details, &html! {}))
     }
 
     /// The first corrections, each with the bookings that have changed.

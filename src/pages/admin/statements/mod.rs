@@ -3,6 +3,7 @@
 mod checks;
 pub(crate) mod correct;
 pub(super) mod extras;
+pub(super) mod listed_pass;
 pub(super) mod member;
 pub(super) mod month;
 mod payers;

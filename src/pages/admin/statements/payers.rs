@@ -1,7 +1,9 @@
 //! The list of payers at month's end: one row for each invoice, which opens to its lines.
 
+use std::collections::BTreeMap;
+
 use maud::{Markup, html};
-use mesto_booking::model::{Item, Line, Overage, Owed, Payer};
+use mesto_booking::model::{Item, Line, Overage, Owed, Payer, Unit};
 use mesto_booking::values::{Code, Month, TeamId};
 use mesto_service::shared::PersonSearch;
 use mesto_service::shared::collation::sort_by_name;
@@ -335,7 +337,7 @@ fn charge(locale: &Locale, statement: &Statement, line: &Line, owed: Owed) -> Ma
         span.fine {
             (lines::overage(locale, Overage::of([line])))
             @if let Some(cost) = owed.cost.filter(|cost| cost.amount != cost.unit_amount) {
-                (locale.t_with("price-each", &[("amount", locale.money(cost.unit_amount, cost.currency).into())]))
+                (locale.t_with(unit_price_message(line), &[("amount", locale.money(cost.unit_amount, cost.currency).into())]))
             }
         }
         span.amount {
@@ -345,6 +347,17 @@ fn charge(locale: &Locale, statement: &Statement, line: &Line, owed: Owed) -> Ma
                 (locale.t("price-none"))
             }
         }
+    }
+}
+
+/// The message that says what a line's unit price is for.
+fn unit_price_message(line: &Line) -> &'static str {
+    match line.unit {
+        // A pass has a unit, but is sold whole.
+        _ if matches!(line.item, Item::PassGiven(_)) => "price-each",
+        Some(Unit::Hours) => "price-an-hour",
+        Some(Unit::Days) => "price-a-day",
+        None => "price-each",
     }
 }
 
@@ -372,22 +385,29 @@ pub(super) fn amounts_card(
         return html! {};
     }
 
-    let total = invoices::total(owed.iter().copied());
-    let team = owed.iter().find_map(|line| line.paid_by.get().filter(|_| line.corrects.is_none()));
+    // A team may pay for only some days of the month, so each payer has a total.
+    let mut by_payer = BTreeMap::<_, Vec<&Line>>::new();
+    for line in owed {
+        by_payer.entry(line.paid_by.get()).or_default().push(line);
+    }
+
+    let currency = statement.prices.currency(statement.month);
     html! {
         section.card #amounts {
             h2 { (locale.t("statement-to-invoice-net")) }
             div.payer-lines {
-                @for line in &owed { (line_row(locale, statement, entry, line, false)) }
-                div.line {
-                    b.user-text {
-                        (locale.t("statement-net-total"))
-                        @if let Some(team) = team {
-                            @let name = entry.invoice_to(Payer::Team(team)).name;
-                            ", " (locale.t_with("statement-paid-by", &[("team", name.into())]))
+                @for (team, lines) in by_payer {
+                    @for line in &lines { (line_row(locale, statement, entry, line, false)) }
+                    div.line {
+                        b.user-text {
+                            (locale.t("statement-net-total"))
+                            @if let Some(team) = team {
+                                @let name = entry.invoice_to(Payer::Team(team)).name;
+                                ", " (locale.t_with("statement-paid-by", &[("team", name.into())]))
+                            }
                         }
+                        b.amount { (locale.money(invoices::total(lines), currency)) }
                     }
-                    b.amount { (locale.money(total, statement.prices.currency(statement.month))) }
                 }
             }
         }

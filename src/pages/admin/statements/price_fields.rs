@@ -4,8 +4,8 @@
 //! is typed without a code gets one, so an owner need not know what codes are.
 
 use maud::{Markup, html};
-use mesto_booking::model::PricePeriod;
-use mesto_booking::values::{Change, Code, gate};
+use mesto_booking::model::{DeskKind, Price, PricePeriod, Unit};
+use mesto_booking::values::{Amount, Change, Code, gate};
 use mesto_service::shared::{money, text};
 use mesto_service::use_cases::statements::prices::code_from;
 use mesto_service::use_cases::{PriceRequest, Prices};
@@ -89,7 +89,7 @@ pub(in crate::admin) fn period_field(
     draft.choice(PER, &ctx.locale.t("price-for"), options, chosen)
 }
 
-pub(super) fn amount_field(name: &str, label: String) -> Field {
+pub(in crate::admin) fn amount_field(name: &str, label: String) -> Field {
     Field::text(name, label).attribute("inputmode", "decimal")
 }
 
@@ -110,8 +110,39 @@ pub(in crate::admin) fn in_words(
     })
 }
 
+/// An amount of this month in a sentence, without cents if it has none: "€20".
+pub(in crate::admin) fn plain_amount(ctx: &PageContext, prices: &Prices, amount: Amount) -> String {
+    let currency = prices.list.currency(prices.current);
+    let text = ctx.locale.money(amount, currency);
+    if currency.decimals() != 2 {
+        return text;
+    }
+    text.replace(&format!("{}00", ctx.locale.decimal_mark()), "")
+}
+
+/// The price that a code has this month for some time, such as "€20 an hour".
+pub(in crate::admin) fn per_unit(
+    ctx: &PageContext,
+    prices: &Prices,
+    code: &Code,
+    unit: Unit,
+) -> Option<String> {
+    let amount = plain_amount(ctx, prices, prices.list.price(code, prices.current)?.amount);
+    let message = if unit == Unit::Hours { "price-an-hour" } else { "price-a-day" };
+    Some(ctx.locale.t_with(message, &[("amount", amount.into())]))
+}
+
+/// Whether the price of a place is for an hour. Where the owner has not said, only a room's is.
+pub(in crate::admin) fn is_hourly(price: &Price, kind: DeskKind) -> bool {
+    price.per.map_or(kind == DeskKind::Room, |period| period == PricePeriod::Hour)
+}
+
 /// The next price that is planned for a code, such as "€160.00 from May 2027".
-pub(super) fn next_in_words(ctx: &PageContext, prices: &Prices, code: &Code) -> Option<String> {
+pub(in crate::admin) fn next_in_words(
+    ctx: &PageContext,
+    prices: &Prices,
+    code: &Code,
+) -> Option<String> {
     let (month, next) = prices.list.prices.get(code)?.range(prices.current.next()..).next()?;
     let amount = ctx.locale.money(next.amount, prices.list.currency(*month));
     let with = [("amount", amount.into()), ("month", month_name(&ctx.locale, *month).into())];
@@ -127,7 +158,7 @@ pub(in crate::admin) async fn read(
     let AdminContext { ctx, admin, .. } = admin_ctx;
     let mut form = form.to(form.path());
     let mut edits = PriceEdits::default();
-    if !form.has("price") {
+    if !all.iter().any(|priced| form.has(&format!("{}price", priced.prefix))) {
         return Ok((form, edits));
     }
 
@@ -185,7 +216,7 @@ fn edit_of(
         return Ok(None);
     };
 
-    let waits = has_price && form.text(TERMS_FROM) == NEXT_MONTH;
+    let waits = form.text(TERMS_FROM) == NEXT_MONTH;
     let month = if waits { prices.current.next() } else { prices.current };
     money::parse_price(&pointer, &amount, prices.list.currency(month))?;
 
@@ -193,7 +224,6 @@ fn edit_of(
     let description = priced.description.as_ref().filter(|_| is_new);
     let period = PERIODS.iter().find(|(_, value, _)| *value == form.text(PER));
     Ok(Some(PriceRequest {
-        pass: Change::Keep,
         code,
         amount,
         from: waits.then_some(month),
@@ -202,6 +232,7 @@ fn edit_of(
             .and_then(|text| text::clean(text).parse().ok()),
         account: Change::Keep,
         tax: Change::Keep,
+        pass: Change::Keep,
     }))
 }
 

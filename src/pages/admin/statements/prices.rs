@@ -12,6 +12,7 @@ use mesto_service::use_cases::statements::prices::code_from;
 use mesto_service::use_cases::{PriceRequest, Prices, Reviewed};
 use mesto_service::{Failure, Service};
 
+use super::listed_pass;
 use super::price_fields::{self, amount_field};
 use crate::PageResult;
 use crate::admin::{
@@ -19,6 +20,7 @@ use crate::admin::{
     done,
     inputs::{number, require_valid},
     layout::{Section, page},
+    memberships::rates,
     review::{self, Heading},
     rows::{self, Fold},
     typed_dates,
@@ -126,7 +128,7 @@ fn settings_fold(ctx: &PageContext, prices: &Prices, sent: Sent<'_>) -> Markup {
                 (draft.field(due_days, &settings.due_days.to_string()))
             }
             (draft.checkbox("prorate", locale.t("invoicing-prorate"), settings.prorate))
-            (draft.field(from_field(ctx), ""))
+            (draft.field(from_field(ctx, "price-from-hint"), ""))
             button.main { (locale.t("save")) }
         }
     };
@@ -134,9 +136,9 @@ fn settings_fold(ctx: &PageContext, prices: &Prices, sent: Sent<'_>) -> Markup {
     Fold { id: "invoicing", group: None, topic, state, is_open: sent.is_some() }.show(&content)
 }
 
-fn from_field(ctx: &PageContext) -> Field {
+fn from_field(ctx: &PageContext, hint: &str) -> Field {
     Field::input("month", "from", ctx.locale.t("price-from"))
-        .hint(ctx.locale.t("price-from-hint"))
+        .hint(ctx.locale.t(hint))
         .refused_as(ProblemCode::MonthClosed)
 }
 
@@ -150,9 +152,10 @@ fn new_form(ctx: &PageContext, wanted: &Form, sent: Sent<'_>) -> Markup {
             (ctx.hidden_fields())
             (alert(ctx, draft.problem()))
             (fields(ctx, draft, None, ""))
+            (listed_pass::fields(ctx, sent, None))
             div.columns {
                 (draft.field(code, &wanted.text("code")))
-                (draft.field(from_field(ctx), &wanted.text("from")))
+                (draft.field(from_field(ctx, "price-from-hint"), &wanted.text("from")))
             }
             button.main { (ctx.locale.t("save")) }
         }
@@ -195,17 +198,23 @@ fn price_fold(
     let state = html! {
         b { (amounts.join(" · ")) }
         @if let Some(description) = &price.description { " " (description) }
+        @if let Some(offer) = price.pass.get() { " " span.tag { (listed_pass::in_words(locale, offer)) } }
     };
 
     // The refused form may be one that removes a price.
-    let draft = Draft::new(ctx, sent.filter(|(form, _)| form.has("amount")));
+    let edited = sent.filter(|(form, _)| form.has("amount"));
+    let draft = Draft::new(ctx, edited);
     let amount = locale.typed_money(price.amount, prices.currency_of(code, price.from));
+    let keeps_booked = rates::later_start(ctx, prices).is_none();
+    let from_hint = if keeps_booked { "price-change-hint" } else { "price-from-hint" };
+
     let content = html! {
         (alert(ctx, sent.map(|(_, problem)| problem)))
         form.stack method="post" action=(PATH) data-send {
             (hidden_code(ctx, code))
             (fields(ctx, draft, Some(price), &amount))
-            (draft.field(from_field(ctx), ""))
+            (listed_pass::fields(ctx, edited, price.pass.get()))
+            (draft.field(from_field(ctx, from_hint), ""))
             button.main { (locale.t("save")) }
         }
         ul.rows {
@@ -290,26 +299,46 @@ pub(crate) async fn set(admin_ctx: AdminContext, form: Form) -> PageResult {
             text => Change::to(text),
         };
         let price = NewPrice {
-            pass: Change::Keep,
             amount: form.text("amount"),
             from: month_in(&form, "from"),
             per: Change::Keep,
             description: text("description"),
             account: text("account"),
             tax: text("tax"),
+            pass: listed_pass::parse(&form, form.has(LISTED))?,
         };
         let request = &price.parse(&code)?;
-        if !form.has(LISTED) && is_of_another_thing(&ctx.service().prices_for_form()?, request) {
+        let prices = ctx.service().prices_for_form()?;
+        if !form.has(LISTED) && is_of_another_thing(&prices, request) {
             return Err(Failure::field("/code", "has_price", "already has a price"));
         }
 
         let change = |service: Arc<Service>| async move {
             service.set_price(admin, write, request).await.map(drop)
         };
-        let title = ctx.locale.t_with("review-price-of", &[("code", code.into())]);
-        respond(&admin_ctx, &form, title, review::run(&admin_ctx, &form, change).await?).await
+        let heading = heading_of_price(ctx, &prices, request);
+        respond(&admin_ctx, &form, heading, review::run(&admin_ctx, &form, change).await?).await
     };
     finish(&admin_ctx, &form, saved.await).await
+}
+
+/// The heading of a price's review. It says so if a price that was already charged is corrected.
+fn heading_of_price(ctx: &PageContext, prices: &Prices, request: &PriceRequest) -> Heading {
+    let locale = &ctx.locale;
+    let code = [("code", request.code.as_str().into())];
+    let priced_month =
+        request.from.filter(|from| prices.list.price(&request.code, *from).is_some());
+    let Some(month) = priced_month.filter(|_| prices.is_corrected_by(request)) else {
+        return Heading::new(Section::Prices, locale.t_with("review-price-of", &code));
+    };
+
+    let why =
+        locale.t_with("review-price-corrected-why", &[("month", month_name(locale, month).into())]);
+    Heading {
+        section: Section::Prices,
+        title: locale.t_with("review-price-corrected", &code),
+        remarks: html! { p.banner { (why) } },
+    }
 }
 
 pub(crate) async fn remove(admin_ctx: AdminContext, form: Form) -> PageResult {
@@ -323,7 +352,8 @@ pub(crate) async fn remove(admin_ctx: AdminContext, form: Form) -> PageResult {
     };
     let removed = async {
         let title = ctx.locale.t_with("review-price-of", &[("code", code.as_str().into())]);
-        respond(&admin_ctx, &form, title, review::run(&admin_ctx, &form, change).await?).await
+        let heading = Heading::new(Section::Prices, title);
+        respond(&admin_ctx, &form, heading, review::run(&admin_ctx, &form, change).await?).await
     };
     finish(&admin_ctx, &form, removed.await).await
 }
@@ -354,8 +384,8 @@ pub(crate) async fn change_settings(admin_ctx: AdminContext, form: Form) -> Page
         let change = |service: Arc<Service>| async move {
             service.change_invoicing(admin, write, from, wanted).await.map(drop)
         };
-        let title = ctx.locale.t("invoicing");
-        respond(&admin_ctx, &form, title, review::run(&admin_ctx, &form, change).await?).await
+        let heading = Heading::new(Section::Prices, ctx.locale.t("invoicing"));
+        respond(&admin_ctx, &form, heading, review::run(&admin_ctx, &form, change).await?).await
     };
     finish(&admin_ctx, &form, saved.await).await
 }
@@ -364,14 +394,12 @@ pub(crate) async fn change_settings(admin_ctx: AdminContext, form: Form) -> Page
 async fn respond(
     admin_ctx: &AdminContext,
     form: &Form,
-    title: String,
+    heading: Heading,
     reviewed: Reviewed<()>,
 ) -> Result<Response, Failure> {
     let ctx = &admin_ctx.ctx;
     match reviewed {
-        Reviewed::Pending { review, .. } => {
-            review::page(admin_ctx, form, Heading::new(Section::Prices, title), &review).await
-        }
+        Reviewed::Pending { review, .. } => review::page(admin_ctx, form, heading, &review).await,
         Reviewed::Saved { undo, .. } => {
             Ok(review::with_undo(done(ctx, "saved"), undo).at(ctx, PATH, ""))
         }

@@ -2,15 +2,14 @@
 
 prices = Preise
 menu-plans = Tarife und Preise
-prices-why = Preise sind netto und freiwillig. Aus ihnen entstehen die Beträge der Rechnungsentwürfe, und aus ihrer Liste verkauft das Personal Extras.
+prices-why = Preise sind netto und freiwillig. Aus ihnen entstehen die Beträge der Buchungen und Rechnungen, und aus ihrer Liste vergibt das Personal Pässe und verkauft Extras.
 price = Preis
 price-none = Kein Preis
-price-new = Neuer Preis
+price-new = Neuer Preis oder Pass
 price-net = Nettopreis
 price-monthly = Nettopreis im Monat
-overage-price = Preis des Mehrverbrauchs
 price-for = Für
-price-for-hour = Eine Stunde, für externe Kunden
+price-for-hour = Eine Stunde
 price-for-month = Einen Monat, wenn zugewiesen
 price-for-any = Stunde und Monat gleichermaßen
 price-an-hour = { $amount } pro Stunde

@@ -68,7 +68,6 @@ field-reason-anonymous = Diese Buchung ist anonymisiert und kann nicht mehr erla
 first-day = Erster Tag
 last-day = Letzter Tag
 invoice-code = Code für Rechnungen
-overage-code = Code für Mehrverbrauch
 customer-ref = Kundennummer
 leaving-of = Mitgliedschaft von { $name } beenden
 leaving-restored = Wiederhergestellte Buchungen: { $count }.

@@ -27,7 +27,7 @@ review-and-more = und { $count } weitere
 review-more-payers = Weitere Zahler, deren Posten sich ändern: { $count }. Um alle zu sehen, teilen Sie die Änderung auf.
 review-unlimited = Kann kostenlos und unbegrenzt buchen: { $dates }.
 review-unlimited-why = Ohne Tarif sind die Buchungen eines Mitglieds unbegrenzt. Ein Standardtarif gilt für alle ohne eigenen Tarif, auch für das Personal.
-review-over-limit = Die Buchungen im { $month } überschreiten ein Kontingent, das keinen Mehrverbrauch erlaubt. Sie bleiben und zählen als Mehrverbrauch.
+review-over-limit = Die Buchungen im { $month } überschreiten ein Kontingent, das nicht mehr erlaubt. Sie bleiben und werden als zusätzliche Zeit berechnet.
 review-desk-without-plan = Ab { $date } besteht kein Tarif mehr, aber { $desk } bleibt zugewiesen und wird abgerechnet.
 review-cancelled = { $count ->
         [one] { $count } Buchung wird

@@ -2,15 +2,14 @@
 
 prices = Prices
 menu-plans = Plans and prices
-prices-why = Prices are net, and optional. They give the amounts of the draft invoices, and are the list from which staff sell extras.
+prices-why = Prices are net, and optional. They give the amounts of bookings and invoices, and are the list from which staff give passes and sell extras.
 price = Price
 price-none = No price
-price-new = New price
+price-new = New price or pass
 price-net = Net price
 price-monthly = Net price a month
-overage-price = Price of overage
 price-for = For
-price-for-hour = An hour, for outside customers
+price-for-hour = An hour
 price-for-month = A month, when it is assigned
 price-for-any = An hour and a month alike
 price-an-hour = { $amount } an hour

@@ -68,7 +68,6 @@ field-reason-anonymous = This booking is anonymous, and can no longer be waived.
 first-day = First day
 last-day = Last day
 invoice-code = Code for invoices
-overage-code = Code for overage
 customer-ref = Customer number
 leaving-of = End the membership of { $name }
 leaving-restored = Bookings restored: { $count }.

@@ -27,7 +27,7 @@ review-and-more = and { $count } more
 review-more-payers = Further payers whose lines change: { $count }. To see them all, make the change in smaller parts.
 review-unlimited = Can book for free and without any limit { $dates }.
 review-unlimited-why = Without a plan, nothing limits a member's bookings. A default plan covers everyone who has none of their own, staff included.
-review-over-limit = The bookings of { $month } exceed an allowance that permits no overage. They stay, and count as overage.
+review-over-limit = The bookings of { $month } exceed an allowance that allows no more. They stay, and are invoiced as extra time.
 review-desk-without-plan = From { $date } they have no plan, but { $desk } stays theirs and is invoiced.
 review-cancelled = { $count ->
         [one] { $count } booking

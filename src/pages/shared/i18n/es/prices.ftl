@@ -2,15 +2,14 @@
 
 prices = Precios
 menu-plans = Planes y precios
-prices-why = Los precios son netos y opcionales. Dan los importes de los borradores de factura, y de su lista vende extras el personal.
+prices-why = Los precios son netos y opcionales. Dan los importes de las reservas y las facturas, y de su lista el personal da bonos y vende extras.
 price = Precio
 price-none = Sin precio
-price-new = Nuevo precio
+price-new = Nuevo precio o bono
 price-net = Precio neto
 price-monthly = Precio neto al mes
-overage-price = Precio del exceso
 price-for = Por
-price-for-hour = Una hora, para clientes externos
+price-for-hour = Una hora
 price-for-month = Un mes, si está asignado
 price-for-any = Una hora y un mes por igual
 price-an-hour = { $amount } por hora

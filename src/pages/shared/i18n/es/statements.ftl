@@ -68,7 +68,6 @@ field-reason-anonymous = Esta reserva es anónima y ya no se puede dejar sin cob
 first-day = Primer día
 last-day = Último día
 invoice-code = Código para facturas
-overage-code = Código del exceso
 customer-ref = Número de cliente
 leaving-of = Finalizar la membresía de { $name }
 leaving-restored = Reservas restauradas: { $count }.

@@ -27,7 +27,7 @@ review-and-more = y { $count } más
 review-more-payers = Otros pagadores cuyas líneas cambian: { $count }. Para verlos todos, haga el cambio por partes.
 review-unlimited = Puede reservar gratis y sin ningún límite: { $dates }.
 review-unlimited-why = Sin plan, nada limita las reservas de un miembro. Un plan predeterminado se aplica a quien no tenga uno propio, incluido el personal.
-review-over-limit = Las reservas de { $month } superan un cupo que no admite exceso. Se mantienen y cuentan como exceso.
+review-over-limit = Las reservas de { $month } superan un cupo que no admite más. Se mantienen y se facturan como tiempo adicional.
 review-desk-without-plan = Desde el { $date } no tiene plan, pero { $desk } sigue asignado y se factura.
 review-cancelled = { $count ->
         [one] Se cancelará { $count } reserva

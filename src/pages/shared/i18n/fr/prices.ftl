@@ -2,15 +2,14 @@
 
 prices = Prix
 menu-plans = Formules et prix
-prices-why = Les prix sont hors taxes et facultatifs. Ils donnent les montants des brouillons de facture, et le personnel y choisit les suppléments.
+prices-why = Les prix sont hors taxes et facultatifs. Ils donnent les montants des réservations et des factures, et le personnel y choisit les pass et les suppléments.
 price = Prix
 price-none = Sans prix
-price-new = Nouveau prix
+price-new = Nouveau prix ou pass
 price-net = Prix HT
 price-monthly = Prix HT par mois
-overage-price = Prix du dépassement
 price-for = Pour
-price-for-hour = Une heure, pour les clients externes
+price-for-hour = Une heure
 price-for-month = Un mois, si la place est attribuée
 price-for-any = Une heure comme un mois
 price-an-hour = { $amount } par heure

@@ -68,7 +68,6 @@ field-reason-anonymous = Cette réservation est anonyme et ne peut plus être re
 first-day = Premier jour
 last-day = Dernier jour
 invoice-code = Code pour les factures
-overage-code = Code du dépassement
 customer-ref = Numéro de client
 leaving-of = Mettre fin à l’adhésion de { $name }
 leaving-restored = Réservations rétablies : { $count }.

@@ -27,7 +27,7 @@ review-and-more = et { $count } de plus
 review-more-payers = Autres payeurs dont les lignes changent : { $count }. Pour tous les voir, faites la modification en plusieurs fois.
 review-unlimited = Peut réserver gratuitement et sans limite : { $dates }.
 review-unlimited-why = Sans formule, rien ne limite les réservations d’un membre. Une formule par défaut s’applique à tous ceux qui n’en ont pas, personnel compris.
-review-over-limit = Les réservations de { $month } dépassent un forfait qui n’autorise aucun dépassement. Elles sont conservées et comptent comme dépassement.
+review-over-limit = Les réservations de { $month } dépassent un forfait qui n’autorise rien de plus. Elles sont conservées et facturées comme temps en plus.
 review-desk-without-plan = À partir du { $date }, il n’y a plus de formule, mais { $desk } reste attribué et facturé.
 review-cancelled = { $count ->
         [one] { $count } réservation sera annulée

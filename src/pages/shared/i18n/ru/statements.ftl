@@ -68,7 +68,6 @@ field-reason-anonymous = Эта бронь обезличена, и начисл
 first-day = Первый день
 last-day = Последний день
 invoice-code = Код для счетов
-overage-code = Код перерасхода
 customer-ref = Номер клиента
 leaving-of = Завершить членство: { $name }
 leaving-restored = Восстановлено броней: { $count }.

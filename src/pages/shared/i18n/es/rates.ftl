@@ -1,0 +1,76 @@
+## Standard rates, plans as sentences, and passes on the price list
+
+rates = Tarifas estándar
+rates-why = Para el tiempo que no incluye ningún plan ni bono. Todos los precios son netos.
+rates-begin = Las tarifas estándar se aplican a partir de { $month }. Los meses anteriores conservan las reglas con las que empezaron.
+rate-of-rooms = Las salas cuestan { $price }.
+rate-of-desks = Los puestos cuestan { $price }.
+rate-of-parking = El aparcamiento cuesta { $price }.
+rate-none = { $kinds }: sin tarifa estándar.
+rate-own-price = { $name } tiene su propio precio: { $amount }.
+rate-own-price-outside = { $name } cuesta { $amount } por hora, pero solo para clientes externos.
+rate-more-own-prices = Otros con precio propio: { $count }.
+rate-hint = Vale para lo que se reserve a partir de ahora. Deje el precio en blanco para no tener tarifa.
+setup-rates-hint = Para cobrar a quien no tiene plan, indique tarifas estándar en «Planes y precios».
+price-for-day = Un día
+price-a-day = { $amount } por día
+price-change-hint = En blanco, lo reservado o vendido conserva su precio, y una cuota cambia este mes. Un mes ya empezado corrige todo desde entonces.
+review-price-corrected = Corregir el precio de { $code }
+review-price-corrected-why = Esto cambia también lo ya reservado o vendido, a partir de { $month }. Para cambiar solo las reservas nuevas, vuelva y deje el mes en blanco.
+review-extra-without-plan = Desde el { $date } no tiene plan, pero { $extra } continúa y se factura.
+place-price-hint = Un precio por hora sustituye a la tarifa estándar. El precio propio de un plan para el tiempo adicional va antes que ambos.
+place-at-rate = Cuesta la tarifa estándar: { $price }.
+place-paid-by-all = Lo pagan los clientes externos, y los miembros por el tiempo que no incluye ningún plan ni bono.
+place-paid-by-outsiders = Solo lo pagan los clientes externos. Los miembros lo pagarán cuando haya una tarifa estándar por hora.
+plan-price = Precio
+plan-included = Cada mes
+plan-name = Nombre
+plan-guests-at-rate = Los invitados cuestan la tarifa estándar, en la factura de su anfitrión.
+included = Incluye { $list }.
+included-then = Incluye { $list }; { $more }.
+included-not = { $kinds }: la tarifa estándar.
+included-and = { $first } y { $last }
+included-desk = de puesto
+included-room = de sala
+included-parking = de aparcamiento
+included-days = { $count ->
+    [one] { $count } día { $place }
+   *[other] { $count } días { $place }
+}
+included-hours = { $count ->
+    [one] { $count } hora { $place }
+   *[other] { $count } horas { $place }
+}
+included-all-days = días { $place } ilimitados
+included-all-hours = horas { $place } ilimitadas
+included-more-at-rate = lo adicional cuesta la tarifa estándar
+included-more-costs = lo adicional cuesta { $price }
+included-more-refused = no se puede reservar más
+included-more-unpriced = se puede reservar más, sin precio
+beyond = Después
+beyond-rate = La tarifa estándar
+beyond-allowed = Más, a facturar
+beyond-own-price = Un precio propio
+beyond-nothing = Nada más
+beyond-unlimited = Sin límite: todo incluido
+beyond-price = Precio neto por día u hora
+beyond-codes = Códigos para facturas
+beyond-code = Código de la fila { $row }
+field-price-unused = Nadie pagaría este precio. Elija «Un precio propio», o déjelo en blanco.
+field-amount-unlimited = Déjelo en blanco para no tener límite, o elija qué viene después.
+field-amount-needed = Indique cuánto se incluye, o 0.
+field-currency-unknown-value = Esa moneda no existe. Escriba sus tres letras, p. ej. EUR, USD o JPY.
+field-is-a-pass = Es un bono. Déselo en la página del miembro para que reciba sus días u horas.
+field-not-a-pass = Este bono ya no está en la lista de precios.
+listed-pass = Es un bono de días u horas
+listed-pass-days = Válido por (días)
+listed-pass-valid = { $count ->
+    [one] { $pass }, válido por { $count } día
+   *[other] { $pass }, válido por { $count } días
+}
+listed-pass-hint = El personal lo da en la página de un miembro. Si vale por unos días, la cantidad puede quedar vacía para no tener límite.
+pass-give-other = Dar uno que no está en la lista de precios
+check-no-rate = Hay miembros que reservaron gratis salas con precio
+check-no-rate-why = Sin tarifa estándar, solo los clientes externos pagan el precio de una sala.
+check-set-rate = Fijar una tarifa
+check-extra-without-plan = Un extra mensual continúa tras el fin del plan

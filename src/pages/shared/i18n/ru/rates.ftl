@@ -1,0 +1,79 @@
+## Standard rates, plans as sentences, and passes on the price list
+
+rates = Стандартные цены
+rates-why = За время, не включённое в тариф или абонемент. Все цены без налога.
+rates-begin = Начало действия стандартных цен: { $month }. В более ранних месяцах остаются прежние правила.
+rate-of-rooms = Переговорные стоят { $price }.
+rate-of-desks = Столы стоят { $price }.
+rate-of-parking = Парковка стоит { $price }.
+rate-none = { $kinds }: стандартной цены нет.
+rate-own-price = { $name }: своя цена, { $amount }.
+rate-own-price-outside = { $name }: { $amount } в час, но только для внешних клиентов.
+rate-more-own-prices = Других со своей ценой: { $count }.
+rate-hint = Она действует для новых броней. Оставьте поле пустым, чтобы убрать цену.
+setup-rates-hint = Чтобы брать плату с людей без тарифа, укажите стандартные цены в разделе «Тарифы и цены».
+price-for-day = День
+price-a-day = { $amount } в день
+price-change-hint = Если не указано, забронированное и проданное сохраняет цену, а ежемесячная плата меняется с текущего месяца. Уже начавшийся месяц исправит всё с его начала.
+review-price-corrected = Исправить цену { $code }
+review-price-corrected-why = Изменится и то, что уже забронировано или продано (начало: { $month }). Чтобы изменить цену только для новых броней, вернитесь и оставьте месяц пустым.
+review-extra-without-plan = С { $date } тарифа нет, но услуга «{ $extra }» продолжается и попадает в счёт.
+place-price-hint = Цена за час заменяет стандартную. Своя цена тарифа за время сверх лимита важнее обеих.
+place-at-rate = Действует стандартная цена: { $price }.
+place-paid-by-all = Её платят внешние клиенты, а участники — за время, не включённое в тариф или абонемент.
+place-paid-by-outsiders = Её платят только внешние клиенты. Участники будут платить, когда появится стандартная цена за час.
+plan-price = Цена
+plan-included = Каждый месяц
+plan-name = Название
+plan-guests-at-rate = Гости идут по стандартной цене, в счёт пригласившего.
+included = Включено: { $list }.
+included-then = Включено: { $list }; { $more }.
+included-not = { $kinds }: по стандартной цене.
+included-and = { $first } и { $last }
+included-desk = за столом
+included-room = в переговорной
+included-parking = на парковке
+included-days = { $count ->
+    [one] { $count } день { $place }
+    [few] { $count } дня { $place }
+   *[many] { $count } дней { $place }
+}
+included-hours = { $count ->
+    [one] { $count } час { $place }
+    [few] { $count } часа { $place }
+   *[many] { $count } часов { $place }
+}
+included-all-days = дни { $place } без ограничений
+included-all-hours = часы { $place } без ограничений
+included-more-at-rate = сверх этого — по стандартной цене
+included-more-costs = сверх этого — { $price }
+included-more-refused = больше забронировать нельзя
+included-more-unpriced = можно забронировать больше, цена не задана
+beyond = Затем
+beyond-rate = Стандартная цена
+beyond-allowed = Ещё, за плату
+beyond-own-price = Своя цена
+beyond-nothing = Больше нельзя
+beyond-unlimited = Без лимита: всё включено
+beyond-price = Цена дня или часа без налога
+beyond-codes = Коды для счетов
+beyond-code = Код строки { $row }
+field-price-unused = Эту цену никто не заплатит. Выберите «Своя цена» или оставьте поле пустым.
+field-amount-unlimited = Оставьте поле пустым, если лимита нет, или выберите, что будет после него.
+field-amount-needed = Укажите, сколько включено, или 0.
+field-currency-unknown-value = Такой валюты нет. Введите её трёхбуквенный код, например EUR, USD или RUB.
+field-is-a-pass = Это абонемент. Выдайте его на странице участника, чтобы тот получил дни или часы.
+field-not-a-pass = Этого абонемента больше нет в списке цен.
+listed-pass = Это абонемент на дни или часы
+listed-pass-days = Действует (дней)
+listed-pass-valid = { $count ->
+    [one] { $pass }, действует { $count } день
+    [few] { $pass }, действует { $count } дня
+   *[many] { $pass }, действует { $count } дней
+}
+listed-pass-hint = Сотрудники выдают его на странице участника. Если задан срок, количество можно не заполнять: тогда оно не ограничено.
+pass-give-other = Выдать абонемент не из списка цен
+check-no-rate = Участники бесплатно бронировали платные переговорные
+check-no-rate-why = Без стандартной цены за переговорную платят только внешние клиенты.
+check-set-rate = Задать цену
+check-extra-without-plan = Ежемесячная услуга продолжается после окончания тарифа
