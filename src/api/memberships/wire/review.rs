@@ -85,7 +85,8 @@ pub struct ReviewDeskBody {
 #[derive(Debug, Serialize, ToSchema)]
 pub struct ReviewWarningBody {
     /// `unlimited`: no plan or team limits the member; `over_limit`: bookings exceed an allowance without overage;
-    /// `desk_without_plan`: a desk is still invoiced; `end_removed`: a membership that had a last day goes on.
+    /// `desk_without_plan`: a desk is still invoiced; `extra_without_plan`: a monthly extra is;
+    /// `end_removed`: a membership that had a last day goes on.
     pub code: String,
     /// The id of the member.
     pub user: String,
@@ -217,6 +218,9 @@ impl ReviewWarningBody {
                 ),
                 Warning::DeskWithoutPlan(_, day) => {
                     ("desk_without_plan", Period { from: Some(*day), until: None })
+                }
+                Warning::ExtraWithoutPlan(_, day) => {
+                    ("extra_without_plan", Period { from: Some(*day), until: None })
                 }
                 Warning::EndRemoved(last) => {
                     ("end_removed", Period { from: Some(*last), until: Some(*last) })

@@ -137,6 +137,10 @@ fn warning_in_words(locale: &Locale, warning: &Warning) -> String {
             "review-desk-without-plan",
             &[("desk", desk.clone().into()), ("date", locale.short_date(*day).into())],
         ),
+        Warning::ExtraWithoutPlan(extra, day) => locale.t_with(
+            "review-extra-without-plan",
+            &[("extra", extra.clone().into()), ("date", locale.short_date(*day).into())],
+        ),
         Warning::EndRemoved(last) => {
             locale.t_with("review-end-removed", &[("date", locale.short_date(*last).into())])
         }

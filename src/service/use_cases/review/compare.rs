@@ -3,14 +3,15 @@
 use std::collections::BTreeSet;
 
 use mesto_booking::model::{
-    ClosedMonths, Cover, MAX_BACKDATE_DAYS, Payer, Period, PriceList, Terms, User,
+    ClosedMonths, Cover, DeskKind, MAX_BACKDATE_DAYS, Payer, Period, PriceList, Pricing,
+    RateHistory, Terms, User,
 };
 use mesto_booking::query::terms::{MemberTimeline, eventful_months};
 use mesto_booking::rules::memberships::access::PlanAccess;
 use mesto_booking::rules::memberships::balance;
 use mesto_booking::rules::memberships::terms::team_grant;
 use mesto_booking::rules::statements::closed::{first_to_close, next_payer};
-use mesto_booking::rules::statements::pricing;
+use mesto_booking::rules::statements::{extras, pricing};
 use mesto_booking::values::{DAY_MS, LocalDate, Month};
 use mesto_booking::{Actor, Overlay, Stamp, Store, query};
 
@@ -18,6 +19,7 @@ use super::bookings::AffectedBookings;
 use super::{PayerChange, Review, TimelineChange, Warning};
 use crate::shared::ReadView;
 use crate::use_cases::memberships::local_dates;
+use crate::use_cases::statements::extras::is_without_plan;
 
 pub(super) struct Comparison<'a> {
     pub(super) before: ReadView<'a>,
@@ -206,7 +208,7 @@ impl<'a> Comparison<'a> {
         }
     }
 
-    /// The first days on which a member books without limits, and desks that outlast their plan.
+    /// The first days on which a member books without limits, and what outlasts their plan.
     fn gaps(&self, view: &ReadView<'_>, user: &User, timeline: &MemberTimeline) -> Vec<Warning> {
         // Access can only change with a step, or with next month's default plan.
         let mut days = timeline.steps().split_off(&self.today);
@@ -214,8 +216,11 @@ impl<'a> Comparison<'a> {
         days.extend(self.current().next().dates().next());
 
         let access = |day| PlanAccess::of(view.store, user, day, view.format);
-        let is_unlimited =
-            |day| access(day) == PlanAccess::Everything && !has_team_limits(view, user, day);
+        let is_unlimited = |day| {
+            access(day) == PlanAccess::Everything
+                && !has_team_limits(view, user, day)
+                && !has_desk_rate(view, Month::of(day))
+        };
 
         let mut warnings = Vec::new();
         let mut later = days.iter().copied();
@@ -229,10 +234,16 @@ impl<'a> Comparison<'a> {
 
         for desk in &timeline.desks {
             let mut assigned = days.iter().copied().filter(|day| desk.period.contains(*day));
-            if let Some(day) =
-                assigned.find(|day| access(*day) == PlanAccess::Nothing && !user.is_paused_on(*day))
-            {
+            if let Some(day) = assigned.find(|day| is_without_plan(view, user, *day)) {
                 warnings.push(Warning::DeskWithoutPlan(desk.name.clone(), day));
+            }
+        }
+
+        for extra in extras::monthly(view.store, Payer::Member(user.id)) {
+            let Some(period) = extras::period(view.store, &extra) else { continue };
+            let mut owed = days.iter().copied().filter(|day| period.contains(*day));
+            if let Some(day) = owed.find(|day| is_without_plan(view, user, *day)) {
+                warnings.push(Warning::ExtraWithoutPlan(extra.label().to_owned(), day));
             }
         }
         warnings
@@ -247,6 +258,13 @@ fn last_day(timeline: &MemberTimeline) -> Option<LocalDate> {
 fn has_team_limits(view: &ReadView<'_>, user: &User, day: LocalDate) -> bool {
     let terms = Terms::of(view.store, user, Month::of(day));
     terms.teams().any(|(_, allowances, days)| days.contains(day) && !allowances.is_empty())
+}
+
+/// Whether a member without a plan pays for a desk.
+fn has_desk_rate(view: &ReadView<'_>, month: Month) -> bool {
+    let rates = RateHistory::get(view.store);
+    Pricing::of_month(view.store, month).is_some()
+        && rates.of(month).iter().any(|rate| rate.kinds.includes(DeskKind::Desk))
 }
 
 /// A member's overage that no allowance permits, in days and minutes.

@@ -55,6 +55,8 @@ pub enum Warning {
     OverLimit(Month),
     /// The desk with this label is still invoiced from a day on which the member has no plan left.
     DeskWithoutPlan(String, LocalDate),
+    /// Likewise for the monthly extra with this name.
+    ExtraWithoutPlan(String, LocalDate),
     /// The membership had this last day, and now has none.
     EndRemoved(LocalDate),
 }
