@@ -39,6 +39,7 @@ mod plus_in_queries;
 mod prices;
 mod privacy;
 mod public;
+mod rates;
 mod refusals;
 mod removal;
 pub(crate) mod review;
