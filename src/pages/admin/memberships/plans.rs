@@ -36,9 +36,9 @@ pub(super) const PATH: &str = "/admin/plans";
 
 #[derive(Clone, Copy)]
 pub(super) enum Refusal<'a> {
-    OfForm(&'a Form, &'a Problem),
-    OfDeletion(&'a Problem),
-    OfRate(DeskKind, &'a Form, &'a Problem),
+    Plan(&'a Form, &'a Problem),
+    Deletion(&'a Problem),
+    Rate(DeskKind, &'a Form, &'a Problem),
 }
 
 pub(crate) async fn list(admin_ctx: AdminContext) -> PageResult {
@@ -73,11 +73,11 @@ pub(super) async fn plans_page(
     };
 
     let (sent, sent_rate, problem) = match refusal {
-        Some(Refusal::OfForm(form, problem)) => (Some((form, problem)), None, Some(problem)),
-        Some(Refusal::OfRate(kind, form, problem)) => {
+        Some(Refusal::Plan(form, problem)) => (Some((form, problem)), None, Some(problem)),
+        Some(Refusal::Rate(kind, form, problem)) => {
             (None, Some((kind, form, problem)), Some(problem))
         }
-        Some(Refusal::OfDeletion(problem)) => (None, None, Some(problem)),
+        Some(Refusal::Deletion(problem)) => (None, None, Some(problem)),
         None => (None, None, None),
     };
     let fields = PlanFields { ctx, plan: open.as_ref(), places: &places, prices: &prices, sent };
@@ -274,7 +274,7 @@ pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
         Ok(response) => Ok(response),
         Err(failure) => {
             let problem = form.problem(&admin_ctx.ctx, failure)?;
-            plans_page(&admin_ctx, None, Some(Refusal::OfForm(&form, &problem))).await
+            plans_page(&admin_ctx, None, Some(Refusal::Plan(&form, &problem))).await
         }
     }
 }
@@ -288,7 +288,7 @@ pub(crate) async fn change(
         Ok(response) => Ok(response),
         Err(failure) => {
             let problem = form.problem(&admin_ctx.ctx, failure)?;
-            plans_page(&admin_ctx, Some(&plan), Some(Refusal::OfForm(&form, &problem))).await
+            plans_page(&admin_ctx, Some(&plan), Some(Refusal::Plan(&form, &problem))).await
         }
     }
 }
@@ -304,5 +304,5 @@ pub(crate) async fn delete(
         return Ok(done(ctx, "removed").at(ctx, PATH, ""));
     };
     let problem = form.problem(ctx, failure)?;
-    plans_page(&admin_ctx, Some(&plan), Some(Refusal::OfDeletion(&problem))).await
+    plans_page(&admin_ctx, Some(&plan), Some(Refusal::Deletion(&problem))).await
 }

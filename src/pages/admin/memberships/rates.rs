@@ -189,7 +189,7 @@ pub(crate) async fn set(
         Ok(response) => Ok(response),
         Err(failure) => {
             let problem = form.problem(&admin_ctx.ctx, failure)?;
-            let refusal = Refusal::OfRate(kind, &form, &problem);
+            let refusal = Refusal::Rate(kind, &form, &problem);
             plans::plans_page(&admin_ctx, form.optional("plan").as_deref(), Some(refusal)).await
         }
     }

@@ -198,7 +198,7 @@ fn price_fold(
     let state = html! {
         b { (amounts.join(" · ")) }
         @if let Some(description) = &price.description { " " (description) }
-        @if let Some(offer) = price.pass.get() { " " span.tag { (listed_pass::in_words(locale, offer)) } }
+        @if let Some(offer) = price.pass.get() { " · " (listed_pass::in_words(locale, offer)) }
     };
 
     // The refused form may be one that removes a price.
