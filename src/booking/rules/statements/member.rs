@@ -101,7 +101,9 @@ pub fn lines_now(
         lines.extend(DeskKind::ALL.into_iter().filter_map(line));
     }
 
-    let mut rows = Rows::new(store);
+    // A correction of a closed month has the codes that its desks had then.
+    let mut rows =
+        if prices.is_some() { Rows::with_codes_of(store, month) } else { Rows::new(store) };
     if gate::ITEMISES_STATEMENTS.is_enabled(format) {
         let member = prices.as_ref().map(|prices| amounts::MemberPrices::new(prices, user.id));
         rows.add_member(&parts, &days, terms.charges_guests, member.as_ref());

@@ -73,3 +73,19 @@ async fn hours_added_to_a_closed_month_keep_the_rooms_former_price() {
     succeeded(club.correct(&booking, json!({"ends_at": local("03-10", 11)})).await);
     assert_eq!(priced_lines(&club, "04").await, ["anna OLD 1 50.00"]);
 }
+
+#[tokio::test]
+async fn free_hours_added_to_a_closed_month_keep_the_rooms_former_code() {
+    let club = in_euros().await;
+    club.set_desk(&club.room, json!({"code": "OLD"})).await;
+    let booking = club.book("anna", &club.room, "03-10", (9, 10)).await;
+    club.go_to("04-02", 9).await;
+    succeeded(club.close("03").await);
+
+    club.set_desk(&club.room, json!({"code": "NEW"})).await;
+    succeeded(club.correct(&booking, json!({"ends_at": local("03-10", 11)})).await);
+
+    let file = club.file("statement?month=2026-04").await;
+    let correction = file.lines().find(|line| line.contains("correction")).expect("a correction");
+    assert!(correction.contains(",OLD,"), "{correction}");
+}
