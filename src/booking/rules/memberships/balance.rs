@@ -4,11 +4,11 @@ use super::settlement::{self, Occasion, Settlement, SettlementCause};
 use crate::model::memberships::charges::quantities;
 use crate::model::{
     Allowance, AllowanceKey, AllowanceSource, Booking, CountedBooking, Cover, DayCharges, DeskKind,
-    Left, Pass, Period, Quantities, Terms, Unit,
+    Left, Pass, Period, Pricing, Quantities, RateHistory, Terms, Unit,
 };
 use crate::store::scratch_store::ScratchStore;
 use crate::store::{Store, keys};
-use crate::values::{BookingId, Instant, LocalDate, Month, Stamp, TeamId, UserId};
+use crate::values::{BookingId, Instant, LocalDate, MINUTE_MS, Month, Stamp, TeamId, UserId, gate};
 
 /// One allowance in one month. Quantities are minutes or days, by its unit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -199,6 +199,38 @@ impl Proposal<'_> {
             }
         }
         settled
+    }
+
+    /// Whether it is one new booking that is charged, and plainly stays within all limits. This
+    /// spares most bookings a trial settlement, which reads the member's whole month.
+    pub(crate) fn plainly_fits(&self, store: &dyn Store) -> bool {
+        let ([booking], None) = (self.added, self.replaced) else {
+            return false;
+        };
+        let CountedBooking { kind, local, .. } = *booking;
+        let month = Month::of(local.date);
+        let is_within_one_date = local.days(booking.interval).nth(1).is_none();
+        let is_priced = gate::PRICES_BOOKINGS.is_enabled(self.format) && is_within_one_date;
+        let Some(pricing) = Pricing::of_month(store, month).filter(|_| is_priced) else {
+            return false;
+        };
+
+        let terms = settlement::terms(store, self.user, month);
+        if !terms.limits(kind, local.date) {
+            return pricing.has_rates
+                && RateHistory::get(store).for_kind(kind, u64::MAX, month).is_some();
+        }
+
+        let has_own = terms.plans().any(|(_, allowances, _)| !allowances.is_empty());
+        let own = if has_own { charges(store, self.user, month) } else { Quantities::new() };
+        let weight = u64::from(booking.charge_percent.unwrap_or(100));
+        let minutes = (booking.interval.length_ms() * weight).div_ceil(100 * MINUTE_MS);
+
+        settlement::budget(store, month, &terms, &[], &own).0.iter().any(|available| {
+            let needed = if available.key.unit == Unit::Days { 1 } else { minutes.max(1) };
+            let has_enough = u64::try_from(available.left).is_ok_and(|left| left >= needed);
+            available.is_for(kind, local.date) && (available.permits_overage || has_enough)
+        })
     }
 
     /// The allowances that it would use more of.

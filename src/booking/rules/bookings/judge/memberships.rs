@@ -244,6 +244,11 @@ impl Case<'_> {
         let replaced = self.moving_booking().map(CountedBooking::from);
         let proposal = Proposal { user, replaced, added, now: self.now, format: self.format };
 
+        if proposal.plainly_fits(self.store) {
+            self.is_charged.set(true);
+            return Verdict::Satisfied;
+        }
+
         // This is the settlement that charges a real booking, run on a store that is thrown away.
         for (month, settled) in proposal.settle(&mut ScratchStore::over(self.store)) {
             if !settled.after.is_empty() {

@@ -232,6 +232,10 @@ fn store_records(
     old: &[DayCharges],
     new: &[DayCharges],
 ) {
+    // Most settlements add a booking after all others.
+    let same = old.iter().zip(new).take_while(|(old, new)| old == new).count();
+    let (old, new) = (&old[same..], &new[same..]);
+
     let old_by_key: BTreeMap<_, _> = old.iter().map(|record| (record.key(), record)).collect();
     let new_by_key: BTreeMap<_, _> = new.iter().map(|record| (record.key(), record)).collect();
 

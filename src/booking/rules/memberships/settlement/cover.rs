@@ -199,7 +199,8 @@ impl Budget {
             self.cover_with_day(part, key);
         }
 
-        for key in self.order_for(part) {
+        let order = if part.uncovered_minutes() > 0 { self.order_for(part) } else { Vec::new() };
+        for key in order {
             let wanted = part.uncovered_minutes();
             let left = self.left(key);
             if wanted == 0 || left == 0 {
