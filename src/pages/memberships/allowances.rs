@@ -29,7 +29,7 @@ pub(crate) fn kinds(locale: &Locale, kinds: DeskKinds) -> String {
     if names.is_empty() { locale.t("allowance-everything") } else { names.join(" + ") }
 }
 
-/// Such as "Desks: 10 days, then overage".
+/// Such as "Desks: 10 days, and more at a charge".
 pub(crate) fn describe(locale: &Locale, allowance: &Allowance) -> String {
     let id = if allowance.overage { "allowance-with-overage" } else { "allowance-without-overage" };
     locale.t_with(

@@ -102,7 +102,7 @@ export const alone = {
     await confirm(room, 21, 8);
     const left = TEAM_HOURS - booked.reduce((sum, { roomHours }) => sum + roomHours, 0);
     // The words depend on whether another journey has entered a price.
-    assert.match(await member.innerText("#uses.overage"), new RegExp(`${8 - left}\\sh in .* (would be overage|is not included)`));
+    assert.match(await member.innerText("#uses.overage"), new RegExp(`${8 - left}\\sh in .* (would be over the allowance|is not included)`));
     await looked(member, { language: "en", phone: true }, "overage-warning");
     const first = await leader();
     if (first !== 1) kill(first);

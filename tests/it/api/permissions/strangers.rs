@@ -192,6 +192,7 @@ fn request(
         ("{pass}", "x"),
         ("{sale}", "x"),
         ("{code}", "x"),
+        ("{kind}", "room"),
         ("{list}", "members"),
         ("{zone}", "x"),
         ("{action}", "x"),

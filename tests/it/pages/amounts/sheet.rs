@@ -225,6 +225,6 @@ async fn a_cluster_from_before_amounts_keeps_its_warning() {
     let mut anna = browser(&club, "anna").await;
 
     let page = anna.open(&room_sheet(&club, 9, 11)).await;
-    says(&page, "1 h in Mar 2026 would be overage");
+    says(&page, "1 h in Mar 2026 would be over the allowance");
     assert_eq!(anna.submit(&page.form(BOOK)).await.status, 303);
 }
