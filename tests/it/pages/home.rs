@@ -204,7 +204,10 @@ async fn overage_is_booked_only_as_far_as_it_was_shown() {
 
     let (page, form) = plan(&mut anna, &[3, 4]).await;
     says(&page, "1 day in Mar 2026 would be over the allowance");
-    says(&anna.submit(&ticked(&page, &[3, 4, 5])).await, "2 days in Mar 2026 would be over the allowance");
+    says(
+        &anna.submit(&ticked(&page, &[3, 4, 5])).await,
+        "2 days in Mar 2026 would be over the allowance",
+    );
 
     club.book("anna", &club.desk, "03-20", (9, 17)).await;
     let review = anna.submit(&form).await;

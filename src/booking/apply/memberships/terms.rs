@@ -77,6 +77,10 @@ impl Applier<'_> {
     /// Keeps the former codes of a plan or a team for the months to which the new ones do not apply:
     /// the closed ones, and all before the next month if the change is postponed.
     pub(super) fn keep_codes(&mut self, owner: u64, old: Option<&Codes>, new: Option<&Codes>) {
+        if old != new {
+            self.keep_replaced_codes(owner, old.cloned().unwrap_or_default(), None);
+        }
+
         let Some(old) = old.filter(|old| Some(*old) != new) else {
             return;
         };

@@ -1,6 +1,7 @@
 //! Changing a room's description, photo and own rules.
 
 use crate::apply::Applier;
+use crate::model::Codes;
 use crate::model::{
     ClosedMonths, Desk, DeskKind, EventKind, ImageOwner, Outcome, RecordKind, Refusal, Room,
     RoomChange,
@@ -33,6 +34,9 @@ impl Applier<'_> {
         let space = keys::SPACE.get(self.store, desk.space).expect("a desk's space exists");
         let has_new_limits = new.limits != old.limits;
 
+        if new.charge_percent != old.charge_percent {
+            self.keep_former_pricing(&desk);
+        }
         if new != old {
             let photo = new.photo;
             desk.room = Added((new != Room::default()).then(|| Box::new(new)));
@@ -60,10 +64,16 @@ impl Applier<'_> {
     /// Call this before a desk gets another code. A correction of a closed month has the code that
     /// the month was invoiced with.
     pub(super) fn keep_former_code(&mut self, desk: &Desk) {
+        self.keep_former_pricing(desk);
         if self.is_enabled(gate::INVOICES_BY_CODE) {
             let first_new = ClosedMonths::get(self.store).first_untouched();
             keys::FORMER_DESK_CODE.keep_before(self.store, desk.id, first_new, &desk.code);
         }
+    }
+
+    fn keep_former_pricing(&mut self, desk: &Desk) {
+        let codes = Codes { own: desk.code.cloned(), ..Codes::default() };
+        self.keep_replaced_codes(desk.id.number(), codes, desk.charge_percent().get());
     }
 
     pub(in crate::apply) fn set_desk_code(&mut self, mut desk: Desk, code: Option<Code>) {

@@ -1,7 +1,9 @@
 //! Setting the standard rates, and beginning to [price by booking](Pricing).
 
 use crate::apply::Applier;
+use crate::model::Codes;
 use crate::model::RateHistory;
+use crate::model::statements::rates::ReplacedCodes;
 use crate::model::statements::rates::{PriceChange, UnitPrice};
 use crate::model::{AccountEvent, DeskKind, Invalid, Pricing, Rate, RateChange, Refusal};
 use crate::rules::statements::pricing::key_of;
@@ -107,6 +109,25 @@ impl Applier<'_> {
         let now = self.stamp.index;
         let back = RateChange { since: Since, index: now, from, rates: former };
         keys::RATE_CHANGE.put(self.store, now, &back);
+    }
+
+    /// Call this before the codes of a plan, a team or a desk change, or a room's weight. Earlier
+    /// bookings are priced by what is stored here.
+    pub(in crate::apply) fn keep_replaced_codes(
+        &mut self,
+        owner: u64,
+        codes: Codes,
+        charge_percent: Option<u16>,
+    ) {
+        let key = (owner, self.stamp.index);
+        let has_prices = self.is_enabled(gate::PRICES_BOOKINGS)
+            && Pricing::get(self.store).is_some_and(|pricing| pricing.has_prices);
+
+        // One command may change both the weight and the code of a room.
+        if has_prices && keys::REPLACED_CODES.get(self.store, key).is_none() {
+            let replaced = ReplacedCodes { since: Since, codes, charge_percent };
+            keys::REPLACED_CODES.put(self.store, key, &replaced);
+        }
     }
 
     pub(super) fn update_pricing(&mut self, change: impl FnOnce(&mut Pricing)) {

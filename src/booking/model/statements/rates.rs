@@ -3,6 +3,7 @@
 //! An id contains the log index that made it. So "the price as booked" is the price list after the
 //! changes with a lower index, and after all corrections.
 
+use super::codes::Codes;
 use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
@@ -127,4 +128,13 @@ impl PriceHistory {
         let mut indexes = std::iter::once(index).chain(later.map(|change| change.index + 1));
         indexes.find_map(|index| self.as_of(index, month))
     }
+}
+
+/// What priced the time of a plan, a team or a desk, until a change at some log index.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct ReplacedCodes {
+    pub(crate) since: Since<12>,
+    pub(crate) codes: Codes,
+    /// The weight of a room.
+    pub(crate) charge_percent: Option<u16>,
 }

@@ -2,8 +2,8 @@
 //!
 //! Statements, the amount on a booking and the check of `max_amount` all come from here.
 
-use crate::model::{DeskKind, Pricing};
-use crate::rules::memberships::balance::Proposal;
+use crate::model::Pricing;
+use crate::rules::memberships::balance::{PROPOSED, Proposal};
 use crate::store::Store;
 use crate::store::scratch_store::ScratchStore;
 use crate::values::Added;
@@ -331,39 +331,27 @@ impl Proposal<'_> {
     }
 }
 
-/// Whether a booking's paid time has a higher price than it would have had at an earlier log index.
+/// Whether a booking costs more than it would with the prices, the codes and the weight of an earlier
+/// log index.
 pub(crate) fn costs_more_than_at(view: View<'_>, booking: &Booking, index: u64) -> bool {
-    let bookings = std::slice::from_ref(booking);
-    CountedBooking::from(booking).months().any(|month| {
-        let Some(prices) = prices_in(view, month) else {
-            return false;
-        };
-        let member = MemberPrices::new(&prices, booking.user);
+    let amount = cost_of(view, std::slice::from_ref(booking)).map(|cost| cost.amount);
+    let Some(amount) = amount.filter(|amount| *amount > Amount::ZERO) else {
+        return false;
+    };
 
-        let records = records_near(view, (month, booking.user), bookings).into_iter();
-        let own = records.filter(|it| it.booking.as_ref().is_some_and(|it| it.id == booking.id));
-        let mut paid = own.filter_map(|record| member.paid_use(&record));
-        paid.any(|(key, _)| key.unit_amount > former_price(&prices, &key, booking.kind(), index))
-    })
-}
-
-/// The price that some paid time would have had at a log index.
-fn former_price(
-    prices: &PriceBook<'_>,
-    key: &UseKey,
-    kind: DeskKind,
-    index: u64,
-) -> Option<Amount> {
-    let code = key.code.as_ref()?;
-    let is_of_rate = prices.rate(kind, u64::MAX).is_some_and(|rate| rate.code == *code);
-
-    match prices.rate(kind, index) {
-        None if key.item.is_rate() => Some(Amount::ZERO),
-        Some(rate) if is_of_rate || !prices.had_price(code, index) => {
-            prices.unit_amount(&rate.code, index)
-        }
-        _ => prices.unit_amount(code, index),
+    // Under another id, it keeps nothing of how it is priced now.
+    let present = CountedBooking::from(booking);
+    let mut former =
+        CountedBooking { id: PROPOSED, split_price_index: Added(Some(index)), ..present };
+    let replaced = keys::REPLACED_CODES.list_of(view.store, booking.desk.number(), Some(index), 1);
+    if let Some(replaced) = replaced.first() {
+        former.charge_percent = Added(replaced.charge_percent);
     }
+
+    let View { store, now, format } = view;
+    let proposal =
+        Proposal { user: booking.user, replaced: Some(present), added: &[former], now, format };
+    proposal.quote(store).is_some_and(|quote| quote.cost.amount < amount)
 }
 
 /// How much more the payers of these bookings owe in `after` than in `before`. It is negative if a

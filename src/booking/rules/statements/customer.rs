@@ -140,12 +140,16 @@ fn price_parts(prices: &PriceBook<'_>, mut parts: Vec<ChargedPart>) -> Vec<SoldT
             (price.per != Some(PricePeriod::Month)).then_some(price.amount)
         };
 
-        let own_code = part.booking.desk.and_then(|desk| places.place(desk)?.code.clone());
-        let has_own_price = own_code
-            .as_ref()
-            .is_some_and(|code| prices.had_price(code, index) && hourly_amount(code).is_some());
-        let rate = prices.rate(part.booking.kind, index).filter(|_| !has_own_price);
+        let rate = prices.rate(part.booking.kind, index);
+        let priced_code = part.booking.desk.and_then(|desk| match rate {
+            Some(_) => prices.own_code(desk, index),
+            // Without a rate, any price that is not a month's rent is that of an hour.
+            None => Some(prices.desk_price(&keys::DESK.get(prices.store, desk)?, index)?.0),
+        });
+        let rate = rate.filter(|_| priced_code.is_none());
 
+        // A booking that had no price takes the code that its place has in the month.
+        let own_code = priced_code.or_else(|| places.place(part.booking.desk?)?.code.clone());
         let (code, unit, unit_amount) = match rate {
             Some(rate) => {
                 (Some(rate.code.clone()), rate.unit, prices.unit_amount(&rate.code, index))

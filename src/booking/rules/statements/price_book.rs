@@ -1,5 +1,7 @@
 //! Looks up the rates and prices of one month, as they stood when something was booked or sold.
 
+use crate::model::Desk;
+use crate::model::statements::rates::ReplacedCodes;
 use std::cell::{OnceCell, RefCell};
 use std::collections::BTreeMap;
 
@@ -66,17 +68,32 @@ impl<'a> PriceBook<'a> {
         self.look_up(code, |history| history.as_of(index, self.month)).is_some()
     }
 
-    /// The code of a desk, if that had a price for an hour at a log index.
+    /// The codes that a plan, a team or a desk had at a log index, if they have changed since.
+    pub(crate) fn replaced_codes(&self, owner: u64, index: u64) -> Option<ReplacedCodes> {
+        keys::REPLACED_CODES.list_of(self.store, owner, Some(index), 1).pop()
+    }
+
+    /// The code that a desk had at a log index, with its price then.
+    pub(crate) fn desk_price(&self, desk: &Desk, index: u64) -> Option<(Code, UnitPrice)> {
+        let code = match self.replaced_codes(desk.id.number(), index) {
+            Some(replaced) => replaced.codes.own?,
+            None => desk.code.cloned()?,
+        };
+        let price = self.look_up(&code, |history| history.as_of(index, self.month))?;
+        Some((code, price))
+    }
+
+    /// The code of a desk at a log index, if that had a price for an hour.
     pub(crate) fn own_code(&self, desk: DeskId, index: u64) -> Option<Code> {
         let desk = keys::DESK.get(self.store, desk)?;
-        let code = desk.code.as_ref()?;
+        let (code, price) = self.desk_price(&desk, index)?;
 
         // Where the owner has not said, a desk's price is the rent of an assigned one.
-        let is_hourly = match self.look_up(code, |history| history.as_of(index, self.month))?.per {
+        let is_hourly = match price.per {
             Some(period) => period == PricePeriod::Hour,
             None => desk.kind() == DeskKind::Room,
         };
-        is_hourly.then(|| code.clone())
+        is_hourly.then_some(code)
     }
 
     /// The price of what was booked or sold at a log index, rounded to the currency.

@@ -7,7 +7,7 @@ use super::{
     table::{Index, KeyPart, Keyed, Number, Single, Table},
 };
 use crate::model::bookings::recheck;
-use crate::model::statements::rates::PriceChange;
+use crate::model::statements::rates::{PriceChange, ReplacedCodes};
 use crate::model::statements::uses::PaidUses;
 use crate::model::{
     ActiveDataKey, AddressSearch, Answer, ApiToken, Assignment, AssignmentPeriod, Attendee, Block,
@@ -226,6 +226,8 @@ type TeamOverageKey = (BookingId, (LocalDate, u16));
 pub(crate) const ANONYMOUS_TEAM_OVERAGE: Table<(Month, TeamId), PaidUses> = Table::new(0x59);
 /// The codes of a plan or a team up to a month, by the number of its id.
 pub(crate) const FORMER_CODES: Table<(u64, Month), Codes> = Table::new(0x5a);
+/// By the number of the owner's id, and then by the log index of the change.
+pub(crate) const REPLACED_CODES: Table<(u64, u64), ReplacedCodes> = Table::new(0x5c);
 pub(crate) const EXTRA_OF_BOOKING: Index<(BookingId, ExtraId)> = Index::new(0x5b);
 /// The teams that were deleted on the first of a month, and are not invoiced for it.
 pub(crate) const DELETED_ON_FIRST: Table<TeamId, Month> = Table::new(0x4f);

@@ -69,10 +69,11 @@ impl TimePrices {
 
     /// As [`Self::of_kind`], with the own price or the weight of one place.
     pub fn of_desk(&self, desk: &Desk) -> Option<TimePrice> {
+        let has_rate = self.list.rates.for_kind(desk.kind(), u64::MAX, self.month).is_some();
         let is_hourly = |code: &&Code| {
             self.list.price(code, self.month).is_some_and(|price| match price.per {
                 Some(period) => period == PricePeriod::Hour,
-                None => self.is_customer || desk.kind() == DeskKind::Room,
+                None => (self.is_customer && !has_rate) || desk.kind() == DeskKind::Room,
             })
         };
         let own_code = desk.code.as_ref().filter(is_hourly);

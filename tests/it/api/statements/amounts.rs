@@ -11,7 +11,7 @@ use crate::api::memberships::id;
 
 impl Club {
     /// Gives a member terms from the first of March.
-    async fn start(&self, name: &str, plan: &str, team: Option<&str>) {
+    pub(super) async fn start(&self, name: &str, plan: &str, team: Option<&str>) {
         self.set(name, json!({"plan": plan, "plan_from": "2026-03-01"})).await;
         if let Some(team) = team {
             self.set(name, json!({"team": team, "team_from": "2026-03-01"})).await;
@@ -19,7 +19,7 @@ impl Club {
     }
 
     /// The invoices of a month of 2026, such as `anna 220.00`.
-    async fn owed(&self, month: &str) -> Vec<String> {
+    pub(super) async fn owed(&self, month: &str) -> Vec<String> {
         let totals = self.totals(&format!("2026-{month}")).await;
         let show =
             |(name, cents): (String, i64)| format!("{name} {}.{:02}", cents / 100, cents % 100);
@@ -31,7 +31,13 @@ impl Club {
     }
 
     /// A member books the room from 9:00 to 11:00, with more fields.
-    async fn request(&self, name: &str, path: &str, date: &str, mut body: Value) -> Response {
+    pub(super) async fn request(
+        &self,
+        name: &str,
+        path: &str,
+        date: &str,
+        mut body: Value,
+    ) -> Response {
         body["desk"] = self.room.clone().into();
         body["starts_at"] = local(date, 9).into();
         body["ends_at"] = local(date, 11).into();

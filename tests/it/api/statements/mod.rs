@@ -14,6 +14,7 @@ mod invited_plans;
 mod invoicing;
 mod last_day;
 mod late_changes;
+mod late_prices;
 mod leaving;
 mod lived_year;
 mod new_terms;

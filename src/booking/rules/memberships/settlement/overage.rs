@@ -24,7 +24,7 @@ pub(super) fn terms_for(
         let code = former_code(former, terms, key, part)
             .filter(|(_, weight)| weight.is_none())
             .map(|(code, _)| code)
-            .or_else(|| code_of(prices.store, prices.month, terms, key))?;
+            .or_else(|| code_at(prices, terms, key, index))?;
         prices.had_price(&code, index).then_some(code)
     };
 
@@ -104,6 +104,18 @@ fn former_code(
 
     let weight = booking.weight.map(|_| part.weight.unwrap_or(100));
     Some((booking.code.clone()?, weight))
+}
+
+/// The code that an allowance of a plan or a team had at a log index.
+fn code_at(prices: &PriceBook<'_>, terms: &Terms, key: AllowanceKey, index: u64) -> Option<Code> {
+    let owner = match key.source.team() {
+        Some(team) => team.number(),
+        None => terms.plan_of(key.source)?.number(),
+    };
+    match prices.replaced_codes(owner, index) {
+        Some(mut replaced) => replaced.codes.of_allowances.remove(&key.kinds),
+        None => code_of(prices.store, prices.month, terms, key),
+    }
 }
 
 /// The code that an allowance of a plan or a team has in a month.

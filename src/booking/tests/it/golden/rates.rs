@@ -10,5 +10,5 @@ fn rates_and_amounts_keep_their_bytes() {
     for (index, _, command) in &world.log {
         golden.pin_bytes(&format!("entry.{index}"), command);
     }
-    golden.pin_records(&world.store, |byte| (0x55..=0x5b).contains(&byte));
+    golden.pin_records(&world.store, |byte| (0x55..=0x5c).contains(&byte));
 }

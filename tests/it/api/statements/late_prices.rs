@@ -1,0 +1,65 @@
+//! Amounts when codes, prices or bookings change after the booking, or after the closing.
+//!
+//! The plans and prices are those of [`Club::with_price_list`].
+
+use serde_json::json;
+
+use super::price_list::room_hours;
+use crate::api::club::{Club, email, local, succeeded};
+use crate::api::fixture::{OPERATOR, delete, get, post};
+use crate::api::memberships::id;
+
+#[tokio::test]
+async fn a_customer_pays_the_rate_at_a_desk_that_has_a_rent() {
+    let club = Club::with_price_list(&[]).await;
+    club.price("DAY", "15").await;
+    club.price("RENT", "300").await;
+    club.set_desk(&club.desk, json!({"code": "RENT"})).await;
+    let rates = json!([{"kinds": ["desk"], "unit": "days", "code": "DAY"}]);
+    club.change("invoicing", json!({"rates": rates})).await;
+
+    let customer = json!({"guest": {"name": "Gil"}, "without_host": true});
+    succeeded(club.staff_books(&club.desk, "03-09", (9, 17), customer).await);
+
+    assert_eq!(club.owed("03").await, ["Gil 15.00"]);
+}
+
+#[tokio::test]
+async fn a_customer_keeps_the_price_when_the_room_gets_another_code() {
+    let club = Club::with_price_list(&[]).await;
+    club.price("DEAR", "50").await;
+    club.walk_in("gil", "03-09", (9, 11)).await;
+
+    club.set_desk(&club.room, json!({"code": "DEAR"})).await;
+    club.walk_in("hal", "03-10", (9, 11)).await;
+
+    assert_eq!(club.owed("03").await, ["gil 40.00", "hal 100.00"]);
+}
+
+#[tokio::test]
+async fn a_series_books_no_date_that_a_new_code_or_weight_makes_dearer() {
+    for change in ["the room's code", "its weight", "the plan's code"] {
+        let club = Club::with_price_list(&["anna"]).await;
+        club.price("DEAR", "50").await;
+        club.add_plan("Bare", &[room_hours(0, None)]).await;
+        club.start("anna", "Bare", None).await;
+        club.edit_space(|space| space["rules"]["days_ahead"] = 10.into()).await;
+        let series = json!({"every": "week", "rolling": true, "allow_overage": true});
+        let series = succeeded(club.request("anna", "bookings/series", "03-03", series).await);
+
+        match change {
+            "the room's code" => club.set_desk(&club.room, json!({"code": "DEAR"})).await,
+            "its weight" => club.set_desk(&club.room, json!({"charge_percent": 300})).await,
+            _ => {
+                club.change("plans/Bare", json!({"allowances": [room_hours(0, Some("DEAR"))]}))
+                    .await
+            }
+        };
+        club.go_to("03-09", 9).await;
+        while club.app.service.roll_series().await {}
+
+        let path = format!("/api/v1/bookings/series/{}", id(&series));
+        let series = succeeded(club.call("anna", get(&path)).await);
+        assert_eq!(series["skipped"][0]["code"], "amount_exceeded", "{change}: {series}");
+    }
+}
