@@ -4,6 +4,7 @@
 //! and at the end of the command.
 
 use crate::apply::Applier;
+use crate::model::Cover;
 use crate::model::{
     AllowanceSource, Booking, CountedBooking, MembershipDates, Payer, SavedDay, User, UserStatus,
 };
@@ -115,6 +116,14 @@ impl Applier<'_> {
         for (allowance, ..) in settlement.changes() {
             self.mark_changed(Payer::Member(user), month);
             if let AllowanceSource::Team(team) = allowance.source {
+                self.mark_changed(Payer::Team(team), month);
+            }
+        }
+
+        // The same quantity may have another price by now.
+        let overage = settlement.after.keys().filter(|(_, cover)| *cover != Cover::Included);
+        for team in overage.filter_map(|(allowance, _)| allowance.source.team()) {
+            if self.is_enabled(gate::PRICES_BOOKINGS) {
                 self.mark_changed(Payer::Team(team), month);
             }
         }

@@ -9,7 +9,9 @@ use crate::values::Amount;
 
 /// The difference between a month's lines `now` and those that were `invoiced` for it.
 pub(super) fn by_price(prices: &PriceBook<'_>, now: Vec<Line>, invoiced: &[Line]) -> Vec<Line> {
-    let old = invoiced.iter().map(|line| (-1, with_filled_price(prices, line.clone())));
+    let with_code = |line| with_filled_code(prices, line, &now);
+    let old: Vec<Line> = invoiced.iter().map(with_code).collect();
+    let old = old.into_iter().map(|line| (-1, with_filled_price(prices, line)));
     let new = now.into_iter().map(|line| (1, with_filled_price(prices, line)));
 
     // The included time of an allowance has no price, and is on the first of its lines.
@@ -48,7 +50,7 @@ pub(super) fn by_price(prices: &PriceBook<'_>, now: Vec<Line>, invoiced: &[Line]
 
 /// A difference of the amount alone comes from rounding, and is not worth a correction.
 fn has_quantity(line: &Line) -> bool {
-    line.used != 0 || line.overage != 0
+    line.used != 0 || line.overage != 0 || line.priced.is_some_and(|priced| priced.quantity != 0)
 }
 
 fn without_quantities(line: &Line, prices: &PriceBook<'_>) -> Line {
@@ -60,6 +62,21 @@ fn without_quantities(line: &Line, prices: &PriceBook<'_>) -> Line {
         corrects: Some(prices.month),
         ..line.clone()
     }
+}
+
+/// Gives overage that was closed without a code the one that its allowance has got since. Otherwise
+/// the correction would take it all back for nothing, and invoice it again.
+fn with_filled_code(prices: &PriceBook<'_>, invoiced: &Line, now: &[Line]) -> Line {
+    let subject = |line: &Line| (line.item, line.kinds, line.unit);
+    let same: Vec<&Line> = now.iter().filter(|line| subject(line) == subject(invoiced)).collect();
+    let is_still_without = same.iter().any(|line| line.code.is_none());
+
+    let mut line = invoiced.clone();
+    if line.code.is_none() && !line.invoices_use() && !is_still_without {
+        let mut codes = same.iter().filter_map(|line| line.code.cloned());
+        line.code = Added(codes.find(|code| !prices.is_code_of_rate(code)));
+    }
+    line
 }
 
 /// Gives a line that was closed without a price the one that has been filled in since.

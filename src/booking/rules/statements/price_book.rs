@@ -63,6 +63,10 @@ impl<'a> PriceBook<'a> {
         self.rates.for_kind(kind, index, self.month)
     }
 
+    pub(crate) fn is_code_of_rate(&self, code: &Code) -> bool {
+        self.rates.0.iter().flat_map(|change| &change.rates).any(|rate| rate.code == *code)
+    }
+
     /// Whether a code had a price at a log index.
     pub(crate) fn had_price(&self, code: &Code, index: u64) -> bool {
         self.look_up(code, |history| history.as_of(index, self.month)).is_some()

@@ -63,3 +63,52 @@ async fn a_series_books_no_date_that_a_new_code_or_weight_makes_dearer() {
         assert_eq!(series["skipped"][0]["code"], "amount_exceeded", "{change}: {series}");
     }
 }
+
+#[tokio::test]
+async fn a_waiver_gives_a_credit_when_the_code_came_after_the_closing() {
+    let club = Club::with_front_desk(&["anna"]).await;
+    club.plan("anna", &[room_hours(0, None)]).await;
+    club.book("anna", &club.room, "03-09", (9, 13)).await;
+    let waived = club.book("anna", &club.room, "03-10", (9, 10)).await;
+    club.go_to("04-02", 9).await;
+    succeeded(club.close("03").await);
+
+    succeeded(club.try_price("MORE", json!({"amount": "20", "from": "2026-03"})).await);
+    club.change("plans/anna", json!({"allowances": [room_hours(0, Some("MORE"))]})).await;
+    club.waive(&waived).await;
+
+    assert_eq!(club.totals("2026-04").await["anna"], -2_000);
+}
+
+#[tokio::test]
+async fn a_teams_closed_hours_are_corrected_when_only_their_price_changes() {
+    let club = Club::with_price_list(&["anna"]).await;
+    let boardroom = club.add_boardroom().await;
+    club.set_desk(&boardroom, json!({"charge_percent": 100})).await;
+    let guild = json!({"name": "Guild", "allowances": [room_hours(0, None)]});
+    succeeded(club.admin_post("teams", &guild).await);
+    club.set("anna", json!({"team": "Guild"})).await;
+    let booking = club.book("anna", &club.room, "03-09", (9, 11)).await;
+    club.go_to("04-02", 9).await;
+    succeeded(club.close("03").await);
+
+    succeeded(club.correct(&booking, json!({"desk": boardroom})).await);
+
+    assert_eq!(club.owed("04").await, ["Guild 60.00"]);
+}
+
+#[tokio::test]
+async fn closed_hours_are_corrected_when_they_count_the_same_and_cost_more() {
+    let club = Club::with_price_list(&["anna"]).await;
+    let boardroom = club.add_boardroom().await;
+    club.set_desk(&club.room, json!({"code": "BOARD"})).await;
+    let booking = club.book("anna", &boardroom, "03-09", (9, 10)).await;
+    club.go_to("04-02", 9).await;
+    succeeded(club.close("03").await);
+
+    let two_hours =
+        json!({"desk": club.room, "starts_at": local("03-09", 9), "ends_at": local("03-09", 11)});
+    succeeded(club.correct(&booking, two_hours).await);
+
+    assert_eq!(club.owed("04").await, ["anna 50.00"]);
+}
