@@ -111,14 +111,19 @@ pub(crate) struct PriceHistory(pub(crate) Vec<PriceChange>);
 impl PriceHistory {
     /// The price in a month, as it stood before a log index.
     pub(crate) fn as_of(&self, index: u64, month: Month) -> Option<UnitPrice> {
+        self.deciding(index, month)?.price
+    }
+
+    /// The change that gives a month its price, as it stood before a log index.
+    pub(crate) fn deciding(&self, index: u64, month: Month) -> Option<&PriceChange> {
         let mut by_month = BTreeMap::new();
         for change in self.0.iter().filter(|change| change.index < index || change.is_correction) {
             match change.price {
-                Some(price) => by_month.insert(change.from, price),
+                Some(_) => by_month.insert(change.from, change),
                 None => by_month.remove(&change.from),
             };
         }
-        by_month.range(..=month).next_back().map(|(_, price)| *price)
+        by_month.range(..=month).next_back().map(|(_, change)| *change)
     }
 
     /// As [`Self::as_of`], or else the first price that the month has got since. An owner may enter

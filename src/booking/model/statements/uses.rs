@@ -26,7 +26,7 @@ impl UseKey {
         price_key(self.code.as_ref(), self.unit_amount, self.paid_by)
     }
 
-    fn is_about(&self, line: &Line) -> bool {
+    pub(crate) fn is_about(&self, line: &Line) -> bool {
         (self.item, self.kinds, Some(self.unit)) == (line.item, line.kinds, line.unit)
     }
 }
@@ -49,6 +49,8 @@ pub(crate) struct UseSum {
     pub(crate) invoiced: i64,
     /// Each booking's amount is rounded before it is added.
     pub(crate) amount: Amount,
+    /// The log index at which its bookings became anonymous, and so left only this sum; else 0.
+    pub(crate) stored_index: u64,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -60,12 +62,19 @@ impl PaidUses {
         sum.counted += added.counted;
         sum.invoiced += added.invoiced;
         sum.amount = sum.amount.plus(added.amount);
+        sum.stored_index = sum.stored_index.max(added.stored_index);
     }
 
     pub(crate) fn absorb(&mut self, other: PaidUses) {
         for (key, sum) in other.0 {
             self.add(key, sum);
         }
+    }
+
+    /// Notes that the sums are stored at this log index.
+    pub(crate) fn stored_at(mut self, index: u64) -> Self {
+        self.0.values_mut().for_each(|sum| sum.stored_index = index);
+        self
     }
 
     /// Puts the uses on a payer's lines. An allowance's first price stays on its line, and each

@@ -102,7 +102,7 @@ pub(crate) fn keep(
     // With the month's last booking, the times and the charged dates are reduced to sums.
     if month::bookings(store, user, month).is_empty() {
         let mut sums = Sums::of_month(store, user, month, stamp.now, stamp.format);
-        keep_amounts(store, user, month, &mut sums);
+        keep_amounts(store, (user, month), stamp.index, &mut sums);
         keys::ANONYMOUS_SUMS.put_unless_default(store, key, &sums);
         keys::ANONYMOUS_BOOKING.delete_all_of(store, key);
         for record in keys::CHARGED_DAY.all_of(store, key) {
@@ -113,7 +113,12 @@ pub(crate) fn keep(
 
 /// Keeps what the charges cost the member and their teams, because the sums name no booking by
 /// which to price them.
-fn keep_amounts(store: &mut dyn StoreMut, user: UserId, month: Month, sums: &mut Sums) {
+fn keep_amounts(
+    store: &mut dyn StoreMut,
+    (user, month): (UserId, Month),
+    index: u64,
+    sums: &mut Sums,
+) {
     let Some(prices) = PriceBook::of(store, month) else {
         return;
     };
@@ -121,12 +126,12 @@ fn keep_amounts(store: &mut dyn StoreMut, user: UserId, month: Month, sums: &mut
     let (own, of_teams) = amounts::by_invoice(&prices, user, &records);
 
     let mut paid = sums.paid.take().unwrap_or_default();
-    paid.absorb(own);
+    paid.absorb(own.stored_at(index));
     sums.paid = Added((!paid.0.is_empty()).then_some(paid));
 
     for (team, added) in of_teams {
         let mut paid = keys::ANONYMOUS_TEAM_OVERAGE.get(store, (month, team)).unwrap_or_default();
-        paid.absorb(added);
+        paid.absorb(added.stored_at(index));
         keys::ANONYMOUS_TEAM_OVERAGE.put(store, (month, team), &paid);
     }
 }

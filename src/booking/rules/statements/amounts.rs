@@ -13,7 +13,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::customer;
 use super::price_book::PriceBook;
 use crate::model::statements::uses::{PaidUses, UseKey, UseSum};
-use crate::model::{Booking, CountedBooking, Cover, DayCharges, Item, Payer, Terms, Unit};
+use crate::model::{Booking, CountedBooking, Cover, DayCharges, Item, Line, Payer, Terms, Unit};
 use crate::rules::memberships::by_day::PayersByDay;
 use crate::rules::memberships::settlement::{self, overage};
 use crate::store::{View, keys};
@@ -97,7 +97,31 @@ impl PriceBook<'_> {
         let amount = unit_amount.map(|price| self.currency().share(price, hundredths, denominator));
 
         let invoiced = (hundredths + weight / 2) / weight;
-        UseSum { counted, invoiced, amount: amount.unwrap_or(Amount::ZERO) }
+        UseSum { counted, invoiced, amount: amount.unwrap_or(Amount::ZERO), stored_index: 0 }
+    }
+
+    /// Gives the sums of anonymous bookings the codes and prices that were entered or corrected since.
+    /// `lines` have the present codes of the allowances.
+    pub(super) fn brought_up_to_date(&self, stored: PaidUses, lines: &[Line]) -> PaidUses {
+        let mut all = PaidUses::default();
+        for (mut key, mut sum) in stored.0 {
+            if key.code.is_none() && !matches!(key.item, Item::PassUsed(_)) {
+                key.code = lines
+                    .iter()
+                    .find(|line| key.is_about(line))
+                    .and_then(|line| line.code.cloned());
+            }
+
+            if let Some(code) = &key.code
+                && (key.unit_amount.is_none() || self.is_corrected_after(code, sum.stored_index))
+                && let Some(price) = self.unit_amount(code, sum.stored_index)
+            {
+                key.unit_amount = Some(price);
+                sum.amount = self.currency().share(price, sum.invoiced, key.unit.scale().into());
+            }
+            all.add(key, sum);
+        }
+        all
     }
 }
 
@@ -123,15 +147,16 @@ pub(crate) fn by_invoice(
     (own, of_teams)
 }
 
-/// The overage of a team's allowances.
-pub(super) fn of_team(prices: &PriceBook<'_>, team: TeamId) -> PaidUses {
+/// The overage of a team's allowances, whose `lines` have their codes.
+pub(super) fn of_team(prices: &PriceBook<'_>, team: TeamId, lines: &[Line]) -> PaidUses {
     let key = (prices.month, team);
     let mut by_member = BTreeMap::<UserId, Vec<DayCharges>>::new();
     for (user, record) in keys::TEAM_OVERAGE.all_of(prices.store, key) {
         by_member.entry(user).or_default().push(record);
     }
 
-    let mut all = keys::ANONYMOUS_TEAM_OVERAGE.get(prices.store, key).unwrap_or_default();
+    let stored = keys::ANONYMOUS_TEAM_OVERAGE.get(prices.store, key).unwrap_or_default();
+    let mut all = prices.brought_up_to_date(stored, lines);
     for (user, records) in by_member {
         let (_, mut of_teams) = by_invoice(prices, user, &records);
         all.absorb(of_teams.remove(&team).unwrap_or_default());

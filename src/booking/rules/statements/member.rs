@@ -110,7 +110,7 @@ pub fn lines_now(
         describe(store, user, month, &terms, &mut lines);
         if let Some(prices) = &prices {
             let (mut paid, _) = amounts::by_invoice(prices, user.id, &days);
-            paid.absorb(sums.paid.cloned().unwrap_or_default());
+            paid.absorb(prices.brought_up_to_date(sums.paid.cloned().unwrap_or_default(), &lines));
             paid.put_on(&mut lines);
         }
         describe_lines(&mut lines, &rows.all);

@@ -72,6 +72,14 @@ impl<'a> PriceBook<'a> {
         self.look_up(code, |history| history.as_of(index, self.month)).is_some()
     }
 
+    /// Whether a correction after a log index decides the price of what was booked before it.
+    pub(crate) fn is_corrected_after(&self, code: &Code, index: u64) -> bool {
+        let corrected = |history: &PriceHistory| {
+            history.deciding(index, self.month).filter(|change| change.index > index)?.price
+        };
+        self.look_up(code, corrected).is_some()
+    }
+
     /// The codes that a plan, a team or a desk had at a log index, if they have changed since.
     pub(crate) fn replaced_codes(&self, owner: u64, index: u64) -> Option<ReplacedCodes> {
         keys::REPLACED_CODES.list_of(self.store, owner, Some(index), 1).pop()

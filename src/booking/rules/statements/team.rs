@@ -42,7 +42,7 @@ pub fn lines_now(view: View<'_>, id: TeamId, month: Month) -> Option<PayerMonth>
         found.customer_ref = team.customer_ref;
     }
     if let Some(prices) = PriceBook::of(store, month) {
-        amounts::of_team(&prices, id).put_on(&mut found.lines);
+        amounts::of_team(&prices, id, &found.lines).put_on(&mut found.lines);
     }
     Some(found)
 }

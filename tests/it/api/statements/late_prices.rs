@@ -112,3 +112,19 @@ async fn closed_hours_are_corrected_when_they_count_the_same_and_cost_more() {
 
     assert_eq!(club.owed("04").await, ["anna 50.00"]);
 }
+
+#[tokio::test]
+async fn an_open_month_that_is_anonymous_takes_late_codes_and_corrections() {
+    let club = Club::with_front_desk(&["anna"]).await;
+    club.plan("anna", &[room_hours(0, None)]).await;
+    club.book("anna", &club.room, "03-02", (9, 13)).await;
+    club.change("settings", json!({"anonymize_after_days": 32})).await;
+    club.go_to("04-06", 9).await;
+
+    club.price("MORE", "20").await;
+    club.change("plans/anna", json!({"allowances": [room_hours(0, Some("MORE"))]})).await;
+    assert_eq!(club.owed("03").await, ["anna 80.00"]);
+
+    succeeded(club.try_price("MORE", json!({"amount": "10", "from": "2026-03"})).await);
+    assert_eq!(club.owed("03").await, ["anna 40.00"]);
+}
