@@ -1,6 +1,7 @@
 //! Recording, ending and removing extras.
 
 use crate::apply::Applier;
+use crate::model::Actor;
 use crate::model::Booking;
 use crate::model::{
     AccountEvent, Buyer, Extra, ExtraDates, Invalid, MAX_BACKDATE_DAYS, MAX_EXTRAS, MAX_QUANTITY,
@@ -81,19 +82,21 @@ impl Applier<'_> {
         self.mark_changed(extra.payer, Month::of(extra.dates.first()));
     }
 
-    /// Lets the extras of a booking follow it to another date or another user.
+    /// Lets the extras of a booking follow it to another date, or to the user whom staff give it.
     pub(in crate::apply) fn move_extras(&mut self, old: &Booking, new: &Booking) {
         let has_moved = (old.local.date, old.user) != (new.local.date, new.user);
         if !has_moved || !self.is_enabled(gate::PRICES_BOOKINGS) {
             return;
         }
 
+        // A member cannot put what they have ordered on a colleague's invoice.
+        let is_by_staff = self.actor != Actor::System && self.require_staff_of(new.space).is_ok();
         for mut extra in extras::of_booking(self.store, new.id) {
             self.unlist_extra(&extra);
             if old.local.date != new.local.date {
                 extra.dates = ExtraDates::Once(new.local.date);
             }
-            if old.user != new.user && !new.is_anonymous() {
+            if old.user != new.user && is_by_staff && !new.is_anonymous() {
                 extra.payer = Payer::Member(new.user);
                 extra.space = None;
             }

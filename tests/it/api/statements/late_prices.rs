@@ -6,7 +6,7 @@ use serde_json::json;
 
 use super::price_list::room_hours;
 use crate::api::club::{Club, email, local, succeeded};
-use crate::api::fixture::{OPERATOR, delete, get, post};
+use crate::api::fixture::{OPERATOR, delete, get, patch};
 use crate::api::memberships::id;
 
 #[tokio::test]
@@ -127,4 +127,20 @@ async fn an_open_month_that_is_anonymous_takes_late_codes_and_corrections() {
 
     succeeded(club.try_price("MORE", json!({"amount": "10", "from": "2026-03"})).await);
     assert_eq!(club.owed("03").await, ["anna 40.00"]);
+}
+
+#[tokio::test]
+async fn extras_stay_with_a_member_who_hands_a_series_over() {
+    let club = Club::with_front_desk(&["anna", "boris"]).await;
+    club.team(&["anna", "boris"], &[]).await;
+    club.price("LUNCH", "18").await;
+    let weekly = json!({"every": "week", "until": "2026-03-17"});
+    let series = succeeded(club.request("anna", "bookings/series", "03-10", weekly).await);
+    club.sell(json!({"code": "LUNCH", "booking": series["bookings"][0]["id"], "quantity": 6}))
+        .await;
+
+    let handover = patch(&format!("/api/v1/bookings/series/{}", id(&series)));
+    succeeded(club.call("anna", handover.json(&json!({"user": email("boris")}))).await);
+
+    assert_eq!(club.owed("03").await, ["anna 108.00"]);
 }
