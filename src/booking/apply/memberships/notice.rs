@@ -1,13 +1,18 @@
 //! Keeps the fees of an account that is erased, for as long as they were owed.
 //!
-//! Access ends at once. But a last day that was entered stands, and a member who deletes their own
-//! account without one owes the running month.
+//! Access ends at once. But a notice stands, and a member who deletes their own account without one
+//! owes the running month.
 
 use crate::apply::Applier;
 use crate::model::statements::sales::AssignmentPeriod;
 use crate::model::{Actor, Pricing, User};
 use crate::store::keys;
+use crate::values::Month;
 use crate::values::{LocalDate, UserId};
+
+/// A last day that is more months ahead than this is the end of a contract, and no notice. Nobody can
+/// change the dates of an erased account, so its fees must not run on for years.
+const MAX_NOTICE_MONTHS: u32 = 3;
 
 impl Applier<'_> {
     /// The last day that is invoiced to an account that is erased now, if that is after today.
@@ -16,10 +21,14 @@ impl Applier<'_> {
         Pricing::of_month(self.store, month)?;
 
         let last_step = user.dates.as_deref().and_then(|dates| dates.plans.steps().last());
-        let last_day = match last_step.filter(|step| step.status.is_end()) {
-            Some(end) => end.day.date.previous(),
+        let entered =
+            last_step.filter(|step| step.status.is_end()).and_then(|end| end.day.date.previous());
+        let is_notice =
+            |date: &LocalDate| Month::of(*date).number() <= month.number() + MAX_NOTICE_MONTHS;
+
+        let last_day = match entered.filter(is_notice) {
             None if self.actor == Actor::Member(user.id) => month.dates().last(),
-            None => None,
+            notice => notice,
         };
         last_day.filter(|date| *date > self.today())
     }

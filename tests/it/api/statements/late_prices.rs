@@ -144,3 +144,18 @@ async fn extras_stay_with_a_member_who_hands_a_series_over() {
 
     assert_eq!(club.owed("03").await, ["anna 108.00"]);
 }
+
+#[tokio::test]
+async fn a_far_last_day_does_not_outlast_the_account() {
+    let club = Club::with_price_list(&["anna"]).await;
+    club.start("anna", "Resident", None).await;
+    club.set("anna", json!({"plan_until": "2027-12-31"})).await;
+    club.go_to("03-10", 9).await;
+
+    let erasure = delete(&format!("/api/v1/admin/users/{}", email("anna")));
+    club.app.succeeds(erasure.token(OPERATOR)).await;
+
+    let totals: Vec<i64> = club.totals("2026-03").await.into_values().collect();
+    assert_eq!(totals, [10_000]);
+    assert_eq!(club.owed("04").await, [""; 0]);
+}
