@@ -1,7 +1,7 @@
 //! A history with every command and record of standard rates, and of prices as booked.
 
 use mesto_booking::model::{
-    AccountDetailsChange, Allowance, Buyer, DeskKinds, ExtraDates, MembershipChange,
+    AccountDetailsChange, Allowance, Buyer, CodesChange, DeskKinds, ExtraDates, MembershipChange,
     MembershipCommand, NewExtra, PassOffer, PayingChange, Price, Rate, StatementCommand,
     TeamChange, Unit,
 };
@@ -69,6 +69,13 @@ pub(crate) fn world() -> World {
     for at in [10, 11] {
         world.book(boris, desk, hour(2, at));
     }
+    let codes = CodesChange { own: Change::Set(code.clone()), ..CodesChange::default() };
+    let change = TeamChange { codes: Added(Some(codes)), ..TeamChange::default() };
+    let team = Some(team.id);
+    let command =
+        MembershipCommand::SaveTeam { since: Since, team, change, expected_version: None };
+    world.must(Actor::Operator, Command::Membership { since: Since, command });
+
     let dates = ExtraDates::Once(today);
     let extra = NewExtra { buyer: Buyer::Booking(booking), code, quantity: 100, dates };
     world.must(Actor::Operator, StatementCommand::RecordExtra { since: Since, extra }.into());
