@@ -8,7 +8,6 @@
 //! [`Problem`]. The doc comment and the `#[utoipa::path]` of a handler are its entry in the OpenAPI
 //! document, so they are written for clients.
 
-use crate::bookings::wire::amount::limited;
 use std::sync::Arc;
 
 use axum::extract::State;
@@ -19,21 +18,20 @@ use mesto_service::shared::ShownBooking;
 use mesto_service::use_cases::{Channel, ListOrder, Listing, NewDetails};
 use mesto_service::{Failure, Indexed};
 
-use super::wire::{
-    booking::{BookingBody, BookingChange, BookingRequest, EndRequest, parse_status, take_address},
-    dry_run::{CheckBody, CheckRequest},
-    info::CancelRequest,
+use super::wire::booking::{
+    BookingBody, BookingChange, BookingRequest, EndRequest, parse_status, take_address,
 };
-use crate::{
-    App,
-    extract::{
-        IfMatch, InPath, Json, JsonRead, NoParameters, OptionalBody, PageOf, Paging, Parameters,
-        Query, RawQuery, SignedIn, bad_query, path,
-    },
-    problem::Problem,
-    response::JsonResponse,
-    wire::{Cursor, ListBody},
+use super::wire::dry_run::{CheckBody, CheckRequest};
+use super::wire::info::CancelRequest;
+use crate::App;
+use crate::bookings::wire::amount::limited;
+use crate::extract::{
+    IfMatch, InPath, Json, JsonRead, NoParameters, OptionalBody, PageOf, Paging, Parameters, Query,
+    RawQuery, SignedIn, bad_query, path,
 };
+use crate::problem::Problem;
+use crate::response::JsonResponse;
+use crate::wire::{Cursor, ListBody};
 
 /// Book a desk
 ///

@@ -1,25 +1,21 @@
 //! Endpoints for waitlists and holds.
 
-use crate::bookings::wire::amount::limited;
 use std::sync::Arc;
 
 use axum::extract::State;
 use mesto_booking::values::WaitId;
 use mesto_service::use_cases::Channel;
 
-use super::wire::{
-    booking::{BookingBody, take_address},
-    waitlist::{WaitBody, WaitRequest},
+use super::wire::booking::{BookingBody, take_address};
+use super::wire::waitlist::{WaitBody, WaitRequest};
+use crate::App;
+use crate::bookings::wire::amount::limited;
+use crate::extract::{
+    InPath, Json, NoBody, NoParameters, PageOf, Paging, Query, SignedIn, StaffMember, path,
 };
-use crate::{
-    App,
-    extract::{
-        InPath, Json, NoBody, NoParameters, PageOf, Paging, Query, SignedIn, StaffMember, path,
-    },
-    problem::Problem,
-    response::{JsonResponse, NoContent},
-    wire::ListBody,
-};
+use crate::problem::Problem;
+use crate::response::{JsonResponse, NoContent};
+use crate::wire::ListBody;
 
 /// Join a waitlist
 ///

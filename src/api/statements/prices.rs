@@ -1,6 +1,5 @@
 //! Endpoints for the price list, and for the settings of invoices.
 
-use super::wire::price::InvoicingRequest;
 use std::sync::Arc;
 
 use axum::extract::State;
@@ -10,7 +9,7 @@ use mesto_booking::values::{Month, MonthError};
 use mesto_service::Failure;
 use mesto_service::shared::text;
 
-use super::wire::price::{InvoicingBody, InvoicingPatch, NewPrice, PriceBody};
+use super::wire::price::{InvoicingBody, InvoicingPatch, InvoicingRequest, NewPrice, PriceBody};
 use crate::App;
 use crate::extract::{Administrator, InPath, Json, NoBody, PageOf, Paging, Query, path};
 use crate::memberships::MonthQuery;

@@ -7,8 +7,7 @@ use crate::model::{Actor, Booking, Command, Outcome, Pricing, Refusal, Wait};
 use crate::rules::bookings::dry_run::{self, DryRun};
 use crate::rules::statements::amounts::{self, Quote};
 use crate::store::View;
-use crate::values::Amount;
-use crate::values::{Added, Since, gate};
+use crate::values::{Added, Amount, Since, gate};
 
 impl Applier<'_> {
     /// Decides a command, and keeps its effects only if they add at most `max_amount`.

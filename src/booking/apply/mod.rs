@@ -48,24 +48,24 @@ mod statistics;
 mod timers;
 mod webhooks;
 
-use crate::model::{
-    Actor, Command, Envelope, LedgerHead, Limited, ProposerCalendar, Refusal, Reply, User,
-};
-use crate::rules::authorization::{self, Authority};
-use crate::rules::memberships::settlement::SettlementCause;
-use crate::store::Store;
-use crate::store::keys::pending_work::Refund;
-use crate::store::keys::stored_reply::StoredReply;
-use crate::store::scratch_store::ScratchStore;
-use crate::store::{StoreMut, View, keys};
-use crate::values::gate::Gate;
-use crate::values::{BookingId, Instant, Month, SpaceId, Stamp, UserId, codec, gate};
 use bookings::series::SeriesNotes;
 use bookings::waitlist::promotion::Promotion;
 pub use lost_keys::remove_unreadable;
 pub use overlay::Overlay;
 pub use preview::{Preview, preview, read_after};
 pub use reset_time::reset_time;
+
+use crate::model::{
+    Actor, Command, Envelope, LedgerHead, Limited, ProposerCalendar, Refusal, Reply, User,
+};
+use crate::rules::authorization::{self, Authority};
+use crate::rules::memberships::settlement::SettlementCause;
+use crate::store::keys::pending_work::Refund;
+use crate::store::keys::stored_reply::StoredReply;
+use crate::store::scratch_store::ScratchStore;
+use crate::store::{Store, StoreMut, View, keys};
+use crate::values::gate::Gate;
+use crate::values::{BookingId, Instant, Month, SpaceId, Stamp, UserId, codec, gate};
 
 /// Housekeeping is done by every entry whose index is a multiple of this.
 const SWEEP_EVERY_ENTRIES: u64 = 8;

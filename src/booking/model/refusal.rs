@@ -1,16 +1,17 @@
 //! Refusals: why the state machine has not carried out a command.
 
-pub use super::limited::Limited;
-pub use crate::values::invalid::Invalid;
+use serde::{Deserialize, Serialize};
 
 use super::bookings::batch::Conflict;
+pub use super::limited::Limited;
 use super::memberships::allowance::Unit;
 use super::memberships::charges::Left;
 use super::spaces::block::InTheWay;
 use super::spaces::desk_kind::DeskKind;
-use crate::values::{Added, BookingId, DeskId, Instant, Interval, Month, Reason, Since, WaitId};
-use crate::values::{Amount, Currency};
-use serde::{Deserialize, Serialize};
+pub use crate::values::invalid::Invalid;
+use crate::values::{
+    Added, Amount, BookingId, Currency, DeskId, Instant, Interval, Month, Reason, Since, WaitId,
+};
 
 /// The reason why a command was refused. Variants are in order of precedence: if several apply, the
 /// first is returned. New variants go at the end, so that the others keep their encoding, and their

@@ -2,18 +2,16 @@
 //!
 //! Its texts leave the domain only through [`booking_details`] and [`part_details`].
 
-use crate::model::Pricing;
 use crate::model::{
-    Actor, Answer, Approval, Attendance, Attendee, Booking, BookingInfo, Language, StoredGuest,
+    Actor, Answer, Approval, Attendance, Attendee, Booking, BookingInfo, Language, Pricing,
+    StoredGuest,
 };
 use crate::rules::authorization::authority;
 use crate::rules::statements::amounts::{self, BookingCost};
-use crate::store::View;
 use crate::store::lookups::is_stranger;
-use crate::store::{Store, keys};
-use crate::values::gate;
+use crate::store::{Store, View, keys};
 use crate::values::ids::index_of;
-use crate::values::{Added, Description, Label, Notice, TimeZoneName, Title};
+use crate::values::{Added, Description, Label, Notice, TimeZoneName, Title, gate};
 
 /// The reader of a booking. Together with the booking, it decides which texts are shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

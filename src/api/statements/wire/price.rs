@@ -1,14 +1,16 @@
 //! Request and response bodies of prices, and of the settings of invoices.
 
-use crate::memberships::wire::allowance::{AllowanceTermsBody, UnitBody, kind_names};
-use mesto_booking::model::{Allowance, DeskKind, MAX_VALID_DAYS, PassOffer, Rate};
-use mesto_booking::model::{InvoicingChange, MAX_DUE_DAYS, Price, PricePeriod};
+use mesto_booking::model::{
+    Allowance, DeskKind, InvoicingChange, MAX_DUE_DAYS, MAX_VALID_DAYS, PassOffer, Price,
+    PricePeriod, Rate,
+};
 use mesto_booking::values::{Change, Currency, Month};
 use mesto_service::Failure;
 use mesto_service::use_cases::{PriceRequest, Prices};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use crate::memberships::wire::allowance::{AllowanceTermsBody, UnitBody, kind_names};
 use crate::memberships::wire::dates::text_of;
 use crate::wire::Fields;
 

@@ -7,9 +7,8 @@ use crate::model::{
 };
 use crate::rules::authorization::{self, Authority};
 use crate::store::keys;
-use crate::values::Month;
 use crate::values::{
-    Added, Change, DisplayName, Email, MembershipPlanId, PasswordHash, SessionId, TokenHash,
+    Added, Change, DisplayName, Email, MembershipPlanId, Month, PasswordHash, SessionId, TokenHash,
     UserId, gate,
 };
 

@@ -5,15 +5,13 @@
 //! show which desk was used when.
 
 use crate::apply::{Applier, check_version};
-use crate::model::CountedBooking;
-use crate::model::{Actor, Booking, MIN_BOOKING_MS, Outcome, Refusal};
+use crate::model::{Actor, Booking, CountedBooking, MIN_BOOKING_MS, Outcome, Refusal};
 use crate::rules::authorization::own_booking;
 use crate::rules::bookings::judge::{
     charged_after_leaving, has_room_for_short_bookings, used_before,
 };
 use crate::store::keys;
-use crate::values::gate;
-use crate::values::{Added, BookingId, Instant, Interval, MINUTE_MS};
+use crate::values::{Added, BookingId, Instant, Interval, MINUTE_MS, gate};
 
 const SECOND_MS: u64 = 1_000;
 

@@ -4,9 +4,9 @@
 //! and at the end of the command.
 
 use crate::apply::Applier;
-use crate::model::Cover;
 use crate::model::{
-    AllowanceSource, Booking, CountedBooking, MembershipDates, Payer, SavedDay, User, UserStatus,
+    AllowanceSource, Booking, CountedBooking, Cover, MembershipDates, Payer, SavedDay, User,
+    UserStatus,
 };
 use crate::rules::memberships::settlement::{
     Occasion, Settlement, SettlementCause, format_8, settle,

@@ -27,8 +27,7 @@ mod undo;
 use super::Applier;
 use crate::model::{MembershipChange, MembershipCommand, Outcome, Refusal, User};
 use crate::store::keys;
-use crate::values::LocalDate;
-use crate::values::{AddedChange, Change, gate};
+use crate::values::{AddedChange, Change, LocalDate, gate};
 
 impl Applier<'_> {
     pub(super) fn decide_membership(

@@ -7,8 +7,7 @@ use crate::apply::Applier;
 use crate::model::statements::sales::AssignmentPeriod;
 use crate::model::{Actor, Pricing, User};
 use crate::store::keys;
-use crate::values::Month;
-use crate::values::{LocalDate, UserId};
+use crate::values::{LocalDate, Month, UserId};
 
 /// A last day that is more months ahead than this is the end of a contract, and no notice. Nobody can
 /// change the dates of an erased account, so its fees must not run on for years.

@@ -2,16 +2,14 @@
 
 use super::charging::CHECKS_PER_MONTH;
 use crate::apply::Applier;
-use crate::model::Pricing;
-use crate::model::{AllowanceKey, AllowanceSource, Cover, SavedDay};
+use crate::model::{AllowanceKey, AllowanceSource, Cover, Pricing, SavedDay};
 use crate::query;
 use crate::rules::memberships::settlement::SettlementCause;
 use crate::rules::memberships::terms::team_grant;
 use crate::rules::memberships::{balance, settlement};
 use crate::store::keys;
 use crate::store::keys::pending_work::{AffectedUsers, PendingWork, Refund};
-use crate::values::{BookingId, LocalDate, Since};
-use crate::values::{Month, TeamId, UserId, gate};
+use crate::values::{BookingId, LocalDate, Month, Since, TeamId, UserId, gate};
 
 impl Applier<'_> {
     /// Settles a member's month, and notes what teams get back.

@@ -1,10 +1,9 @@
 //! Changing a user's plan and team, and the default plan: see [`crate::model::memberships::terms`].
 
 use crate::apply::Applier;
-use crate::model::Codes;
 use crate::model::{
-    AccountEvent, ClosedMonths, DatedChange, Grant, Invalid, MembershipChange, MembershipDates,
-    MembershipPlan, Refusal, User, UserStatus,
+    AccountEvent, ClosedMonths, Codes, DatedChange, Grant, Invalid, MembershipChange,
+    MembershipDates, MembershipPlan, Refusal, User, UserStatus,
 };
 use crate::store::keys::pending_work::AffectedUsers;
 use crate::store::keys::{self, KeyPart, Table};

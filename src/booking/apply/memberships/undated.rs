@@ -2,9 +2,9 @@
 
 use crate::apply::Applier;
 use crate::model::{
-    DayStart, MembershipChange, MembershipDates, Period, Status, UNDO_TERMS_WITHIN_MS, User,
+    DayStart, MembershipChange, MembershipDates, Period, Pricing, Status, UNDO_TERMS_WITHIN_MS,
+    User, UserStatus,
 };
-use crate::model::{Pricing, UserStatus};
 use crate::rules::memberships::implied_dates::{self, first_day};
 use crate::rules::memberships::team::team_period;
 use crate::store::keys;

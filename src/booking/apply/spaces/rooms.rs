@@ -1,9 +1,8 @@
 //! Changing a room's description, photo and own rules.
 
 use crate::apply::Applier;
-use crate::model::Codes;
 use crate::model::{
-    ClosedMonths, Desk, DeskKind, EventKind, ImageOwner, Outcome, RecordKind, Refusal, Room,
+    ClosedMonths, Codes, Desk, DeskKind, EventKind, ImageOwner, Outcome, RecordKind, Refusal, Room,
     RoomChange,
 };
 use crate::store::keys;

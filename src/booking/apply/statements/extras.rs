@@ -1,17 +1,14 @@
 //! Recording, ending and removing extras.
 
 use crate::apply::Applier;
-use crate::model::Actor;
-use crate::model::Booking;
 use crate::model::{
-    AccountEvent, Buyer, Extra, ExtraDates, Invalid, MAX_BACKDATE_DAYS, MAX_EXTRAS, MAX_QUANTITY,
-    NewExtra, Payer, PriceList, RecordKind, Refusal,
+    AccountEvent, Actor, Booking, Buyer, Extra, ExtraDates, Invalid, MAX_BACKDATE_DAYS, MAX_EXTRAS,
+    MAX_QUANTITY, NewExtra, Payer, PriceList, RecordKind, Refusal,
 };
 use crate::rules::authorization::own_booking;
 use crate::rules::statements::extras;
 use crate::store::keys;
-use crate::values::{Added, gate};
-use crate::values::{ExtraId, LocalDate, Month, Since};
+use crate::values::{Added, ExtraId, LocalDate, Month, Since, gate};
 
 impl Applier<'_> {
     pub(super) fn record_extra(&mut self, new: NewExtra) -> Result<Extra, Refusal> {

@@ -1,12 +1,12 @@
 //! Changing prices and the settings of invoices, except where a closed month has them.
 
 use crate::apply::Applier;
+use crate::model::memberships::allowance;
 use crate::model::statements::rates::{PriceChange, PriceHistory, UnitPrice};
 use crate::model::{
     AccountEvent, ClosedMonths, Invalid, Invoicing, InvoicingChange, InvoicingHistory,
-    MAX_DUE_DAYS, MAX_PRICES, Price, PriceList, RecordKind, Refusal,
+    MAX_DUE_DAYS, MAX_PRICES, Price, PriceList, Pricing, RecordKind, Refusal,
 };
-use crate::model::{Pricing, memberships::allowance};
 use crate::rules::statements::pricing::key_of;
 use crate::store::keys;
 use crate::store::keys::pending_work::AffectedUsers;

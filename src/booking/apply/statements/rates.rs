@@ -1,11 +1,10 @@
 //! Setting the standard rates, and beginning to [price by booking](Pricing).
 
 use crate::apply::Applier;
-use crate::model::Codes;
-use crate::model::RateHistory;
-use crate::model::statements::rates::ReplacedCodes;
-use crate::model::statements::rates::{PriceChange, UnitPrice};
-use crate::model::{AccountEvent, DeskKind, Invalid, Pricing, Rate, RateChange, Refusal};
+use crate::model::statements::rates::{PriceChange, ReplacedCodes, UnitPrice};
+use crate::model::{
+    AccountEvent, Codes, DeskKind, Invalid, Pricing, Rate, RateChange, RateHistory, Refusal,
+};
 use crate::rules::statements::pricing::key_of;
 use crate::store::keys;
 use crate::store::keys::pending_work::AffectedUsers;

@@ -8,16 +8,17 @@
 //! An entry outlives its start, within that local date. It then waits for the rest of its time,
 //! which is always offered as a hold, so that nobody pays for time that they did not know they had.
 
+use std::collections::BTreeSet;
+
+use serde::{Deserialize, Serialize};
+
 use crate::model::{
     Desk, DeskKind, Grid, MAX_FEATURES, MAX_ZONES, MIN_BOOKING_MS, Person, Placement, Refusal,
 };
-use crate::values::Amount;
 use crate::values::{
-    Added, AddedFlag, Amenity, BookingId, DAY_MINUTES, Description, DeskId, HallId, Instant,
-    Interval, LocalStart, MINUTE_MS, SpaceId, Title, UserId, WaitId, ZoneId,
+    Added, AddedFlag, Amenity, Amount, BookingId, DAY_MINUTES, Description, DeskId, HallId,
+    Instant, Interval, LocalStart, MINUTE_MS, SpaceId, Title, UserId, WaitId, ZoneId,
 };
-use serde::{Deserialize, Serialize};
-use std::collections::BTreeSet;
 
 /// The most entries of one user on all waitlists.
 pub const MAX_WAITS_PER_USER: usize = 20;

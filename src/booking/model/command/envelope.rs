@@ -1,11 +1,12 @@
 //! The envelope of a command: its actor, its idempotency key, and the fingerprint of its request.
 
+use std::fmt;
+
+use serde::{Deserialize, Serialize};
+
 use super::Command;
 use crate::model::{Actor, ProposerCalendar};
-use crate::values::Amount;
-use crate::values::{Added, KeyId, Month, Seed, UserId, codec};
-use serde::{Deserialize, Serialize};
-use std::fmt;
+use crate::values::{Added, Amount, KeyId, Month, Seed, UserId, codec};
 
 /// The longest encoded envelope, in bytes.
 pub const MAX_COMMAND_BYTES: usize = 128 * 1024;

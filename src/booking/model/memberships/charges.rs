@@ -4,15 +4,17 @@
 //! several of them. A day pays for the whole date, so the hours that earlier allowances would have
 //! given stay with them.
 
-use super::{
-    allowance::{Allowance, DeskKinds, Unit},
-    terms::DaysOfMonth,
-};
-use crate::model::DeskKind;
-use crate::values::{Added, BookingId, Code, DeskId, MembershipPlanId, Since};
-use crate::values::{DAY_MINUTES, LocalDate, PassId, TeamId, ids};
-use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+
+use super::allowance::{Allowance, DeskKinds, Unit};
+use super::terms::DaysOfMonth;
+use crate::model::DeskKind;
+use crate::values::{
+    Added, BookingId, Code, DAY_MINUTES, DeskId, LocalDate, MembershipPlanId, PassId, Since,
+    TeamId, ids,
+};
 
 /// A day with this many charges takes no further pass, so that it fits one value of the store.
 const MAX_CHARGES: usize = 200;

@@ -9,19 +9,20 @@
 //! month that is [priced by booking](crate::model::Pricing), each plan is on its own days too.
 //! Otherwise the last plan that touches the month holds for all of it.
 
+use std::collections::BTreeSet;
+
+use serde::{Deserialize, Serialize};
+
 use super::allowance::Allowance;
 use super::charges::AllowanceSource;
 use super::dates::DatedChange;
 use super::plan::MembershipPlan;
 use super::team::Team;
 use crate::model::{DeskKind, User};
-use crate::values::Since;
 use crate::values::{
-    Added, AddedChange, Change, Instant, LocalDate, MembershipPlanId, Month, Name, SpaceId, TeamId,
-    ZoneId, gate,
+    Added, AddedChange, Change, Instant, LocalDate, MembershipPlanId, Month, Name, Since, SpaceId,
+    TeamId, ZoneId, gate,
 };
-use serde::{Deserialize, Serialize};
-use std::collections::BTreeSet;
 
 /// A change of plan that takes effect on the first of a month.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -2,15 +2,15 @@
 //!
 //! They hold what a log entry found, for each member, desk, team, plan or price that it changed.
 
+use serde::{Deserialize, Serialize};
+
 use super::dates::{LastChange, MembershipDates};
 use super::plan::MembershipPlan;
 use super::team::Team;
 use super::terms::Grant;
 use super::timeline::Timeline;
 use crate::model::{Actor, InvoicingHistory, Price};
-use crate::values::Since;
-use crate::values::{DeskId, MembershipPlanId, Month, TeamId, UserId};
-use serde::{Deserialize, Serialize};
+use crate::values::{DeskId, MembershipPlanId, Month, Since, TeamId, UserId};
 
 /// A log entry that has changed terms.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -1,11 +1,11 @@
 //! Extras: things that are sold beside desks and rooms, such as a lunch or a locker.
 
-use super::line::Payer;
-use crate::values::Added;
-use crate::values::{
-    BookingId, Code, ExtraId, LocalDate, Month, Since, SpaceId, TeamId, Title, UserId,
-};
 use serde::{Deserialize, Serialize};
+
+use super::line::Payer;
+use crate::values::{
+    Added, BookingId, Code, ExtraId, LocalDate, Month, Since, SpaceId, TeamId, Title, UserId,
+};
 
 /// In hundredths.
 pub const MAX_QUANTITY: u32 = 1_000_000;

@@ -1,10 +1,10 @@
 //! Itemised rows: the bookings that make up a line of a statement.
 
+use serde::{Deserialize, Serialize};
+
 use super::line::{Item, Line};
 use crate::model::{DeskKinds, Unit};
-use crate::values::Added;
-use crate::values::{BookingId, Code, Interval, Label, LocalDate, Slug, SpaceId};
-use serde::{Deserialize, Serialize};
+use crate::values::{Added, BookingId, Code, Interval, Label, LocalDate, Slug, SpaceId};
 
 /// This many rows with the longest texts fit one value of the store.
 pub(crate) const ROWS_PER_VALUE: usize = 16;

@@ -1,5 +1,10 @@
 //! The lines of a statement, and their payers.
 
+use std::fmt;
+use std::str::FromStr;
+
+use serde::{Deserialize, Serialize};
+
 use super::prices::Owed;
 use super::used::Used;
 use super::uses::price_key;
@@ -7,15 +12,11 @@ use crate::model::{
     Allowance, AllowanceKey, AllowanceSource, Cover, DeskKind, DeskKinds, Quantities, Row, Unit,
     User,
 };
-use crate::values::Amount;
-use crate::values::MembershipPlanId;
 use crate::values::named::named;
 use crate::values::{
-    Added, AddedFlag, Code, CustomerId, DeskId, DisplayName, Email, ExtraId, LocalDate, Month,
-    Name, PassId, Since, Slug, TeamId, UserId,
+    Added, AddedFlag, Amount, Code, CustomerId, DeskId, DisplayName, Email, ExtraId, LocalDate,
+    MembershipPlanId, Month, Name, PassId, Since, Slug, TeamId, UserId,
 };
-use serde::{Deserialize, Serialize};
-use std::{fmt, str::FromStr};
 
 /// The recipient of an invoice. Payers sort in the order of a statement.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]

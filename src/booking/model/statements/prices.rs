@@ -4,13 +4,14 @@
 //! closed month keeps its amounts because its prices cannot change, and a price that it lacks can
 //! still be filled in.
 
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+
 use super::line::Item;
 use super::rates::{RateHistory, UnitPrice};
 use crate::model::Allowance;
-use crate::values::Added;
-use crate::values::{Amount, Code, Currency, Month, Name, Since, Title};
-use serde::{Deserialize, Serialize};
-use std::collections::BTreeMap;
+use crate::values::{Added, Amount, Code, Currency, Month, Name, Since, Title};
 
 /// The most prices, over all codes and months. The list is always read whole.
 pub const MAX_PRICES: usize = 2_000;

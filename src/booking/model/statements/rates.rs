@@ -3,14 +3,13 @@
 //! An id contains the log index that made it. So "the price as booked" is the price list after the
 //! changes with a lower index, and after all corrections.
 
-use super::codes::Codes;
 use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
+use super::codes::Codes;
 use crate::model::{DeskKind, DeskKinds, Item, Price, PricePeriod, Unit};
-use crate::values::Amount;
-use crate::values::{Code, Month, Since};
+use crate::values::{Amount, Code, Month, Since};
 
 /// The record of which months are *priced by booking*.
 ///

@@ -6,8 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::line::{Item, Line, Priced};
 use crate::model::{DeskKinds, Unit};
-use crate::values::Amount;
-use crate::values::{Added, Code, TeamId, codec};
+use crate::values::{Added, Amount, Code, TeamId, codec};
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(crate) struct UseKey {

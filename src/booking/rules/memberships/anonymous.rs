@@ -10,8 +10,7 @@ use crate::model::{ChargedPart, CountedBooking, DayCharges, DeskKind, Sums, Unit
 use crate::rules::statements::amounts;
 use crate::rules::statements::price_book::PriceBook;
 use crate::store::{Store, StoreMut, keys};
-use crate::values::Added;
-use crate::values::{Instant, MINUTE_MS, Month, Stamp, UserId, gate};
+use crate::values::{Added, Instant, MINUTE_MS, Month, Stamp, UserId, gate};
 
 impl Sums {
     /// The figures of the stored sums, the charges and the bookings together.

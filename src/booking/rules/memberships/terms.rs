@@ -2,15 +2,15 @@
 //!
 //! They follow from the history of the member's plan and team.
 
-use super::by_day;
-use super::team;
+use std::collections::BTreeSet;
+
+use super::{by_day, team};
 use crate::model::{
     Access, DaysOfMonth, Grant, MembershipDates, MembershipPlan, TeamTerms, Terms, User,
 };
 use crate::store::keys::{FORMER_MEMBERSHIP, FORMER_PLAN, FORMER_TEAM, MEMBERSHIP_PLAN, TEAM};
 use crate::store::{Store, keys};
 use crate::values::{Added, LocalDate, MembershipPlanId, Month, TeamId, UserId, gate};
-use std::collections::BTreeSet;
 
 /// The teams that pay in a month, in order of their last days.
 fn teams_by_day(store: &dyn Store, dates: &MembershipDates, month: Month) -> Vec<TeamTerms> {

@@ -2,23 +2,21 @@
 //!
 //! Statements, the amount on a booking and the check of `max_amount` all come from here.
 
-use crate::model::Pricing;
-use crate::rules::memberships::balance::{PROPOSED, Proposal};
-use crate::store::Store;
-use crate::store::scratch_store::ScratchStore;
-use crate::values::Added;
 use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::customer;
 use super::price_book::PriceBook;
 use crate::model::statements::uses::{PaidUses, UseKey, UseSum};
-use crate::model::{Booking, CountedBooking, Cover, DayCharges, Item, Line, Payer, Terms, Unit};
+use crate::model::{
+    Booking, CountedBooking, Cover, DayCharges, Item, Line, Payer, Pricing, Terms, Unit,
+};
+use crate::rules::memberships::balance::{PROPOSED, Proposal};
 use crate::rules::memberships::by_day::PayersByDay;
 use crate::rules::memberships::settlement::{self, overage};
-use crate::store::{View, keys};
-use crate::values::{Amount, Currency};
-use crate::values::{Month, Since, TeamId, UserId};
+use crate::store::scratch_store::ScratchStore;
+use crate::store::{Store, View, keys};
+use crate::values::{Added, Amount, Currency, Month, Since, TeamId, UserId};
 
 /// Prices the records of one member's month.
 pub(crate) struct MemberPrices<'a> {

@@ -1,15 +1,14 @@
 //! Closed months, their corrections, and reading a statement one payer at a time.
 
+use std::collections::BTreeMap;
+
 use super::price_book::PriceBook;
-use super::{corrections, fees, pricing};
-use super::{customer, extras, member, team};
-use crate::model::Pricing;
-use crate::model::{ClosedMonths, Item, Line, Payer, PayerMonth, Used};
+use super::{corrections, customer, extras, fees, member, pricing, team};
+use crate::model::{ClosedMonths, Item, Line, Payer, PayerMonth, Pricing, Used};
 use crate::rules::memberships::by_day::{PayersByDay, is_prorated};
 use crate::rules::memberships::team::present_or_deleted;
 use crate::store::{Store, StoreMut, View, keys};
 use crate::values::{Added, BookingId, CustomerId, DAY_MS, Instant, Month, TeamId, UserId, gate};
-use std::collections::BTreeMap;
 
 impl ClosedMonths {
     pub fn get(store: &dyn Store) -> ClosedMonths {

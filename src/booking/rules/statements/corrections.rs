@@ -4,8 +4,7 @@ use std::collections::BTreeMap;
 
 use super::price_book::PriceBook;
 use crate::model::{Line, Priced};
-use crate::values::Added;
-use crate::values::Amount;
+use crate::values::{Added, Amount};
 
 /// The difference between a month's lines `now` and those that were `invoiced` for it.
 pub(super) fn by_price(prices: &PriceBook<'_>, now: Vec<Line>, invoiced: &[Line]) -> Vec<Line> {

@@ -2,19 +2,18 @@
 //!
 //! Guests without a host who have the same name and address are one.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use super::itemised::{Rows, describe_lines, shared};
 use super::price_book::PriceBook;
 use crate::model::statements::uses::{PaidUses, UseKey, UseSum};
 use crate::model::{
-    Booking, ChargedPart, ClosedMonths, CountedBooking, DeskKind, Guest, Item, Line, Payer,
-    PayerMonth, Row, Unit, Used,
+    Booking, ChargedPart, ClosedMonths, CountedBooking, DeskKind, DeskKinds, Guest, Item, Line,
+    Payer, PayerMonth, PricePeriod, Row, Unit, Used,
 };
-use crate::model::{DeskKinds, PricePeriod};
 use crate::rules::memberships::charged_time::parts;
 use crate::store::{Store, View, keys};
 use crate::values::{Added, CustomerId, MINUTE_MS, Month, codec, gate};
-use std::collections::BTreeMap;
-use std::collections::BTreeSet;
 
 /// Stands for all guests who had no name when their bookings were recorded.
 pub const UNNAMED: CustomerId = CustomerId::from_number(0);

@@ -9,8 +9,7 @@ use crate::model::{
 };
 use crate::rules::memberships::team::team_period;
 use crate::store::{Store, keys};
-use crate::values::BookingId;
-use crate::values::{Added, ExtraId, LocalDate, Month, Since};
+use crate::values::{Added, BookingId, ExtraId, LocalDate, Month, Since};
 
 /// The payer of a buyer's extras, with their name.
 ///

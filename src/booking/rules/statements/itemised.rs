@@ -4,15 +4,15 @@
 //! of their starts. An anonymous booking has no row, and whoever lists the rows adds one for the
 //! rest of each line.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use super::amounts::MemberPrices;
 use crate::model::{
     Charge, ChargedPart, Cover, DayCharges, DeskKinds, Item, Line, Place, Row, Unit,
 };
 use crate::rules::memberships::charged_time::GuestNumbers;
 use crate::store::{Store, keys};
-use crate::values::{Added, Since};
-use crate::values::{DeskId, Month, Slug};
-use std::collections::{BTreeMap, BTreeSet};
+use crate::values::{Added, DeskId, Month, Since, Slug};
 
 impl Place {
     pub(crate) fn of(store: &dyn Store, desk: DeskId) -> Option<Place> {

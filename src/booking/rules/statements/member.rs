@@ -2,13 +2,10 @@
 
 use super::itemised::{Rows, describe_lines, only_space, shared};
 use super::price_book::{PriceBook, codes_of_plan};
-use super::sales;
-use super::{amounts, fees};
-use crate::model::FeeDays;
-use crate::model::Quantities;
+use super::{amounts, fees, sales};
 use crate::model::{
-    AllowanceSource, DeskKind, DeskKinds, Item, Line, MembershipDates, MembershipPlan, Payer,
-    PayerMonth, Period, Place, SoldPass, Span, Status, Terms, User, UserStatus,
+    AllowanceSource, DeskKind, DeskKinds, FeeDays, Item, Line, MembershipDates, MembershipPlan,
+    Payer, PayerMonth, Period, Place, Quantities, SoldPass, Span, Status, Terms, User, UserStatus,
 };
 use crate::rules::memberships::anonymous;
 use crate::rules::memberships::by_day::is_prorated;

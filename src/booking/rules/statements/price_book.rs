@@ -1,16 +1,13 @@
 //! Looks up the rates and prices of one month, as they stood when something was booked or sold.
 
-use crate::model::Desk;
-use crate::model::statements::rates::ReplacedCodes;
 use std::cell::{OnceCell, RefCell};
 use std::collections::BTreeMap;
 
 use super::pricing::key_of;
-use crate::model::statements::rates::{PriceHistory, UnitPrice};
-use crate::model::{Codes, DeskKind, PricePeriod, Pricing, Rate, RateHistory};
+use crate::model::statements::rates::{PriceHistory, ReplacedCodes, UnitPrice};
+use crate::model::{Codes, Desk, DeskKind, PricePeriod, Pricing, Rate, RateHistory};
 use crate::store::{Store, keys};
-use crate::values::{Amount, Currency};
-use crate::values::{Code, DeskId, MembershipPlanId, Month, TeamId};
+use crate::values::{Amount, Code, Currency, DeskId, MembershipPlanId, Month, TeamId};
 
 impl Pricing {
     /// `None` until the cluster's format has reached 12, and for a moment after that.

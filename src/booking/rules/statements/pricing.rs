@@ -1,14 +1,14 @@
 //! Pricing: what each line of a statement adds to an invoice.
 
-use super::price_book::PriceBook;
-use crate::model::{Cost, Item, Line, Owed, PartOfMonth, PayerMonth, PriceList};
-use crate::model::{FeeDays, Priced, RateHistory};
-use crate::store::{Store, keys};
-use crate::values::Added;
-use crate::values::ids::index_of;
-use crate::values::{Amount, Currency};
-use crate::values::{Code, LocalDate, Month};
 use std::collections::BTreeSet;
+
+use super::price_book::PriceBook;
+use crate::model::{
+    Cost, FeeDays, Item, Line, Owed, PartOfMonth, PayerMonth, PriceList, Priced, RateHistory,
+};
+use crate::store::{Store, keys};
+use crate::values::ids::index_of;
+use crate::values::{Added, Amount, Code, Currency, LocalDate, Month};
 
 /// A code as a part of a key. Unlike the code itself, it has a fixed length.
 pub(crate) fn key_of(code: &Code) -> [u8; 32] {

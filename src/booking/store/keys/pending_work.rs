@@ -6,11 +6,13 @@
 //! re-resolved. Kind 2 has a space's id and the value [`RecountProgress`]: its time zone has
 //! changed.
 
+use serde::{Deserialize, Serialize};
+
 use crate::model::RecountProgress;
 use crate::store::{Order, Store, StoreMut};
-use crate::values::{BookingId, Since};
-use crate::values::{DeskId, Interval, MembershipPlanId, Month, SpaceId, TeamId, UserId, WaitId};
-use serde::{Deserialize, Serialize};
+use crate::values::{
+    BookingId, DeskId, Interval, MembershipPlanId, Month, Since, SpaceId, TeamId, UserId, WaitId,
+};
 
 const KIND: u8 = 0x2f;
 const PENDING_WORK: u8 = 0;

@@ -2,32 +2,31 @@
 //!
 //! The type of each is the layout of its key.
 
-use super::{
-    Key,
-    table::{Index, KeyPart, Keyed, Number, Single, Table},
-};
+use std::collections::BTreeSet;
+
+use super::Key;
+use super::table::{Index, KeyPart, Keyed, Number, Single, Table};
 use crate::model::bookings::recheck;
 use crate::model::statements::rates::{PriceChange, ReplacedCodes};
 use crate::model::statements::uses::PaidUses;
 use crate::model::{
     ActiveDataKey, AddressSearch, Answer, ApiToken, Assignment, AssignmentPeriod, Attendee, Block,
-    Booking, Branding, ClosedMonths, Contact, CountedBooking, Credential, Customer, CutOff,
+    Booking, Branding, ClosedMonths, Codes, Contact, CountedBooking, Credential, Customer, CutOff,
     DayCharges, Desk, Device, Extra, FailedEmail, Feed, FormerLayout, FormerMember, FormerTerms,
     Grant, Group, Hall, ImageId, ImageRecord, Intent, Invite, InvoicingHistory, LastChange,
     LastMove, LedgerHead, Line, MailOutbox, MembershipPlan, NextRoll, OneTimeToken, Pass, Payer,
-    PayerMonth, PlanDates, Preferences, Price, PrivateKey, Provider, Purpose, Quantities, RoomFeed,
-    Row, SalesPeriod, SavedChange, SavedDay, SecondFactor, Series, SeriesMove, Session, Settings,
-    SettledMonth, SigningKey, SoldPass, Space, SpaceMessages, StartCursor, Sums, Team,
-    TeamInvitation, Timeline, UndoableEntry, User, Visitor, Wait, Webhook, Wrappable,
+    PayerMonth, PlanDates, Preferences, Price, Pricing, PrivateKey, Provider, Purpose, Quantities,
+    RateChange, RoomFeed, Row, SalesPeriod, SavedChange, SavedDay, SecondFactor, Series,
+    SeriesMove, Session, Settings, SettledMonth, SigningKey, SoldPass, Space, SpaceMessages,
+    StartCursor, Sums, Team, TeamInvitation, Timeline, UndoableEntry, User, Visitor, Wait, Webhook,
+    Wrappable,
 };
-use crate::model::{Codes, Pricing, RateChange};
 use crate::values::{
     ApiTokenId, BlockId, BookingId, Code, CustomerId, DeskId, DeviceId, Email, EmailId, ExtraId,
     GroupId, HallId, Instant, Interval, InviteId, KeyId, KeySecret, LocalDate, MembershipPlanId,
     Month, Name, PassId, ProviderId, SeriesId, SessionId, Slug, SpaceId, TeamId, TeamInvitationId,
     TokenHash, UserId, UtcDay, VisitorId, WaitId, WebhookId, ZoneId,
 };
-use std::collections::BTreeSet;
 
 // Accounts.
 pub(crate) const USER: Table<UserId, User> = Table::new(0x01);

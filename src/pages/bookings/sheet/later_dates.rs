@@ -5,7 +5,8 @@
 //! Those dates get only what was edited, since each may have a place and an agenda of its own. A
 //! sheet that is saved untouched, or was opened from a drag, gives them this date's place.
 
-use axum::{body::Body, http::Response};
+use axum::body::Body;
+use axum::http::Response;
 use maud::{Markup, html};
 use mesto_api::bookings::series::wire::SeriesChangeRequest;
 use mesto_booking::Refusal;
@@ -14,17 +15,14 @@ use mesto_booking::values::{
     Added, BookingId, Change, DAY_MINUTES, DeskId, LocalDate, SeriesId, gate,
 };
 use mesto_service::Failure;
-use mesto_service::shared::Costs;
-use mesto_service::shared::LocalTime;
 use mesto_service::shared::schedule::at_clock;
+use mesto_service::shared::{Costs, LocalTime};
 use mesto_service::use_cases::{BookingWithPlace, Bound, DateInSeries, NewBooking, SeriesEdit};
 
-use super::{
-    Sheet,
-    repeat::{WEEKDAYS, weekday_chips, weekday_of},
-    submit::Order,
-    view::Shown,
-};
+use super::Sheet;
+use super::repeat::{WEEKDAYS, weekday_chips, weekday_of};
+use super::submit::Order;
+use super::view::Shown;
 use crate::bookings::series;
 use crate::bookings::series::rolling;
 use crate::meetings::details::Asked;

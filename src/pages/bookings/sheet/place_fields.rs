@@ -5,24 +5,20 @@ use std::collections::{BTreeMap, BTreeSet};
 use maud::{Markup, html};
 use mesto_booking::Instant;
 use mesto_booking::model::{Desk, DeskKind};
-use mesto_booking::values::LocalDate;
-use mesto_booking::values::Month;
-use mesto_service::use_cases::TimePrices;
-use mesto_service::use_cases::{Cell, Day};
+use mesto_booking::values::{LocalDate, Month};
+use mesto_service::use_cases::{Cell, Day, TimePrices};
 
-use super::{
-    Sheet,
-    place::{Place, open_slots},
-    time::ClockTime,
-    view::Shown,
-    whom::Whom,
-};
-use crate::{
-    memberships::amounts,
-    rooms,
-    shared::{context::PageContext, dates, field::Field},
-    spaces::{DeskState, TimeRange, another_desk, free_runs, traits},
-};
+use super::Sheet;
+use super::place::{Place, open_slots};
+use super::time::ClockTime;
+use super::view::Shown;
+use super::whom::Whom;
+use crate::memberships::amounts;
+use crate::rooms;
+use crate::shared::context::PageContext;
+use crate::shared::dates;
+use crate::shared::field::Field;
+use crate::spaces::{DeskState, TimeRange, another_desk, free_runs, traits};
 
 /// The most traits that an option names. A phone shows no more.
 const MAX_TRAITS: usize = 3;

@@ -9,22 +9,21 @@ use mesto_booking::Interval;
 use mesto_booking::model::Desk;
 use mesto_booking::values::LocalDate;
 use mesto_service::RefusedPart;
-use mesto_service::shared::Costs;
-use mesto_service::shared::MAX_ALTERNATIVES;
+use mesto_service::shared::{Costs, MAX_ALTERNATIVES};
 use mesto_service::use_cases::Day;
 
-use super::{APPLY, Sheet, repeat::SKIPPED, time::ClockTime, view::Shown, whom::Whom};
-use crate::{
-    bookings::waitlist,
-    memberships::amounts,
-    shared::{
-        alert::{alert, alert_with},
-        context::PageContext,
-        dates, errors,
-        layout::icon,
-    },
-    spaces::{DeskState, TimeRange, refusal_title},
-};
+use super::repeat::SKIPPED;
+use super::time::ClockTime;
+use super::view::Shown;
+use super::whom::Whom;
+use super::{APPLY, Sheet};
+use crate::bookings::waitlist;
+use crate::memberships::amounts;
+use crate::shared::alert::{alert, alert_with};
+use crate::shared::context::PageContext;
+use crate::shared::layout::icon;
+use crate::shared::{dates, errors};
+use crate::spaces::{DeskState, TimeRange, refusal_title};
 
 /// The button that joins the waitlist with the sheet's details.
 pub(super) const WAIT: &str = "wait";

@@ -1,8 +1,7 @@
 //! Passes: staff give, list and remove them.
 
-use mesto_booking::model::PriceList;
 use mesto_booking::model::{
-    Allowance, ClosedMonths, Cover, Invalid, MembershipCommand, Pass, PassDetails, Role,
+    Allowance, ClosedMonths, Cover, Invalid, MembershipCommand, Pass, PassDetails, PriceList, Role,
 };
 use mesto_booking::query;
 use mesto_booking::rules::memberships::balance::charged_days;
@@ -10,7 +9,9 @@ use mesto_booking::values::{
     Added, Change, Code, LocalDate, Month, Name, PassId, Since, UserId, gate,
 };
 
-use super::{balances::today_for, command, dates::RequestedDates};
+use super::balances::today_for;
+use super::command;
+use super::dates::RequestedDates;
 use crate::shared::{Consistency, Failure, Indexed, LocalTime, ReadView, Staff, Write, boxed};
 use crate::use_cases::Service;
 use crate::use_cases::accounts::directory::member_named;

@@ -1,10 +1,8 @@
 //! Closing months, and the background steps of closing and of the upgrade to format 9.
 
-use crate::use_cases::memberships::balances::current_month;
-use mesto_booking::model::Pricing;
 use std::time::Duration;
 
-use mesto_booking::model::{ClosedMonths, StatementCommand};
+use mesto_booking::model::{ClosedMonths, Pricing, StatementCommand};
 use mesto_booking::rules::statements::closed::{first_to_close, next_payer, payer_month};
 use mesto_booking::rules::statements::sales::{self, USERS_PER_STEP};
 use mesto_booking::values::{Month, Since, gate};
@@ -12,6 +10,7 @@ use mesto_booking::{Actor, Command, Refusal, query};
 
 use super::read::{Statement, unrecorded_passes};
 use crate::shared::{Admin, Consistency, Failure, Indexed, ReadView, Write, boxed};
+use crate::use_cases::memberships::balances::current_month;
 use crate::use_cases::memberships::local_dates;
 use crate::use_cases::steps::STEPS_IN_A_ROW;
 use crate::use_cases::{Item, Service};

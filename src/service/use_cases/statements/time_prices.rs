@@ -3,15 +3,14 @@
 //! They are today's, in the order in which settlement chooses one. A booking's own amount comes from
 //! its quote.
 
-use mesto_booking::Store;
 use mesto_booking::model::{
     AllowanceSource, Desk, DeskKind, PriceList, PricePeriod, Pricing, Unit,
 };
-use mesto_booking::query;
 use mesto_booking::rules::memberships::balance::{self, Balance};
 use mesto_booking::rules::statements::price_book::{codes_of_plan, codes_of_team};
 use mesto_booking::rules::statements::team;
 use mesto_booking::values::{Amount, Code, Currency, Month, UserId};
+use mesto_booking::{Store, query};
 
 use crate::shared::ReadView;
 use crate::use_cases::Service;

@@ -13,9 +13,8 @@ use crate::rules::bookings::series::rivals::has_earlier_claim;
 use crate::rules::memberships::balance;
 use crate::rules::statements::amounts;
 use crate::store::keys::{self, series_details};
-use crate::values::gate;
 use crate::values::ids::index_of;
-use crate::values::{Month, Since};
+use crate::values::{Month, Since, gate};
 
 /// Why a date was not booked.
 pub(super) enum Obstacle {

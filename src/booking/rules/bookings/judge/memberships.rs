@@ -1,10 +1,13 @@
 //! The rules of memberships (rule 5): the user's plan, team and allowances.
 
+use std::cell::OnceCell;
+
 use super::{Case, MAX_DAYS_TOUCHED, Verdict, charge_percent_after, only_shrinks, require};
-use crate::model::Pricing;
 use crate::model::meetings::approval::charged_while_waiting;
 use crate::model::memberships::counted_booking::part_in;
-use crate::model::{AllowanceKey, CountedBooking, Cover, MembershipPlan, Quota, Refusal, User};
+use crate::model::{
+    AllowanceKey, CountedBooking, Cover, MembershipPlan, Pricing, Quota, Refusal, User,
+};
 use crate::rules::bookings::origin::Applies;
 use crate::rules::memberships::access::{PlanAccess, is_own_desk};
 use crate::rules::memberships::balance::{PROPOSED, Proposal};
@@ -14,9 +17,7 @@ use crate::rules::memberships::terms::plan_in_force;
 use crate::rules::memberships::{balance, settlement};
 use crate::store::keys;
 use crate::store::scratch_store::ScratchStore;
-use crate::values::Amount;
-use crate::values::{Added, HOUR_MS, Interval, Month, UserId, gate};
-use std::cell::OnceCell;
+use crate::values::{Added, Amount, HOUR_MS, Interval, Month, UserId, gate};
 
 /// The membership of a user who has a plan or a team.
 pub(super) struct Membership {

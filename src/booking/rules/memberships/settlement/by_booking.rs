@@ -7,10 +7,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::cover::{Budget, Part};
 use super::former_charges::FormerCharges;
-use super::overage;
 use super::{
-    Occasion, Settlement, SettlementCause, budget, has_hours_for, store_terms, terms_by_history,
-    terms_to_charge, update_sums,
+    Occasion, Settlement, SettlementCause, budget, has_hours_for, overage, store_terms,
+    terms_by_history, terms_to_charge, update_sums,
 };
 use crate::model::memberships::charges::quantities;
 use crate::model::{

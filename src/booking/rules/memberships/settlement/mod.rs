@@ -14,20 +14,19 @@ mod new_dates;
 pub(crate) mod overage;
 mod saved;
 
+use days::charge_all;
+use former_teams::FormerTeams;
+
 use super::anonymous;
 use super::charged_time::{DayToCharge, parts, wanted_days};
-use crate::model::MinutesByKind;
-use crate::model::Pricing;
 use crate::model::memberships::charges::quantities;
 use crate::model::{
     Allowance, AllowanceKey, AllowanceSource, Available, Charge, CountedBooking, Cover, DayCharges,
-    DaysOfMonth, DeskKind, MonthAllowances, Pass, Quantities, SavedDay, SettledMonth, Terms, Unit,
+    DaysOfMonth, DeskKind, MinutesByKind, MonthAllowances, Pass, Pricing, Quantities, SavedDay,
+    SettledMonth, Terms, Unit,
 };
 use crate::store::{Store, StoreMut, keys};
-use crate::values::BookingId;
-use crate::values::{Added, Month, Stamp, UserId, gate};
-use days::charge_all;
-use former_teams::FormerTeams;
+use crate::values::{Added, BookingId, Month, Stamp, UserId, gate};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum SettlementCause {

@@ -8,14 +8,13 @@
 //!
 //! A week that was cancelled or left out gets no new weekday either.
 
-use mesto_booking::model::Pricing;
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem::discriminant;
 
 use mesto_booking::Interval;
 use mesto_booking::model::{
-    Booking, Frequency, Intent, MAX_OCCURRENCES, NewDate, Part, Recurrence, SeriesDate, Template,
-    Weekdays,
+    Booking, Frequency, Intent, MAX_OCCURRENCES, NewDate, Part, Pricing, Recurrence, SeriesDate,
+    Template, Weekdays,
 };
 use mesto_booking::values::{Added, BookingId, DAY_MINUTES, LocalDate, MINUTE_MS};
 

@@ -2,17 +2,14 @@
 //!
 //! All prices rise in October. Fees are prorated from July, and Acme pays for its people.
 
-use super::facts::PRORATED_FROM;
 use std::collections::BTreeMap;
 
-use jiff::{
-    ToSpan,
-    civil::{Date, date},
-};
+use jiff::ToSpan;
+use jiff::civil::{Date, date};
 use serde_json::json;
 
 use super::extras::{LOCKER_FROM, RESIDENT, TEAMS, is_paused};
-use super::facts::{FIRST_DAY, Facts, MEMBERS, PLANS, customer, days_of};
+use super::facts::{FIRST_DAY, Facts, MEMBERS, PLANS, PRORATED_FROM, customer, days_of};
 use crate::api::club::{Club, succeeded};
 
 const RISE: Date = date(2026, 10, 1);
