@@ -302,7 +302,10 @@ fn row(ctx: &PageContext, placed: &WaitWithPlace) -> Markup {
     let details = &placed.waiting.details;
     let people = Vec::from_iter(details.attendees.iter().map(Person::label));
     let will_hold = wait.hold || interval.starts().as_ms() <= ctx.service().now_ms();
-    let limit = wait.max_amount.get().filter(|amount| *amount > Amount::ZERO).map(|amount| {
+    let limit = wait.max_amount.get().map(|amount| {
+        if amount == Amount::ZERO {
+            return locale.t("amount-only-if-free");
+        }
         let currency = ctx.service().currency_in(Month::of(date));
         amounts::with_amount(locale, "amount-at-most", amount, currency)
     });

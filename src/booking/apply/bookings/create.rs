@@ -32,6 +32,8 @@ pub(in crate::apply) struct Draft {
     pub(in crate::apply) language: Option<Language>,
     /// Set if the booking is an offer from the waitlist.
     pub(in crate::apply) hold: Option<Hold>,
+    /// See [`Booking::earlier_price_index`].
+    pub(in crate::apply) earlier_price_index: Option<u64>,
     /// The title, guest, answers, attendees and description.
     pub(in crate::apply) info: Option<NewInfo>,
     /// The token by which a requester without an account manages the booking.
@@ -213,7 +215,7 @@ impl Applier<'_> {
             is_at_own_desk: Added(admitted.is_at_own_desk.then_some(())),
             charged_until: Added(None),
             overrides: Added(admitted.overrides.unless_empty()),
-            split_price_index: Added(None),
+            earlier_price_index: Added(draft.earlier_price_index),
         }
     }
 

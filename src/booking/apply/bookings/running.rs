@@ -138,7 +138,9 @@ impl Applier<'_> {
     pub(in crate::apply) fn split_off(&mut self, rest: &Booking, first_part: Booking) -> Booking {
         let has_prices = self.is_enabled(gate::PRICES_BOOKINGS);
         let past = Booking {
-            split_price_index: Added(has_prices.then(|| CountedBooking::from(rest).price_index())),
+            earlier_price_index: Added(
+                has_prices.then(|| CountedBooking::from(rest).price_index()),
+            ),
             id: BookingId::assigned(self.stamp.index, self.ordinal()),
             version: 1,
             index: self.stamp.index,

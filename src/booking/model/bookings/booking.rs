@@ -79,8 +79,9 @@ pub struct Booking {
     pub charged_until: Added<10, Instant>,
     /// See [`Booking::overrides()`].
     pub overrides: Added<11, Overrides>,
-    /// For the used part of a booking that has moved: the log index of that booking's prices.
-    pub split_price_index: Added<12, u64>,
+    /// The log index of its prices, if that is not the one in its id. The used part of a booking that
+    /// has moved has that booking's, and a booking from the waitlist may have its entry's.
+    pub earlier_price_index: Added<12, u64>,
 }
 
 /// An unconfirmed offer from the waitlist.

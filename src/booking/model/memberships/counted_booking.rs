@@ -24,8 +24,8 @@ pub struct CountedBooking {
     pub charge_percent: Added<10, u16>,
     /// See [`Booking::is_at_own_desk`].
     pub is_at_own_desk: AddedFlag<10>,
-    /// See [`Booking::split_price_index`].
-    pub split_price_index: Added<12, u64>,
+    /// See [`Booking::earlier_price_index`].
+    pub earlier_price_index: Added<12, u64>,
     /// `None` once it is anonymous, since it is not stored.
     #[serde(skip)]
     pub desk: Option<DeskId>,
@@ -43,7 +43,7 @@ impl From<&Booking> for CountedBooking {
             released_index: booking.released_at.map(|_| booking.index),
             charge_percent: booking.charge_percent,
             is_at_own_desk: booking.is_at_own_desk,
-            split_price_index: booking.split_price_index,
+            earlier_price_index: booking.earlier_price_index,
             desk: Some(booking.desk),
         }
     }
@@ -52,7 +52,7 @@ impl From<&Booking> for CountedBooking {
 impl CountedBooking {
     /// The log index at which it has its prices.
     pub(crate) fn price_index(&self) -> u64 {
-        self.split_price_index.unwrap_or(index_of(self.id.number()))
+        self.earlier_price_index.unwrap_or(index_of(self.id.number()))
     }
 
     /// Its parts on the local dates of a month.

@@ -365,7 +365,7 @@ pub(crate) fn costs_more_than_at(view: View<'_>, booking: &Booking, index: u64) 
     // Under another id, it keeps nothing of how it is priced now.
     let present = CountedBooking::from(booking);
     let mut former =
-        CountedBooking { id: PROPOSED, split_price_index: Added(Some(index)), ..present };
+        CountedBooking { id: PROPOSED, earlier_price_index: Added(Some(index)), ..present };
     let replaced = keys::REPLACED_CODES.list_of(view.store, booking.desk.number(), Some(index), 1);
     if let Some(replaced) = replaced.first() {
         former.charge_percent = Added(replaced.charge_percent);

@@ -139,7 +139,7 @@ fn a_booking() -> impl Strategy<Value = Booking> {
             charge_percent: Added(None),
             charged_until: Added(None),
             overrides: Added(None),
-            split_price_index: Added(None),
+            earlier_price_index: Added(None),
             is_at_own_desk: Added(None),
         })
 }

@@ -206,8 +206,8 @@ async fn nothing_is_booked_for_more_than_was_shown() {
 }
 
 #[tokio::test]
-async fn the_waitlist_books_only_at_the_price_that_was_agreed() {
-    for (price, booked) in [("20", 1), ("25", 0)] {
+async fn the_waitlist_books_at_most_at_the_price_that_was_agreed() {
+    for (price, amount) in [("15", "45.00"), ("25", "60.00")] {
         let club = Club::with_price_list(&["anna", "boris"]).await;
         let taken = club.book("boris", &club.room, "03-09", (9, 12)).await;
         club.wait("anna", &club.room, "03-09", false).await;
@@ -215,8 +215,21 @@ async fn the_waitlist_books_only_at_the_price_that_was_agreed() {
 
         club.cancel("boris", &taken).await;
 
-        assert_eq!(club.active("anna").await.len(), booked, "{price}");
+        assert_eq!(club.active("anna").await[0]["amount"], amount);
     }
+}
+
+#[tokio::test]
+async fn the_waitlist_does_not_book_what_is_no_longer_included() {
+    let club = Club::with_price_list(&["anna", "boris"]).await;
+    club.start("anna", "Flex", None).await;
+    let taken = club.book("boris", &club.room, "03-09", (9, 12)).await;
+    club.wait("anna", &club.room, "03-09", false).await;
+    club.book("anna", &club.room, "03-10", (9, 13)).await;
+
+    club.cancel("boris", &taken).await;
+
+    assert_eq!(club.active("anna").await.len(), 1);
 }
 
 #[tokio::test]

@@ -40,6 +40,7 @@ use crate::store::keys::timer::{Timer, TimerKind};
 use crate::store::lookups::is_stranger;
 use crate::store::read_cache::ReadCache;
 use crate::store::{View, keys};
+use crate::values::ids::index_of;
 use crate::values::{
     Added, DeskId, HallId, Interval, MINUTE_MS, MembershipPlanId, SpaceId, TeamId, UserId, WaitId,
     ZoneId, gate,
@@ -672,12 +673,17 @@ impl Applier<'_> {
             }
             Err(_) => return Offer::Unavailable,
         };
-        if self.agreed_amount(wait).is_some_and(|agreed| case.costs_more_than(agreed)) {
+
+        // If a price has risen, a new booking has the one that its user has agreed to.
+        let agreed = self.agreed_amount(wait);
+        let is_dearer = |index| agreed.is_some_and(|agreed| case.costs_more_than(agreed, index));
+        let price_index = is_dearer(None).then(|| index_of(wait.id.number()));
+        if price_index.is_some() && (seeker.moving.is_some() || is_dearer(price_index)) {
             return Offer::PassedOver;
         }
 
         let Some(fallback) = &seeker.moving else {
-            self.book_for_wait(wait, admitted, &context.limits());
+            self.book_for_wait(wait, admitted, &context.limits(), price_index);
             return Offer::Done;
         };
 
@@ -703,7 +709,13 @@ impl Applier<'_> {
     }
 
     /// Makes the booking of an entry, or its hold.
-    fn book_for_wait(&mut self, wait: &Wait, mut admitted: Admitted, limits: &Rules) {
+    fn book_for_wait(
+        &mut self,
+        wait: &Wait,
+        mut admitted: Admitted,
+        limits: &Rules,
+        earlier_price_index: Option<u64>,
+    ) {
         // A request can be withdrawn at any time, and a hold would expire even after its approval.
         let has_begun = admitted.placement.interval.starts() <= self.now();
         let is_hold = (wait.hold || has_begun) && !admitted.needs_approval;
@@ -716,6 +728,7 @@ impl Applier<'_> {
         let draft = Draft {
             hold: is_hold.then_some(Hold { wait: wait.id, until }),
             info: self.texts_of(wait),
+            earlier_price_index,
             ..Draft::with_shared_answers(keys::WAIT_ANSWERS.get(self.store, wait.id))
         };
         let booking = self.create(&admitted, draft);

@@ -220,13 +220,15 @@ impl Case<'_> {
         verdict
     }
 
-    /// Whether the candidate adds more than this to what is invoiced.
-    pub(crate) fn costs_more_than(&self, max_amount: Amount) -> bool {
+    /// Whether the candidate adds more than this to what is invoiced, at today's prices or at those
+    /// of an earlier log index.
+    pub(crate) fn costs_more_than(&self, max_amount: Amount, price_index: Option<u64>) -> bool {
         let Some(user) = self.payer() else {
             return false;
         };
 
-        let added: Vec<CountedBooking> = self.as_booked().collect();
+        let mut added: Vec<CountedBooking> = self.as_booked().collect();
+        added[0].earlier_price_index = Added(price_index);
         let replaced = self.moving_booking().map(CountedBooking::from);
         let proposal =
             Proposal { user, replaced, added: &added, now: self.now, format: self.format };
@@ -321,13 +323,13 @@ impl Case<'_> {
             released_index: None,
             charge_percent,
             is_at_own_desk: Added(self.is_at_own_desk().then_some(())),
-            split_price_index: Added(None),
+            earlier_price_index: Added(None),
             desk: Some(self.desk.id),
         };
         let used = old.zip(used_time).map(|(old, interval)| CountedBooking {
             id: PROPOSED,
             interval,
-            split_price_index: Added(Some(CountedBooking::from(old).price_index())),
+            earlier_price_index: Added(Some(CountedBooking::from(old).price_index())),
             ..CountedBooking::from(old)
         });
         std::iter::once(new).chain(used)

@@ -250,7 +250,7 @@ impl Model {
             charge_percent: Added(None),
             charged_until: Added(None),
             overrides: Added(None),
-            split_price_index: Added(None),
+            earlier_price_index: Added(None),
             is_at_own_desk: Added(None),
         }
     }

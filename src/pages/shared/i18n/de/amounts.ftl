@@ -9,6 +9,7 @@ amount-total-same = Insgesamt { $amount } netto, wie bisher.
 amount-total-more = Insgesamt { $amount } netto, { $difference } mehr als bisher.
 amount-total-less = Insgesamt { $amount } netto, { $difference } weniger als bisher.
 amount-at-most = Ein Platz von der Warteliste kostet höchstens { $amount } netto.
+amount-only-if-free = Ein Platz von der Warteliste wird nur gebucht, wenn er Sie nichts kostet.
 amount-invoiced = Der Betrag kommt auf die Monatsrechnung.
 amount-invoiced-to-you = Der Betrag kommt auf Ihre Rechnung.
 amount-invoiced-to-member = Der Betrag kommt auf die Rechnung des Mitglieds.

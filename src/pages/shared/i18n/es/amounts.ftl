@@ -9,6 +9,7 @@ amount-total-same = { $amount } en total sin impuestos, igual que ahora.
 amount-total-more = { $amount } en total sin impuestos, { $difference } más que ahora.
 amount-total-less = { $amount } en total sin impuestos, { $difference } menos que ahora.
 amount-at-most = Un lugar de la lista de espera costará como máximo { $amount } sin impuestos.
+amount-only-if-free = Un puesto de la lista de espera solo se reserva si no tiene coste.
 amount-invoiced = Se añade a la factura del mes.
 amount-invoiced-to-you = Se añade a su factura.
 amount-invoiced-to-member = Se añade a la factura del miembro.

@@ -9,6 +9,7 @@ amount-total-same = { $amount } HT en tout, comme maintenant.
 amount-total-more = { $amount } HT en tout, soit { $difference } de plus.
 amount-total-less = { $amount } HT en tout, soit { $difference } de moins.
 amount-at-most = Une place de la liste d’attente coûtera au plus { $amount } HT.
+amount-only-if-free = Une place de la liste d’attente n’est réservée que si elle ne vous coûte rien.
 amount-invoiced = Ce montant ira sur la facture du mois.
 amount-invoiced-to-you = Ce montant ira sur votre facture.
 amount-invoiced-to-member = Ce montant ira sur la facture du membre.

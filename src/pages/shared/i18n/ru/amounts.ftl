@@ -9,6 +9,7 @@ amount-total-same = Всего { $amount } без налогов, как и се
 amount-total-more = Всего { $amount } без налогов, на { $difference } больше, чем сейчас.
 amount-total-less = Всего { $amount } без налогов, на { $difference } меньше, чем сейчас.
 amount-at-most = Место из листа ожидания обойдётся не дороже { $amount } без налогов.
+amount-only-if-free = Место из листа ожидания бронируется, только если оно для вас бесплатно.
 amount-invoiced = Сумма войдёт в счёт за месяц.
 amount-invoiced-to-you = Сумма войдёт в ваш счёт.
 amount-invoiced-to-member = Сумма войдёт в счёт участника.
