@@ -163,6 +163,7 @@ codes! {
     NotPending = "not_pending", CONFLICT, false, "The booking does not await a decision";
     OverCapacity = "over_capacity", CONFLICT, false, "The room is too small";
     AmountExceeded = "amount_exceeded", CONFLICT, false, "It costs more than was agreed";
+    CostsAnotherMember = "costs_another_member", CONFLICT, false, "Another member would have to pay";
     MonthClosed = "month_closed", CONFLICT, false, "The month is closed";
     MonthNotEnded = "month_not_ended", CONFLICT, false, "The month has not ended in every space";
     TooLateToUndo = "too_late_to_undo", CONFLICT, false, "This can no longer be undone";

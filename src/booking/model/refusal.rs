@@ -314,6 +314,8 @@ pub enum Refusal {
     MonthClosed(Since<10>, Month),
     #[error("it costs {}, which is more than was agreed", .2.text(*.1))]
     AmountExceeded(Since<12>, Amount, Currency),
+    #[error("a seat would cost its member money or a pass, so they must book it themselves")]
+    CostsAnotherMember(Since<12>),
 }
 
 impl Refusal {
@@ -381,6 +383,7 @@ impl Refusal {
             Refusal::TooLateToUndo => "too_late_to_undo",
             Refusal::MonthClosed(..) => "month_closed",
             Refusal::AmountExceeded(..) => "amount_exceeded",
+            Refusal::CostsAnotherMember(_) => "costs_another_member",
             Refusal::MonthNotEnded => "month_not_ended",
             Refusal::TeamNameTaken => "team_name_taken",
             Refusal::TeamInUse { .. } => "team_in_use",

@@ -128,6 +128,11 @@ pub fn booking_cost(
         return None;
     }
 
+    // Whoever has made a booking for another member may read its texts, but not its amount.
+    let reader = match reader {
+        DetailsReader::Proposer { actor, .. } => DetailsReader::Account(actor),
+        other => other,
+    };
     let may_know = match reader.audience(view.store, booking, &[]) {
         Audience::Holder => true,
         Audience::Guest => booking.has_no_host(),

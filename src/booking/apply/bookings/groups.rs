@@ -5,15 +5,16 @@ use super::batch::{PlannedBooking, size_of};
 use crate::apply::Applier;
 use crate::model::meetings::question::check_shared_answers;
 use crate::model::{
-    Actor, Answer, Booking, EventKind, Group, Invalid, MAX_SEATS, Outcome, RecordKind, Refusal,
-    Seat, User,
+    Actor, Answer, Booking, EventKind, Group, Invalid, MAX_SEATS, Outcome, Payer, RecordKind,
+    Refusal, Seat, User,
 };
 use crate::query;
 use crate::rules::authorization::user_booked_for;
 use crate::rules::memberships::access::{PlanAccess, plan_access};
+use crate::rules::statements::amounts;
 use crate::store::keys;
 use crate::store::lookups::is_stranger;
-use crate::values::{GroupId, SpaceId, UserId, gate};
+use crate::values::{Amount, GroupId, Since, SpaceId, UserId, gate};
 use std::convert::Infallible;
 
 impl Applier<'_> {
@@ -46,9 +47,13 @@ impl Applier<'_> {
 
         let id = GroupId::assigned(self.stamp.index, self.next_ordinal);
         let draft = Draft { group: Some(id), ..Draft::with_shared_answers(answers) };
-        let bookings = self
-            .book_all(space, &parts, &draft)
-            .map_err(|refusal| self.refusal_for(organiser, space, parts, refusal))?;
+        let booked = self.atomically(|applier| {
+            let bookings = applier.book_all(space, &parts, &draft)?;
+            applier.check_nobody_else_pays(organiser, &bookings)?;
+            Ok(bookings)
+        });
+        let bookings =
+            booked.map_err(|refusal| self.refusal_for(organiser, space, parts, refusal))?;
 
         let group =
             Group { id, space, organiser, created_at: self.now(), size: size_of(&bookings) };
@@ -77,6 +82,31 @@ impl Applier<'_> {
             && !self.authority()?.manages(placement.space)
             && plan_access(self.view(), organiser, placement.local.date) == PlanAccess::Nothing;
         if is_shut_out { Err(Refusal::NotInPlan) } else { Ok(()) }
+    }
+
+    /// Only staff, and a team's manager, can make another member pay or spend a pass. Anybody can
+    /// add to what their own team pays.
+    fn check_nobody_else_pays(&self, organiser: UserId, seats: &[Booking]) -> Result<(), Refusal> {
+        if !self.is_enabled(gate::PRICES_BOOKINGS) {
+            return Ok(());
+        }
+
+        let authority = self.authority()?;
+        let team_of = |user| keys::USER.get(self.store, user).and_then(|user| user.team());
+        for seat in seats.iter().filter(|seat| seat.user != organiser) {
+            let Some(cost) = amounts::cost_of(self.view(), std::slice::from_ref(seat)) else {
+                return Ok(());
+            };
+
+            let is_teams = cost.paid_by == team_of(organiser).map(Payer::Team);
+            let is_paid = cost.uses_pass || (cost.amount > Amount::ZERO && !is_teams);
+            let managed = query::managed_team(self.store, self.actor);
+            let is_manager = managed.is_some() && managed == team_of(seat.user);
+            if is_paid && !is_manager && !authority.manages(seat.space) {
+                return Err(Refusal::CostsAnotherMember(Since));
+            }
+        }
+        Ok(())
     }
 
     /// Returns the refusal of a group that its organiser may see. A refused request costs nothing

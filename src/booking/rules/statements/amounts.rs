@@ -173,6 +173,8 @@ pub struct BookingCost {
     /// The minutes and the days that allowances cover.
     pub included_minutes: u32,
     pub included_days: u32,
+    /// Whether a pass covers some of that.
+    pub uses_pass: bool,
     /// The time that is paid for, by price.
     pub paid: Vec<PaidTime>,
 }
@@ -203,6 +205,7 @@ impl BookingCost {
 
     fn add_record(&mut self, member: &MemberPrices<'_>, record: &DayCharges) {
         for ((allowance, cover), quantity) in record.quantities() {
+            self.uses_pass |= cover == Cover::Included && allowance.source.pass().is_some();
             match (cover, allowance.unit) {
                 (Cover::Included, Unit::Hours) => self.included_minutes += quantity,
                 (Cover::Included, Unit::Days) => self.included_days += quantity,

@@ -5,7 +5,8 @@
 use mesto_booking::values::format::NEWEST;
 use serde_json::{Value, json};
 
-use crate::api::club::{Club, email, local, succeeded};
+use super::price_list::room_hours;
+use crate::api::club::{Club, email, hours, local, succeeded};
 use crate::api::fixture::{Response, delete, get, patch, post};
 use crate::api::memberships::id;
 
@@ -28,6 +29,14 @@ impl Club {
 
     async fn amount(&self, name: &str, booking: &str) -> Value {
         self.booking(name, booking).await["amount"].take()
+    }
+
+    /// A member gives another one the room for an hour, as a group's seat.
+    async fn seat(&self, organiser: &str, name: &str) -> Response {
+        let seats = [json!({"desk": self.room, "email": email(name)})];
+        let group =
+            json!({"starts_at": local("03-09", 9), "ends_at": local("03-09", 10), "seats": seats});
+        self.call(organiser, post("/api/v1/bookings/group").json(&group)).await
     }
 
     /// A member books the room from 9:00 to 11:00, with more fields.
@@ -171,6 +180,31 @@ async fn a_guest_costs_the_rate_on_the_hosts_invoice() {
     succeeded(club.request("anna", "bookings", "03-09", guest).await);
 
     assert_eq!(club.owed("03").await, ["anna 350.00"]);
+}
+
+#[tokio::test]
+async fn a_member_cannot_give_another_a_seat_that_costs_money_or_a_pass() {
+    let club = Club::with_price_list(&["anna", "boris", "carl"]).await;
+    club.pass("carl", hours(5, "room")).await;
+
+    for name in ["boris", "carl"] {
+        club.seat("anna", name).await.is_problem(409, "costs_another_member");
+        assert_eq!(club.active(name).await.len(), 0);
+    }
+}
+
+#[tokio::test]
+async fn a_member_does_not_see_the_amount_of_a_colleagues_seat() {
+    let club = Club::with_price_list(&["anna", "boris"]).await;
+    club.change("teams/Acme", json!({"allowances": [room_hours(0, None)]})).await;
+    for name in ["anna", "boris"] {
+        club.set(name, json!({"team": "Acme"})).await;
+    }
+
+    let group = succeeded(club.seat("anna", "boris").await);
+
+    assert_eq!(group["bookings"][0].get("amount"), None, "{group}");
+    assert_eq!(club.owed("03").await, ["Acme 20.00"]);
 }
 
 #[tokio::test]

@@ -2,7 +2,7 @@
 
 use mesto_booking::model::{
     AccountDetailsChange, Allowance, Buyer, CodesChange, DeskKinds, ExtraDates, MembershipChange,
-    MembershipCommand, NewExtra, PassOffer, PayingChange, Price, Rate, StatementCommand,
+    MembershipCommand, NewExtra, PassOffer, PayingChange, Price, Rate, Seat, StatementCommand,
     TeamChange, Unit,
 };
 use mesto_booking::values::{Added, AddedChange, Amount, Change, Code, Month, Since};
@@ -94,5 +94,10 @@ pub(crate) fn world() -> World {
         draw: None,
     };
     world.submit_bytes(&too_little.encode()).result.unwrap_err();
+
+    let placement = world.place(desk, hour(4, 9));
+    let seat = Seat { desk, placement, guest: "anna@example.com".parse().ok() };
+    let refused = world.submit(Actor::Member(boris), Command::CreateGroup { seats: vec![seat] });
+    assert_eq!(refused.result.unwrap_err().code(), "costs_another_member");
     world
 }

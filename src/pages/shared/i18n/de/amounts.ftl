@@ -55,3 +55,5 @@ month-not-final = noch nicht endgültig
 
 problem-amount-exceeded = Der Betrag ist gestiegen
 problem-amount-exceeded-why = Es würde mehr kosten als angezeigt, daher wurde nichts gebucht.
+problem-costs-another-member = Jemand anderes müsste zahlen
+problem-costs-another-member-why = Ein Platz würde eine andere Person Geld oder einen Pass kosten. Bitten Sie sie, selbst zu buchen.

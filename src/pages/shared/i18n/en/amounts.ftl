@@ -55,3 +55,5 @@ month-not-final = not final yet
 
 problem-amount-exceeded = The amount has risen
 problem-amount-exceeded-why = It would cost more than was shown, so nothing was booked.
+problem-costs-another-member = Somebody else would have to pay
+problem-costs-another-member-why = A desk would cost a colleague money or a pass. Ask them to book it themselves.

@@ -55,3 +55,5 @@ month-not-final = aún no definitivo
 
 problem-amount-exceeded = El importe ha subido
 problem-amount-exceeded-why = Costaría más de lo indicado, así que no se ha reservado nada.
+problem-costs-another-member = Otra persona tendría que pagar
+problem-costs-another-member-why = Un puesto le costaría dinero o un bono a otra persona, que debe reservarlo por su cuenta.

@@ -55,3 +55,5 @@ month-not-final = pas encore définitif
 
 problem-amount-exceeded = Le montant a augmenté
 problem-amount-exceeded-why = Cela coûterait plus que le montant affiché. Rien n’a été réservé.
+problem-costs-another-member = Quelqu’un d’autre devrait payer
+problem-costs-another-member-why = Une place coûterait de l’argent ou un pass à un collègue. Demandez-lui de la réserver lui-même.

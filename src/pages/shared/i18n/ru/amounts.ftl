@@ -55,3 +55,5 @@ month-not-final = ещё не окончательно
 
 problem-amount-exceeded = Сумма выросла
 problem-amount-exceeded-why = Это стоило бы больше, чем было показано, поэтому ничего не забронировано.
+problem-costs-another-member = Платить пришлось бы другому
+problem-costs-another-member-why = За место коллеге пришлось бы заплатить или потратить абонемент. Попросите его забронировать место самому.
