@@ -277,7 +277,10 @@ fn member_row(
                     summary.grave { (locale.t("team-remove")) "…" }
                     form method="post" action={ (PATH) "/members/" (user.id) "/remove" } data-send {
                         (ctx.hidden_fields())
-                        p.hint { (locale.t("team-remove-why")) }
+                        p.hint {
+                            (locale.t("team-remove-why"))
+                            @if ctx.service().has_amounts() { " " (locale.t("team-remove-fees")) }
+                        }
                         (new_terms::choice(ctx, None))
                         button.small.danger {
                             (locale.t_with(

@@ -2,8 +2,8 @@
 
 use crate::apply::Applier;
 use crate::model::{
-    DayStart, MembershipChange, MembershipDates, Period, Pricing, Status, UNDO_TERMS_WITHIN_MS,
-    User, UserStatus,
+    Actor, DayStart, MembershipChange, MembershipDates, Period, Pricing, Status,
+    UNDO_TERMS_WITHIN_MS, User, UserStatus,
 };
 use crate::rules::memberships::implied_dates::{self, first_day};
 use crate::rules::memberships::team::team_period;
@@ -90,7 +90,14 @@ impl Applier<'_> {
     pub(super) fn set_team_today(&mut self, user: &mut User, team: Option<TeamId>) {
         let now = self.now();
         let mut dates = self.dates_of(user);
-        if let Some(former) = self.dates_before_mistake(user, &dates)
+
+        // Only an administrator can say that a team has never had a member, and so owes nothing.
+        let is_final = user.team.is_some()
+            && self.actor != Actor::System
+            && self.require_admin().is_err()
+            && Pricing::of_month(self.store, self.month()).is_some();
+        if !is_final
+            && let Some(former) = self.dates_before_mistake(user, &dates)
             && former.teams.present(now).status.id() == team
         {
             return self.store_undated(user, MembershipDates { teams: former.teams, ..dates });
@@ -104,7 +111,7 @@ impl Applier<'_> {
             .team
             .is_some_and(|membership| now.ms_since(membership.joined_at) > UNDO_TERMS_WITHIN_MS);
         let start = match present.start {
-            _ if is_settled => self.after_today(),
+            _ if is_settled || is_final => self.after_today(),
             _ if self.joins_from_today(user) => self.undo_mistaken_team(user, &mut dates),
             Some(start) if start.date > first.date => start,
             _ => first,

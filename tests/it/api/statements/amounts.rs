@@ -93,6 +93,19 @@ async fn a_company_pays_its_days_of_somebody_whom_its_manager_removes() {
 }
 
 #[tokio::test]
+async fn a_manager_cannot_take_back_the_days_that_staff_have_just_entered() {
+    let club = Club::with_price_list(&["anna", "boss"]).await;
+    club.set("boss", json!({"team": "Acme", "manages_team": true})).await;
+    club.go_to("03-25", 9).await;
+    club.start("anna", "Lite", Some("Acme")).await;
+
+    let removal = delete(&format!("/api/v1/me/team/members/{}", email("anna")));
+    succeeded(club.call("boss", removal).await);
+
+    assert_eq!(club.owed("03").await, ["Acme 25.00", "anna 6.00"]);
+}
+
+#[tokio::test]
 async fn a_company_pays_from_the_day_on_which_somebody_joins_it() {
     let club = Club::with_price_list(&["anna"]).await;
     club.start("anna", "Lite", None).await;

@@ -71,6 +71,7 @@ team-unmake-manager = Teamleitung beenden
 team-remove = Entfernen
 team-remove-name = { $name } entfernen
 team-remove-why = Die Buchungen bleiben. Nach dem letzten Tag im Team zahlt das Team für keine mehr.
+team-remove-fees = Der Tarif läuft auf eigene Kosten weiter, bis das Personal ihn beendet.
 team-removed = Das Mitglied wurde aus dem Team entfernt.
 team-none = Sie sind in keinem Team, und es gibt keine offene Einladung.
 team-no-allowances = Dieses Team hat keine gemeinsamen Kontingente.

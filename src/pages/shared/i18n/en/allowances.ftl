@@ -71,6 +71,7 @@ team-unmake-manager = End manager role
 team-remove = Remove
 team-remove-name = Remove { $name }
 team-remove-why = Their bookings stay. The team pays for none after their last day in it.
+team-remove-fees = Their plan goes on at their own cost, until staff end it.
 team-removed = The member was removed from the team.
 team-none = You're not in a team, and no invitation is open.
 team-no-allowances = This team has no shared allowances.

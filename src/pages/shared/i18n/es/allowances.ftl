@@ -71,6 +71,7 @@ team-unmake-manager = Quitar como responsable
 team-remove = Quitar
 team-remove-name = Quitar a { $name }
 team-remove-why = Sus reservas se mantienen. El equipo no paga ninguna posterior a su último día en él.
+team-remove-fees = Su plan sigue a su propio cargo hasta que el personal lo finalice.
 team-removed = El miembro ya no está en el equipo.
 team-none = No está en ningún equipo y no tiene invitaciones pendientes.
 team-no-allowances = Este equipo no tiene cupos compartidos.

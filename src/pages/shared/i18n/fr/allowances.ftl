@@ -71,6 +71,7 @@ team-unmake-manager = Retirer le rôle
 team-remove = Retirer
 team-remove-name = Retirer { $name }
 team-remove-why = Ses réservations sont conservées. L’équipe n’en paie aucune après son dernier jour.
+team-remove-fees = Sa formule continue à ses frais, jusqu’à ce que l’accueil y mette fin.
 team-removed = Le membre a été retiré de l’équipe.
 team-none = Vous n’êtes dans aucune équipe et n’avez aucune invitation en attente.
 team-no-allowances = Cette équipe n’a pas de forfait partagé.
