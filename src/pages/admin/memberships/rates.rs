@@ -19,7 +19,7 @@ use crate::admin::{
     layout::Section,
     review::{self, Heading},
     rows::{self, Fold},
-    statements::price_fields,
+    statements::{price_fields, prices::path_for},
 };
 use crate::memberships::{kind_name, month_name};
 use crate::shared::{alert::alert, context::PageContext, draft::Draft, field::Field, form::Form};
@@ -108,7 +108,11 @@ impl RatesCard<'_> {
             DeskKind::Room => "rate-of-rooms",
             DeskKind::Parking => "rate-of-parking",
         };
-        ctx.locale.t_with(message, &[("price", price.into())])
+        let present = ctx.locale.t_with(message, &[("price", price.into())]);
+        match rate.and_then(|rate| price_fields::next_in_words(ctx, prices, &rate.code)) {
+            Some(next) => format!("{present} {next}"),
+            None => present,
+        }
     }
 
     /// Such as "Boardroom has its own price, €50."
@@ -168,7 +172,13 @@ impl RatesCard<'_> {
                     (draft.choice("unit", &locale.t("price-for"), units, unit.name()))
                     @if currency.code().is_none() { (draft.field(currency_field, "")) }
                 }
-                p.hint { (locale.t("rate-hint")) }
+                p.hint {
+                    (locale.t("rate-hint"))
+                    @if let Some(rate) = rate {
+                        " "
+                        a href=(path_for(&rate.code, prices.current)) { (locale.t("rate-correct")) }
+                    }
+                }
                 button.main { (locale.t("save")) }
             }
         }

@@ -46,7 +46,7 @@ const LISTED: &str = "listed";
 type Sent<'a> = Option<(&'a Form, &'a Problem)>;
 
 /// The page, with the form that gives a code its missing price from a month on.
-pub(super) fn path_for(code: &Code, month: Month) -> String {
+pub(in crate::admin) fn path_for(code: &Code, month: Month) -> String {
     links::with_query(PATH, [("code", code.to_string()), ("from", month.to_string())])
 }
 

@@ -13,7 +13,7 @@ use super::{Sheet, view::Shown};
 use crate::{
     bookings::deadlines,
     memberships::{allowances, amounts, consent},
-    shared::{field::Field, layout::icon},
+    shared::{field::Field, form::MAX_AMOUNT, layout::icon},
     spaces::TimeRange,
 };
 
@@ -41,6 +41,7 @@ impl Sheet<'_> {
         let is_refused = shown.refusal().is_some();
         let costs = &shown.preview.costs;
         let has_new_amount = shown.feedback.costs.as_ref().is_some_and(|it| it.quote.is_some());
+        let amount_alert = if self.form.has(MAX_AMOUNT) { "amount-risen" } else { "amount-check" };
         let tick = html! { @if !is_refused { (icon("check")) } };
 
         // A desk that was picked elsewhere needs one more key.
@@ -58,7 +59,7 @@ impl Sheet<'_> {
                     @if let Some(percent) = desk.charge_percent().get() && !only_shrinks {
                         (allowances::weight(&ctx.locale, percent, time.to.ms_since(time.from)))
                     }
-                    @if has_new_amount { p.alert role="alert" { (ctx.locale.t("amount-check")) } }
+                    @if has_new_amount { p.alert role="alert" { (ctx.locale.t(amount_alert)) } }
                     (amounts::summary(&ctx.locale, costs, ctx.caller().map(|caller| caller.user)))
                     (consent::fields(costs))
                     @if has_terms {

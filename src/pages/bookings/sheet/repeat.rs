@@ -129,7 +129,8 @@ impl Sheet<'_> {
 
         let asks = self.ctx.service().is_enabled(gate::RETRIES_REFUSED_DATES);
         let is_ticked = self.form.has(ALLOW_OVERAGE);
-        let consent = Field::checkbox(ALLOW_OVERAGE, locale.t("series-allow-costs"), is_ticked);
+        let consent = Field::checkbox(ALLOW_OVERAGE, locale.t("series-allow-costs"), is_ticked)
+            .hint(Some(locale.t("series-costs-hint")));
         let note = match self.last_day(shown.place.day().date) {
             Some(LocalDate::LAST) | None => locale.t("sheet-rolls-on"),
             Some(last) => {

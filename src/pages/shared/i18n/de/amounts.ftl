@@ -35,6 +35,7 @@ amount-risen = Der Betrag ist inzwischen gestiegen. Noch ist nichts gespeichert.
 amount-is-higher = Es würde mehr kosten als angezeigt.
 series-price-risen = Ein Preis ist seit Ihrer Zustimmung gestiegen. Termine, die mehr kosten, fallen aus.
 series-would-cost = Er würde { $amount } kosten
+series-costs-hint = Sonst werden solche Termine ausgelassen. Keiner kostet mehr als zu den heutigen Preisen.
 series-agree-to-price = Zum neuen Preis fortsetzen
 
 ## A payer's own month

@@ -11,6 +11,7 @@ rate-own-price = { $name } hat einen eigenen Preis: { $amount }.
 rate-own-price-outside = { $name } kostet { $amount } pro Stunde, aber nur für externe Kunden.
 rate-more-own-prices = Weitere mit eigenem Preis: { $count }.
 rate-hint = Er gilt für alles, was ab jetzt gebucht wird. Ohne Betrag gibt es keinen Standardpreis.
+rate-correct = Für bestehende Buchungen korrigieren
 setup-rates-hint = Sollen Personen ohne Tarif zahlen, tragen Sie unter „Tarife und Preise“ Standardpreise ein.
 price-for-day = Einen Tag
 price-a-day = { $amount } pro Tag

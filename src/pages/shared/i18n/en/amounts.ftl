@@ -35,6 +35,7 @@ amount-risen = The amount has risen since you saw it. Nothing is saved yet.
 amount-is-higher = It would cost more than was shown.
 series-price-risen = A price has risen since you agreed to it, so dates that cost more are skipped.
 series-would-cost = It would cost { $amount }
+series-costs-hint = Otherwise such dates are skipped. None costs more than at today’s prices.
 series-agree-to-price = Go on at the new price
 
 ## A payer's own month

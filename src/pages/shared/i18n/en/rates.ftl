@@ -11,6 +11,7 @@ rate-own-price = { $name } has its own price, { $amount }.
 rate-own-price-outside = { $name } costs { $amount } an hour, but only for outside customers.
 rate-more-own-prices = Others with their own price: { $count }.
 rate-hint = It is for what is booked from now on. Leave the price blank for no rate.
+rate-correct = Correct it for what is booked already
 setup-rates-hint = To charge people without a plan, enter standard rates under “Plans and prices”.
 price-for-day = A day
 price-a-day = { $amount } a day

@@ -35,6 +35,7 @@ amount-risen = El importe ha subido entretanto. Aún no se ha guardado nada.
 amount-is-higher = Costaría más de lo indicado.
 series-price-risen = Un precio ha subido desde que lo aceptó. Se omiten las fechas que cuestan más.
 series-would-cost = Costaría { $amount }
+series-costs-hint = Si no, esas fechas se omiten. Ninguna cuesta más que con los precios de hoy.
 series-agree-to-price = Continuar con el nuevo precio
 
 ## A payer's own month

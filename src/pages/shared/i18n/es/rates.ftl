@@ -11,6 +11,7 @@ rate-own-price = { $name } tiene su propio precio: { $amount }.
 rate-own-price-outside = { $name } cuesta { $amount } por hora, pero solo para clientes externos.
 rate-more-own-prices = Otros con precio propio: { $count }.
 rate-hint = Vale para lo que se reserve a partir de ahora. Deje el precio en blanco para no tener tarifa.
+rate-correct = Corregirla para lo ya reservado
 setup-rates-hint = Para cobrar a quien no tiene plan, indique tarifas estándar en «Planes y precios».
 price-for-day = Un día
 price-a-day = { $amount } por día

@@ -35,6 +35,7 @@ amount-risen = Le montant a augmenté entre-temps. Rien n’est encore enregistr
 amount-is-higher = Cela coûterait plus que le montant affiché.
 series-price-risen = Un prix a augmenté depuis votre accord. Les dates qui coûtent plus sont sautées.
 series-would-cost = Elle coûterait { $amount }
+series-costs-hint = Sinon, ces dates sont ignorées. Aucune ne coûte plus qu’aux tarifs d’aujourd’hui.
 series-agree-to-price = Continuer au nouveau prix
 
 ## A payer's own month

@@ -11,6 +11,7 @@ rate-own-price = { $name } a son propre prix : { $amount }.
 rate-own-price-outside = { $name } coûte { $amount } par heure, mais seulement pour les clients externes.
 rate-more-own-prices = Autres avec leur propre prix : { $count }.
 rate-hint = Il vaut pour ce qui est réservé à partir de maintenant. Laissez le prix vide pour ne pas en avoir.
+rate-correct = Le corriger pour ce qui est déjà réservé
 setup-rates-hint = Pour faire payer les personnes sans formule, saisissez des tarifs standard dans « Formules et prix ».
 price-for-day = Un jour
 price-a-day = { $amount } par jour

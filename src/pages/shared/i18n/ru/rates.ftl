@@ -11,6 +11,7 @@ rate-own-price = { $name }: своя цена, { $amount }.
 rate-own-price-outside = { $name }: { $amount } в час, но только для внешних клиентов.
 rate-more-own-prices = Других со своей ценой: { $count }.
 rate-hint = Она действует для новых броней. Оставьте поле пустым, чтобы убрать цену.
+rate-correct = Исправить для уже сделанных броней
 setup-rates-hint = Чтобы брать плату с людей без тарифа, укажите стандартные цены в разделе «Тарифы и цены».
 price-for-day = День
 price-a-day = { $amount } в день
