@@ -217,7 +217,7 @@ async fn a_member_does_not_see_the_amount_of_a_colleagues_seat() {
     let group = succeeded(club.seat("anna", "boris").await);
 
     assert_eq!(group["bookings"][0].get("amount"), None, "{group}");
-    assert_eq!(club.owed("03").await, ["Acme 20.00"]);
+    assert_eq!(club.owed("03").await, ["Acme 12.00"]);
 }
 
 #[tokio::test]

@@ -97,7 +97,10 @@ pub(crate) fn world() -> World {
 
     let placement = world.place(desk, hour(4, 9));
     let seat = Seat { desk, placement, guest: "anna@example.com".parse().ok() };
-    let refused = world.submit(Actor::Member(boris), Command::CreateGroup { seats: vec![seat] });
+    let refused = world.submit(
+        Actor::Member(boris),
+        Command::CreateGroup { seats: vec![seat], answers: Added(None) },
+    );
     assert_eq!(refused.result.unwrap_err().code(), "costs_another_member");
     world
 }
