@@ -291,6 +291,20 @@ async fn an_old_invitation_does_not_undo_a_removal() {
 }
 
 #[tokio::test]
+async fn overage_that_a_removed_pass_has_permitted_stays_with_it() {
+    let club = Club::new(&["anna"]).await;
+    club.plan("anna", &[hours(0, "room")]).await;
+    let pass = club.pass("anna", with_overage(hours(1, "room"))).await;
+    let booking = club.book("anna", &club.room, "03-09", (9, 13)).await;
+    let removal = format!("/api/v1/admin/users/{}/passes/{}", email("anna"), id(&pass));
+    club.app.succeeds(delete(&removal).token(OPERATOR)).await;
+
+    succeeded(club.try_move("anna", &booking, "03-09", (9, 12)).await);
+
+    assert_eq!(club.balances("anna", "03").await, "plan 0/0");
+}
+
+#[tokio::test]
 async fn a_manager_neither_sees_nor_refunds_a_members_pass() {
     let club = Club::new(&["anna", "boris"]).await;
     club.team(&["anna", "boris"], &[hours(0, "room")]).await;

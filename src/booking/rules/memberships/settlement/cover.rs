@@ -111,6 +111,10 @@ impl Budget {
         all.into_iter().map(|available| available.key).collect()
     }
 
+    pub(super) fn has(&self, key: AllowanceKey) -> bool {
+        self.allowances.iter().any(|available| available.key == key)
+    }
+
     fn left(&self, key: AllowanceKey) -> i64 {
         let available = self.allowances.iter().find(|available| available.key == key);
         available.map_or(0, |available| available.left.max(0))
@@ -124,7 +128,7 @@ impl Budget {
 
     /// Whether a charge stays as it is: its pass was removed, or has paid for a day that is over.
     fn is_final(&self, part: &Part, key: AllowanceKey) -> bool {
-        let is_removed = self.allowances.iter().all(|available| available.key != key);
+        let is_removed = !self.has(key);
         key.source.pass().is_some() && (is_removed || part.is_over)
     }
 
@@ -138,7 +142,7 @@ impl Budget {
                 continue;
             };
 
-            let is_removed = self.allowances.iter().all(|available| available.key != key);
+            let is_removed = !self.has(key);
             let left = if is_removed { i64::MAX } else { self.left(key) };
             if key.unit == Unit::Days {
                 let is_spent = self.spent_days.contains(&(part.date, part.person, key));

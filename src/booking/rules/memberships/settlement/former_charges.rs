@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::cover::Part;
 use crate::model::memberships::saved::SavedDay;
-use crate::model::{AllowanceKey, Charge, ChargedBooking, Cover, DayCharges, Pass, Terms};
+use crate::model::{Charge, ChargedBooking, Cover, DayCharges, Pass, Terms};
 use crate::values::{BookingId, LocalDate, MembershipPlanId};
 
 /// The owner of some charges.
@@ -40,7 +40,7 @@ impl<'a> Owned<'a> {
 
 /// How a booking's overage was priced.
 pub(super) struct FormerOverage<'a> {
-    pub(super) allowance: AllowanceKey,
+    pub(super) charge: Charge,
     /// The plan that the allowance belonged to, if any.
     pub(super) plan: Option<MembershipPlanId>,
     pub(super) booking: &'a ChargedBooking,
@@ -111,9 +111,9 @@ impl<'a> FormerCharges<'a> {
 
     pub(super) fn overage(&self, part: &Part) -> Option<FormerOverage<'a>> {
         let record = self.record(part)?;
-        let allowance = record.overage()?.allowance;
-        let plan = self.by_owner.get(&self.owner(part))?.terms.plan_of(allowance.source);
-        Some(FormerOverage { allowance, plan, booking: record.booking.as_ref()? })
+        let charge = *record.overage()?;
+        let plan = self.by_owner.get(&self.owner(part))?.terms.plan_of(charge.allowance.source);
+        Some(FormerOverage { charge, plan, booking: record.booking.as_ref()? })
     }
 
     /// Whether a part has time that was not charged on its date.

@@ -5,7 +5,7 @@
 
 use super::cover::{Budget, OverageTerms, Part};
 use super::former_charges::FormerOverage;
-use crate::model::{AllowanceKey, AllowanceSource, Cover, Terms, Unit};
+use crate::model::{AllowanceKey, AllowanceSource, Charge, Cover, Terms, Unit};
 use crate::rules::statements::price_book::{PriceBook, codes_of_plan, codes_of_team};
 use crate::store::Store;
 use crate::values::{Code, Month, Since};
@@ -50,6 +50,9 @@ pub(super) fn terms_for(
     let (mut allowance, cover) = match (limit, of_paying_team.or(permitting.first())) {
         (None, _) => (of_rate?, Cover::Overage),
         (Some(_), Some(key)) => (*key, Cover::Overage),
+        (Some(_), None) if let Some(key) = removed_pass(budget, part, former) => {
+            (key, Cover::Overage)
+        }
         (Some(key), None) => (key, Cover::Excess),
     };
 
@@ -81,6 +84,18 @@ pub(super) fn terms_for(
     Some(OverageTerms { allowance, cover, code: Some(code), weight })
 }
 
+/// The pass that has permitted a part's overage, if it was removed since. That overage stays permitted.
+fn removed_pass(
+    budget: &Budget,
+    part: &Part,
+    former: Option<&FormerOverage<'_>>,
+) -> Option<AllowanceKey> {
+    let Charge { allowance, cover, minutes, .. } = former?.charge;
+    let was_permitted = cover == Cover::Overage && part.uncovered_minutes() <= minutes;
+    let is_removed = allowance.source.pass().is_some() && !budget.has(allowance);
+    (was_permitted && is_removed).then_some(allowance)
+}
+
 /// The code and the weight with which a booking's overage of this allowance is priced already.
 fn former_code(
     former: Option<&FormerOverage<'_>>,
@@ -94,11 +109,11 @@ fn former_code(
     // A plan's allowances get another source when a later plan follows it.
     let has_same_owner = match former.plan {
         Some(plan) => terms.plan_of(allowance.source) == Some(plan),
-        None => former.allowance.source == allowance.source,
+        None => former.charge.allowance.source == allowance.source,
     };
     // An anonymous booking no longer knows its desk.
     let is_at_same_desk = part.desk.is_none() || part.desk == booking.desk;
-    if !has_same_owner || former.allowance.unit != allowance.unit || !is_at_same_desk {
+    if !has_same_owner || former.charge.allowance.unit != allowance.unit || !is_at_same_desk {
         return None;
     }
 
