@@ -6,9 +6,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use mesto_booking::Instant;
+use mesto_booking::model::memberships::timeline::Step;
 use mesto_booking::model::{
     AllowanceKey, AllowanceSource, Cover, DayCharges, Desk, Pass, Quantities, Team, TeamInvitation,
-    Timeline, Unit, User,
+    Unit, User,
 };
 use mesto_booking::values::{Month, TeamId, UserId, codec};
 
@@ -38,7 +39,8 @@ pub(crate) struct Charges {
     members: BTreeSet<(TeamId, UserId)>,
     invitations: Vec<TeamInvitation>,
     passes: Vec<Pass>,
-    days: Vec<DayCharges>,
+    /// Each with its member.
+    days: Vec<(UserId, DayCharges)>,
     team_sums: BTreeMap<(Month, AllowanceKey, Cover), u32>,
 }
 
@@ -53,7 +55,7 @@ impl Charges {
             }
             TEAM_INVITATION => self.invitations.push(codec::decode(value)?),
             PASS => self.passes.push(codec::decode(value)?),
-            CHARGED_DAY => self.days.push(codec::decode(value)?),
+            CHARGED_DAY => self.days.push((UserId::from_number(number(5)), codec::decode(value)?)),
             TEAM_MONTH => {
                 let month = Month::from_number(u32::from_be_bytes(
                     key[1..5].try_into().unwrap_or_default(),
@@ -110,13 +112,14 @@ impl Charges {
 
     fn recount(&self) -> BTreeMap<(Month, AllowanceKey, Cover), u32> {
         let mut sums = BTreeMap::new();
-        for day in &self.days {
-            let mut paid = BTreeSet::new();
+        // A day pays for all bookings of one person on one date.
+        let mut paid = BTreeSet::new();
+        for (user, day) in &self.days {
             for charge in &day.charges {
                 let key = (Month::of(day.date), charge.allowance, charge.cover);
                 *sums.entry(key).or_default() += match charge.allowance.unit {
                     Unit::Hours => u32::from(charge.minutes),
-                    Unit::Days => u32::from(paid.insert(key)),
+                    Unit::Days => u32::from(paid.insert((user, day.date, day.person, key))),
                 };
             }
         }
@@ -144,23 +147,38 @@ impl Charges {
             .map(|it| (it.expires_at.as_ms(), INVITATION_EXPIRES, it.id.number()));
         let of_members = users.values().filter_map(|user| {
             let dates = user.dates.as_deref()?;
-            let due = [next_step(&dates.plans, now), next_step(&dates.teams, now)];
+            let due = [
+                next_step(dates.plans.steps(), now),
+                next_step(dates.teams.steps(), now),
+                next_step(dates.pause_steps(), now),
+            ];
             Some((due.into_iter().flatten().min()?, MEMBERSHIP_STEP, user.id.number()))
         });
         let of_desks = desks.iter().filter_map(|desk| {
-            Some((next_step(desk.owners.as_deref()?, now)?, ASSIGNMENT_STEP, desk.id.number()))
+            Some((
+                next_step(desk.owners.as_deref()?.steps(), now)?,
+                ASSIGNMENT_STEP,
+                desk.id.number(),
+            ))
         });
 
         let wanted = plans.chain(teams).chain(invitations).chain(of_members).chain(of_desks);
         let stored = timers.iter().filter(|(_, kind, _)| TIMERS.contains(kind));
-        if BTreeSet::from_iter(wanted).iter().eq(stored) {
+        let wanted: BTreeSet<_> = wanted.collect();
+        let stored: BTreeSet<_> = stored.copied().collect();
+        if wanted == stored {
             return Ok(());
         }
-        Err("the timers are not what next plans, invitations and dates ask for".to_owned())
+
+        let missing: Vec<_> = wanted.difference(&stored).collect();
+        let unasked: Vec<_> = stored.difference(&wanted).collect();
+        Err(format!(
+            "plans, invitations and dates lack the timers {missing:?}, or have {unasked:?} too"
+        ))
     }
 }
 
-fn next_step<Id: Copy + Eq>(timeline: &Timeline<Id>, now: Instant) -> Option<u64> {
-    let all = timeline.steps().iter().map(|step| step.day.at);
+fn next_step<Id>(steps: &[Step<Id>], now: Instant) -> Option<u64> {
+    let all = steps.iter().map(|step| step.day.at);
     all.filter(|due| *due > now).min().map(Instant::as_ms)
 }

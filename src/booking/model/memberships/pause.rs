@@ -71,7 +71,7 @@ impl MembershipDates {
         self.pauses.iter().flat_map(Pauses::spans)
     }
 
-    pub(crate) fn pause_steps(&self) -> &[Step<()>] {
+    pub fn pause_steps(&self) -> &[Step<()>] {
         self.pauses.as_ref().map_or(&[], |pauses| pauses.days.steps())
     }
 
