@@ -324,7 +324,7 @@ fn check_minutes(terms: &Terms, month: Month, parts: &Parts, days: &[DayCharges]
 }
 
 /// A charge goes to an allowance that the member has for that kind and date, unless it stays with a
-/// former team or a removed pass.
+/// removed pass.
 fn check_sources(
     world: &World,
     (user, month): (UserId, Month),
@@ -347,13 +347,12 @@ fn check_sources(
                     let paying = terms
                         .teams()
                         .find(|(own, _, days)| *own == team && days.contains(day.date));
-                    let Some((_, allowances, _)) = paying else {
-                        let has_dates = terms.teams_by_day.is_some();
-                        Law::Totals.require(!has_dates, "a team pays outside its dates", detail)?;
-                        world.coverage.note("charge", "to a former team");
-                        continue;
-                    };
-                    allowances.to_vec()
+                    Law::Totals.require(
+                        paying.is_some(),
+                        "a team pays outside its dates",
+                        detail,
+                    )?;
+                    paying.map(|(_, allowances, _)| allowances.to_vec()).unwrap_or_default()
                 }
                 AllowanceSource::Pass(id) => {
                     let Some(pass) = passes.iter().find(|it| it.id == id) else {

@@ -83,7 +83,6 @@ const CASES: &[&str] = &[
     "charge of a no-show",
     "charge in a past month",
     "charge in a past statement",
-    "charge to a former team",
     "charge to a removed pass",
     "charge foretold",
     "charge of a weighted room",

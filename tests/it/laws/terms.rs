@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::tz::TimeZone;
 use mesto_booking::model::{
-    Booking, MembershipDates, Period, Status, TeamTerms, Terms, UserStatus,
+    Booking, MembershipDates, Period, Status, TeamTerms, Terms, UNDO_TERMS_WITHIN_MS, UserStatus,
 };
 use mesto_booking::rules::memberships::settlement;
 use mesto_booking::rules::memberships::terms::team_grant;
@@ -62,6 +62,17 @@ pub(super) fn follow(world: &mut World) {
             history.terms.retain(|(id, _), _| *id != user.id);
             continue;
         }
+        // A team that is taken back within twelve hours was a mistake, also on last month's last day.
+        let recent = month_in(world.time_zone(), world.now().minus_ms(UNDO_TERMS_WITHIN_MS));
+        if let Some(dates) = user.dates.as_deref()
+            && let Some(terms) = history.terms.get_mut(&(user.id, recent))
+            && let Some(teams) = terms.teams_by_day.as_mut()
+        {
+            teams.retain(|own| {
+                recent.dates().any(|date| dates.teams.on(date).id() == Some(own.team))
+            });
+        }
+
         for month in [current, current.next(), current.next().next()] {
             let terms = world.app.look(|store| {
                 if has_returned && month == current {
