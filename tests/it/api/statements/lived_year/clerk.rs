@@ -53,7 +53,12 @@ impl<'a> Clerk<'a> {
     /// The form of a page that is sent to the page's own path, with some fields filled in.
     pub(super) async fn form(&mut self, path: &str, fields: &[(&str, &str)]) -> Form {
         let action = path.split('?').next().expect("a path");
-        let form = self.browser.open(path).await.forms(action).pop().expect("a form");
+
+        // A plan has a form for each of its parts.
+        let mut forms = self.browser.open(path).await.forms(action);
+        let has_field = |form: &Form| form.fields.iter().any(|(own, _)| own == fields[0].0);
+        let position = forms.iter().rposition(|form| !fields.is_empty() && has_field(form));
+        let form = forms.swap_remove(position.unwrap_or(forms.len() - 1));
         fields.iter().fold(form, |form, (name, value)| form.fill(name, value))
     }
 

@@ -125,11 +125,11 @@ impl Office<'_> {
             }
             "allowances" => {
                 let path = format!("/admin/plans/{plan}");
-                allowance_form(clerk, &path, "desk").await.fill("allowances/0/amount", "2")
+                allowance_form(clerk, &path, "desk", "2").await
             }
             "team" => {
                 let path = format!("{team}?tab=details");
-                allowance_form(clerk, &path, "room").await.fill("allowances/0/amount", "1")
+                allowance_form(clerk, &path, "room", "1").await
             }
             "price" => clerk.form(&format!("/admin/plans/{plan}"), &[("price", "1.234,50")]).await,
             "default plan" => clerk.form("/admin/settings", &[("default_plan", plan)]).await,
@@ -141,9 +141,9 @@ impl Office<'_> {
     }
 }
 
-/// The form of a plan or a team, whose first allowance is for this kind.
-async fn allowance_form(clerk: &mut Clerk<'_>, path: &str, kind: &str) -> Form {
-    let form = clerk.form(path, &[]).await;
+/// The form of a plan or a team, with a new amount for the allowance of this kind.
+async fn allowance_form(clerk: &mut Clerk<'_>, path: &str, kind: &str, amount: &str) -> Form {
+    let form = clerk.form(path, &[("allowances/0/amount", amount)]).await;
     assert_eq!(form.value("allowances/0/kinds"), kind, "{form:?}");
     form
 }
