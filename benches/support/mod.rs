@@ -169,6 +169,7 @@ impl Space {
     }
 
     /// Lets every hour that is booked from now on cost 20.
+    #[expect(clippy::allow_attributes, reason = "only some benchmarks leave it unused")]
     #[allow(dead_code, reason = "not every benchmark has rates")]
     pub(crate) fn set_rate(&mut self) {
         let code: Code = "HOUR".parse().expect("a code");

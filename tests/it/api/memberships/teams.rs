@@ -305,7 +305,7 @@ async fn overage_that_a_removed_pass_has_permitted_stays_with_it() {
 }
 
 #[tokio::test]
-async fn a_manager_neither_sees_nor_refunds_a_members_pass() {
+async fn a_manager_does_not_see_a_members_pass_which_pays_only_under_a_limit() {
     let club = Club::new(&["anna", "boris"]).await;
     club.team(&["anna", "boris"], &[hours(0, "room")]).await;
     club.pass("boris", hours(4, "room")).await;
@@ -316,7 +316,7 @@ async fn a_manager_neither_sees_nor_refunds_a_members_pass() {
     }
     club.book("boris", &club.room, "03-09", (9, 13)).await;
     club.set("boris", json!({"team": null})).await;
-    assert_eq!(club.balances("boris", "03").await, "pass 4/4");
+    assert_eq!(club.balances("boris", "03").await, "pass 0/4");
     club.set("boris", json!({"team": "acme"})).await;
     club.plan("boris", &[hours(9, "room")]).await;
     assert_eq!(club.balances("boris", "03").await, "plan 4/9, team 0/0, pass 0/4");

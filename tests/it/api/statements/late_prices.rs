@@ -5,8 +5,8 @@
 use serde_json::json;
 
 use super::price_list::room_hours;
-use crate::api::club::{Club, email, local, succeeded};
-use crate::api::fixture::{OPERATOR, delete, get, patch};
+use crate::api::club::{Club, email, hours, local, succeeded};
+use crate::api::fixture::{OPERATOR, delete, get, patch, post};
 use crate::api::memberships::id;
 
 #[tokio::test]
@@ -158,4 +158,32 @@ async fn a_far_last_day_does_not_outlast_the_account() {
     let totals: Vec<i64> = club.totals("2026-03").await.into_values().collect();
     assert_eq!(totals, [10_000]);
     assert_eq!(club.owed("04").await, [""; 0]);
+}
+
+#[tokio::test]
+async fn new_terms_for_next_month_spend_no_pass_in_this_one() {
+    let club = Club::with_price_list(&["anna"]).await;
+    club.start("anna", "Lite", Some("Acme")).await;
+    club.book("anna", &club.room, "03-20", (9, 15)).await;
+    club.pass("anna", hours(2, "room")).await;
+
+    let ending = json!({"until": "2026-04-10", "end_members": false, "cancel_bookings": false});
+    succeeded(club.admin_post("teams/Acme/end", &ending).await);
+
+    assert_eq!(club.balances("anna", "03").await, "plan 0/0, team 4/4+2, pass 0/2");
+}
+
+#[tokio::test]
+async fn a_restored_booking_takes_another_pass_if_its_own_is_spent() {
+    let club = Club::new(&["anna"]).await;
+    club.plan("anna", &[hours(0, "room")]).await;
+    club.pass("anna", hours(2, "room")).await;
+    let restored = club.book("anna", &club.room, "03-09", (9, 11)).await;
+    club.cancel("anna", &restored).await;
+    club.book("anna", &club.room, "03-10", (9, 11)).await;
+    club.pass("anna", hours(2, "room")).await;
+
+    succeeded(club.call("anna", post(&format!("/api/v1/bookings/{restored}/restore"))).await);
+
+    assert_eq!(club.balances("anna", "03").await, "plan 0/0, pass 2/2, pass 2/2");
 }

@@ -176,7 +176,7 @@ async fn a_members_first_dates_and_their_undo_keep_the_charges_of_an_earlier_tea
         let other = json!({"name": "Beta", "allowances": [days(5, "desk")]});
         succeeded(club.admin_post("teams", &other).await);
         club.pass("anna", hours(4, "room")).await;
-        club.book("anna", &club.room, "03-20", (9, 13)).await;
+        club.book("anna", &club.room, "03-09", (9, 13)).await;
 
         club.go_to("03-10", 9).await;
         club.set("anna", json!({"team": "Beta"})).await;

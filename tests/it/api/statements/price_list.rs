@@ -66,7 +66,7 @@ impl Club {
         let room = json!({"label": "Board", "x": 700, "y": 700, "kind": "room"});
         let space = self
             .edit_space(|space| {
-                space["halls"][0]["desks"].as_array_mut().expect("desks").push(room)
+                space["halls"][0]["desks"].as_array_mut().expect("desks").push(room);
             })
             .await;
         let mut desks = space["halls"][0]["desks"].as_array().expect("desks").iter();

@@ -121,6 +121,7 @@ fn parts_to_charge(
             is_limited: has_limit || has_rate,
             booked_index: 0,
             may_take_from_team: false,
+            may_take_undated_pass: true,
             covers: Vec::new(),
             overage: None,
         });
@@ -143,7 +144,9 @@ fn charge(
         part.booked_index = match cause {
             SettlementCause::Booked(index) if has_grown => index,
             // The member did not agree to overage under these terms, so any pass in hand pays.
-            SettlementCause::NewTerms if !part.is_over => stamp.index,
+            SettlementCause::NewTerms if !part.is_over && former.has_new_terms(part, terms) => {
+                stamp.index
+            }
             SettlementCause::NewTerms if has_grown => index_of(part.booking.number()),
             _ => former.booked_index(part),
         };
@@ -152,6 +155,10 @@ fn charge(
             SettlementCause::TeamRefund(up_to) => part.booking <= up_to,
             _ => has_grown,
         };
+
+        // New terms in another month may have freed a pass, which their Undo must find again.
+        part.may_take_undated_pass =
+            cause != SettlementCause::NewTerms || former.has_new_terms(part, terms);
     }
 
     // A booking that has stayed in its place keeps its charges before one that moves or returns.
@@ -160,6 +167,15 @@ fn charge(
             if former.has_stayed(part) == has_stayed {
                 budget.keep(part, former.covers_mut(part));
             }
+        }
+    }
+
+    // A booking that returns was judged like a new one, with everything that is free now.
+    for part in parts.iter_mut().filter(|part| part.uncovered_minutes() > 0) {
+        if former.has_lost_cover(part) {
+            part.booked_index = stamp.index;
+            part.may_take_from_team = true;
+            part.may_take_undated_pass = true;
         }
     }
 

@@ -35,6 +35,8 @@ pub(super) struct Part {
     pub(super) booked_index: u64,
     /// Whether it may take more of its team's time. The team's oldest overage has the first claim.
     pub(super) may_take_from_team: bool,
+    /// Whether it may take more of a pass that has no first date.
+    pub(super) may_take_undated_pass: bool,
     /// The charges that are included.
     pub(super) covers: Vec<Charge>,
     pub(super) overage: Option<OverageTerms>,
@@ -100,6 +102,11 @@ impl Budget {
     fn order_for(&self, part: &Part) -> Vec<AllowanceKey> {
         let mut all: Vec<&Available> = self.allowances_for(part).collect();
         all.retain(|available| part.may_take_from_team || available.key.source.team().is_none());
+        all.retain(|available| {
+            let is_undated_pass =
+                available.key.source.pass().is_some() && available.covers_from.is_none();
+            part.may_take_undated_pass || !is_undated_pass
+        });
 
         // A pass that expires within the month goes first, unless the time is included anyway.
         let has_unlimited = all
@@ -145,9 +152,10 @@ impl Budget {
             let is_removed = !self.has(key);
             let left = if is_removed { i64::MAX } else { self.left(key) };
             if key.unit == Unit::Days {
-                let is_spent = self.spent_days.contains(&(part.date, part.person, key));
-                if is_spent || (left > 0 && charge.minutes > 0) {
-                    self.cover_with_day(part, key);
+                // No second day is spent on a date.
+                let spent = self.spent_day(part);
+                if spent.is_some() || (left > 0 && charge.minutes > 0) {
+                    self.cover_with_day(part, spent.unwrap_or(key));
                     // One day cannot be kept on two dates.
                     charge.minutes = 0;
                 }
@@ -172,9 +180,8 @@ impl Budget {
             };
             let is_valid = pass.is_for(part.kind, part.date)
                 && pass.expires_on.is_none_or(|last| part.date <= last);
-            // It stays spent when the member loses their last limit, so that nobody can have it
-            // refunded by taking them out of a team.
-            return (is_valid && (part.is_over || part.has_allowances)).then_some(former);
+            // Time that has become free gives its pass back.
+            return (is_valid && part.is_limited && part.has_allowances).then_some(former);
         }
 
         // The date may have another plan by now.
@@ -193,10 +200,7 @@ impl Budget {
         overage_terms: &dyn Fn(&Budget, &Part) -> Option<OverageTerms>,
     ) {
         // A day that another booking has spent pays for this one too.
-        let spent_day = self.spent_days.iter().find(|(date, person, key)| {
-            (*date, *person) == (part.date, part.person) && key.kinds.includes(part.kind)
-        });
-        if let Some(&(_, _, key)) = spent_day
+        if let Some(key) = self.spent_day(part)
             && part.is_limited
             && part.covers.iter().all(|charge| charge.allowance.unit == Unit::Hours)
         {
@@ -225,6 +229,14 @@ impl Budget {
         if part.overage.as_ref().is_some_and(|terms| terms.allowance.unit == Unit::Days) {
             self.release_hours(part);
         }
+    }
+
+    /// The allowance of a day that is spent already on a part's date and person, and is for its kind.
+    fn spent_day(&self, part: &Part) -> Option<AllowanceKey> {
+        let spent = self.spent_days.iter().find(|(date, person, key)| {
+            (*date, *person) == (part.date, part.person) && key.kinds.includes(part.kind)
+        });
+        spent.map(|(_, _, key)| *key)
     }
 
     fn cover_with_day(&mut self, part: &mut Part, key: AllowanceKey) {

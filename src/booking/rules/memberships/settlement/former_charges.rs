@@ -128,6 +128,17 @@ impl<'a> FormerCharges<'a> {
             && !self.returning.contains(&part.booking)
     }
 
+    /// Whether a part was charged under other terms than these, and no Undo has its former charges.
+    pub(super) fn has_new_terms(&self, part: &Part, terms: &Terms) -> bool {
+        self.by_owner.get(&self.owner(part)).is_none_or(|owned| owned.terms != terms)
+    }
+
+    /// Whether an Undo returns a part, and something that covered it has been taken since.
+    pub(super) fn has_lost_cover(&self, part: &Part) -> bool {
+        let covers = self.by_owner.get(&self.owner(part)).map_or(&[][..], |owned| &owned.covers);
+        self.returning.contains(&part.booking) && covers.iter().any(|charge| charge.minutes > 0)
+    }
+
     pub(super) fn booked_index(&self, part: &Part) -> u64 {
         self.record(part).map_or(0, |record| record.booked_index)
     }
