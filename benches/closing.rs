@@ -42,9 +42,11 @@ async fn add_members(cluster: &Cluster, members: usize) {
         assert_eq!(set.expect("a response").status, 200);
     }
 
-    let rows = String::from_iter(
-        (0..members).map(|it| format!("m{it}@example.org,Member {it},Flex,Team {}\n", it / 10)),
-    );
+    // No fee is owed for the months before a member's first day.
+    let today = Timestamp::now().to_zoned_datetime(TimeZone::UTC).date();
+    let first = today.first_of_month() - MONTHS.months();
+    let row = |it| format!("m{it}@example.org,Member {it},Flex,Team {},{first},{first}\n", it / 10);
+    let rows: String = (0..members).map(row).collect();
     let import = cluster.endpoint(1).request(
         Method::POST,
         "/admin/imports/members",
@@ -52,8 +54,9 @@ async fn add_members(cluster: &Cluster, members: usize) {
         None,
         None,
     );
-    let import =
-        import.header("content-type", "text/csv").body(format!("email,name,plan,team\n{rows}"));
+    let import = import
+        .header("content-type", "text/csv")
+        .body(format!("email,name,plan,team,plan_from,team_from\n{rows}"));
     assert_eq!(import.send().await.expect("a response").status(), 200);
 }
 
