@@ -15,6 +15,7 @@ use std::fs;
 use std::time::{Duration, Instant};
 
 use futures_util::future::{join, join_all};
+use jiff::civil::Date;
 use jiff::{SignedDuration, Timestamp, ToSpan, tz::TimeZone};
 use mesto_testing::api::Person;
 use mesto_testing::processes::{Cluster, OPERATOR};
@@ -30,7 +31,7 @@ const DAYS: usize = 12;
 const DESKS: usize = 200;
 const CLIENTS: usize = 8;
 
-async fn add_members(cluster: &Cluster, members: usize) {
+async fn add_members(cluster: &Cluster, members: usize, first: Date) {
     let allowances =
         json!([{"unit": "days", "amount": 10, "kinds": ["desk"], "overage": true, "code": "DAY"}]);
     let plan = json!({"name": "Flex", "code": "FLEX", "allowances": allowances});
@@ -43,8 +44,6 @@ async fn add_members(cluster: &Cluster, members: usize) {
     }
 
     // No fee is owed for the months before a member's first day.
-    let today = Timestamp::now().to_zoned_datetime(TimeZone::UTC).date();
-    let first = today.first_of_month() - MONTHS.months();
     let row = |it| format!("m{it}@example.org,Member {it},Flex,Team {},{first},{first}\n", it / 10);
     let rows: String = (0..members).map(row).collect();
     let import = cluster.endpoint(1).request(
@@ -122,12 +121,12 @@ async fn export_invoices(cluster: &Cluster, node: u64, month: &str) -> (Duration
 async fn run(members: usize) {
     let cluster = Cluster::start("").await;
     let desks = cluster.try_space("house", DESKS).await.expect("a space");
-    add_members(&cluster, members).await;
     let people = cluster.people("booker", CLIENTS).await;
     let me = cluster.get(1, "/me", &people[0].token).await.body;
     let now: Timestamp = me["created_at"].as_str().expect("a time").parse().expect("a time");
     let today = now.to_zoned_datetime(TimeZone::UTC).start_of_day().expect("a time");
     let first_of = |ago: i64| (today.first_of_month().expect("a date") - ago.months()).timestamp();
+    add_members(&cluster, members, today.date().first_of_month() - MONTHS.months()).await;
     for ago in (1..=MONTHS).rev() {
         fill_month(&cluster, &desks, members, first_of(ago)).await;
     }

@@ -16,10 +16,11 @@ from random import Random
 
 from book import Book, days_of
 from everyday import Everyday
-from node import running
 from office import ONE_DAY, Office
 from rules import charges_in, owed
 from story import MONTHS, Story
+
+from node import running
 
 Row = dict[str, str]
 

@@ -19,8 +19,9 @@ from book import (
     Terms,
     month_of,
 )
-from node import PASSWORD, Node, Refused
 from rules import Line, charge_now
+
+from node import PASSWORD, Node, Refused
 
 ZONE = "Europe/Berlin"
 ONE_DAY = timedelta(days=1)
