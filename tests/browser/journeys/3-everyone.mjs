@@ -203,6 +203,8 @@ export const journeys = {
     await page.waitForURL(/from=11%3A00/);
 
     // The sheet takes the focus, and gives it back when it is closed.
+    const script = await page.waitForFunction(() => performance.getEntriesByType("resource").find(({ name }) => name.includes("dialog"))?.name);
+    await script.evaluate((address) => import(address).then(() => {}));
     await tabTo(() => document.activeElement.matches("table.desks a.button"));
     await press("Enter");
     await page.locator("dialog[open] #sheet-book:focus").waitFor();
