@@ -289,6 +289,16 @@ export const journeys = {
   async "a field that is changed while the draft comes back keeps its value"() {
     const [room] = await addSpace("slow-draft");
     const page = await person();
+    // The page itself holds the request back. A route can miss the first requests of a page that a service worker has loaded.
+    await page.addInitScript(() => {
+      if (performance.getEntriesByType("navigation")[0].type !== "reload") return;
+      const send = window.fetch;
+      const held = new Promise((resolve) => (window.releasePosts = resolve));
+      window.fetch = async (url, options) => {
+        if (options?.method === "POST") await held;
+        return send(url, options);
+      };
+    });
     await register(page);
     await page.goto(`/spaces/slow-draft/book?desk=${room.id}&local_start=${day(4)}T09:00`);
     await settled(page);
@@ -296,17 +306,11 @@ export const journeys = {
     await page.selectOption("#sheet [name=every]", "week");
     await settled(page);
 
-    let release;
-    const held = new Promise((resolve) => (release = resolve));
-    await page.route(/slow-draft\/book/, async (route) => {
-      if (route.request().method() === "POST") await held;
-      await route.continue();
-    });
     await page.reload();
     await page.locator("#sheet[inert]").waitFor();
     // Playwright chooses as a browser without `inert` lets people do.
     await page.selectOption("#sheet [name=ends_at]", "12:00");
-    release();
+    await page.evaluate("releasePosts()");
 
     await until(async () => (await page.inputValue("#sheet [name=title]")) === "Sync", "the draft is back");
     await page.locator("#sheet:not([aria-busy], [inert])").waitFor();
