@@ -51,6 +51,9 @@ pub(super) const ROUND_INTERVAL: Duration = Duration::from_millis(250);
 /// How long a node that trusts callers listens for them before it serves: longer than their round,
 /// even if another address is silent. A call that comes later still stops it.
 const LISTEN_TIME: Duration = Duration::from_millis(1_500);
+/// How long a node listens before it bootstraps a cluster of one. If a member ran at its address
+/// a moment ago, the others call only once that member's last answer has become too old.
+const BOOTSTRAP_LISTEN_TIME: Duration = super::status::SEEN_FOR.saturating_add(LISTEN_TIME);
 /// A round that takes longer, or comes later, shows that the process was paused.
 const PAUSE_TIME: Duration = Duration::from_secs(4);
 /// How long a rival still counts after it has gone, since it may only be restarting.
@@ -346,7 +349,7 @@ impl Inner {
         let listening_since = self.others.lock().listening_since;
         // A cluster of one may learn of another only from its calls, so it listens for them first.
         if is_alone && let Some(since) = listening_since {
-            tokio::time::sleep_until(since + LISTEN_TIME).await;
+            tokio::time::sleep_until(since + BOOTSTRAP_LISTEN_TIME).await;
         }
 
         self.look_for_other_clusters().await;

@@ -124,7 +124,7 @@ const STOPPED: &str = "stopped";
 /// next round, and the readings of the other clocks must not expire meanwhile.
 const MAX_POLL_TIMEOUT: Duration = Duration::from_secs(2);
 /// How long a member's reported status counts as recent once a later poll has failed.
-const SEEN_FOR: Duration = Duration::from_millis(1_500);
+pub(super) const SEEN_FOR: Duration = Duration::from_millis(1_500);
 
 impl Node {
     /// The cluster as this node sees it. The other members' reports are at most a second and a half
