@@ -187,7 +187,9 @@ pub use statements::closed::{ClosedMonths, Closing};
 pub use statements::codes::{Codes, CodesChange};
 pub use statements::extras::{Buyer, Extra, ExtraDates, MAX_EXTRAS, MAX_QUANTITY, NewExtra};
 pub use statements::itemised::{Place, Row};
-pub use statements::line::{Contact, FeeDays, Item, Line, Overage, Payer, PayerMonth, Priced};
+pub use statements::line::{
+    Advance, Contact, FeeDays, Item, Line, Overage, Payer, PayerMonth, Priced,
+};
 pub use statements::prices::{
     Cost, Invoicing, InvoicingChange, InvoicingHistory, MAX_DUE_DAYS, MAX_PRICES, MAX_VALID_DAYS,
     Owed, PartOfMonth, PassOffer, Price, PriceList, PricePeriod,

@@ -4,7 +4,7 @@ use mesto_booking::model::{
     Allowance, DeskKind, InvoicingChange, MAX_DUE_DAYS, MAX_VALID_DAYS, PassOffer, Price,
     PricePeriod, Rate,
 };
-use mesto_booking::values::{Change, Currency, Month};
+use mesto_booking::values::{Added, Change, Currency, Month};
 use mesto_service::Failure;
 use mesto_service::use_cases::{PriceRequest, Prices};
 use serde::{Deserialize, Serialize};
@@ -97,7 +97,7 @@ pub struct PassOfferBody {
 }
 
 /// A standard rate: the price of the time that no plan or team has an allowance for.
-#[derive(Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct RateBody {
     /// The kinds of desks. None stands for all.
@@ -111,7 +111,7 @@ pub struct RateBody {
 }
 
 /// A change of the settings of invoices. A field that is left out stays as it is.
-#[derive(Debug, Deserialize, ToSchema)]
+#[derive(Debug, Default, PartialEq, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct InvoicingPatch {
     /// A code of ISO 4217. It sets the decimals of all amounts, and converts none.
@@ -125,6 +125,15 @@ pub struct InvoicingPatch {
     /// Whether monthly fees are owed only for their days.
     #[serde(default)]
     pub prorate: Option<bool>,
+    /// Whether a month's invoices have the next month's fees, in place of its own. The first such
+    /// month has both.
+    #[serde(default)]
+    pub fees_in_advance: Option<bool>,
+    /// The first month that Mesto invoices. Earlier ones have a statement, but no amounts and no
+    /// invoices. `from` does not apply to it.
+    #[serde(default)]
+    #[schema(example = "2027-03")]
+    pub first_month: Option<String>,
     /// Replaces the standard rates, for the bookings that are made from now on. A kind of desk has
     /// at most one.
     #[serde(default)]
@@ -145,6 +154,10 @@ pub struct InvoicingBody {
     pub due_days: u16,
     /// Whether monthly fees are owed only for their days.
     pub prorate: bool,
+    /// Whether the month's invoices have the next month's fees.
+    pub fees_in_advance: bool,
+    /// The first month that Mesto invoices; `null` until one is named.
+    pub first_month: Option<String>,
     /// The standard rates of a booking that is made now.
     pub rates: Vec<RateBody>,
     /// The month in which these settings began. `1970-01` stands for all months.
@@ -266,9 +279,7 @@ impl InvoicingPatch {
     /// Returns the first month, and the change.
     pub fn parse(&self) -> Result<InvoicingRequest, Failure> {
         let mut fields = Fields::new();
-        let has_settings =
-            self.currency.is_some() || self.due_days.is_some() || self.prorate.is_some();
-        if !has_settings && self.rates.is_none() {
+        if *self == (Self { from: self.from.clone(), ..Self::default() }) {
             fields.refuse("", "empty", "name something to change");
         }
 
@@ -281,8 +292,16 @@ impl InvoicingPatch {
         let currency = self.currency.as_ref().and_then(|it| fields.parse("/currency", it.trim()));
         let from = first_month(&mut fields, "/from", self.from.as_deref());
         let rates = self.rates.as_deref().map(|rates| RateBody::parse_all(rates, &mut fields));
-        let settings =
-            has_settings.then_some(InvoicingChange { currency, due_days, prorate: self.prorate });
+        let first = first_month(&mut fields, "/first_month", self.first_month.as_deref());
+        let settings = InvoicingChange {
+            currency,
+            due_days,
+            prorate: self.prorate,
+            fees_in_advance: Added(self.fees_in_advance),
+            first_month: Added(first),
+        };
+
+        let settings = Some(settings).filter(|settings| *settings != InvoicingChange::default());
         fields.finish(Some(InvoicingRequest { from, settings, rates }))
     }
 }
@@ -323,6 +342,8 @@ impl InvoicingBody {
             currency: text_of(settings.currency.code()),
             due_days: settings.due_days,
             prorate: settings.prorate,
+            fees_in_advance: settings.fees_in_advance.is_some(),
+            first_month: text_of(history.first_month()),
             rates: prices
                 .list
                 .rates

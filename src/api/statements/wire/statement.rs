@@ -77,6 +77,10 @@ pub struct StatementLineBody {
     /// The id of the team that is invoiced for it, in place of the member; left out without one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub paid_by: Option<String>,
+    /// The month of a fee in advance, or of a correction of one; left out on other lines.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "2026-04")]
+    pub fee_month: Option<String>,
     /// The net price of one unit, as a decimal string. Only administrators get it, on a line that is owed and has a price.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub unit_amount: Option<String>,
@@ -127,8 +131,8 @@ impl StatementLineBody {
             included: row.included.map(decimal),
             used: row.used.map(decimal),
             overage: row.overage.map(decimal),
-            from: row.line.from.map(|date| date.to_string()),
-            until: row.line.until.map(|date| date.to_string()),
+            from: row.from.map(|date| date.to_string()),
+            until: row.until.map(|date| date.to_string()),
             note: row.note,
             corrects: row.line.corrects.map(|month| month.to_string()),
             quantity: decimal(row.quantity),
@@ -136,6 +140,7 @@ impl StatementLineBody {
             customer_ref: row.customer_ref.map(str::to_owned),
             space: row.space.map(str::to_owned),
             paid_by: row.paid_by.map(|(team, _)| team.to_string()),
+            fee_month: row.line.advance.map(|advance| advance.month.to_string()),
             unit_amount: cost.map(|cost| cost.currency.text(cost.unit_amount)),
             amount: cost.map(|cost| cost.currency.text(cost.amount)),
         }

@@ -142,6 +142,9 @@ impl Applier<'_> {
     ) -> Result<(), Refusal> {
         self.require_admin()?;
         self.check_first_month(from)?;
+        if let Some(first) = change.first_month.get() {
+            self.check_first_month(first)?;
+        }
         if change.due_days > Some(MAX_DUE_DAYS) {
             return Err(Refusal::Invalid(Invalid::DueDays));
         }

@@ -188,7 +188,7 @@ impl Item {
         matches!(self, Item::Extra(..) | Item::MonthlyExtra(..))
     }
 
-    /// Whether it is owed month by month. A fee can be prorated, and is never corrected.
+    /// Whether it is owed month by month. A fee can be prorated, and invoiced in advance.
     pub const fn is_fee(self) -> bool {
         matches!(self, Item::Team | Item::Plan | Item::AssignedDesk(_) | Item::MonthlyExtra(..))
     }
@@ -239,7 +239,7 @@ pub struct Line {
     pub until: Option<LocalDate>,
     /// The name of a plan, a team or a pass, or the label of a desk.
     pub note: Option<String>,
-    /// The closed month that it corrects.
+    /// The closed month whose invoice it corrects.
     pub corrects: Option<Month>,
     /// The owner's code for what it invoices.
     pub code: Added<10, Code>,
@@ -256,6 +256,10 @@ pub struct Line {
     pub priced: Added<12, Priced>,
     /// Set for a prorated fee in such a month.
     pub fee_days: Added<12, FeeDays>,
+    /// Set for next month's fee, and for a change of a fee that the last invoice had.
+    pub advance: Added<12, Advance>,
+    /// Set for a charge or a credit, whose price is not that of its code.
+    pub own_price: Added<12, Amount>,
     /// Set by [pricing](crate::rules::statements::pricing), unless the line only informs.
     #[serde(skip)]
     pub owed: Option<Owed>,
@@ -280,7 +284,26 @@ pub struct FeeDays {
     pub days: u8,
 }
 
+/// What a fee [in advance](crate::rules::statements::advance) is for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Advance {
+    pub month: Month,
+    /// The fee's quantity in a whole month.
+    pub quantity: i64,
+    /// All days of the month unless the fee is prorated. Negative for days that are given back.
+    pub days: i16,
+}
+
 impl Line {
+    /// Whether a priced line belongs on an invoice. A fee without a code is no fee, but any other
+    /// line without a price does, so that it is not forgotten.
+    pub fn is_to_invoice(&self) -> bool {
+        self.owed.is_some_and(|owed| match owed.cost {
+            Some(cost) => cost.amount != Amount::ZERO,
+            None => self.code.is_some() || !self.item.is_fee(),
+        })
+    }
+
     /// Tells apart the lines about one allowance or rate, which differ in code, price or payer.
     pub fn price_key(&self) -> u64 {
         let unit_amount = self.priced.map(|priced| priced.unit_amount);
@@ -306,6 +329,8 @@ impl Line {
             paid_by: Added(None),
             priced: Added(None),
             fee_days: Added(None),
+            advance: Added(None),
+            own_price: Added(None),
             owed: None,
         }
     }

@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 use super::line::Item;
 use super::rates::{RateHistory, UnitPrice};
 use crate::model::Allowance;
-use crate::values::{Added, Amount, Code, Currency, Month, Name, Since, Title};
+use crate::values::{Added, AddedFlag, Amount, Code, Currency, Month, Name, Since, Title};
 
 /// The most prices, over all codes and months. The list is always read whole.
 pub const MAX_PRICES: usize = 2_000;
@@ -78,6 +78,10 @@ pub struct Invoicing {
     pub due_days: u16,
     /// Whether a monthly fee is owed only for its days.
     pub prorate: bool,
+    /// Whether a month's invoice has the [next month's fees](crate::rules::statements::advance).
+    pub fees_in_advance: AddedFlag<12>,
+    /// Set for the months before the first one that Mesto invoices. Nothing is owed in them.
+    pub is_invoiced_elsewhere: AddedFlag<12>,
 }
 
 impl Default for Invoicing {
@@ -87,6 +91,8 @@ impl Default for Invoicing {
             currency: Currency::default(),
             due_days: USUAL_DUE_DAYS,
             prorate: false,
+            fees_in_advance: Added(None),
+            is_invoiced_elsewhere: Added(None),
         }
     }
 }
@@ -97,15 +103,21 @@ pub struct InvoicingChange {
     pub currency: Option<Currency>,
     pub due_days: Option<u16>,
     pub prorate: Option<bool>,
+    pub fees_in_advance: Added<12, bool>,
+    /// The first month that Mesto invoices. It does not depend on the month of the change.
+    pub first_month: Added<12, Month>,
 }
 
 impl InvoicingChange {
     pub fn applied_to(self, old: Invoicing) -> Invoicing {
+        let is_in_advance = self.fees_in_advance.unwrap_or(old.fees_in_advance.is_some());
         Invoicing {
             since: Since,
             currency: self.currency.unwrap_or(old.currency),
             due_days: self.due_days.unwrap_or(old.due_days),
             prorate: self.prorate.unwrap_or(old.prorate),
+            fees_in_advance: Added(is_in_advance.then_some(())),
+            is_invoiced_elsewhere: old.is_invoiced_elsewhere,
         }
     }
 }
@@ -119,12 +131,36 @@ impl InvoicingHistory {
         self.0.range(..=month).next_back().map(|(_, settings)| *settings).unwrap_or_default()
     }
 
+    /// The first month that Mesto invoices, if the owner has named one.
+    pub fn first_month(&self) -> Option<Month> {
+        self.of(Month::FIRST).is_invoiced_elsewhere.get()?;
+        let first = self.0.iter().find(|(_, settings)| settings.is_invoiced_elsewhere.is_none());
+        first.map(|(month, _)| *month)
+    }
+
+    /// Whether the owner has chosen anything but the first month.
+    pub fn has_choices(&self) -> bool {
+        self.0.values().any(|settings| {
+            Invoicing { is_invoiced_elsewhere: Added(None), ..*settings } != Invoicing::default()
+        })
+    }
+
     /// The history in which a change holds for a month and all later ones.
     pub(crate) fn changed(&self, from: Month, change: InvoicingChange) -> InvoicingHistory {
         let mut all = self.0.clone();
         all.insert(from, self.of(from));
         for (_, settings) in all.range_mut(from..) {
             *settings = change.applied_to(*settings);
+        }
+
+        if let Some(first) = change.first_month.get() {
+            for start in [Month::FIRST, first] {
+                let settings = all.range(..=start).next_back().map(|(_, settings)| *settings);
+                all.insert(start, settings.unwrap_or_default());
+            }
+            for (month, settings) in &mut all {
+                settings.is_invoiced_elsewhere = Added((*month < first).then_some(()));
+            }
         }
 
         let mut previous = Invoicing::default();

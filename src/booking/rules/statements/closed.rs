@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::price_book::PriceBook;
-use super::{corrections, customer, extras, fees, member, pricing, team};
+use super::{advance, corrections, customer, extras, fees, member, pricing, team};
 use crate::model::{ClosedMonths, Item, Line, Payer, PayerMonth, Pricing, Used};
 use crate::rules::memberships::by_day::{PayersByDay, is_prorated};
 use crate::rules::memberships::team::present_or_deleted;
@@ -99,7 +99,7 @@ pub fn payer_month(view: View<'_>, payer: Payer, month: Month) -> Option<PayerMo
     } else if month == months.first_open() {
         with_corrections(view, payer, month)
     } else {
-        lines_now(view, payer, month)
+        advance::lines_to_invoice(view, payer, month)
     }
 }
 
@@ -112,7 +112,7 @@ pub(crate) fn with_corrections(view: View<'_>, payer: Payer, month: Month) -> Op
         .map(|(_, changed)| changed)
         .filter(|changed| *changed < month);
     let corrections = Vec::from_iter(changed.flat_map(|changed| corrections(view, payer, changed)));
-    let own = lines_now(view, payer, month);
+    let own = advance::lines_to_invoice(view, payer, month);
     if corrections.is_empty() {
         return own;
     }
@@ -127,8 +127,8 @@ pub(crate) fn with_corrections(view: View<'_>, payer: Payer, month: Month) -> Op
     Some(own)
 }
 
-/// The part of a payer who has only extras or corrections in a month.
-fn without_lines(store: &dyn Store, payer: Payer, month: Month) -> PayerMonth {
+/// The part of a payer who has only extras, corrections or fees in advance in a month.
+pub(super) fn without_lines(store: &dyn Store, payer: Payer, month: Month) -> PayerMonth {
     let mut figures = PayerMonth::empty(payer);
     if let Payer::Team(id) = payer {
         figures.team = team::allowances(store, id, month).and_then(|found| found.team);
@@ -191,8 +191,8 @@ fn with_extras(
     Some(own)
 }
 
-/// The difference between a closed month's lines now and all that was invoiced for it. Fees are
-/// never corrected.
+/// The difference between a closed month's lines now and all that was invoiced for it. Its own
+/// fees are never corrected.
 fn corrections(view: View<'_>, payer: Payer, month: Month) -> Vec<Line> {
     let now = lines_now(view, payer, month).into_iter().flat_map(|found| found.lines);
     // The corrections among its stored lines belong to earlier months.
@@ -200,8 +200,8 @@ fn corrections(view: View<'_>, payer: Payer, month: Month) -> Vec<Line> {
         .all_of(view.store, (month, payer))
         .into_iter()
         .filter(|line| line.corrects.is_none());
-    let invoiced: Vec<_> =
-        stored.chain(keys::CORRECTION.all_of(view.store, (month, payer))).collect();
+    let corrected = keys::CORRECTION.all_of(view.store, (month, payer));
+    let invoiced: Vec<_> = stored.chain(corrected).filter(|line| line.advance.is_none()).collect();
 
     let closed = keys::CLOSED_PAYER.get(view.store, (month, payer));
 

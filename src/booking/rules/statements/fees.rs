@@ -1,6 +1,6 @@
 //! Gives a member's fees and sales their payers, in a month that is priced by booking.
 
-use super::pricing::owed_part;
+use super::pricing::days_owed;
 use crate::model::{FeeDays, Item, Line};
 use crate::rules::memberships::by_day::PayersByDay;
 use crate::values::{Added, LocalDate, Month, TeamId};
@@ -11,10 +11,8 @@ pub(super) fn count_days(month: Month, lines: &mut [Line]) {
     for position in 0..lines.len() {
         let line = &lines[position];
         if line.item.is_fee() && line.fee_days.is_none() {
-            let days = owed_part(month, line, &lines[position + 1..]).days;
-            // A plan or a desk that another has followed counts no month, but is owed for its days.
-            let quantity = line.used.max(1);
-            lines[position].fee_days = Added(Some(FeeDays { quantity, before: 0, days }));
+            let days = days_owed(month, true, line, &lines[position + 1..]);
+            lines[position].fee_days = Added(Some(days));
         }
     }
 }

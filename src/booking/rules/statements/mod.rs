@@ -1,5 +1,6 @@
 //! The lines of a statement, worked out from charges, bookings and sales.
 
+pub mod advance;
 pub mod amounts;
 pub mod closed;
 mod corrections;

@@ -4,7 +4,8 @@ use std::collections::BTreeSet;
 
 use super::price_book::PriceBook;
 use crate::model::{
-    Cost, FeeDays, Item, Line, Owed, PartOfMonth, PayerMonth, PriceList, Priced, RateHistory,
+    Advance, Cost, FeeDays, Item, Line, Owed, PartOfMonth, PayerMonth, PriceList, Priced,
+    RateHistory,
 };
 use crate::store::{Store, keys};
 use crate::values::ids::index_of;
@@ -43,6 +44,10 @@ impl PriceList {
 
     /// Sets what each line of a payer's month owes.
     pub fn apply_to(&self, month: Month, figures: &mut PayerMonth) {
+        if self.invoicing.of(month).is_invoiced_elsewhere.is_some() {
+            return;
+        }
+
         let lines = &mut figures.lines;
         for position in 0..lines.len() {
             lines[position].owed = self.owed(month, &lines[position], &lines[position + 1..]);
@@ -54,48 +59,42 @@ impl PriceList {
         if matches!(line.item, Item::TeamShare(_)) {
             return None;
         }
-
-        if let Some(fee) = line.fee_days.get()
-            && self.invoicing.of(month).prorate
-        {
-            return self.owed_for_days(month, line, fee);
+        if let Some(advance) = line.advance.get() {
+            return self.owed_in_advance(month, line, advance);
+        }
+        if line.item.is_fee() {
+            let fee = days_owed(month, self.invoicing.of(month).prorate, line, later);
+            let cost =
+                self.cost(month, line, |price, currency| fee.amount(line, month, price, currency));
+            return (fee.days > 0).then(|| Owed { part: part_of(month, fee.days), cost });
         }
         if let Some(priced) = line.priced.get() {
             let is_owed = priced.quantity != 0 || priced.amount != Amount::ZERO;
-            let cost = self.currency_of(month, line).map(|currency| Cost {
-                unit_amount: priced.unit_amount,
-                amount: priced.amount,
-                currency,
-            });
-            return is_owed.then_some(Owed { part: None, cost });
+            return is_owed
+                .then(|| Owed { part: None, cost: self.stored_cost(month, line, priced) });
         }
 
-        let (mut numerator, mut denominator) = line.exact_quantity();
-        let mut part = None;
-        if line.item.is_fee() && self.invoicing.of(month).prorate {
-            let owed = owed_part(month, line, later);
-            // A plan or a desk that another has followed counts no month, but is owed for its days.
-            numerator = numerator.max(1) * i64::from(owed.days);
-            denominator *= i64::from(owed.days_of_month);
-            part = (owed.days < owed.days_of_month).then_some(owed);
-        }
-
-        (numerator != 0)
-            .then(|| Owed { part, cost: self.cost(month, line, numerator, denominator) })
+        let (quantity, scale) = line.exact_quantity();
+        let cost = self.cost(month, line, |price, currency| currency.share(price, quantity, scale));
+        (quantity != 0).then_some(Owed { part: None, cost })
     }
 
-    /// One payer's part of a prorated fee. It is the difference of two rounded sums, so that the
-    /// parts of all payers add up to the fee.
-    fn owed_for_days(&self, month: Month, line: &Line, fee: FeeDays) -> Option<Owed> {
-        let days_of_month = month.dates().last().map_or(31, LocalDate::day);
-        let denominator = line.scale() * i64::from(days_of_month);
-        let up_to = |days: u8| self.cost(month, line, fee.quantity * i64::from(days), denominator);
+    /// A fee in advance that was closed without a price takes that of its invoice's month, which
+    /// can be filled in but never changed.
+    fn owed_in_advance(&self, month: Month, line: &Line, advance: Advance) -> Option<Owed> {
+        let cost = match line.priced.get() {
+            Some(priced) => self.stored_cost(month, line, priced),
+            None => self.cost(month, line, |price, currency| advance.amount(line, price, currency)),
+        };
 
-        let cost = up_to(fee.before + fee.days)
-            .zip(up_to(fee.before))
-            .map(|(all, earlier)| Cost { amount: all.amount.minus(earlier.amount), ..all });
-        let part = PartOfMonth { days: fee.days, days_of_month };
-        (fee.days > 0).then(|| Owed { part: (fee.days < days_of_month).then_some(part), cost })
+        let days = u8::try_from(advance.days.abs()).unwrap_or(u8::MAX);
+        let is_owed = days > 0 || cost.is_some_and(|cost| cost.amount != Amount::ZERO);
+        is_owed.then(|| Owed { part: part_of(advance.month, days), cost })
+    }
+
+    fn stored_cost(&self, month: Month, line: &Line, priced: Priced) -> Option<Cost> {
+        let currency = self.currency_of(month, line)?;
+        Some(Cost { unit_amount: priced.unit_amount, amount: priced.amount, currency })
     }
 
     /// The currency of a line. Nothing converts a correction of a month that had another one.
@@ -104,18 +103,69 @@ impl PriceList {
         currency.agrees_with(self.currency(line.corrects.unwrap_or(month))).then_some(currency)
     }
 
-    fn cost(&self, month: Month, line: &Line, numerator: i64, denominator: i64) -> Option<Cost> {
-        let own_month = line.corrects.unwrap_or(month);
-        let price = self.price(line.code.as_ref()?, own_month)?;
-        if !price.applies_to(line.item) {
-            return None;
-        }
+    /// The cost of a line that stores no amount. `amount_at` works that out from its unit price.
+    fn cost(
+        &self,
+        month: Month,
+        line: &Line,
+        amount_at: impl FnOnce(Amount, Currency) -> Amount,
+    ) -> Option<Cost> {
+        let price = line.own_price.or_else(|| {
+            let listed = self.price(line.code.as_ref()?, line.corrects.unwrap_or(month))?;
+            listed.applies_to(line.item).then_some(listed.amount)
+        })?;
 
         let currency = self.currency_of(month, line)?;
-        let unit_amount = currency.share(price.amount, 1, 1);
-        let amount = currency.share(unit_amount, numerator, denominator);
-        Some(Cost { unit_amount, amount, currency })
+        let unit_amount = currency.share(price, 1, 1);
+        Some(Cost { unit_amount, amount: amount_at(unit_amount, currency), currency })
     }
+}
+
+impl FeeDays {
+    /// One payer's part of a fee. It is the difference of two rounded sums, so that the parts of
+    /// all payers add up to the fee.
+    pub(super) fn amount(
+        self,
+        line: &Line,
+        month: Month,
+        price: Amount,
+        currency: Currency,
+    ) -> Amount {
+        let whole = line.scale() * i64::from(days_of(month));
+        let up_to = |days: u8| currency.share(price, self.quantity * i64::from(days), whole);
+        up_to(self.before + self.days).minus(up_to(self.before))
+    }
+}
+
+impl Advance {
+    pub(super) fn amount(self, line: &Line, price: Amount, currency: Currency) -> Amount {
+        let whole = line.scale() * i64::from(days_of(self.month));
+        currency.share(price, self.quantity * i64::from(self.days), whole)
+    }
+}
+
+pub(super) fn days_of(month: Month) -> u8 {
+    month.dates().last().map_or(31, LocalDate::day)
+}
+
+/// `None` for a whole month.
+fn part_of(month: Month, days: u8) -> Option<PartOfMonth> {
+    let days_of_month = days_of(month);
+    (days < days_of_month).then_some(PartOfMonth { days, days_of_month })
+}
+
+/// The days for which a fee is owed: all or none, unless it is prorated. `later` are the payer's
+/// lines after it.
+pub(super) fn days_owed(month: Month, is_prorated: bool, line: &Line, later: &[Line]) -> FeeDays {
+    let days = match line.fee_days.get() {
+        Some(counted) if is_prorated => return counted,
+        _ if is_prorated => prorated_days(month, line, later),
+        _ if line.used > 0 => days_of(month),
+        _ => 0,
+    };
+
+    // A plan or a desk that another has followed counts no month, but is owed for its days.
+    FeeDays { quantity: line.used.max(1), before: 0, days }
 }
 
 /// Gives passes and extras the prices that they were sold at.
@@ -126,9 +176,8 @@ pub(super) fn price_sales(prices: &PriceBook<'_>, lines: &mut [Line]) {
             Item::Extra(_, id) => id.number(),
             _ => continue,
         };
-        let Some(unit_amount) =
-            line.code.as_ref().and_then(|code| prices.unit_amount(code, index_of(id)))
-        else {
+        let listed = || prices.unit_amount(line.code.as_ref()?, index_of(id));
+        let Some(unit_amount) = line.own_price.or_else(listed) else {
             continue;
         };
 
@@ -138,11 +187,9 @@ pub(super) fn price_sales(prices: &PriceBook<'_>, lines: &mut [Line]) {
     }
 }
 
-/// The days of a month for which a fee is owed.
-pub(super) fn owed_part(month: Month, line: &Line, later: &[Line]) -> PartOfMonth {
-    let days_of_month = month.dates().last().map_or(31, LocalDate::day);
+fn prorated_days(month: Month, line: &Line, later: &[Line]) -> u8 {
     let first = line.from.map_or(1, LocalDate::day);
-    let mut last = line.until.map_or(days_of_month, LocalDate::day);
+    let mut last = line.until.map_or(days_of(month), LocalDate::day);
 
     if line.used == 0 {
         match line.item {
@@ -157,7 +204,7 @@ pub(super) fn owed_part(month: Month, line: &Line, later: &[Line]) -> PartOfMont
         }
     }
 
-    PartOfMonth { days: (last + 1).saturating_sub(first), days_of_month }
+    (last + 1).saturating_sub(first)
 }
 
 fn is_next_plan(line: &Line, next: &Line) -> bool {

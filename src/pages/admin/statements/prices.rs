@@ -372,11 +372,11 @@ pub(crate) async fn change_settings(admin_ctx: AdminContext, form: Form) -> Page
         let has_edit = ["currency", "due_days", "prorate"].into_iter().any(is_edited);
         let is_sent = |name| is_edited(name) || !has_edit;
         let patch = InvoicingPatch {
-            rates: None,
             currency: form.optional("currency").filter(|_| is_sent("currency")),
             due_days: due_days.filter(|_| is_sent("due_days")).map(i64::from),
             prorate: is_sent("prorate").then(|| form.has("prorate")),
             from: month_in(&form, "from"),
+            ..InvoicingPatch::default()
         };
         let InvoicingRequest { from, settings, .. } = patch.parse()?;
         let wanted = settings.expect("the patch has no rates, and an empty one does not parse");

@@ -119,8 +119,8 @@ fn write_row(
         Text(&text(note)),
         Date(&line.corrects.map(|month| month.to_string()).unwrap_or_default()),
         Text(&booking.map(|booking| booking.booking.to_string()).unwrap_or_default()),
-        Date(&line.from.map(|date| date.to_string()).unwrap_or_default()),
-        Date(&line.until.map(|date| date.to_string()).unwrap_or_default()),
+        Date(&whole.from.map(|date| date.to_string()).unwrap_or_default()),
+        Date(&whole.until.map(|date| date.to_string()).unwrap_or_default()),
     ])
 }
 

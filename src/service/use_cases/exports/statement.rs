@@ -38,8 +38,8 @@ pub(super) fn write(writer: &mut SpreadsheetWriter, statement: &Statement) -> Re
     let month = statement.month.to_string();
     for row in StatementRow::all(statement) {
         let kinds = Vec::from_iter(row.line.kinds.listed().map(DeskKind::name)).join(", ");
-        let [from, until] = [row.line.from, row.line.until]
-            .map(|date| date.map(|date| date.to_string()).unwrap_or_default());
+        let [from, until] =
+            [row.from, row.until].map(|date| date.map(|date| date.to_string()).unwrap_or_default());
         let corrects = row.line.corrects.map(|month| month.to_string()).unwrap_or_default();
         let payer = row.payer.to_string();
         let note = row.note.unwrap_or_default();

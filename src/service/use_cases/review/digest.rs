@@ -74,7 +74,7 @@ impl Digest {
         for row in rows.iter().filter(|row| self.is_exact || matters(row)) {
             let line = row.line;
             let item = (row.item, line.kinds, row.unit, row.plan, row.team, &row.note, row.code);
-            let dates = (line.from, line.until, line.corrects);
+            let dates = (line.from, line.until, line.corrects, line.advance);
             let invoice = (line.owed, row.paid_by.map(|(_, name)| name));
             let used = if self.is_exact { row.used } else { None };
             texts.push(format!(

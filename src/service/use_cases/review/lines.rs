@@ -47,6 +47,16 @@ impl Comparison<'_> {
         for month in eventful.union(&eventful_before).chain(&self.prices.eventful) {
             months.extend([*month, month.next()]);
         }
+
+        // With fees in advance, a month's fees are on the invoice of the month before.
+        let lists = [&self.prices.before, &self.prices.after];
+        let is_in_advance = |month: &Month| {
+            lists.iter().any(|list| list.invoicing.of(*month).fees_in_advance.is_some())
+        };
+        let earlier = months.iter().filter_map(|month| month.previous());
+        let earlier: Vec<Month> =
+            earlier.filter(|it| self.first <= *it && is_in_advance(it)).collect();
+        months.extend(earlier);
         months
     }
 }

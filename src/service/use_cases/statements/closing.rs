@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use mesto_booking::model::{ClosedMonths, Pricing, StatementCommand};
+use mesto_booking::model::{ClosedMonths, PriceList, Pricing, StatementCommand};
 use mesto_booking::rules::statements::closed::{first_to_close, next_payer, payer_month};
 use mesto_booking::rules::statements::sales::{self, USERS_PER_STEP};
 use mesto_booking::values::{Month, Since, gate};
@@ -93,7 +93,11 @@ fn month_to_close(view: &ReadView<'_>) -> Option<Month> {
     if !gate::HAS_STATEMENTS.is_enabled(view.format) {
         return None;
     }
-    let first = first_to_close(view.store).filter(|first| *first <= last)?;
+    let first_invoiced = PriceList::without_prices(view.store).invoicing.first_month();
+    let first = first_to_close(view.store)?.max(first_invoiced.unwrap_or(Month::FIRST));
+    if last < first {
+        return None;
+    }
 
     // If only the last month is open, it waits only if it has something to invoice.
     let payers = std::iter::successors(next_payer(view.store, last, None), |payer| {

@@ -82,10 +82,10 @@ impl Prices {
     /// that have no prices yet.
     pub fn usual_first_month_of_settings(&self) -> Month {
         let has_closed_prices = self.list.first_month().is_some_and(|it| it < self.first_open);
-        match (self.list.invoicing.0.is_empty(), has_closed_prices) {
-            (true, false) => Month::FIRST,
-            (true, true) => self.first_open,
-            (false, _) => self.current,
+        match (self.list.invoicing.has_choices(), has_closed_prices) {
+            (false, false) => Month::FIRST,
+            (false, true) => self.first_open,
+            (true, _) => self.current,
         }
     }
 

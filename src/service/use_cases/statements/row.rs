@@ -1,7 +1,7 @@
 //! A line to invoice with its payer, as both the file and the API have it.
 
 use mesto_booking::model::{Item, Line, Payer, Unit};
-use mesto_booking::values::{Code, DisplayName, Email, Name, Slug, TeamId};
+use mesto_booking::values::{Code, DisplayName, Email, LocalDate, Name, Slug, TeamId};
 
 use super::read::{PayerStatement, Statement};
 
@@ -19,6 +19,9 @@ pub struct StatementRow<'a> {
     pub included: Option<i64>,
     pub used: Option<i64>,
     pub overage: Option<i64>,
+    /// A fee in advance always has both, since they name its month.
+    pub from: Option<LocalDate>,
+    pub until: Option<LocalDate>,
     pub note: Option<String>,
     /// The amount to invoice: months, passes, overage, extras, or an outside customer's hours.
     pub quantity: i64,
@@ -83,6 +86,8 @@ impl<'a> StatementRow<'a> {
             included: line.included.map(|quantity| line.hundredths(quantity)),
             used: used.map(|quantity| line.hundredths(quantity)),
             overage: (has_overage || is_correction).then(|| line.hundredths(line.overage)),
+            from: line.from.or_else(|| line.advance.get()?.month.dates().next()),
+            until: line.until.or_else(|| line.advance.get()?.month.dates().last()),
             note: if is_correction { Some(corrected()) } else { note },
             quantity: line.quantity(),
             code: line.code.as_ref().map(Code::as_str),

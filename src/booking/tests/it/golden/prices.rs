@@ -31,8 +31,12 @@ fn prices_and_extras_keep_their_bytes() {
         tax: "VAT".parse().ok(),
     };
     golden.pin("price", price.clone());
-    let change =
-        InvoicingChange { currency: Some(currency), due_days: Some(30), prorate: Some(true) };
+    let change = InvoicingChange {
+        currency: Some(currency),
+        due_days: Some(30),
+        prorate: Some(true),
+        ..InvoicingChange::default()
+    };
     golden.pin(
         "invoicing",
         InvoicingHistory([(from, change.applied_to(Invoicing::default()))].into()),
