@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use axum::extract::State;
 use mesto_booking::values::ExtraId;
+use mesto_service::Failure;
 use mesto_service::use_cases::NamedBuyer;
 
 use super::wire::extra::{NewSale, SaleBody, SalePatch, buyer_of};
@@ -27,6 +28,7 @@ impl Parameters for SalesQuery {
         ("user", false),
         ("team", false),
         ("booking", false),
+        ("customer", false),
         ("cursor", false),
         ("limit", false),
     ];
@@ -34,13 +36,14 @@ impl Parameters for SalesQuery {
     fn take(query: &mut RawQuery) -> Result<Self, Problem> {
         let page = PageOf::take(query)?;
         let user = query.one("user").map(|text| address_in_query(&text));
-        let buyer = buyer_of(user, query.one("team"), query.one("booking").as_deref());
-        let buyer = buyer.ok_or_else(|| bad_query("user", "name one of user, team and booking"))?;
+        let (booking, customer) = (query.one("booking"), query.one("customer"));
+        let buyer = buyer_of(user, query.one("team"), booking.as_deref(), customer.as_deref())
+            .ok_or_else(|| bad_query("user", "name one of user, team, booking and customer"))?;
         Ok(Self { buyer: buyer?, page })
     }
 }
 
-/// Record an extra
+/// Record an extra, a charge or a credit
 ///
 /// It is a line of the statement. One that is dated in a closed month becomes a correction, and a monthly one must begin in an open
 /// month. The front desk may call this where the setting `front_desk_sees_members` is on.
@@ -52,7 +55,7 @@ impl Parameters for SalesQuery {
     request_body = NewSale,
     responses(
         (status = 201, description = "The sale", body = SaleBody),
-        (status = 404, description = "`not_found`: there is no such user, team or booking"),
+        (status = 404, description = "`not_found`: there is no such user, team, booking or customer"),
         (status = 409, description = "`month_closed`, `upgrade_pending`"),
     ),
 )]
@@ -63,12 +66,14 @@ pub(crate) async fn record(
 ) -> Result<JsonResponse<SaleBody>, Problem> {
     let wanted = request.value.parse()?;
     let recorded = app.service.record_extra(&staff, &request.write, &wanted).await?;
-    Ok(JsonResponse::created(recorded, |extra| SaleBody::show(&extra)))
+    let costs =
+        app.service.with_costs(&staff, vec![recorded.value.clone()]).map_err(Failure::after)?;
+    Ok(JsonResponse::created(recorded, |_| SaleBody::show(&costs[0])))
 }
 
 /// A payer's extras
 ///
-/// The monthly ones, and the others of the last year; oldest first. Name one of `user`, `team` and `booking`.
+/// The monthly ones, and the others of the last year; oldest first. Name one of `user`, `team`, `booking` and `customer`.
 /// The front desk may call this where the setting `front_desk_sees_members` is on.
 #[utoipa::path(
     get,
@@ -79,11 +84,12 @@ pub(crate) async fn record(
         ("user" = Option<String>, Query, description = "A user's id or email address"),
         ("team" = Option<String>, Query, description = "A team's id or name"),
         ("booking" = Option<String>, Query, description = "The id of a booking of the payer"),
+        ("customer" = Option<String>, Query, description = "An outside customer's id"),
         Paging,
     ),
     responses(
         (status = 200, description = "A page of sales", body = ListBody<SaleBody>),
-        (status = 404, description = "`not_found`: there is no such user, team or booking"),
+        (status = 404, description = "`not_found`: there is no such user, team, booking or customer"),
     ),
 )]
 pub(crate) async fn list(
@@ -93,9 +99,9 @@ pub(crate) async fn list(
 ) -> Result<JsonResponse<ListBody<SaleBody>>, Problem> {
     let SalesQuery { buyer, page } = query.value;
     let result = app.service.extras(&staff, query.consistency, &buyer).await?;
-    Ok(JsonResponse::ok(result, |extras| {
-        page.cut(&extras.sold, |(extra, _)| extra.id, |(extra, _)| SaleBody::show(extra))
-    }))
+    let sold = result.value.sold.iter().map(|(extra, _)| extra.clone()).collect();
+    let costs = app.service.with_costs(&staff, sold)?;
+    Ok(JsonResponse::ok(result, |_| page.cut(&costs, |(extra, _)| extra.id, SaleBody::show)))
 }
 
 /// End a monthly extra
@@ -122,7 +128,9 @@ pub(crate) async fn change(
     let extra = extra?;
     let until = request.value.parse()?;
     let ended = app.service.end_extra(&staff, &request.write, extra, until).await?;
-    Ok(JsonResponse::ok(ended, |extra| SaleBody::show(&extra)))
+    let costs =
+        app.service.with_costs(&staff, vec![ended.value.clone()]).map_err(Failure::after)?;
+    Ok(JsonResponse::ok(ended, |_| SaleBody::show(&costs[0])))
 }
 
 /// Remove an extra

@@ -185,7 +185,9 @@ pub use spaces::rules::{
 };
 pub use statements::closed::{ClosedMonths, Closing};
 pub use statements::codes::{Codes, CodesChange};
-pub use statements::extras::{Buyer, Extra, ExtraDates, MAX_EXTRAS, MAX_QUANTITY, NewExtra};
+pub use statements::extras::{
+    Buyer, Extra, ExtraDates, MAX_EXTRAS, MAX_QUANTITY, NewExtra, OwnPrice,
+};
 pub use statements::itemised::{Place, Row};
 pub use statements::line::{
     Advance, Contact, FeeDays, Item, Line, Overage, Payer, PayerMonth, Priced,

@@ -104,6 +104,27 @@ pub fn parse_price(pointer: &str, typed: &str, currency: Currency) -> Result<Amo
     if amount > Amount::MAX_PRICE { Err(error(Problem::OutOfRange)) } else { Ok(amount) }
 }
 
+/// Parses a price that may be negative: `-30`, `−€30`, `€-30`, `30-` and `(30)` are all the same.
+///
+/// # Errors
+/// As [`parse_price`].
+pub fn parse_signed(pointer: &str, typed: &str, currency: Currency) -> Result<Amount, FieldError> {
+    const MINUS: [char; 4] = ['-', '−', '–', '—'];
+    let cleaned = text::clean(typed);
+    let (before, number) = cleaned.split_at(cleaned.find(char::is_numeric).unwrap_or(0));
+
+    // The dash of `20.-` stands for no cents.
+    let trailing = number.strip_suffix(MINUS).filter(|rest| rest.ends_with(char::is_numeric));
+    let bracketed = cleaned.strip_prefix('(').and_then(|rest| rest.strip_suffix(')'));
+    let size = match (bracketed, trailing) {
+        (Some(inner), _) => inner.to_owned(),
+        (None, Some(rest)) => format!("{before}{rest}"),
+        _ if before.contains(MINUS) => format!("{}{number}", before.replacen(MINUS, "", 1)),
+        _ => return parse_price(pointer, cleaned.trim_start_matches('+'), currency),
+    };
+    parse_price(pointer, &size, currency).map(|amount| Amount::ZERO.minus(amount))
+}
+
 const AMBIGUOUS: &str =
     "could be thousands or decimals; leave the separator out, or give at most two decimals";
 

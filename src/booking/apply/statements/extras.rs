@@ -8,19 +8,28 @@ use crate::model::{
 use crate::rules::authorization::own_booking;
 use crate::rules::statements::extras;
 use crate::store::keys;
-use crate::values::{Added, ExtraId, LocalDate, Month, Since, gate};
+use crate::values::{Added, Amount, ExtraId, LocalDate, Month, Since, gate};
 
 impl Applier<'_> {
     pub(super) fn record_extra(&mut self, new: NewExtra) -> Result<Extra, Refusal> {
         self.require_pass_giver()?;
         let space = match new.buyer {
             Buyer::Booking(id) => Some(own_booking(self.store, self.actor, id)?.space),
-            Buyer::User(_) | Buyer::Team(_) => None,
+            Buyer::User(_) | Buyer::Team(_) | Buyer::Customer(..) => None,
         };
         if let Some(space) = space {
             self.require_staff_of(space)?;
         }
+        // The front desk sells from the price list, and to the customers of its own bookings.
+        if new.own.is_some() || matches!(new.buyer, Buyer::Customer(..)) {
+            self.require_admin()?;
+        }
+
         let (payer, _) = extras::payer_of(self.store, new.buyer)?;
+        let own_price = new.own.as_ref().map(|own| own.amount);
+        if own_price.is_some_and(|price| Amount(price.0.saturating_abs()) > Amount::MAX_PRICE) {
+            return Err(Refusal::Invalid(Invalid::Price));
+        }
 
         if !(1..=MAX_QUANTITY).contains(&new.quantity) {
             return Err(Refusal::Invalid(Invalid::ExtraQuantity));
@@ -35,16 +44,18 @@ impl Applier<'_> {
         };
         let month = Month::of(new.dates.first());
         let prices = PriceList::get(self.store);
+        let listed_name = || prices.price_or_first(&new.code, month)?.description.clone();
         let extra = Extra {
             since: Since,
             id: ExtraId::assigned(self.stamp.index, self.ordinal()),
             payer,
-            name: prices.price_or_first(&new.code, month).and_then(|it| it.description.clone()),
+            name: new.own.into_inner().map(|own| own.description).or_else(listed_name),
             code: new.code,
             quantity: new.quantity,
             dates: new.dates,
             space: space.filter(|_| matches!(payer, Payer::Customer(_))),
             booking: Added(booking),
+            own_price: Added(own_price),
         };
         if extras::sold_in(self.store, payer, extra.listed_in()).len() >= MAX_EXTRAS {
             return Err(Refusal::Invalid(Invalid::Extras));
@@ -113,8 +124,8 @@ impl Applier<'_> {
         }
     }
 
-    /// An extra that is sold once may lie in a closed month, which then gets a correction. A fee is
-    /// never corrected, so a monthly one may not.
+    /// An extra that is sold once may lie in a closed month, which then gets a correction. A closed
+    /// month's own fees are never corrected, so a monthly one may not.
     fn check_extra_dates(&self, payer: Payer, dates: ExtraDates) -> Result<(), Refusal> {
         let distance = dates.first().days_since_epoch().abs_diff(self.today().days_since_epoch());
         if distance > MAX_BACKDATE_DAYS {
@@ -197,6 +208,9 @@ impl Applier<'_> {
         let extra = keys::EXTRA.get(self.store, id).ok_or(Refusal::NotFound(RecordKind::Extra))?;
         if let Some(space) = extra.space {
             self.require_staff_of(space)?;
+        }
+        if extra.own_price.is_some() {
+            self.require_admin()?;
         }
 
         let buyer = match (extra.dates, extra.payer) {

@@ -1,10 +1,13 @@
 //! Extras: things that are sold beside desks and rooms, such as a lunch or a locker.
+//!
+//! A charge or a credit is an extra with a text and a price of its own.
 
 use serde::{Deserialize, Serialize};
 
 use super::line::Payer;
 use crate::values::{
-    Added, BookingId, Code, ExtraId, LocalDate, Month, Since, SpaceId, TeamId, Title, UserId,
+    Added, Amount, BookingId, Code, CustomerId, ExtraId, LocalDate, Month, Since, SpaceId, TeamId,
+    Title, UserId,
 };
 
 /// In hundredths.
@@ -20,7 +23,7 @@ pub struct Extra {
     pub id: ExtraId,
     pub payer: Payer,
     pub code: Code,
-    /// The description that its price had when it was recorded.
+    /// Its own text, or else the description that its price had when it was recorded.
     pub name: Option<Title>,
     /// In hundredths.
     pub quantity: u32,
@@ -29,6 +32,8 @@ pub struct Extra {
     pub space: Option<SpaceId>,
     /// The booking that it belongs to, until that becomes anonymous.
     pub booking: Added<12, BookingId>,
+    /// Set for a charge, and negative for a credit.
+    pub own_price: Added<12, Amount>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -48,6 +53,7 @@ pub enum Buyer {
     Team(TeamId),
     /// The booking's user, or its outside customer.
     Booking(BookingId),
+    Customer(Since<12>, CustomerId),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -56,6 +62,25 @@ pub struct NewExtra {
     pub code: Code,
     pub quantity: u32,
     pub dates: ExtraDates,
+    pub own: Added<12, OwnPrice>,
+}
+
+/// The text and the price of a charge or a credit.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct OwnPrice {
+    pub description: Title,
+    /// Negative for a credit.
+    pub amount: Amount,
+}
+
+impl From<Payer> for Buyer {
+    fn from(payer: Payer) -> Buyer {
+        match payer {
+            Payer::Team(id) => Buyer::Team(id),
+            Payer::Member(id) => Buyer::User(id),
+            Payer::Customer(id) => Buyer::Customer(Since, id),
+        }
+    }
 }
 
 impl ExtraDates {
@@ -73,6 +98,11 @@ impl Extra {
             ExtraDates::Once(date) => Month::of(date),
             ExtraDates::Monthly { .. } => EVERY_MONTH,
         }
+    }
+
+    /// Its date, or its first one, is in this month.
+    pub fn first_month(&self) -> Month {
+        Month::of(self.dates.first())
     }
 
     /// Its name, or else its code.

@@ -1,15 +1,16 @@
 //! The payers of extras, and their lines in a month.
 
-use super::customer::UNNAMED;
 use super::itemised::only_space;
-use super::names::is_named;
+use super::price_book::PriceBook;
+use super::{names, pricing, team};
 use crate::model::{
-    Buyer, DeskKinds, EVERY_MONTH, Extra, ExtraDates, Invalid, Item, Line, Payer, Period,
-    RecordKind, Refusal, Status, UserStatus,
+    Buyer, Cost, DeskKinds, EVERY_MONTH, Extra, ExtraDates, Invalid, Item, Line, Payer, PayerMonth,
+    Period, PriceList, RecordKind, Refusal, Status, Team, UserStatus,
 };
+use crate::rules::memberships::by_day::PayersByDay;
 use crate::rules::memberships::team::team_period;
 use crate::store::{Store, keys};
-use crate::values::{Added, BookingId, ExtraId, LocalDate, Month, Since};
+use crate::values::{Added, BookingId, ExtraId, LocalDate, Month, Since, UserId};
 
 /// The payer of a buyer's extras, with their name.
 ///
@@ -35,12 +36,37 @@ pub fn payer_of(store: &dyn Store, buyer: Buyer) -> Result<(Payer, String), Refu
                 return payer_of(store, Buyer::User(booking.user)).map_err(|_| NO_PAYER);
             }
 
-            let id = keys::CUSTOMER_OF_BOOKING.get(store, id);
-            let id = id.filter(|id| *id != UNNAMED && is_named(store, *id)).ok_or(NO_PAYER)?;
-            let customer = keys::CUSTOMER.get(store, id).ok_or(NO_PAYER)?;
-            Ok((Payer::Customer(id), customer.person.name.into()))
+            let id = keys::CUSTOMER_OF_BOOKING.get(store, id).ok_or(NO_PAYER)?;
+            payer_of(store, Buyer::Customer(Since, id)).map_err(|_| NO_PAYER)
+        }
+        Buyer::Customer(_, id) => {
+            let customer = names::customer(store, id).ok_or(Refusal::NotFound(RecordKind::User))?;
+            Ok((Payer::Customer(id), customer.name.into()))
         }
     }
+}
+
+/// The team that is invoiced for what a member buys on a date.
+pub fn paying_team(store: &dyn Store, member: UserId, date: LocalDate) -> Option<Team> {
+    let user = keys::USER.get(store, member)?;
+    let id = PayersByDay::of(store, &user, Month::of(date)).on(date)?;
+    team::invoiced(store, id)
+}
+
+/// The amount of an extra that was sold once, or that of a monthly one in the whole of `month`.
+pub fn cost(store: &dyn Store, prices: &PriceList, extra: &Extra, month: Month) -> Option<Cost> {
+    let (item, month) = match extra.dates {
+        ExtraDates::Once(date) => (Item::Extra(Since, extra.id), Month::of(date)),
+        ExtraDates::Monthly { .. } => (Item::MonthlyExtra(Since, extra.id), month),
+    };
+
+    let mut figures = PayerMonth::empty(extra.payer);
+    figures.lines.push(line(store, item, extra.clone(), Period::default()));
+    if let Some(book) = PriceBook::of(store, month) {
+        pricing::price_sales(&book, &mut figures.lines);
+    }
+    prices.apply_to(month, &mut figures);
+    figures.lines[0].owed?.cost
 }
 
 /// The extras that a payer has bought once in a month, oldest first.
@@ -121,6 +147,7 @@ fn line(store: &dyn Store, item: Item, extra: Extra, dates: Period) -> Line {
         note: extra.name.map(String::from),
         code: Added(Some(extra.code)),
         space: Added(only_space(store)),
+        own_price: extra.own_price,
         ..Line::new(item, DeskKinds::default(), None, extra.quantity.into())
     }
 }

@@ -2,7 +2,8 @@
 //!
 //! They are stored apart from the lines, so that erasing one leaves the figures.
 
-use crate::model::{Contact, Payer, PayerMonth, UserStatus};
+use super::customer::UNNAMED;
+use crate::model::{Contact, Guest, Payer, PayerMonth, UserStatus};
 use crate::rules::memberships::month::in_utc;
 use crate::store::{Store, View, keys};
 use crate::values::{CustomerId, DAY_MS, Month};
@@ -19,6 +20,12 @@ pub(crate) fn are_kept(view: View<'_>, month: Month) -> bool {
 /// Whether one of a customer's bookings still names them.
 pub(crate) fn is_named(store: &dyn Store, id: CustomerId) -> bool {
     !keys::NAMED_BOOKING.newest_of(store, id, None, 1).is_empty()
+}
+
+/// An outside customer whom a booking still names.
+pub fn customer(store: &dyn Store, id: CustomerId) -> Option<Guest> {
+    let customer = keys::CUSTOMER.get(store, id)?;
+    (id != UNNAMED && is_named(store, id)).then_some(customer.person)
 }
 
 /// The payer's name and address for these lines of a month. A correction may have them from the

@@ -48,6 +48,7 @@ fn parameter(buyer: &NamedBuyer) -> (&'static str, String) {
         NamedBuyer::User(name) => ("user", name.clone()),
         NamedBuyer::Team(name) => ("team", name.clone()),
         NamedBuyer::Booking(id) => ("booking", id.to_string()),
+        NamedBuyer::Customer(id) => ("customer", id.to_string()),
     }
 }
 
@@ -57,7 +58,7 @@ fn path(buyer: &NamedBuyer) -> String {
 
 fn buyer_in(form: &Form) -> Result<NamedBuyer, Failure> {
     let booking = form.optional("booking");
-    let buyer = buyer_of(form.optional("user"), form.optional("team"), booking.as_deref());
+    let buyer = buyer_of(form.optional("user"), form.optional("team"), booking.as_deref(), None);
     buyer.unwrap_or(Err(Failure::NotFound("page")))
 }
 
@@ -288,14 +289,13 @@ fn request_of(form: &Form) -> Result<ExtraRequest, Failure> {
     let date = form.optional("date");
     let (date, from) = if form.has("monthly") { (None, date) } else { (date, None) };
     let sale = NewSale {
-        code: form.text("code"),
-        quantity: None,
+        code: Some(form.text("code")),
         user: form.optional("user"),
         team: form.optional("team"),
         booking: form.optional("booking"),
         date,
         from,
-        until: None,
+        ..NewSale::default()
     };
     Ok(ExtraRequest { quantity, ..sale.parse()? })
 }

@@ -1,15 +1,19 @@
-//! Extras: staff record, list, end and remove them.
+//! Extras, charges and credits: staff record, list, end and remove them.
 
 use mesto_booking::model::{
-    Buyer, Extra, ExtraDates, NewExtra, Payer, Period, Role, StatementCommand, User,
+    Actor, Buyer, Cost, Extra, ExtraDates, NewExtra, OwnPrice, Payer, Period, Role,
+    StatementCommand, Team, User,
 };
 use mesto_booking::query;
 use mesto_booking::rules::memberships::access::PlanAccess;
-use mesto_booking::rules::statements::extras;
-use mesto_booking::values::{BookingId, Change, Code, ExtraId, LocalDate, Month, Since, UserId};
+use mesto_booking::rules::statements::{extras, names};
+use mesto_booking::values::{
+    Added, Amount, BookingId, Change, Code, CustomerId, ExtraId, LocalDate, Month, Since, Title,
+    UserId,
+};
 
 use super::prices::{Prices, codes_of_plans_and_teams};
-use crate::shared::{Consistency, Failure, Indexed, ReadView, Staff, Write, boxed};
+use crate::shared::{Consistency, Failure, Indexed, ReadView, Staff, Write, boxed, money};
 use crate::use_cases::accounts::directory::{member_named, require_directory};
 use crate::use_cases::memberships::balances::today_for;
 use crate::use_cases::memberships::teams::team_named;
@@ -27,12 +31,26 @@ pub enum NamedBuyer {
     /// By id or name.
     Team(String),
     Booking(BookingId),
+    Customer(CustomerId),
+}
+
+impl From<Payer> for NamedBuyer {
+    fn from(payer: Payer) -> Self {
+        match payer {
+            Payer::Team(id) => Self::Team(id.to_string()),
+            Payer::Member(id) => Self::User(id.to_string()),
+            Payer::Customer(id) => Self::Customer(id),
+        }
+    }
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ExtraRequest {
     pub buyer: NamedBuyer,
-    pub code: Code,
+    /// `None` only for a charge or a credit, which then has the code `CHARGE` or `CREDIT`.
+    pub code: Option<Code>,
+    /// The text of a charge or a credit, and its signed price as it was typed.
+    pub own: Option<(Title, String)>,
     /// In hundredths.
     pub quantity: u32,
     /// `None` is once, on the date of the booking or else today.
@@ -108,17 +126,8 @@ impl Service {
         let prepared = self.read(staff, Consistency::Linearizable, |view| {
             let (buyer, usual_date) = resolve(view, &request.buyer, today)?;
 
-            // As an extra, a pass would be invoiced without giving its days.
-            if Prices::read(view).passes().any(|(price, _)| price.code == request.code) {
-                return Err(Failure::field("/code", "is_a_pass", "give it to a member as a pass"));
-            }
-
-            let extra = NewExtra {
-                buyer,
-                code: request.code.clone(),
-                quantity: request.quantity,
-                dates: request.dates.unwrap_or(ExtraDates::Once(usual_date)),
-            };
+            let dates = request.dates.unwrap_or(ExtraDates::Once(usual_date));
+            let extra = new_extra(&Prices::read(view), request, buyer, dates)?;
             Ok(StatementCommand::RecordExtra { since: Since, extra }.into())
         });
 
@@ -126,6 +135,37 @@ impl Service {
         let proposed = self.propose_or_replay(staff.actor(), write, command).await;
         let proposed = proposed.map_err(|failure| at_field(failure, request.dates))?;
         outcome!(proposed, Extra).map(|recorded| recorded.map(|extra| *extra))
+    }
+
+    /// Extras with their amounts, as far as the caller may see those: the front desk sees what
+    /// belongs to a booking. That of a monthly extra is for a whole month.
+    pub fn with_costs(
+        &self,
+        staff: &Staff,
+        extras: Vec<Extra>,
+    ) -> Result<Vec<(Extra, Option<Cost>)>, Failure> {
+        let read = self.read_local(|view| {
+            let prices = Prices::read(view);
+            let is_admin = match staff.actor() {
+                Actor::Member(id) => {
+                    query::user(view.store, id).is_some_and(|user| user.is_admin())
+                }
+                _ => true,
+            };
+            let with_cost = |extra: Extra| {
+                let month = extra.first_month().max(prices.current);
+                let cost = extras::cost(view.store, &prices.list, &extra, month);
+                let cost = cost.filter(|_| is_admin || extra.booking.is_some());
+                (extra, cost)
+            };
+            extras.into_iter().map(with_cost).collect()
+        });
+        Ok(read?.value)
+    }
+
+    /// The team that is invoiced for what a member buys on a date, in this node's state.
+    pub fn paying_team(&self, member: UserId, date: LocalDate) -> Result<Option<Team>, Failure> {
+        Ok(self.read_local(|view| extras::paying_team(view.store, member, date))?.value)
     }
 
     /// Whether a member's plan has run out by a date, while their monthly extras go on.
@@ -164,6 +204,38 @@ impl Service {
     }
 }
 
+fn new_extra(
+    prices: &Prices,
+    request: &ExtraRequest,
+    buyer: Buyer,
+    dates: ExtraDates,
+) -> Result<NewExtra, Failure> {
+    let mut own = None;
+    if let Some((description, typed)) = request.own.clone() {
+        let currency = prices.list.currency(Month::of(dates.first()));
+        let amount = money::parse_signed("/unit_amount", &typed, currency)
+            .map_err(|error| Failure::Fields(vec![error]))?;
+        own = Some(OwnPrice { description, amount });
+    }
+
+    let code = match (&request.code, &own) {
+        (Some(code), _) => code.clone(),
+        (None, Some(own)) => {
+            let usual = if own.amount < Amount::ZERO { "CREDIT" } else { "CHARGE" };
+            usual.parse().expect("a word is a code")
+        }
+        (None, None) => {
+            return Err(Failure::field("/code", "missing_field", "name a code, or a unit_amount"));
+        }
+    };
+
+    // As an extra, a pass would be invoiced without giving its days.
+    if own.is_none() && prices.passes().any(|(price, _)| price.code == code) {
+        return Err(Failure::field("/code", "is_a_pass", "give it to a member as a pass"));
+    }
+    Ok(NewExtra { buyer, code, quantity: request.quantity, dates, own: Added(own) })
+}
+
 /// Whether a member can book nothing on a date, other than because of a pause.
 pub(crate) fn is_without_plan(view: &ReadView<'_>, user: &User, date: LocalDate) -> bool {
     let access = PlanAccess::of(view.store, user, date, view.format);
@@ -185,6 +257,12 @@ fn resolve(
         NamedBuyer::Team(name) => {
             let team = team_named(view, name).ok_or(Failure::NotFound("team"))?;
             Ok((Buyer::Team(team.id), today))
+        }
+        NamedBuyer::Customer(id) => {
+            let is_admin = view.caller.is_none_or(|caller| caller.role == Role::Admin);
+            let customer = names::customer(view.store, *id).filter(|_| is_admin);
+            customer.ok_or(Failure::NotFound("customer"))?;
+            Ok((Buyer::Customer(Since, *id), today))
         }
         NamedBuyer::Booking(id) => {
             let is_managed = |space| match view.caller.map(|caller| caller.role) {

@@ -135,7 +135,8 @@ impl Service {
 
         let read = self.read_local(|view| {
             let with_cost = |extra: Extra| {
-                let cost = cost_of_extra(view, &extra);
+                let prices = PriceList::get(view.store);
+                let cost = extras::cost(view.store, &prices, &extra, extra.first_month());
                 (extra, cost)
             };
             // After a handover, earlier extras stay on the invoice of whoever ordered them.
@@ -169,14 +170,4 @@ fn member_invoice(view: &ReadView<'_>, caller: &Caller, month: Month) -> OwnInvo
         }
     }
     invoice
-}
-
-/// The amount that an extra has on its payer's statement.
-fn cost_of_extra(view: &ReadView<'_>, extra: &Extra) -> Option<Cost> {
-    let month = Month::of(extra.dates.first());
-    let mut figures = payer_statement(view, extra.payer, month)?.figures;
-    PriceList::get(view.store).apply_to(month, &mut figures);
-
-    let is_its_line = |line: &&Line| matches!(line.item, Item::Extra(_, id) if id == extra.id);
-    figures.lines.iter().find(is_its_line)?.owed?.cost
 }

@@ -51,6 +51,7 @@ fn prices_and_extras_keep_their_bytes() {
         "extra",
         Extra {
             booking: Added(None),
+            own_price: Added(None),
             since: Since,
             id,
             payer,
@@ -64,7 +65,13 @@ fn prices_and_extras_keep_their_bytes() {
     golden.pin("items", vec![Item::Extra(Since, id), Item::MonthlyExtra(Since, id)]);
 
     let dates = ExtraDates::Once(date);
-    let extra = NewExtra { buyer: Buyer::User(user), code: code.clone(), quantity: 100, dates };
+    let extra = NewExtra {
+        buyer: Buyer::User(user),
+        code: code.clone(),
+        quantity: 100,
+        dates,
+        own: Added(None),
+    };
     let commands = [
         StatementCommand::SetPrice { price },
         StatementCommand::RemovePrice { since: Since, code, from },

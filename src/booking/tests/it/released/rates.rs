@@ -77,7 +77,8 @@ pub(crate) fn world() -> World {
     world.must(Actor::Operator, Command::Membership { since: Since, command });
 
     let dates = ExtraDates::Once(today);
-    let extra = NewExtra { buyer: Buyer::Booking(booking), code, quantity: 100, dates };
+    let extra =
+        NewExtra { buyer: Buyer::Booking(booking), code, quantity: 100, dates, own: Added(None) };
     world.must(Actor::Operator, StatementCommand::RecordExtra { since: Since, extra }.into());
 
     let price = Price { amount: Amount(25_000), ..price };

@@ -176,7 +176,7 @@ pub(crate) fn world_with_prices() -> World {
     }
 
     let dates = ExtraDates::Monthly { from: today, until: None };
-    let extra = NewExtra { buyer: Buyer::User(anna), code, quantity: 100, dates };
+    let extra = NewExtra { buyer: Buyer::User(anna), code, quantity: 100, dates, own: Added(None) };
     let record = StatementCommand::RecordExtra { since: Since, extra };
     let Outcome::Extra(sold) = world.must(Actor::Operator, record.into()) else {
         panic!("an extra is recorded");
