@@ -131,6 +131,7 @@ impl Space {
             overage: false,
         };
         let change = TeamChange {
+            billing: Added(None),
             name: "Team".parse().ok(),
             allowances: Some(vec![allowance]),
             zones: None,

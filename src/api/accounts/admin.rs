@@ -4,10 +4,11 @@ use std::sync::Arc;
 
 use axum::extract::State;
 use axum::response::Response;
+use mesto_booking::model::Payer;
 use mesto_booking::query::{UserCursor, UserFilter};
 use mesto_service::Failure;
 use mesto_service::shared::PersonSearch;
-use mesto_service::use_cases::{UserChange, UserSearch};
+use mesto_service::use_cases::{MemberDetails, UserChange, UserSearch};
 
 use super::wire::{
     account::{NewPassword, RoleChange, UserBody},
@@ -171,8 +172,9 @@ pub(crate) async fn show(
     query: Query<NoParameters>,
 ) -> Result<JsonResponse<UserBody>, Problem> {
     let result = app.service.member_details(&staff, query.consistency, &user).await?;
-    Ok(JsonResponse::ok(result, |details| UserBody::for_staff(&details.user))
-        .version(|user| user.version))
+    let billing = app.service.billing_for(&staff, Payer::Member(result.value.user.id))?;
+    let show = |details: MemberDetails| UserBody::for_staff(&details.user).with_billing(billing);
+    Ok(JsonResponse::ok(result, show).version(|user| user.version))
 }
 
 /// Change an account
@@ -210,7 +212,10 @@ pub(crate) async fn change(
 
     let target = review.target(&app, &admin).await?;
     let result = target.service().change_user(&admin, &request.write, &user, change).await?;
-    let response = JsonResponse::ok(result, |user| UserBody::for_staff(&user));
+    let billing =
+        target.service().billing_after(result.index, Payer::Member(result.value.id)).await?;
+    let response =
+        JsonResponse::ok(result, |user| UserBody::for_staff(&user).with_billing(billing));
     target.respond(response.version(|user| user.version)).await
 }
 

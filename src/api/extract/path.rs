@@ -97,6 +97,7 @@ parameters! {
     Attendee("number", u16::schema(), "The attendee's `number`") => u16, "attendee";
     Block("id", text(), "The block's id") => ids::BlockId, "block";
     Booking("id", text(), "The booking's id") => ids::BookingId, "booking";
+    Customer("id", text(), "The outside customer's id") => ids::CustomerId, "customer";
     Desk("id", text(), "The desk's id") => ids::DeskId, "desk";
     DeskOfFeed("desk", text(), "The desk's id") => ids::DeskId, "desk";
     Device("id", text(), "The device's id") => ids::DeviceId, "device";

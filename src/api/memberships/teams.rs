@@ -4,7 +4,9 @@ use std::sync::Arc;
 
 use axum::extract::State;
 use axum::response::Response;
+use mesto_booking::model::{Billing, Payer, Team};
 use mesto_booking::values::TeamId;
+use mesto_service::Failure;
 
 use super::wire::leaving::TeamEndRequest;
 use super::wire::team::{NewTeam, TeamBody, TeamPatch};
@@ -40,7 +42,8 @@ pub(crate) async fn create(
 ) -> Result<JsonResponse<TeamBody>, Problem> {
     let wanted = TeamPatch::from(request.value).parse()?;
     let saved = app.service.save_team(&admin, &request.write, None, &wanted, None).await?;
-    Ok(JsonResponse::created(saved, |team| TeamBody::show(&team))
+    let billing = app.service.billing_after(saved.index, Payer::Team(saved.value.id)).await?;
+    Ok(JsonResponse::created(saved, |team| TeamBody::show(&team).with_billing(billing))
         .at(|team| format!("/api/v1/admin/teams/{}", team.id))
         .version(|team| team.version))
 }
@@ -62,7 +65,13 @@ pub(crate) async fn list(
     query: Query<PageOf<TeamId>>,
 ) -> Result<JsonResponse<ListBody<TeamBody>>, Problem> {
     let result = app.service.teams(&admin, query.consistency).await?;
-    Ok(JsonResponse::ok(result, |all| query.value.cut(&all, |team| team.id, TeamBody::show)))
+    let with_billing = |team: &Team| Ok((team.clone(), app.service.billing(Payer::Team(team.id))?));
+    let teams: Vec<_> = result.value.iter().map(with_billing).collect::<Result<_, Failure>>()?;
+
+    let show = |(team, billing): &(Team, Option<Billing>)| {
+        TeamBody::show(team).with_billing(billing.clone())
+    };
+    Ok(JsonResponse::ok(result, |_| query.value.cut(&teams, |(team, _)| team.id, show)))
 }
 
 /// A team
@@ -83,7 +92,9 @@ pub(crate) async fn show(
     query: Query<NoParameters>,
 ) -> Result<JsonResponse<TeamBody>, Problem> {
     let result = app.service.team(&admin, query.consistency, &team).await?;
-    Ok(JsonResponse::ok(result, |team| TeamBody::show(&team)).version(|team| team.version))
+    let billing = app.service.billing(Payer::Team(result.value.id))?;
+    let response = JsonResponse::ok(result, |team| TeamBody::show(&team).with_billing(billing));
+    Ok(response.version(|team| team.version))
 }
 
 /// Change a team
@@ -116,7 +127,8 @@ pub(crate) async fn change(
     let target = review.target(&app, &admin).await?;
     let saved =
         target.service().save_team(&admin, &request.write, Some(&team), &wanted, version).await?;
-    let response = JsonResponse::ok(saved, |team| TeamBody::show(&team));
+    let billing = target.service().billing_after(saved.index, Payer::Team(saved.value.id)).await?;
+    let response = JsonResponse::ok(saved, |team| TeamBody::show(&team).with_billing(billing));
     target.respond(response.version(|team| team.version)).await
 }
 

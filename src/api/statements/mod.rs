@@ -1,5 +1,6 @@
 //! API handlers for statements: reading and closing a month, prices, extras, usage and waivers.
 
+pub(crate) mod customers;
 pub(crate) mod extras;
 pub(crate) mod months;
 pub(crate) mod prices;

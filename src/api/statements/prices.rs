@@ -9,7 +9,7 @@ use mesto_booking::values::{Month, MonthError};
 use mesto_service::Failure;
 use mesto_service::shared::text;
 
-use super::wire::price::{InvoicingBody, InvoicingPatch, InvoicingRequest, NewPrice, PriceBody};
+use super::wire::price::{InvoicingBody, InvoicingPatch, NewPrice, PriceBody};
 use crate::App;
 use crate::extract::{Administrator, InPath, Json, NoBody, PageOf, Paging, Query, path};
 use crate::memberships::MonthQuery;
@@ -171,23 +171,16 @@ pub(crate) async fn change_invoicing(
     review: ReviewQuery,
     request: Json<InvoicingPatch>,
 ) -> Result<Response, Problem> {
-    let InvoicingRequest { from, settings, rates } = request.value.parse()?;
+    let wanted = request.value.parse()?;
+
+    // A refused request must save none of its parts.
+    if wanted.has_several_parts() {
+        let dry_run = app.service.begin_dry_run(&admin).await?;
+        dry_run.service().save_invoicing(&admin, &request.write, &wanted).await?;
+    }
 
     let target = review.target(&app, &admin).await?;
-    let service = target.service();
-
-    // A refused request must save neither part. So the currency is checked first, and the rates,
-    // which a cluster in an older format refuses, are saved before the settings.
-    service.check_currency(settings.unwrap_or_default())?;
-    let mut saved = None;
-    if let Some(rates) = rates {
-        saved = Some(service.set_rates(&admin, &request.write.step("rates"), from, rates).await?);
-    }
-    if let Some(change) = settings {
-        saved = Some(service.change_invoicing(&admin, &request.write, from, change).await?);
-    }
-    let saved = saved.expect("an empty request does not parse");
-
+    let saved = target.service().save_invoicing(&admin, &request.write, &wanted).await?;
     let response = JsonResponse::ok(saved, |(prices, from)| InvoicingBody::show(&prices, from));
     target.respond(response).await
 }

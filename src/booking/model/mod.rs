@@ -183,6 +183,11 @@ pub use spaces::rules::{
     CheckIn, MAX_CHECK_IN_MINUTES, MAX_DAYS_AHEAD, MAX_GUESTS_PER_MEMBER, MAX_REASONS_BYTES, Rules,
     ZoneRules,
 };
+pub use statements::accounting::{
+    AccountDefaults, Accounting, AccountingChange, DefaultsHistory, MAX_INVOICE_NUMBER, Program,
+    Sequence,
+};
+pub use statements::billing::{Billing, BillingChange};
 pub use statements::closed::{ClosedMonths, Closing};
 pub use statements::codes::{Codes, CodesChange};
 pub use statements::extras::{

@@ -77,9 +77,13 @@ fn first_day(store: &dyn Store, user: &User) -> Option<LocalDate> {
     ];
 
     match starts.into_iter().flatten().min() {
-        // The default plan has made them a member already.
-        Some(Some(first)) if default_plan_in(store, Month::of(created)).is_some() => {
-            Some(first.min(created))
+        // The default plan has made them a member already, unless they have registered in order
+        // to begin soon.
+        Some(Some(first))
+            if Month::of(created).next() < Month::of(first)
+                && default_plan_in(store, Month::of(created)).is_some() =>
+        {
+            Some(created)
         }
         // Terms without a first day are older than the dates reach.
         Some(first) => first,

@@ -363,3 +363,5 @@ pub const LISTS_ALL_DEFAULT_PLAN_DAYS: Gate = Gate(11);
 pub const PRICES_BOOKINGS: Gate = Gate(12);
 /// Whether an import of bookings from before an account was made leaves those months without a fee.
 pub const HAS_NO_FEE_BEFORE_JOINING: Gate = Gate(12);
+/// Whether closing keeps the billing details of teams and customers, and payers can have any.
+pub const KEEPS_BILLING_DETAILS: Gate = Gate(12);

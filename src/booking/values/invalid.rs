@@ -217,6 +217,8 @@ pub enum Invalid {
     ExtraWithoutPayer,
     #[error("only an extra of a member or a team can be monthly")]
     MonthlyExtra,
+    #[error("the next number is above the last one that an invoice has got, and at most 99999999")]
+    InvoiceNumber,
 }
 
 impl Invalid {
@@ -272,6 +274,7 @@ impl Invalid {
             Invalid::NotPaused | Invalid::MonthlyExtra => "from",
             Invalid::Price => "amount",
             Invalid::Prices | Invalid::Extras => "code",
+            Invalid::InvoiceNumber => "next_number",
             Invalid::DueDays => "due_days",
             Invalid::ExtraQuantity => "quantity",
             Invalid::ExtraWithoutPayer => "booking",

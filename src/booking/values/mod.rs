@@ -39,8 +39,8 @@ pub use secret::{KeySecret, PasswordHash, Seed, TokenHash, TotpSecret};
 pub use stamp::Stamp;
 pub use text::{
     Amenity, ClientLabel, Code, Description, DisplayName, Email, Label, MailDomain, Name, Notice,
-    Phone, QuestionKey, Reason, RoomDescription, Slug, StaffNote, StreetAddress, TextError,
-    TimeZoneName, Title, WebAddress,
+    NumberPrefix, Phone, PostalAddress, QuestionKey, Reason, RoomDescription, Slug, StaffNote,
+    StreetAddress, TextError, TimeZoneName, Title, WebAddress,
 };
 
 pub(crate) use codec::MAX_VALUE_BYTES;

@@ -182,6 +182,14 @@ text!(
     StreetAddress, 200, line
 );
 text!(
+    /// The address on an invoice. It may have several lines.
+    PostalAddress, 300, lines
+);
+text!(
+    /// The text in front of an invoice's number. QuickBooks takes 21 characters for both.
+    NumberPrefix, 12, line
+);
+text!(
     /// An `http` or `https` URL in visible ASCII. Three of the longest fit into the settings'
     /// record beside the longest list of domains.
     WebAddress,

@@ -151,6 +151,7 @@ fn show_account_event(event: &AccountEvent, zone: &TimeZoneName) -> Value {
             json!({"from": from.to_string(), "amount": amount})
         }
         AccountEvent::InvoicingChanged { from, .. } => json!({"from": from.to_string()}),
+        AccountEvent::BillingChanged { payer, .. } => json!({"payer": payer.to_string()}),
         AccountEvent::ExtraSaved { extra, payer, .. }
         | AccountEvent::ExtraRemoved { extra, payer, .. } => {
             json!({"sale": extra.to_string(), "payer": payer.to_string()})

@@ -132,6 +132,7 @@ pub use spaces::removal::{ArchivedParts, Located, RemovalOptions, Removed, Targe
 pub use spaces::rooms::ShownRoom;
 pub use statements::extras::{ExtraRequest, Extras, NamedBuyer};
 pub use statements::invoices::Invoice;
+pub use statements::invoicing::InvoicingRequest;
 pub use statements::itemised::ChargeRow;
 pub use statements::member::MemberBookings;
 pub use statements::own_invoice::{OwnInvoice, OwnLine};

@@ -1,6 +1,6 @@
 //! Request and response bodies of accounts and sign-in.
 
-use mesto_booking::model::{ProfileChange, Role, User, UserStatus};
+use mesto_booking::model::{Billing, ProfileChange, Role, User, UserStatus};
 use mesto_booking::values::{Change, ClientLabel, Email};
 use mesto_service::Failure;
 use mesto_service::use_cases::{
@@ -15,6 +15,7 @@ use super::{
     settings::InviteBody,
 };
 use crate::memberships::wire::review::DatesBody;
+use crate::statements::wire::billing::BillingBody;
 use crate::{
     bookings::wire::{
         booking::{BookingBody, optional},
@@ -201,6 +202,9 @@ pub struct UserBody {
     /// The user's customer number; left out without one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub customer_ref: Option<String>,
+    /// The details on invoices. Left out without any, and in responses to other people than administrators.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub billing: Option<BillingBody>,
     /// Whether the user manages that team.
     pub manages_team: bool,
     /// Whether the address is verified.
@@ -410,6 +414,11 @@ impl UserBody {
         Self { note: user.note.as_ref().map(ToString::to_string), ..Self::show(user) }
     }
 
+    #[must_use]
+    pub fn with_billing(self, billing: Option<Billing>) -> Self {
+        Self { billing: billing.map(BillingBody::show), ..self }
+    }
+
     pub fn show(user: &User) -> Self {
         let status = match user.status {
             UserStatus::Active => "active",
@@ -443,6 +452,7 @@ impl UserBody {
             team_until: text_of(team_dates.until),
             pauses: user.pauses().into_iter().map(DatesBody::show).collect(),
             membership_until: text_of(user.membership_until()),
+            billing: None,
             customer_ref: text_of(user.customer_ref.as_ref()),
             team: user.team().map(|team| team.to_string()),
             manages_team: user.team.is_some_and(|membership| membership.is_manager),
@@ -471,7 +481,7 @@ impl SessionBody {
 impl ExportBody {
     pub fn show(export: &AccountExport) -> Self {
         Self {
-            user: UserBody::show(&export.user),
+            user: UserBody::show(&export.user).with_billing(export.billing.clone()),
             requested_email: export.requested_email.as_ref().map(ToString::to_string),
             email_verified_at: export.user.email_verified_at.map(show_utc),
             sessions: export

@@ -1,13 +1,14 @@
 //! Request bodies and filters of the administrators' user list.
 
 use mesto_booking::model::{AccountDetailsChange, RoleKind, UserStatus};
-use mesto_booking::values::{AddedChange, Change, Month};
+use mesto_booking::values::{Added, AddedChange, Change, Month};
 use mesto_service::Failure;
 use mesto_service::use_cases::{MembershipRequest, UserChange};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::account::RoleBody;
+use crate::statements::wire::billing::BillingPatch;
 use crate::wire::Fields;
 
 /// Changes to an account.
@@ -87,6 +88,10 @@ pub struct UserChangeRequest {
     #[serde(default)]
     #[schema(value_type = Option<String>, max_length = 40)]
     pub customer_ref: Change<String>,
+    /// The details on invoices; `null` removes all of them.
+    #[serde(default)]
+    #[schema(value_type = Option<BillingPatch>)]
+    pub billing: Change<BillingPatch>,
 }
 
 /// A change of plan that is entered ahead.
@@ -159,6 +164,7 @@ impl UserChangeRequest {
             && self.status.is_none()
             && self.plan_from.is_none()
             && self.team_from.is_none()
+            && self.billing.is_keep()
             && self.next_plan.is_keep()
             && self.next_team.is_keep()
             && self.manages_team.is_none()
@@ -181,6 +187,7 @@ impl UserChangeRequest {
             customer_ref: AddedChange(
                 fields.optional_text_change("/customer_ref", self.customer_ref.as_ref()),
             ),
+            billing: Added(BillingPatch::parse(self.billing.as_ref(), &mut fields)),
             cancel_bookings: self.cancel_bookings == Some(true),
             revoke_access: self.revoke_access == Some(true),
             ..AccountDetailsChange::default()

@@ -1,7 +1,7 @@
 //! Request and response bodies of teams, and of the invitations to them.
 
 use mesto_booking::model::{
-    MAX_TEAM_ZONES, Overage, PayingChange, Team, TeamChange, TeamInvitation, Unit,
+    Billing, MAX_TEAM_ZONES, Overage, PayingChange, Team, TeamChange, TeamInvitation, Unit,
 };
 use mesto_booking::values::{Added, AddedChange, Change, Month, Name};
 use mesto_service::Failure;
@@ -14,6 +14,7 @@ use super::{
     allowance::{AllowanceTermsBody, BalanceBody, OverageBody, UnitBody, decimal, kind_names},
     dates::text_of,
 };
+use crate::statements::wire::billing::{BillingBody, BillingPatch};
 use crate::{
     statements::wire::price::first_month,
     statements::wire::usage::{DaysByKindBody, MinutesByKindBody},
@@ -51,6 +52,9 @@ pub struct NewTeam {
     #[serde(default)]
     #[schema(max_length = 40)]
     pub customer_ref: Option<String>,
+    /// The details on its invoices.
+    #[serde(default)]
+    pub billing: Option<BillingPatch>,
     /// Whether its members' lines go on its invoice.
     #[serde(default)]
     pub pays_for_members: Option<bool>,
@@ -96,6 +100,10 @@ pub struct TeamPatch {
     #[serde(default)]
     #[schema(value_type = Option<String>, max_length = 40)]
     pub customer_ref: Change<String>,
+    /// The details on invoices; `null` removes all of them.
+    #[serde(default)]
+    #[schema(value_type = Option<BillingPatch>)]
+    pub billing: Change<BillingPatch>,
     /// Whether its members' lines go on its invoice.
     #[serde(default)]
     pub pays_for_members: Option<bool>,
@@ -135,6 +143,9 @@ pub struct TeamBody {
     /// Its customer number; left out without one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub customer_ref: Option<String>,
+    /// The details on its invoices; left out without any.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub billing: Option<BillingBody>,
     /// Whether its members' lines go on its invoice.
     pub pays_for_members: bool,
     /// The first month for which that holds; left out if it holds for all.
@@ -240,6 +251,7 @@ impl From<NewTeam> for TeamPatch {
             until: Change::set_or_keep(new.until),
             code: Change::set_or_keep(new.code),
             customer_ref: Change::set_or_keep(new.customer_ref),
+            billing: Change::set_or_keep(new.billing),
             pays_for_members: new.pays_for_members,
             pays_from: new.pays_from,
             billing_email: Change::set_or_keep(new.billing_email),
@@ -254,6 +266,7 @@ impl TeamPatch {
         if self.name.is_none()
             && self.allowances.is_keep()
             && self.zones.is_keep()
+            && self.billing.is_keep()
             && self.pays_for_members.is_none()
             && texts.iter().all(|text| text.is_keep())
         {
@@ -284,6 +297,7 @@ impl TeamPatch {
             customer_ref: AddedChange(
                 fields.optional_text_change("/customer_ref", self.customer_ref.as_ref()),
             ),
+            billing: Added(BillingPatch::parse(self.billing.as_ref(), &mut fields)),
             pays_for_members: Added(paying),
             billing_email: AddedChange(
                 fields.optional_text_change("/billing_email", self.billing_email.as_ref()),
@@ -297,6 +311,11 @@ impl TeamPatch {
 }
 
 impl TeamBody {
+    #[must_use]
+    pub fn with_billing(self, billing: Option<Billing>) -> Self {
+        Self { billing: billing.map(BillingBody::show), ..self }
+    }
+
     pub fn show(team: &Team) -> Self {
         let paying = team.paying_months().latest();
         Self {
@@ -307,6 +326,7 @@ impl TeamBody {
             until: text_of(team.dates.and_then(|dates| dates.until)),
             code: text_of(team.codes.as_ref().and_then(|codes| codes.own.as_ref())),
             customer_ref: text_of(team.customer_ref.as_ref()),
+            billing: None,
             pays_for_members: paying.pays,
             pays_from: text_of(Some(paying.from).filter(|from| *from != Month::FIRST)),
             billing_email: text_of(team.billing_email.as_ref()),

@@ -1,5 +1,6 @@
 //! Request and response bodies of statements.
 
+pub mod billing;
 pub mod extra;
 pub mod price;
 pub mod statement;

@@ -1,12 +1,12 @@
 //! Request and response bodies of prices, and of the settings of invoices.
 
 use mesto_booking::model::{
-    Allowance, DeskKind, InvoicingChange, MAX_DUE_DAYS, MAX_VALID_DAYS, PassOffer, Price,
-    PricePeriod, Rate,
+    AccountingChange, Allowance, DeskKind, InvoicingChange, MAX_DUE_DAYS, MAX_INVOICE_NUMBER,
+    MAX_VALID_DAYS, PassOffer, Price, PricePeriod, Program, Rate,
 };
 use mesto_booking::values::{Added, Change, Currency, Month};
 use mesto_service::Failure;
-use mesto_service::use_cases::{PriceRequest, Prices};
+use mesto_service::use_cases::{InvoicingRequest, PriceRequest, Prices};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -110,6 +110,15 @@ pub struct RateBody {
     pub code: String,
 }
 
+/// An accounting program.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum ProgramBody {
+    Xero,
+    Quickbooks,
+    InvoiceNinja,
+}
+
 /// A change of the settings of invoices. A field that is left out stays as it is.
 #[derive(Debug, Default, PartialEq, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
@@ -134,6 +143,28 @@ pub struct InvoicingPatch {
     #[serde(default)]
     #[schema(example = "2027-03")]
     pub first_month: Option<String>,
+    /// Your accounting program, for which *Month's end* checks and exports; `null` for none. This and
+    /// the next four fields are for all open months.
+    #[serde(default)]
+    #[schema(value_type = Option<ProgramBody>)]
+    pub program: Change<ProgramBody>,
+    /// The account of the lines whose price names none.
+    #[serde(default)]
+    #[schema(value_type = Option<String>, max_length = 40)]
+    pub account: Change<String>,
+    /// The name of the tax rate of the lines whose price names none.
+    #[serde(default)]
+    #[schema(value_type = Option<String>, max_length = 60)]
+    pub tax: Change<String>,
+    /// The text in front of the numbers of invoices. A new one begins with 1, unless `next_number` is given.
+    #[serde(default)]
+    #[schema(value_type = Option<String>, max_length = 12, example = "F-")]
+    pub number_prefix: Change<String>,
+    /// Closing numbers the invoices in sequence from this one on, with at least four digits. It must
+    /// be above the last one with this prefix. `null` ends the sequence.
+    #[serde(default)]
+    #[schema(value_type = Option<i64>, minimum = 1, maximum = 99_999_999)]
+    pub next_number: Change<i64>,
     /// Replaces the standard rates, for the bookings that are made from now on. A kind of desk has
     /// at most one.
     #[serde(default)]
@@ -158,6 +189,16 @@ pub struct InvoicingBody {
     pub fees_in_advance: bool,
     /// The first month that Mesto invoices; `null` until one is named.
     pub first_month: Option<String>,
+    /// `null` until one is named.
+    pub program: Option<ProgramBody>,
+    /// The account of the lines whose price names none.
+    pub account: Option<String>,
+    /// The name of the tax rate of the lines whose price names none.
+    pub tax: Option<String>,
+    /// The text in front of the numbers of invoices.
+    pub number_prefix: Option<String>,
+    /// The number of the next invoice that is closed; `null` without a sequence.
+    pub next_number: Option<u32>,
     /// The standard rates of a booking that is made now.
     pub rates: Vec<RateBody>,
     /// The month in which these settings began. `1970-01` stands for all months.
@@ -178,6 +219,26 @@ impl From<PricePeriod> for PricePeriodBody {
         match period {
             PricePeriod::Hour => Self::Hour,
             PricePeriod::Month => Self::Month,
+        }
+    }
+}
+
+impl From<ProgramBody> for Program {
+    fn from(program: ProgramBody) -> Self {
+        match program {
+            ProgramBody::Xero => Self::Xero,
+            ProgramBody::Quickbooks => Self::QuickBooks,
+            ProgramBody::InvoiceNinja => Self::InvoiceNinja,
+        }
+    }
+}
+
+impl From<Program> for ProgramBody {
+    fn from(program: Program) -> Self {
+        match program {
+            Program::Xero => Self::Xero,
+            Program::QuickBooks => Self::Quickbooks,
+            Program::InvoiceNinja => Self::InvoiceNinja,
         }
     }
 }
@@ -268,13 +329,6 @@ impl RateBody {
     }
 }
 
-/// What an [`InvoicingPatch`] asks for.
-pub struct InvoicingRequest {
-    pub from: Option<Month>,
-    pub settings: Option<InvoicingChange>,
-    pub rates: Option<Vec<Rate>>,
-}
-
 impl InvoicingPatch {
     /// Returns the first month, and the change.
     pub fn parse(&self) -> Result<InvoicingRequest, Failure> {
@@ -302,7 +356,30 @@ impl InvoicingPatch {
         };
 
         let settings = Some(settings).filter(|settings| *settings != InvoicingChange::default());
-        fields.finish(Some(InvoicingRequest { from, settings, rates }))
+        let accounting = self.accounting(&mut fields);
+        fields.finish(Some(InvoicingRequest { from, settings, rates, accounting }))
+    }
+
+    fn accounting(&self, fields: &mut Fields) -> Option<AccountingChange> {
+        let next_number = self.next_number.and_then(|number| {
+            let valid =
+                u32::try_from(number).ok().filter(|it| (1..=MAX_INVOICE_NUMBER).contains(it));
+            if valid.is_none() {
+                let why = format!("must be 1 to {MAX_INVOICE_NUMBER}");
+                fields.refuse("/next_number", "out_of_range", why);
+            }
+            valid
+        });
+
+        let change = AccountingChange {
+            program: self.program.map(Program::from),
+            account: fields.optional_text_change("/account", self.account.as_ref()),
+            tax: fields.optional_text_change("/tax", self.tax.as_ref()),
+            number_prefix: fields
+                .optional_text_change("/number_prefix", self.number_prefix.as_ref()),
+            next_number,
+        };
+        (change != AccountingChange::default()).then_some(change)
     }
 }
 
@@ -337,6 +414,8 @@ impl InvoicingBody {
     pub fn show(prices: &Prices, month: Month) -> Self {
         let history = &prices.list.invoicing;
         let settings = history.of(month);
+        let (account, tax) = prices.list.defaults.of(month);
+        let sequence = prices.list.accounting.sequence.as_ref();
         let from = history.0.range(..=month).next_back().map_or(Month::FIRST, |(from, _)| *from);
         Self {
             currency: text_of(settings.currency.code()),
@@ -344,6 +423,11 @@ impl InvoicingBody {
             prorate: settings.prorate,
             fees_in_advance: settings.fees_in_advance.is_some(),
             first_month: text_of(history.first_month()),
+            program: prices.list.accounting.program.map(ProgramBody::from),
+            account: text_of(account),
+            tax: text_of(tax),
+            number_prefix: text_of(sequence.and_then(|sequence| sequence.prefix.as_ref())),
+            next_number: sequence.map(|sequence| sequence.next),
             rates: prices
                 .list
                 .rates

@@ -77,6 +77,9 @@ pub struct StatementLineBody {
     /// The id of the team that is invoiced for it, in place of the member; left out without one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub paid_by: Option<String>,
+    /// The number that its invoice has got at the closing; left out without a sequence of numbers.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub invoice_number: Option<String>,
     /// The month of a fee in advance, or of a correction of one; left out on other lines.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = "2026-04")]
@@ -140,6 +143,7 @@ impl StatementLineBody {
             customer_ref: row.customer_ref.map(str::to_owned),
             space: row.space.map(str::to_owned),
             paid_by: row.paid_by.map(|(team, _)| team.to_string()),
+            invoice_number: row.invoice_number.map(ToString::to_string),
             fee_month: row.line.advance.map(|advance| advance.month.to_string()),
             unit_amount: cost.map(|cost| cost.currency.text(cost.unit_amount)),
             amount: cost.map(|cost| cost.currency.text(cost.amount)),

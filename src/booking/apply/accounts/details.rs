@@ -3,7 +3,9 @@
 //! These are the name, address, phone number, staff note, team and next plan.
 
 use crate::apply::{Applier, check_version};
-use crate::model::{AccountDetailsChange, AccountEvent, Actor, Refusal, Role, User, UserStatus};
+use crate::model::{
+    AccountDetailsChange, AccountEvent, Actor, Payer, Refusal, Role, User, UserStatus,
+};
 use crate::store::keys;
 use crate::values::{Added, Since, UserId};
 
@@ -70,6 +72,9 @@ impl Applier<'_> {
         {
             user.customer_ref = Added(number);
             self.note(AccountEvent::CustomerRefChanged { since: Since, user: id });
+        }
+        if let Some(change) = details.billing.into_inner() {
+            self.store_billing(Payer::Member(id), change);
         }
         self.change_membership(&mut user, &details.membership);
 

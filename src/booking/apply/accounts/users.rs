@@ -2,10 +2,11 @@
 
 use crate::apply::{Applier, check_version};
 use crate::model::{
-    AccountEvent, Actor, Contact, Credential, Invite, Outcome, Payer, Preferences, Privacy,
-    ProfileChange, Purpose, RecordKind, Refusal, Role, User, UserStatus,
+    AccountEvent, Actor, Credential, Invite, Outcome, Payer, Preferences, Privacy, ProfileChange,
+    Purpose, RecordKind, Refusal, Role, User, UserStatus,
 };
 use crate::rules::authorization::{self, Authority};
+use crate::rules::statements::names::present_contact;
 use crate::store::keys;
 use crate::values::{
     Added, Change, DisplayName, Email, MembershipPlanId, Month, PasswordHash, SessionId, TokenHash,
@@ -114,6 +115,7 @@ impl Applier<'_> {
         }
 
         if let Some(name) = name {
+            self.keep_billing_name(&user);
             user.display_name = name;
             self.note(AccountEvent::Renamed { user: id });
         }
@@ -241,7 +243,8 @@ impl Applier<'_> {
         let user = keys::USER.get(self.store, id).ok_or(Refusal::NotFound(RecordKind::User))?;
 
         // Invoices may still need the name, so take it before the record is erased.
-        let contact = (user.status != UserStatus::Erased).then(|| Contact::from(&user));
+        let contact =
+            (user.status != UserStatus::Erased).then(|| present_contact(self.store, &user));
         let last_day = self.last_day_to_invoice(&user);
         self.erase(user);
 

@@ -30,6 +30,20 @@ impl Applier<'_> {
         mut change: TeamChange,
         expected_version: Option<u32>,
     ) -> Result<Team, Refusal> {
+        let billing = change.billing.take();
+        let team = self.save_team_record(id, change, expected_version)?;
+        if let Some(billing) = billing {
+            self.store_billing(Payer::Team(team.id), billing);
+        }
+        Ok(team)
+    }
+
+    fn save_team_record(
+        &mut self,
+        id: Option<TeamId>,
+        mut change: TeamChange,
+        expected_version: Option<u32>,
+    ) -> Result<Team, Refusal> {
         self.require_admin()?;
 
         let count = keys::TEAM_COUNT.get_or_default(self.store);

@@ -1,15 +1,17 @@
 //! Closing months in bounded steps, and marking those that change afterwards.
 
+use std::collections::BTreeSet;
+
 use crate::apply::Applier;
 use crate::model::{
-    AccountEvent, Booking, ClosedMonths, Closing, Contact, CountedBooking, Payer, ROWS_PER_VALUE,
+    AccountEvent, Booking, ClosedMonths, Closing, CountedBooking, Payer, PriceList, ROWS_PER_VALUE,
     Refusal, Row, UserStatus,
 };
 use crate::rules::memberships::month::in_utc;
 use crate::rules::statements::closed::{
     correction_number, first_to_close, next_payer, with_corrections,
 };
-use crate::rules::statements::sales;
+use crate::rules::statements::{names, sales};
 use crate::store::keys;
 use crate::values::{BookingId, DAY_MS, Month, gate};
 
@@ -60,13 +62,14 @@ impl Applier<'_> {
             }
         }
 
+        let prices = self.prices_for_numbers();
         for _ in 0..PAYERS_PER_STEP {
             closing.after = next_payer(self.store, month, closing.after);
             let Some(payer) = closing.after else {
                 self.set_closed(&mut months, month);
                 break;
             };
-            self.store_lines(payer, month);
+            self.store_lines(payer, month, prices.as_ref());
         }
 
         months.closing = if months.has(closing.until) { None } else { Some(closing) };
@@ -87,8 +90,8 @@ impl Applier<'_> {
     }
 
     /// Stores a payer's lines of the month that is being closed, with the corrections that are
-    /// due.
-    fn store_lines(&mut self, payer: Payer, month: Month) {
+    /// due. With `prices`, their invoices get numbers.
+    fn store_lines(&mut self, payer: Payer, month: Month, prices: Option<&PriceList>) {
         let found = with_corrections(self.view(), payer, month);
         for (_, changed) in keys::CHANGED_MONTH.all_of(self.store, payer) {
             keys::CHANGED_MONTH.delete(self.store, (payer, changed));
@@ -96,6 +99,14 @@ impl Applier<'_> {
         let Some(mut found) = found else {
             return;
         };
+
+        let recipients = found.lines.iter().map(|line| line.paid_by.map_or(payer, Payer::Team));
+        for recipient in recipients.collect::<BTreeSet<_>>() {
+            self.keep_contact(recipient, month);
+        }
+        if let Some(prices) = prices {
+            self.number_invoices(prices, month, &found);
+        }
 
         for (number, line) in (0..).zip(std::mem::take(&mut found.lines)) {
             keys::CLOSED_LINE.put(self.store, ((month, payer), number), &line);
@@ -113,7 +124,8 @@ impl Applier<'_> {
             && let Some(user) =
                 keys::USER.get(self.store, id).filter(|user| user.status != UserStatus::Erased)
         {
-            keys::INVOICE_NAME.put(self.store, (id, month), &(month, Contact::from(&user)));
+            let contact = names::present_contact(self.store, &user);
+            keys::INVOICE_NAME.put(self.store, (id, month), &(month, contact));
         }
     }
 

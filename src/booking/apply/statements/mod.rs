@@ -1,6 +1,8 @@
 //! Commands about [statements](crate::model::statements), and the upkeep of their facts.
 
+mod accounting;
 mod amendments;
+mod billing;
 mod closing;
 mod customers;
 mod exceptions;
@@ -58,6 +60,12 @@ impl Applier<'_> {
             }
             StatementCommand::ChangeInvoicing { from, change, .. } => {
                 self.change_invoicing(from, change).map(|()| Outcome::Done)
+            }
+            StatementCommand::ChangeAccounting { change, .. } => {
+                self.change_accounting(change).map(|()| Outcome::Done)
+            }
+            StatementCommand::ChangeBilling { payer, change, .. } => {
+                self.change_billing(payer, change).map(|()| Outcome::Done)
             }
             StatementCommand::RecordExtra { extra, .. } => {
                 self.record_extra(extra).map(Box::new).map(Outcome::Extra)

@@ -32,6 +32,9 @@ impl Applier<'_> {
         if !self.is_enabled(gate::KEEPS_INVOICE_NAMES) {
             return;
         }
+        if contact.billing.is_some() {
+            keys::BILLING.delete(self.store, Payer::Member(user));
+        }
 
         // The lines depend on the charges, which the cancellations have only marked so far.
         self.charge_marked();
@@ -76,6 +79,8 @@ impl Applier<'_> {
         }
         if names.iter().any(|(month, _)| kept.contains(month)) {
             self.arm_at_midnight(TimerKind::InvoiceNamesExpire, user.number());
+        } else if let Some(account) = keys::USER.get(self.store, user) {
+            self.erase_billing(Payer::Member(user), (account.first_month(), self.month()));
         }
     }
 
@@ -100,6 +105,7 @@ impl Applier<'_> {
 
         if self.months_to_invoice(Payer::Customer(id), customer.last_month).is_empty() {
             keys::CUSTOMER.delete(self.store, id);
+            self.erase_billing(Payer::Customer(id), (customer.first_month, customer.last_month));
             // The same person may be a newer customer by now.
             for key in keys_of(&customer.person, self.view().format) {
                 if keys::CUSTOMER_BY_NAME.get(self.store, key) == Some(id) {

@@ -1,7 +1,7 @@
 //! Accounts: users, their credentials and sessions, and the keys that sign access tokens.
 
 use crate::model::{
-    MembershipChange, MembershipDates, NextPlan, NextTeam, TeamMembership, Wrappable,
+    BillingChange, MembershipChange, MembershipDates, NextPlan, NextTeam, TeamMembership, Wrappable,
 };
 use crate::values::{
     Added, AddedChange, BookingId, Change, ClientLabel, Code, DAY_MS, DisplayName, Email, Instant,
@@ -96,6 +96,7 @@ pub struct AccountDetailsChange {
     pub revoke_access: bool,
     pub membership: MembershipChange,
     pub customer_ref: AddedChange<10, Code>,
+    pub billing: Added<12, BillingChange>,
 }
 
 /// A user's privacy settings towards other members. They do not restrict staff.

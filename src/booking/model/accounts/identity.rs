@@ -292,6 +292,10 @@ pub enum AccountEvent {
         extra: ExtraId,
         payer: Payer,
     },
+    BillingChanged {
+        since: Since<12>,
+        payer: Payer,
+    },
 }
 
 /// A member's plan or team, or the lack of one, with its last day.
@@ -318,6 +322,7 @@ named! { AccountEvent:
     AccountEvent::MonthClosed { .. } => "month_closed",
     AccountEvent::PriceChanged { .. } => "price_changed",
     AccountEvent::InvoicingChanged { .. } => "invoicing_changed",
+    AccountEvent::BillingChanged { .. } => "billing_changed",
     AccountEvent::ExtraSaved { .. } => "extra_saved",
     AccountEvent::ExtraRemoved { .. } => "extra_removed",
     AccountEvent::MembershipDatesChanged { .. } => "membership_dates_changed",
@@ -393,6 +398,7 @@ impl AccountEvent {
             | AccountEvent::CustomerRefChanged { user, .. }
             | AccountEvent::PassGiven { user, .. }
             | AccountEvent::PassRemoved { user, .. }
+            | AccountEvent::BillingChanged { payer: Payer::Member(user), .. }
             | AccountEvent::ExtraSaved { payer: Payer::Member(user), .. }
             | AccountEvent::ExtraRemoved { payer: Payer::Member(user), .. }
             | AccountEvent::DeskAssigned { user, .. }
@@ -420,6 +426,7 @@ impl AccountEvent {
             | AccountEvent::MonthClosed { .. }
             | AccountEvent::PriceChanged { .. }
             | AccountEvent::InvoicingChanged { .. }
+            | AccountEvent::BillingChanged { .. }
             | AccountEvent::ExtraSaved { .. }
             | AccountEvent::ExtraRemoved { .. }
             | AccountEvent::InviteMade { .. }

@@ -5,7 +5,7 @@ use super::{
     paying::{MAX_PAYING_CHANGES, PayingChange, PayingMonths},
     timeline::Period,
 };
-use crate::model::{Codes, CodesChange, Invalid, User};
+use crate::model::{BillingChange, Codes, CodesChange, Invalid, User};
 use crate::values::{
     Added, AddedChange, Code, DAY_MS, Email, Instant, LocalDate, Name, TeamId, TeamInvitationId,
     UserId, ZoneId,
@@ -63,6 +63,8 @@ pub struct TeamChange {
     pub customer_ref: AddedChange<10, Code>,
     pub pays_for_members: Added<11, PayingChange>,
     pub billing_email: AddedChange<11, Email>,
+    /// They are stored apart from the team.
+    pub billing: Added<12, BillingChange>,
 }
 
 impl TeamChange {

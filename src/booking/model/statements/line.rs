@@ -5,12 +5,12 @@ use std::str::FromStr;
 
 use serde::{Deserialize, Serialize};
 
+use super::billing::Billing;
 use super::prices::Owed;
 use super::used::Used;
 use super::uses::price_key;
 use crate::model::{
     Allowance, AllowanceKey, AllowanceSource, Cover, DeskKind, DeskKinds, Quantities, Row, Unit,
-    User,
 };
 use crate::values::named::named;
 use crate::values::{
@@ -46,22 +46,13 @@ impl FromStr for Payer {
     }
 }
 
-/// The name and address for an invoice. It is empty for a team, and once it is erased.
+/// The name and address for an invoice. It is empty once it is erased.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Contact {
     pub name: Option<DisplayName>,
     pub email: Option<Email>,
     pub customer_ref: Added<10, Code>,
-}
-
-impl From<&User> for Contact {
-    fn from(user: &User) -> Contact {
-        Contact {
-            name: user.display_name.clone(),
-            email: user.email.clone(),
-            customer_ref: user.customer_ref.clone(),
-        }
-    }
+    pub billing: Added<12, Billing>,
 }
 
 /// One payer's part of a month's statement. It names no person.

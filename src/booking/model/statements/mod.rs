@@ -12,6 +12,8 @@
 //! the lines now and all that was invoiced for it. So whichever side of the closing a change falls
 //! on, it is counted once.
 
+pub mod accounting;
+pub mod billing;
 pub mod closed;
 pub mod codes;
 pub(crate) mod customer;
@@ -24,7 +26,10 @@ pub mod sales;
 pub mod used;
 pub mod uses;
 
+use self::accounting::AccountingChange;
+use self::billing::BillingChange;
 use self::extras::NewExtra;
+use self::line::Payer;
 use self::prices::{InvoicingChange, Price};
 use self::rates::Rate;
 use crate::model::{NewInfo, Overrides, Placement};
@@ -88,6 +93,10 @@ pub enum StatementCommand {
     SetRates { since: Since<12>, from: Month, rates: Vec<Rate> },
     /// Lets the months after this one be [priced by booking](rates::Pricing). System only.
     BeginPricing { since: Since<12>, after: Month },
+    /// Operator and admins.
+    ChangeBilling { since: Since<12>, payer: Payer, change: BillingChange },
+    /// Operator and admins.
+    ChangeAccounting { since: Since<12>, change: AccountingChange },
 }
 
 /// How a booking that is over really was.

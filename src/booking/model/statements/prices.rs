@@ -8,6 +8,7 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
+use super::accounting::{Accounting, DefaultsHistory};
 use super::line::Item;
 use super::rates::{RateHistory, UnitPrice};
 use crate::model::Allowance;
@@ -176,6 +177,8 @@ pub struct PriceList {
     pub prices: BTreeMap<Code, BTreeMap<Month, Price>>,
     pub invoicing: InvoicingHistory,
     pub rates: RateHistory,
+    pub accounting: Accounting,
+    pub defaults: DefaultsHistory,
 }
 
 impl PriceList {

@@ -318,7 +318,9 @@ pub(crate) fn reopen_from(store: &mut dyn StoreMut, first: Month) {
             }
         }
 
+        // The numbers stay, since their invoices may have been sent. Closing again keeps them.
         keys::CLOSED_PAYER.delete_all_of(store, month);
+        keys::CLOSED_CONTACT.delete_all_of(store, month);
         keys::CLOSED_AT.delete(store, ((), month));
     }
 

@@ -1,12 +1,14 @@
-//! The names on a statement.
+//! The names, billing details and numbers on a statement.
 //!
 //! They are stored apart from the lines, so that erasing one leaves the figures.
 
 use super::customer::UNNAMED;
-use crate::model::{Contact, Guest, Payer, PayerMonth, UserStatus};
+use super::team;
+use crate::model::{Billing, ClosedMonths, Contact, Guest, Payer, PayerMonth, User, UserStatus};
 use crate::rules::memberships::month::in_utc;
+use crate::rules::memberships::terms::team_grant;
 use crate::store::{Store, View, keys};
-use crate::values::{CustomerId, DAY_MS, Month};
+use crate::values::{Added, Code, CustomerId, DAY_MS, Month, TeamId};
 
 /// Whether the lines of a month still keep the names of erased payers.
 pub(crate) fn are_kept(view: View<'_>, month: Month) -> bool {
@@ -28,8 +30,67 @@ pub fn customer(store: &dyn Store, id: CustomerId) -> Option<Guest> {
     (id != UNNAMED && is_named(store, id)).then_some(customer.person)
 }
 
+/// A payer's present billing details, if there are any.
+pub fn billing(store: &dyn Store, payer: Payer) -> Option<Billing> {
+    keys::BILLING.get(store, payer)
+}
+
+/// The number from the owner's sequence that an invoice has got at its closing.
+pub fn invoice_number(store: &dyn Store, month: Month, recipient: Payer) -> Option<Code> {
+    let number = keys::INVOICE_NUMBER.get(store, (month, recipient))?;
+    ClosedMonths::get(store).has(month).then_some(number)
+}
+
+pub fn present_contact(store: &dyn Store, user: &User) -> Contact {
+    Contact {
+        name: user.display_name.clone(),
+        email: user.email.clone(),
+        customer_ref: user.customer_ref.clone(),
+        billing: Added(billing(store, Payer::Member(user.id))),
+    }
+}
+
+/// A team as its invoice of a month names it. It may have been deleted since.
+pub fn team_contact(store: &dyn Store, month: Month, id: TeamId) -> Contact {
+    let payer = Payer::Team(id);
+    if let Some(stored) = keys::CLOSED_CONTACT.get(store, (month, payer)) {
+        return stored;
+    }
+
+    let team = team::invoiced(store, id);
+    let name = team_grant(store, id, month).map(|grant| grant.name);
+    let mut contact = Contact {
+        name: name.and_then(|name| name.as_str().parse().ok()),
+        email: team.as_ref().and_then(|team| team.billing_email.cloned()),
+        customer_ref: Added(team.and_then(|team| team.customer_ref.into_inner())),
+        billing: Added(None),
+    };
+
+    // A month that was closed before format 12 has kept only the customer number.
+    if !ClosedMonths::get(store).has(month) {
+        contact.billing = Added(billing(store, payer));
+    } else if let Some(closed) = keys::CLOSED_PAYER.get(store, (month, payer)) {
+        contact.customer_ref = closed.customer_ref;
+    }
+    contact
+}
+
+/// An outside customer as their invoice of a month names them, until they are erased.
+pub(crate) fn customer_contact(store: &dyn Store, month: Month, id: CustomerId) -> Option<Contact> {
+    let payer = Payer::Customer(id);
+    let person = keys::CUSTOMER.get(store, id)?.person;
+    let is_open = !ClosedMonths::get(store).has(month);
+
+    Some(keys::CLOSED_CONTACT.get(store, (month, payer)).unwrap_or_else(|| Contact {
+        name: Some(person.name),
+        email: person.email,
+        customer_ref: Added(None),
+        billing: Added(billing(store, payer).filter(|_| is_open)),
+    }))
+}
+
 /// The payer's name and address for these lines of a month. A correction may have them from the
-/// month that it corrects.
+/// month that it corrects. A team has [none of a person](team_contact).
 pub fn contact(view: View<'_>, month: Month, payer_month: &PayerMonth) -> Contact {
     let corrected = payer_month.lines.iter().filter_map(|line| line.corrects);
     let mut kept_months =
@@ -41,22 +102,13 @@ pub fn contact(view: View<'_>, month: Month, payer_month: &PayerMonth) -> Contac
             let stored =
                 |month| keys::INVOICE_NAME.get(view.store, (id, month)).map(|(_, contact)| contact);
             match keys::USER.get(view.store, id).filter(|user| user.status != UserStatus::Erased) {
-                Some(user) => stored(month).unwrap_or_else(|| Contact::from(&user)),
+                Some(user) => stored(month).unwrap_or_else(|| present_contact(view.store, &user)),
                 None => kept_months.find_map(stored).unwrap_or_default(),
             }
         }
-        Payer::Customer(id) => {
-            if let Some(customer) = keys::CUSTOMER.get(view.store, id)
-                && (is_named(view.store, id) || kept_months.next().is_some())
-            {
-                Contact {
-                    name: Some(customer.person.name),
-                    email: customer.person.email,
-                    ..Contact::default()
-                }
-            } else {
-                Contact::default()
-            }
+        Payer::Customer(id) if is_named(view.store, id) || kept_months.next().is_some() => {
+            customer_contact(view.store, month, id).unwrap_or_default()
         }
+        Payer::Customer(_) => Contact::default(),
     }
 }

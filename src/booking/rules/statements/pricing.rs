@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use super::price_book::PriceBook;
 use crate::model::{
-    Advance, Cost, FeeDays, Item, Line, Owed, PartOfMonth, PayerMonth, PriceList, Priced,
-    RateHistory,
+    Advance, Cost, DefaultsHistory, FeeDays, Item, Line, Owed, PartOfMonth, PayerMonth, PriceList,
+    Priced, RateHistory,
 };
 use crate::store::{Store, keys};
 use crate::values::ids::index_of;
@@ -36,6 +36,8 @@ impl PriceList {
     pub fn get(store: &dyn Store) -> PriceList {
         let mut list = PriceList::without_prices(store);
         list.rates = RateHistory::get(store);
+        list.accounting = keys::ACCOUNTING.get_or_default(store);
+        list.defaults = DefaultsHistory(keys::ACCOUNT_DEFAULTS.all(store).into_iter().collect());
         for price in keys::PRICE.all(store) {
             list.prices.entry(price.code.clone()).or_default().insert(price.from, price);
         }

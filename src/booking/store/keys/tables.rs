@@ -10,16 +10,16 @@ use crate::model::bookings::recheck;
 use crate::model::statements::rates::{PriceChange, ReplacedCodes};
 use crate::model::statements::uses::PaidUses;
 use crate::model::{
-    ActiveDataKey, AddressSearch, Answer, ApiToken, Assignment, AssignmentPeriod, Attendee, Block,
-    Booking, Branding, ClosedMonths, Codes, Contact, CountedBooking, Credential, Customer, CutOff,
-    DayCharges, Desk, Device, Extra, FailedEmail, Feed, FormerLayout, FormerMember, FormerTerms,
-    Grant, Group, Hall, ImageId, ImageRecord, Intent, Invite, InvoicingHistory, LastChange,
-    LastMove, LedgerHead, Line, MailOutbox, MembershipPlan, NextRoll, OneTimeToken, Pass, Payer,
-    PayerMonth, PlanDates, Preferences, Price, Pricing, PrivateKey, Provider, Purpose, Quantities,
-    RateChange, RoomFeed, Row, SalesPeriod, SavedChange, SavedDay, SecondFactor, Series,
-    SeriesMove, Session, Settings, SettledMonth, SigningKey, SoldPass, Space, SpaceMessages,
-    StartCursor, Sums, Team, TeamInvitation, Timeline, UndoableEntry, User, Visitor, Wait, Webhook,
-    Wrappable,
+    AccountDefaults, Accounting, ActiveDataKey, AddressSearch, Answer, ApiToken, Assignment,
+    AssignmentPeriod, Attendee, Billing, Block, Booking, Branding, ClosedMonths, Codes, Contact,
+    CountedBooking, Credential, Customer, CutOff, DayCharges, Desk, Device, Extra, FailedEmail,
+    Feed, FormerLayout, FormerMember, FormerTerms, Grant, Group, Hall, ImageId, ImageRecord,
+    Intent, Invite, InvoicingHistory, LastChange, LastMove, LedgerHead, Line, MailOutbox,
+    MembershipPlan, NextRoll, OneTimeToken, Pass, Payer, PayerMonth, PlanDates, Preferences, Price,
+    Pricing, PrivateKey, Provider, Purpose, Quantities, RateChange, RoomFeed, Row, SalesPeriod,
+    SavedChange, SavedDay, SecondFactor, Series, SeriesMove, Session, Settings, SettledMonth,
+    SigningKey, SoldPass, Space, SpaceMessages, StartCursor, Sums, Team, TeamInvitation, Timeline,
+    UndoableEntry, User, Visitor, Wait, Webhook, Wrappable,
 };
 use crate::values::{
     ApiTokenId, BlockId, BookingId, Code, CustomerId, DeskId, DeviceId, Email, EmailId, ExtraId,
@@ -228,6 +228,16 @@ pub(crate) const FORMER_CODES: Table<(u64, Month), Codes> = Table::new(0x5a);
 /// By the number of the owner's id, and then by the log index of the change.
 pub(crate) const REPLACED_CODES: Table<(u64, u64), ReplacedCodes> = Table::new(0x5c);
 pub(crate) const EXTRA_OF_BOOKING: Index<(BookingId, ExtraId)> = Index::new(0x5b);
+pub(crate) const BILLING: Table<Payer, Billing> = Table::new(0x5d);
+/// A team or an outside customer, as their invoice of a closed month names them. A member is in
+/// [`INVOICE_NAME`].
+pub(crate) const CLOSED_CONTACT: Table<(Month, Payer), Contact> = Table::new(0x5e);
+pub(crate) const INVOICE_NUMBER: Table<(Month, Payer), Code> = Table::new(0x5f);
+pub(crate) const ACCOUNTING: Single<Accounting> = Single::new(0x68);
+/// By their first month.
+pub(crate) const ACCOUNT_DEFAULTS: Table<Month, (Month, AccountDefaults)> = Table::new(0x69);
+/// The last number that an invoice has got, by the hash of its prefix.
+pub(crate) const LAST_INVOICE_NUMBER: Table<[u8; 32], u32> = Table::new(0x6a);
 /// The teams that were deleted on the first of a month, and are not invoiced for it.
 pub(crate) const DELETED_ON_FIRST: Table<TeamId, Month> = Table::new(0x4f);
 /// By log index.

@@ -290,6 +290,7 @@ fn request_of(form: &Form) -> Result<TeamRequest, Failure> {
         pays_for_members: changes_paying.then(|| form.has("pays_for_members")),
         pays_from: if changes_paying { prices::month_in(form, "pays_from") } else { None },
         billing_email: form.change("billing_email"),
+        billing: Change::Keep,
     };
     patch.parse()
 }

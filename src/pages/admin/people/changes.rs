@@ -77,6 +77,7 @@ pub(super) fn request(form: &Form, old: &User) -> UserChangeRequest {
         team_from: form.optional("team_from"),
         team_until: Change::set_or_keep(form.optional("team_until")),
         customer_ref: changed("customer_ref", old.customer_ref.cloned().map(String::from)),
+        billing: Change::Keep,
         // The box follows a hidden "no". It means nothing beside "no team".
         manages_team: form
             .all("manages_team")

@@ -5,11 +5,11 @@ use std::sync::Arc;
 use axum::{extract::RawQuery, response::Response};
 use maud::{Markup, html};
 use mesto_api::problem::{Code as ProblemCode, Problem};
-use mesto_api::statements::wire::price::{InvoicingPatch, InvoicingRequest, NewPrice};
+use mesto_api::statements::wire::price::{InvoicingPatch, NewPrice};
 use mesto_booking::model::{MAX_DUE_DAYS, Price};
 use mesto_booking::values::{Change, Code, Month};
 use mesto_service::use_cases::statements::prices::code_from;
-use mesto_service::use_cases::{PriceRequest, Prices, Reviewed};
+use mesto_service::use_cases::{InvoicingRequest, PriceRequest, Prices, Reviewed};
 use mesto_service::{Failure, Service};
 
 use super::listed_pass;

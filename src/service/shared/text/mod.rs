@@ -18,8 +18,9 @@ use std::{fmt, ops::RangeInclusive, str::FromStr};
 
 use icu_normalizer::ComposingNormalizer;
 use mesto_booking::values::{
-    Code, Description, DisplayName, Email, Label, MailDomain, Name, Notice, Phone, Reason,
-    RoomDescription, Slug, StaffNote, StreetAddress, TextError, TimeZoneName, Title,
+    Code, Description, DisplayName, Email, Label, MailDomain, Name, Notice, NumberPrefix, Phone,
+    PostalAddress, Reason, RoomDescription, Slug, StaffNote, StreetAddress, TextError,
+    TimeZoneName, Title,
 };
 
 pub(crate) use self::{
@@ -96,6 +97,7 @@ impl Typed for DisplayName {}
 impl Typed for Label {}
 impl Typed for Name {}
 impl Typed for Notice {}
+impl Typed for NumberPrefix {}
 impl Typed for Phone {}
 impl Typed for Reason {}
 impl Typed for Title {}
@@ -110,6 +112,14 @@ impl Typed for Description {
 impl Typed for RoomDescription {
     fn canonical(text: String) -> Option<String> {
         Description::canonical(text)
+    }
+}
+
+impl Typed for PostalAddress {
+    /// Empty lines are dropped, since each line has a column of its own in some programs.
+    fn canonical(text: String) -> Option<String> {
+        let lines = text.split(['\r', '\n']).map(str::trim).filter(|line| !line.is_empty());
+        Some(lines.collect::<Vec<_>>().join("\n"))
     }
 }
 

@@ -6,11 +6,12 @@
 use std::net::IpAddr;
 
 use mesto_booking::model::{
-    ApiToken, Booking, Invite, LinkedIdentity, MembershipPlan, OneTimeToken, Pass, Preferences,
-    ProfileChange, Role, SecondFactor, Session, TeamInvitation, User,
+    ApiToken, Billing, Booking, Invite, LinkedIdentity, MembershipPlan, OneTimeToken, Pass, Payer,
+    Preferences, ProfileChange, Role, SecondFactor, Session, TeamInvitation, User,
 };
 use mesto_booking::query::{MAX_PAGE_ITEMS, WaitlistPosition, is_stranger};
 use mesto_booking::rules::bookings::dry_run::check_registration;
+use mesto_booking::rules::statements::names;
 use mesto_booking::values::{DisplayName, Email, Name, PasswordHash, TokenHash, UserId};
 use mesto_booking::{Actor, Command, DedupKey, Fingerprint, Instant, Outcome, query};
 
@@ -45,6 +46,7 @@ pub struct NewAccount {
 #[derive(Debug, Clone)]
 pub struct AccountExport {
     pub user: User,
+    pub billing: Option<Billing>,
     /// A new address that is not confirmed yet.
     pub requested_email: Option<Email>,
     pub sessions: Vec<Session>,
@@ -431,6 +433,7 @@ fn export_without_bookings(view: &ReadView<'_>, user: User) -> AccountExport {
     };
 
     AccountExport {
+        billing: names::billing(view.store, Payer::Member(user.id)),
         requested_email: query::requested_email(view.store, user.id),
         sessions: open_sessions(view, user.id),
         api_tokens: query::api_tokens_of_user(view.store, user.id),

@@ -46,7 +46,7 @@ pub(super) fn write(
     writer.header(&HEADINGS)?;
 
     let mut invoices = statement.invoices();
-    invoices.retain(|invoice| invoice.owed().next().is_some());
+    invoices.retain(|invoice| !invoice.is_empty());
     let skipped = selection.part.map_or(0, |part| (part - 1) * INVOICES_PER_PART);
     let count = selection.part.map_or(usize::MAX, |_| INVOICES_PER_PART);
 

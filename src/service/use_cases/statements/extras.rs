@@ -146,12 +146,7 @@ impl Service {
     ) -> Result<Vec<(Extra, Option<Cost>)>, Failure> {
         let read = self.read_local(|view| {
             let prices = Prices::read(view);
-            let is_admin = match staff.actor() {
-                Actor::Member(id) => {
-                    query::user(view.store, id).is_some_and(|user| user.is_admin())
-                }
-                _ => true,
-            };
+            let is_admin = is_admin(view, staff);
             let with_cost = |extra: Extra| {
                 let month = extra.first_month().max(prices.current);
                 let cost = extras::cost(view.store, &prices.list, &extra, month);
@@ -201,6 +196,14 @@ impl Service {
     ) -> Result<u64, Failure> {
         let command = StatementCommand::RemoveExtra { since: Since, extra };
         Ok(self.propose(staff.actor(), write, command.into()).await?.index)
+    }
+}
+
+/// Whether a member of staff is an administrator or the operator, in a view without a caller.
+pub(super) fn is_admin(view: &ReadView<'_>, staff: &Staff) -> bool {
+    match staff.actor() {
+        Actor::Member(id) => query::user(view.store, id).is_some_and(|user| user.is_admin()),
+        _ => true,
     }
 }
 

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use mesto_booking::model::{Line, Owed, Payer, PriceList};
-use mesto_booking::values::{Amount, Code, Email, Month};
+use mesto_booking::model::{Billing, Line, Owed, Payer, PriceList};
+use mesto_booking::values::{Amount, Code, DisplayName, Email, Month};
 
 use super::read::{PayerStatement, Statement};
 
@@ -14,10 +14,13 @@ pub const INVOICES_PER_PART: usize = 500;
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Invoice<'a> {
     pub payer: Payer,
-    /// Empty once it is erased.
+    /// The name in the billing details, or else the payer's own. Empty once it is erased.
     pub name: &'a str,
     pub email: &'a str,
     pub customer_ref: Option<&'a Code>,
+    pub billing: Option<&'a Billing>,
+    /// Its number in the owner's sequence, once its month is closed.
+    pub closed_number: Option<&'a Code>,
     /// In the order of the statement, with those that only inform.
     pub lines: Vec<(&'a PayerStatement, &'a Line)>,
 }
@@ -33,16 +36,37 @@ impl<'a> Invoice<'a> {
         total(self.lines.iter().map(|(_, line)| *line))
     }
 
-    pub fn unpriced(&self) -> impl Iterator<Item = &'a Line> {
-        self.owed().filter(|(.., owed)| owed.cost.is_none()).map(|(_, line, _)| line)
+    /// The lines that belong on it.
+    pub fn to_invoice(&self) -> impl Iterator<Item = (&'a PayerStatement, &'a Line, Owed)> {
+        self.owed().filter(|(_, line, _)| line.is_to_invoice())
     }
 
-    /// Such as `INV-202703-5K2000`. It depends only on the month and the payer, so it is the same
-    /// in every export, and an accounting program refuses a second import.
+    /// Whether there is no invoice to send, because everything is free.
+    pub fn is_empty(&self) -> bool {
+        self.closed_number.is_none() && self.to_invoice().next().is_none()
+    }
+
+    pub fn is_credit_note(&self) -> bool {
+        self.total() < Amount::ZERO
+    }
+
+    pub fn unpriced(&self) -> impl Iterator<Item = &'a Line> {
+        self.to_invoice().filter(|(.., owed)| owed.cost.is_none()).map(|(_, line, _)| line)
+    }
+
+    /// Its number in the owner's sequence, or else one such as `INV-202703-5K2000`. That depends only
+    /// on the month and the payer, so it is the same in every export.
     pub fn number(&self, month: Month) -> String {
+        match self.closed_number {
+            Some(number) => number.to_string(),
+            None => format!("INV-{}-{}", month.to_string().replace('-', ""), self.short_id()),
+        }
+    }
+
+    fn short_id(&self) -> String {
         let id = self.payer.to_string().to_uppercase();
         let digits = id.rsplit('_').next().unwrap_or_default().trim_start_matches('0');
-        format!("INV-{}-{digits:0>1}", month.to_string().replace('-', ""))
+        format!("{digits:0>1}")
     }
 }
 
@@ -79,22 +103,21 @@ impl Statement {
 impl PayerStatement {
     /// An invoice without lines, to this payer or to a team that pays for them.
     pub fn invoice_to(&self, payer: Payer) -> Invoice<'_> {
-        let mut invoice = Invoice {
-            payer,
-            name: self.name(),
-            email: self.email(),
-            customer_ref: self.customer_ref(),
-            lines: Vec::new(),
-        };
+        let team = self.teams.iter().find(|(id, _)| Payer::Team(*id) == payer);
+        let contact = team.map_or(&self.contact, |(_, contact)| contact);
+        let billing = contact.billing.as_ref();
+        let number = self.numbers.iter().find(|(recipient, _)| *recipient == payer);
 
-        if let Some(team) = self.teams.iter().find(|team| Payer::Team(team.id) == payer) {
-            invoice.email = team.billing_email.as_ref().map_or("", Email::as_str);
-            // A team's own part has the name and the number that it had in that month.
-            if payer != self.figures.payer {
-                invoice.name = team.name.as_str();
-                invoice.customer_ref = team.customer_ref.as_ref();
-            }
+        let own_name = if team.is_some() { contact.name.as_ref() } else { None };
+        let name = billing.and_then(|billing| billing.name.as_ref()).or(own_name);
+        Invoice {
+            payer,
+            name: name.map_or_else(|| self.name(), DisplayName::as_str),
+            email: contact.email.as_ref().map_or("", Email::as_str),
+            customer_ref: contact.customer_ref.as_ref(),
+            billing,
+            closed_number: number.map(|(_, number)| number),
+            lines: Vec::new(),
         }
-        invoice
     }
 }

@@ -1,8 +1,10 @@
 //! Statements: reading and closing a month, prices, extras, draft invoices, usage and waivers.
 
+mod billing;
 mod closing;
 pub mod extras;
 pub mod invoices;
+pub mod invoicing;
 pub mod itemised;
 pub mod member;
 pub mod own_invoice;

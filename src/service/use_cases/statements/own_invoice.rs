@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use mesto_booking::model::{Booking, Cost, Extra, Item, Line, Payer, PriceList, Row};
 use mesto_booking::query;
 use mesto_booking::rules::statements::extras;
-use mesto_booking::values::{Amount, Currency, Month, SpaceId, TimeZoneName};
+use mesto_booking::values::{Amount, Code, Currency, Month, SpaceId, TimeZoneName};
 
 use super::invoices::total;
 use super::read::{PayerStatement, Statement, payer_statement};
@@ -22,6 +22,8 @@ const EARLIER_MONTHS: usize = 12;
 pub struct OwnInvoice {
     pub month: Month,
     pub is_closed: bool,
+    /// Its number in the owner's sequence, once its month is closed.
+    pub number: Option<Code>,
     pub currency: Currency,
     pub lines: Vec<OwnLine>,
     /// For the times of the rows.
@@ -45,10 +47,15 @@ impl OwnInvoice {
         total(self.lines.iter().map(|own| &own.line))
     }
 
-    fn empty(statement: &Statement) -> Self {
+    fn empty(statement: &Statement, payer: Payer) -> Self {
         Self {
             month: statement.month,
             is_closed: statement.closed_at.is_some(),
+            number: statement
+                .entries
+                .iter()
+                .find_map(|entry| entry.invoice_to(payer).closed_number)
+                .cloned(),
             currency: statement.prices.currency(statement.month),
             lines: Vec::new(),
             time_zones: statement.time_zones.clone(),
@@ -103,7 +110,7 @@ impl Service {
         let team = team.ok_or(Failure::Forbidden)?;
         statement.apply_prices(prices);
 
-        let mut invoice = OwnInvoice::empty(&statement);
+        let mut invoice = OwnInvoice::empty(&statement, Payer::Team(team));
         for entry in &statement.entries {
             if entry.figures.payer == Payer::Team(team) {
                 invoice.lines.extend(entry.figures.lines.iter().map(|it| OwnLine::of(entry, it)));
@@ -155,7 +162,7 @@ fn member_invoice(view: &ReadView<'_>, caller: &Caller, month: Month) -> OwnInvo
     statement.entries.extend(payer_statement(view, Payer::Member(caller.user), month));
     statement.apply_prices(PriceList::get(view.store));
 
-    let mut invoice = OwnInvoice::empty(&statement);
+    let mut invoice = OwnInvoice::empty(&statement, Payer::Member(caller.user));
     for entry in &statement.entries {
         for line in &entry.figures.lines {
             let mut own = OwnLine::of(entry, line);

@@ -1,10 +1,10 @@
-//! The price list, and the settings of invoices.
+//! The price list.
 
 use std::collections::BTreeSet;
 
 use mesto_booking::model::{
-    ClosedMonths, Codes, Desk, DeskKind, InvoicingChange, PassOffer, Price, PriceList, PricePeriod,
-    Pricing, Rate, RateHistory, StatementCommand,
+    ClosedMonths, Codes, Desk, DeskKind, PassOffer, Price, PriceList, PricePeriod, Pricing, Rate,
+    RateHistory, StatementCommand,
 };
 use mesto_booking::rules::statements::price_book::codes_of_plan;
 use mesto_booking::values::{
@@ -12,9 +12,7 @@ use mesto_booking::values::{
 };
 use mesto_booking::{Store, query};
 
-use crate::shared::{
-    Admin, Consistency, Failure, Indexed, ReadView, Write, boxed, currencies, money,
-};
+use crate::shared::{Admin, Consistency, Failure, Indexed, ReadView, Write, boxed, money};
 use crate::use_cases::Service;
 use crate::use_cases::memberships::all_spaces;
 use crate::use_cases::memberships::balances::current_month;
@@ -164,22 +162,6 @@ impl Service {
         self.read_as_admin_at(admin, consistency, reader).await
     }
 
-    /// Checks the currency of a change of the settings. One that is stored already may be sent again.
-    ///
-    /// # Errors
-    /// Fails if there is no such currency.
-    pub fn check_currency(&self, change: InvoicingChange) -> Result<(), Failure> {
-        let Some(currency) = change.currency.filter(|it| !currencies::exists(*it)) else {
-            return Ok(());
-        };
-
-        let history = self.prices_for_form()?.list.invoicing;
-        if history.0.values().any(|settings| settings.currency == currency) {
-            return Ok(());
-        }
-        Err(Failure::field("/currency", "unknown_value", "must be a code of ISO 4217, such as EUR"))
-    }
-
     /// Whether bookings have amounts, in this node's state.
     pub fn has_amounts(&self) -> bool {
         let read = self.read_local(|view| {
@@ -225,48 +207,6 @@ impl Service {
     ) -> Result<u64, Failure> {
         let command = StatementCommand::RemovePrice { since: Since, code, from };
         Ok(self.propose(admin.actor(), write, command.into()).await?.index)
-    }
-
-    /// Changes the settings of invoices from a month on. Returns the prices, and that month.
-    ///
-    /// # Errors
-    /// Fails if the amounts or the due dates of a closed month would change.
-    #[boxed]
-    pub async fn change_invoicing(
-        &self,
-        admin: &Admin,
-        write: &Write,
-        from: Option<Month>,
-        change: InvoicingChange,
-    ) -> Result<Indexed<(Prices, Month)>, Failure> {
-        let before = self.read_as_admin(admin, Prices::read).await?.value;
-        let from = from.unwrap_or_else(|| before.usual_first_month_of_settings());
-        self.check_currency(change)?;
-
-        let command = StatementCommand::ChangeInvoicing { since: Since, from, change };
-        let index = self.propose(admin.actor(), write, command.into()).await?.index;
-
-        let after = self.read_as_admin(admin, Prices::read).await.map_err(Failure::after)?;
-        Ok(Indexed { value: (after.value, from), index })
-    }
-
-    /// Replaces the standard rates for the bookings that are made from now on, in a month and after
-    /// it. Returns the prices, and that month.
-    #[boxed]
-    pub async fn set_rates(
-        &self,
-        admin: &Admin,
-        write: &Write,
-        from: Option<Month>,
-        rates: Vec<Rate>,
-    ) -> Result<Indexed<(Prices, Month)>, Failure> {
-        let before = self.read_as_admin(admin, Prices::read).await?.value;
-        let from = from.unwrap_or(before.current);
-        let command = StatementCommand::SetRates { since: Since, from, rates };
-        let index = self.propose(admin.actor(), write, command.into()).await?.index;
-
-        let after = self.read_as_admin(admin, Prices::read).await.map_err(Failure::after)?;
-        Ok(Indexed { value: (after.value, from), index })
     }
 
     /// The codes that a price, a plan, a team or a desk has. A new one must be none of them.

@@ -5,7 +5,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use mesto_booking::model::{
-    Booking, Contact, Item, Line, Pass, Payer, PayerMonth, PriceList, SoldPass, Team, Used, User,
+    Booking, Contact, Item, Line, Pass, Payer, PayerMonth, PriceList, SoldPass, Used, User,
     UserStatus,
 };
 use mesto_booking::rules::statements::closed::{closed_at, next_payer, payer_month};
@@ -47,12 +47,21 @@ pub struct PayerStatement {
     /// An erased member's name is kept for their own invoice, and not for their team's.
     pub(crate) is_erased: bool,
     /// The teams that are invoiced for its lines.
-    pub(super) teams: Vec<Team>,
+    pub(super) teams: Vec<(TeamId, Contact)>,
+    /// The numbers that the recipients of its lines have got at the closing.
+    pub(super) numbers: Vec<(Payer, Code)>,
 }
 
 impl PayerStatement {
     fn new(figures: PayerMonth, contact: Contact) -> Self {
-        Self { figures, contact, members: BTreeMap::new(), is_erased: false, teams: Vec::new() }
+        Self {
+            figures,
+            contact,
+            members: BTreeMap::new(),
+            is_erased: false,
+            teams: Vec::new(),
+            numbers: Vec::new(),
+        }
     }
 
     /// The team's name, or the person's name or address; empty once it is erased.
@@ -267,14 +276,19 @@ pub(crate) fn payer_statement(
         _ => false,
     };
 
-    let mut team_ids: BTreeSet<_> =
-        figures.lines.iter().filter_map(|it| it.paid_by.get()).collect();
-    if let Payer::Team(id) = payer {
-        team_ids.insert(id);
-    }
-    let teams = team_ids.into_iter().filter_map(|id| team::invoiced(view.store, id)).collect();
+    let paying_teams = figures.lines.iter().filter_map(|line| line.paid_by.map(Payer::Team));
+    let recipients: BTreeSet<Payer> = paying_teams.chain([payer]).collect();
 
-    Some(PayerStatement { is_erased, teams, ..PayerStatement::new(figures, contact) })
+    let mut entry = PayerStatement { is_erased, ..PayerStatement::new(figures, contact) };
+    for recipient in recipients {
+        if let Payer::Team(id) = recipient {
+            entry.teams.push((id, names::team_contact(view.store, month, id)));
+        }
+        if let Some(number) = names::invoice_number(view.store, month, recipient) {
+            entry.numbers.push((recipient, number));
+        }
+    }
+    Some(entry)
 }
 
 /// A user's passes from before format 9, which are dated by the space where the user books.

@@ -30,6 +30,8 @@ pub struct StatementRow<'a> {
     pub space: Option<&'a str>,
     /// The id and the name of the team that is invoiced in the member's place.
     pub paid_by: Option<(TeamId, &'a str)>,
+    /// The number that its invoice has in the owner's sequence.
+    pub invoice_number: Option<&'a Code>,
 }
 
 impl<'a> StatementRow<'a> {
@@ -39,6 +41,7 @@ impl<'a> StatementRow<'a> {
 
     pub(crate) fn of(entry: &'a PayerStatement, line: &'a Line) -> Self {
         let PayerStatement { figures, contact, .. } = entry;
+        let invoice = entry.invoice_to(line.paid_by.map_or(figures.payer, Payer::Team));
         let is_correction = line.corrects.is_some();
         let item = line.item.name();
         let has_overage = matches!(
@@ -93,7 +96,8 @@ impl<'a> StatementRow<'a> {
             code: line.code.as_ref().map(Code::as_str),
             customer_ref: entry.customer_ref().map(Code::as_str),
             space: line.space.as_ref().map(Slug::as_str),
-            paid_by: line.paid_by.map(|id| (id, entry.invoice_to(Payer::Team(id)).name)),
+            paid_by: line.paid_by.map(|id| (id, invoice.name)),
+            invoice_number: invoice.closed_number,
         }
     }
 }

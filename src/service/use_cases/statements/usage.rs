@@ -11,7 +11,7 @@ use mesto_booking::model::{
 use mesto_booking::rules::memberships::charged_time::parts;
 use mesto_booking::rules::memberships::month::in_utc;
 use mesto_booking::rules::statements::closed::used_anonymously;
-use mesto_booking::rules::statements::sales;
+use mesto_booking::rules::statements::{names, sales};
 use mesto_booking::values::{DAY_MS, Month, Name, TeamId, UserId};
 use mesto_booking::{Interval, query};
 
@@ -130,8 +130,10 @@ impl Service {
         // An import into a closed month may be of somebody who is not on its statement.
         let rest = at_desks.into_iter().flatten().chain([(UserId::NOBODY, of_nobody)]);
         for (id, used) in rest.filter(|(_, used)| !used.is_empty()) {
-            let user = self.read_local(|view| query::user(view.store, id))?.value;
-            let contact = user.as_ref().map(Contact::from).unwrap_or_default();
+            let contact = self.read_local(|view| {
+                query::user(view.store, id).map(|user| names::present_contact(view.store, &user))
+            });
+            let contact = contact?.value.unwrap_or_default();
             members.push(MemberUsage {
                 id,
                 contact,

@@ -36,6 +36,7 @@ fn allowances_keep_their_bytes() {
     let zones = [ZoneId::from_number(9)];
     let expires_on = Some(date);
     let change = TeamChange {
+        billing: Added(None),
         name: Some(name.clone()),
         allowances: Some(allowances.clone()),
         zones: Some(zones.into()),

@@ -19,6 +19,7 @@ fn people_keep_their_bytes() {
     let booking = BookingId::from_number(7);
     let email: Email = "a@b.cd".parse().unwrap();
     let details = AccountDetailsChange {
+        billing: Added(None),
         display_name: Change::Clear,
         email: Some(email.clone()),
         phone: Change::to("1".parse().ok()),

@@ -51,6 +51,7 @@ pub(super) fn world() -> World {
         since,
         team: None,
         change: TeamChange {
+            billing: Added(None),
             name: "Acme".parse().ok(),
             allowances: Some(vec![one_day]),
             zones: Some([zones[0]].into()),

@@ -39,6 +39,7 @@ pub(crate) fn world(format: u32) -> World {
         panic!("a plan is saved");
     };
     let change = TeamChange {
+        billing: Added(None),
         name: "Acme".parse().ok(),
         allowances: Some(vec![allowance]),
         zones: None,

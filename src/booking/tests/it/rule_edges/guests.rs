@@ -58,6 +58,7 @@ fn only_a_teams_members_seat_guests_in_its_zone() {
     let Office { anna, boris, zone, zone_desks, .. } = office;
 
     let change = TeamChange {
+        billing: Added(None),
         name: "Acme".parse().ok(),
         allowances: None,
         zones: Some([zone].into()),

@@ -96,6 +96,7 @@ extra-recorded = Hinzugefügt: { $quantity } × { $name }.
 extra-remove-why = Für Irrtümer. Ist der Monat abgeschlossen, erhält der nächste offene eine Korrektur.
 pass-pays-yesterday = Der gestrige Besuch lag über dem Kontingent. Ab diesem Datum bezahlt ihn der Pass.
 kind-price-changed = Preis geändert
+kind-billing-changed = Rechnungsdaten geändert
 kind-invoicing-changed = Rechnungseinstellungen geändert
 kind-extra-saved = Extra gespeichert
 kind-extra-removed = Extra entfernt

@@ -96,6 +96,7 @@ extra-recorded = Added: { $quantity } × { $name }.
 extra-remove-why = For a mistake. If its month is closed, the next open month gets a correction.
 pass-pays-yesterday = Yesterday’s visit went beyond the allowance. From this date, the pass pays for it.
 kind-price-changed = Price changed
+kind-billing-changed = Billing details changed
 kind-invoicing-changed = Settings of invoices changed
 kind-extra-saved = Extra saved
 kind-extra-removed = Extra removed

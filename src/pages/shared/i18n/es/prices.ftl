@@ -96,6 +96,7 @@ extra-recorded = Añadido: { $quantity } × { $name }.
 extra-remove-why = Para un error. Si su mes está cerrado, el siguiente mes abierto recibe una corrección.
 pass-pays-yesterday = La visita de ayer superó el cupo. Con esta fecha, la paga el bono.
 kind-price-changed = Precio cambiado
+kind-billing-changed = Datos de facturación cambiados
 kind-invoicing-changed = Ajustes de facturas cambiados
 kind-extra-saved = Extra guardado
 kind-extra-removed = Extra eliminado

@@ -96,6 +96,7 @@ extra-recorded = Ajouté : { $quantity } × { $name }.
 extra-remove-why = En cas d’erreur. Si son mois est clôturé, le prochain mois ouvert reçoit une correction.
 pass-pays-yesterday = La visite d’hier a dépassé le forfait. Avec cette date, le pass la couvre.
 kind-price-changed = Prix modifié
+kind-billing-changed = Coordonnées de facturation modifiées
 kind-invoicing-changed = Réglages des factures modifiés
 kind-extra-saved = Supplément enregistré
 kind-extra-removed = Supplément supprimé

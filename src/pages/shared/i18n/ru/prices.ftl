@@ -98,6 +98,7 @@ extra-recorded = Добавлено: { $quantity } × { $name }.
 extra-remove-why = Для ошибок. Если месяц закрыт, в ближайшем открытом появится исправление.
 pass-pays-yesterday = Вчерашнее посещение вышло за лимит. С этой датой его оплатит абонемент.
 kind-price-changed = Изменена цена
+kind-billing-changed = Изменены реквизиты
 kind-invoicing-changed = Изменены настройки счетов
 kind-extra-saved = Услуга сохранена
 kind-extra-removed = Услуга удалена

@@ -1,0 +1,109 @@
+//! Changing the settings for the accounting program, and numbering invoices at the closing.
+
+use crate::apply::Applier;
+use crate::model::{
+    AccountDefaults, AccountEvent, Accounting, AccountingChange, ClosedMonths, Invalid,
+    MAX_INVOICE_NUMBER, Payer, PayerMonth, PriceList, Refusal, Sequence,
+};
+use crate::store::keys;
+use crate::values::{Change, Month, Since};
+
+impl Applier<'_> {
+    pub(super) fn change_accounting(&mut self, change: AccountingChange) -> Result<(), Refusal> {
+        self.require_admin()?;
+        let months = ClosedMonths::get(self.store);
+        let old = keys::ACCOUNTING.get_or_default(self.store);
+        let new = Accounting {
+            program: change.program.applied_to(old.program),
+            sequence: self.changed_sequence(old.sequence.clone(), &change)?,
+        };
+        if let Some(closing) = months.closing.filter(|_| new.sequence != old.sequence) {
+            return Err(Refusal::MonthClosed(Since, closing.until));
+        }
+
+        let from = months.first_untouched();
+        let latest = keys::ACCOUNT_DEFAULTS.newest(self.store, None, 1).pop();
+        let (latest_from, old_defaults) = latest.unwrap_or((from, AccountDefaults::default()));
+        let defaults = AccountDefaults {
+            account: change.account.applied_to(old_defaults.account.clone()),
+            tax: change.tax.applied_to(old_defaults.tax.clone()),
+        };
+        if new == old && defaults == old_defaults {
+            return Ok(());
+        }
+
+        // The latest defaults begin after `from` only if the cluster's time was set back.
+        let from = from.max(latest_from);
+        if defaults != old_defaults {
+            keys::ACCOUNT_DEFAULTS.put(self.store, from, &(from, defaults));
+        }
+        keys::ACCOUNTING.put(self.store, &new);
+        self.note(AccountEvent::InvoicingChanged { since: Since, from });
+        Ok(())
+    }
+
+    /// Each prefix has numbers of its own, so a new one begins with 1 unless a number is named.
+    fn changed_sequence(
+        &self,
+        old: Option<Sequence>,
+        change: &AccountingChange,
+    ) -> Result<Option<Sequence>, Refusal> {
+        let is_begun =
+            old.is_some() || change.number_prefix.is_set() || change.next_number.is_set();
+        if !is_begun || change.next_number == Change::Clear {
+            return Ok(None);
+        }
+
+        let old_prefix = old.as_ref().and_then(|old| old.prefix.clone());
+        let prefix = change.number_prefix.clone().applied_to(old_prefix);
+        let kept_number = old.filter(|old| old.prefix == prefix).map(|old| old.next);
+        let mut new = Sequence { prefix, next: 0 };
+
+        let first_unused = keys::LAST_INVOICE_NUMBER.get(self.store, key_of(&new)).unwrap_or(0) + 1;
+        let named = change.next_number.value();
+        if named.is_some_and(|number| !(first_unused..=MAX_INVOICE_NUMBER).contains(&number)) {
+            return Err(Refusal::Invalid(Invalid::InvoiceNumber));
+        }
+
+        new.next = named.or(kept_number).unwrap_or(first_unused);
+        Ok(Some(new))
+    }
+
+    /// The price list, if the invoices that are closed now get numbers.
+    pub(super) fn prices_for_numbers(&self) -> Option<PriceList> {
+        keys::ACCOUNTING.get(self.store)?.sequence.map(|_| PriceList::get(self.store))
+    }
+
+    /// Numbers the recipients of a payer's lines. A company gets its number with its first line,
+    /// which may be a member's.
+    pub(super) fn number_invoices(&mut self, prices: &PriceList, month: Month, own: &PayerMonth) {
+        let mut figures = PayerMonth { lines: own.lines.clone(), ..PayerMonth::empty(own.payer) };
+        prices.apply_to(month, &mut figures);
+
+        // A line without a code can never get a price.
+        for line in figures.lines.iter().filter(|line| line.is_to_invoice() && line.code.is_some())
+        {
+            let recipient = line.paid_by.map_or(own.payer, Payer::Team);
+            if keys::INVOICE_NUMBER.get(self.store, (month, recipient)).is_none() {
+                self.give_number(month, recipient);
+            }
+        }
+    }
+
+    fn give_number(&mut self, month: Month, recipient: Payer) {
+        let mut accounting = keys::ACCOUNTING.get_or_default(self.store);
+        let Some(sequence) = &mut accounting.sequence else {
+            return;
+        };
+
+        keys::INVOICE_NUMBER.put(self.store, (month, recipient), &sequence.next_number());
+        keys::LAST_INVOICE_NUMBER.put(self.store, key_of(sequence), &sequence.next);
+        sequence.next += 1;
+        keys::ACCOUNTING.put(self.store, &accounting);
+    }
+}
+
+/// A sequence's prefix as a key.
+fn key_of(sequence: &Sequence) -> [u8; 32] {
+    blake3::hash(sequence.prefix().as_bytes()).into()
+}

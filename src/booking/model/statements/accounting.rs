@@ -1,0 +1,91 @@
+//! The owner's accounting program, its usual account and tax rate, and the numbers of invoices.
+
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+
+use crate::values::named::named;
+use crate::values::{Change, Code, Month, Name, NumberPrefix};
+
+/// The highest number that a sequence can be set to.
+pub const MAX_INVOICE_NUMBER: u32 = 99_999_999;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Accounting {
+    pub program: Option<Program>,
+    /// Set if closing gives the invoices numbers in sequence.
+    pub sequence: Option<Sequence>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Program {
+    Xero,
+    QuickBooks,
+    InvoiceNinja,
+}
+
+named! { Program:
+    Program::Xero => "xero",
+    Program::QuickBooks => "quickbooks",
+    Program::InvoiceNinja => "invoice_ninja",
+}
+
+impl Program {
+    pub const ALL: [Program; 3] = [Program::Xero, Program::QuickBooks, Program::InvoiceNinja];
+
+    pub fn from_name(name: &str) -> Option<Program> {
+        Program::ALL.into_iter().find(|program| program.name() == name)
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Sequence {
+    pub prefix: Option<NumberPrefix>,
+    pub next: u32,
+}
+
+impl Sequence {
+    pub fn prefix(&self) -> &str {
+        self.prefix.as_ref().map_or("", NumberPrefix::as_str)
+    }
+
+    /// The number of the next invoice, such as `F-0212`.
+    pub fn next_number(&self) -> Code {
+        let number = format!("{}{:04}", self.prefix(), self.next);
+        number.parse().expect("a prefix and a number are a short line")
+    }
+}
+
+/// The account and the tax rate of the lines whose price names none.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct AccountDefaults {
+    pub account: Option<Code>,
+    pub tax: Option<Name>,
+}
+
+/// The defaults, by the month in which they begin. A change begins with the first open month.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct DefaultsHistory(pub BTreeMap<Month, AccountDefaults>);
+
+impl DefaultsHistory {
+    /// As with a price, what a closed month lacks can be filled in later.
+    pub fn of(&self, month: Month) -> (Option<&Code>, Option<&Name>) {
+        let own = self.0.range(..=month).next_back().map(|(_, defaults)| defaults);
+        let later = self.0.iter().filter(|(from, _)| month < **from).map(|(_, defaults)| defaults);
+        let mut all = own.into_iter().chain(later);
+
+        let account = all.clone().find_map(|defaults| defaults.account.as_ref());
+        let tax = all.find_map(|defaults| defaults.tax.as_ref());
+        (account, tax)
+    }
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct AccountingChange {
+    pub program: Change<Program>,
+    pub account: Change<Code>,
+    pub tax: Change<Name>,
+    /// Setting either begins a sequence, and clearing the number ends it.
+    pub number_prefix: Change<NumberPrefix>,
+    pub next_number: Change<u32>,
+}

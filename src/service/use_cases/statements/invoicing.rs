@@ -1,0 +1,133 @@
+//! The settings of invoices: currency and dates, standard rates, and the accounting program.
+
+use mesto_booking::model::{AccountingChange, InvoicingChange, Rate, StatementCommand};
+use mesto_booking::values::{Month, Since};
+
+use super::prices::Prices;
+use crate::shared::{Admin, Failure, Indexed, Write, boxed, currencies};
+use crate::use_cases::Service;
+
+/// A change of the settings of invoices. It has at least one of its three parts.
+#[derive(Clone, Debug, Default)]
+pub struct InvoicingRequest {
+    /// The first month of `settings` and `rates`.
+    pub from: Option<Month>,
+    pub settings: Option<InvoicingChange>,
+    pub rates: Option<Vec<Rate>>,
+    pub accounting: Option<AccountingChange>,
+}
+
+impl InvoicingRequest {
+    /// Whether it takes several commands, of which a later one may be refused.
+    pub fn has_several_parts(&self) -> bool {
+        let parts = [self.settings.is_some(), self.rates.is_some(), self.accounting.is_some()];
+        parts.into_iter().filter(|is_given| *is_given).count() > 1
+    }
+}
+
+impl Service {
+    /// Saves the parts of a request, one after the other. Returns the prices, and the first month
+    /// of the change.
+    ///
+    /// # Errors
+    /// Fails as the parts do.
+    #[boxed]
+    pub async fn save_invoicing(
+        &self,
+        admin: &Admin,
+        write: &Write,
+        request: &InvoicingRequest,
+    ) -> Result<Indexed<(Prices, Month)>, Failure> {
+        let InvoicingRequest { from, settings, rates, accounting } = request.clone();
+
+        let mut saved = None;
+        if let Some(change) = accounting {
+            saved = Some(self.change_accounting(admin, &write.step("accounting"), change).await?);
+        }
+        if let Some(rates) = rates {
+            saved = Some(self.set_rates(admin, &write.step("rates"), from, rates).await?);
+        }
+        if let Some(change) = settings {
+            saved = Some(self.change_invoicing(admin, write, from, change).await?);
+        }
+        saved.ok_or_else(|| Failure::field("", "empty", "name something to change"))
+    }
+
+    /// Checks the currency of a change of the settings. One that is stored already may be sent again.
+    ///
+    /// # Errors
+    /// Fails if there is no such currency.
+    fn check_currency(&self, change: InvoicingChange) -> Result<(), Failure> {
+        let Some(currency) = change.currency.filter(|it| !currencies::exists(*it)) else {
+            return Ok(());
+        };
+
+        let history = self.prices_for_form()?.list.invoicing;
+        if history.0.values().any(|settings| settings.currency == currency) {
+            return Ok(());
+        }
+        Err(Failure::field("/currency", "unknown_value", "must be a code of ISO 4217, such as EUR"))
+    }
+
+    /// Changes the settings of invoices from a month on. Returns the prices, and that month.
+    ///
+    /// # Errors
+    /// Fails if the amounts or the due dates of a closed month would change.
+    #[boxed]
+    pub async fn change_invoicing(
+        &self,
+        admin: &Admin,
+        write: &Write,
+        from: Option<Month>,
+        change: InvoicingChange,
+    ) -> Result<Indexed<(Prices, Month)>, Failure> {
+        let before = self.read_as_admin(admin, Prices::read).await?.value;
+        let from = from.unwrap_or_else(|| before.usual_first_month_of_settings());
+        self.check_currency(change)?;
+
+        let command = StatementCommand::ChangeInvoicing { since: Since, from, change };
+        let index = self.propose(admin.actor(), write, command.into()).await?.index;
+
+        let after = self.read_as_admin(admin, Prices::read).await.map_err(Failure::after)?;
+        Ok(Indexed { value: (after.value, from), index })
+    }
+
+    /// Changes the accounting program, the usual account and tax rate, or the numbers of invoices,
+    /// for all open months. Returns the prices, and the current month.
+    ///
+    /// # Errors
+    /// Fails if an invoice has had the next number.
+    #[boxed]
+    pub async fn change_accounting(
+        &self,
+        admin: &Admin,
+        write: &Write,
+        change: AccountingChange,
+    ) -> Result<Indexed<(Prices, Month)>, Failure> {
+        let command = StatementCommand::ChangeAccounting { since: Since, change };
+        let index = self.propose(admin.actor(), write, command.into()).await?.index;
+
+        let after = self.read_as_admin(admin, Prices::read).await.map_err(Failure::after)?.value;
+        let current = after.current;
+        Ok(Indexed { value: (after, current), index })
+    }
+
+    /// Replaces the standard rates for the bookings that are made from now on, in a month and after
+    /// it. Returns the prices, and that month.
+    #[boxed]
+    pub async fn set_rates(
+        &self,
+        admin: &Admin,
+        write: &Write,
+        from: Option<Month>,
+        rates: Vec<Rate>,
+    ) -> Result<Indexed<(Prices, Month)>, Failure> {
+        let before = self.read_as_admin(admin, Prices::read).await?.value;
+        let from = from.unwrap_or(before.current);
+        let command = StatementCommand::SetRates { since: Since, from, rates };
+        let index = self.propose(admin.actor(), write, command.into()).await?.index;
+
+        let after = self.read_as_admin(admin, Prices::read).await.map_err(Failure::after)?;
+        Ok(Indexed { value: (after.value, from), index })
+    }
+}
