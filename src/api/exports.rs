@@ -9,6 +9,7 @@ use axum::{
     response::{IntoResponse, Response},
 };
 use jiff::civil::Date;
+use mesto_booking::model::Program;
 use mesto_booking::values::{LocalDate, Month};
 use mesto_service::Indexed;
 use mesto_service::use_cases::{Export, ExportFormat, ExportKind, Selection};
@@ -40,6 +41,7 @@ impl Parameters for ExportQuery {
         ("payer", false),
         ("fees", false),
         ("part", false),
+        ("program", false),
     ];
 
     fn take(query: &mut RawQuery) -> Result<Self, Problem> {
@@ -64,7 +66,12 @@ impl Parameters for ExportQuery {
         };
         let part = query.number("part", 1..=MAX_PARTS)?.and_then(|it| usize::try_from(it).ok());
 
+        let unknown_program =
+            || bad_query("program", "it must be xero, quickbooks or invoice_ninja");
+        let program = query.one("program");
+        let program = program.map(|name| Program::from_name(&name).ok_or_else(unknown_program));
         let selection = Selection {
+            program: program.transpose()?,
             space: query.one("space"),
             from,
             until,
@@ -124,7 +131,8 @@ fn take_date(query: &mut RawQuery, name: &str) -> Result<Option<Date>, Problem> 
 /// Members, desks, bookings, usage or a month's statement as a file for a spreadsheet, with names rather than ids. The first three can be imported again.
 /// Times are each space's local time. Cancelled bookings and no-shows are left out. The statement is for invoicing: it has one line
 /// for each plan, allowance and pass, in hours and days. `charges` is the statement itemised by booking, and its rows add up to it.
-/// `invoices` has a row for each line that is owed, with its price, in the columns of Xero's template for sales invoices.
+/// `invoices` has a row for each line that is owed, with its price. With `program`, it fits that accounting program, and is
+/// refused while a code has no price.
 #[utoipa::path(
     get,
     path = "/api/v1/admin/exports/{list}",
@@ -176,9 +184,16 @@ fn take_date(query: &mut RawQuery, name: &str) -> Result<Option<Date>, Problem> 
         (
             "part" = Option<u32>,
             Query,
-            description = "Only the first, the second or a later 500 invoices",
+            description = "Only this part of the invoices. A part has 500 invoices; for Xero 500 \
+                rows, and for QuickBooks 100 invoices. One after the last is empty",
             minimum = 1,
             maximum = 2000,
+        ),
+        (
+            "program" = Option<String>,
+            Query,
+            description = "The invoices in the columns of `xero`, `quickbooks` or `invoice_ninja`",
+            pattern = "^(xero|quickbooks|invoice_ninja)$",
         ),
         (
             "month" = Option<String>,
@@ -197,6 +212,7 @@ fn take_date(query: &mut RawQuery, name: &str) -> Result<Option<Date>, Problem> 
                 (String = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"),
             ),
         ),
+        (status = 422, description = "`validation_failed`: a code has no price, or there are too many rows"),
     ),
 )]
 pub(crate) async fn download(

@@ -130,6 +130,7 @@ pub use spaces::layout::{DeskPlan, HallPlan, OptionalSetting, SpacePlan, WholeSp
 pub use spaces::people::{Colleague, People};
 pub use spaces::removal::{ArchivedParts, Located, RemovalOptions, Removed, TargetName};
 pub use spaces::rooms::ShownRoom;
+pub use statements::drafts::{Draft, DraftRow, Drafts};
 pub use statements::extras::{ExtraRequest, Extras, NamedBuyer};
 pub use statements::invoices::Invoice;
 pub use statements::invoicing::InvoicingRequest;

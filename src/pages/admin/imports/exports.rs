@@ -11,7 +11,6 @@ use maud::{Markup, html};
 use mesto_booking::model::Payer;
 use mesto_booking::values::Month;
 use mesto_service::Failure;
-use mesto_service::use_cases::statements::invoices::INVOICES_PER_PART;
 use mesto_service::use_cases::{ExportFormat, ExportKind, Selection};
 
 use crate::{
@@ -92,7 +91,7 @@ pub(in crate::admin) fn statement_menu(
         }
     };
 
-    let parts = if invoices > INVOICES_PER_PART { invoices.div_ceil(INVOICES_PER_PART) } else { 0 };
+    let parts = if invoices > 500 { invoices.div_ceil(500) } else { 0 };
     let items = html! {
         @if invoices > 0 {
             (row(ExportKind::Invoices, locale.t("invoices"), None))
@@ -159,6 +158,7 @@ pub(crate) async fn download(
         payer: parse_parameter(&query, "payer")?,
         without_fees: parse_parameter(&query, "fees")? == Some(false),
         part: part.map(|part| part.get().into()),
+        program: None,
     };
 
     let export = ctx.service().export_list(admin, subject, format, &selection).await?.value;

@@ -14,12 +14,27 @@ pub enum Dialect {
     /// A person with a spreadsheet: a byte-order mark, names beside ids, and names that do not turn
     /// into numbers or dates.
     Spreadsheet { separator: char },
+    /// An accounting program, which prints the texts on invoices. It may take a byte-order mark for
+    /// a part of the first heading.
+    Accounting { separator: char },
 }
+
+impl Dialect {
+    const fn separator(self) -> char {
+        match self {
+            Self::Api => ',',
+            Self::Spreadsheet { separator } | Self::Accounting { separator } => separator,
+        }
+    }
+}
+
+/// The characters at which some spreadsheet ends a cell.
+const CELL_ENDS: &str = ",;\t\r\n";
 
 /// Each character, and whether a spreadsheet could begin a formula there once the apostrophes are
 /// gone. One that splits lines at another separator than ours ignores our quotes, so a cell may
 /// also begin in the middle of the text.
-fn formula_starts(text: &str) -> impl Iterator<Item = (char, bool)> {
+fn formula_starts(text: &str, cell_ends: &str) -> impl Iterator<Item = (char, bool)> {
     let mut may_begin_cell = true;
     text.char_indices().map(move |(at, character)| {
         let begins = may_begin_cell
@@ -27,16 +42,16 @@ fn formula_starts(text: &str) -> impl Iterator<Item = (char, bool)> {
                 .trim_start_matches('\'')
                 .starts_with(|first| "=+-@＝＋－＠".contains(first));
         let is_skipped = character == '"' || character.is_whitespace();
-        may_begin_cell = ",;\t\r\n".contains(character) || (may_begin_cell && is_skipped);
+        may_begin_cell = cell_ends.contains(character) || (may_begin_cell && is_skipped);
         (character, begins)
     })
 }
 
 /// Puts an apostrophe wherever a formula could begin. Text that has one there gets another, so that
 /// reading can tell them apart.
-fn without_formulas(text: &str) -> String {
+fn without_formulas(text: &str, cell_ends: &str) -> String {
     let mut guarded = String::with_capacity(text.len());
-    for (character, begins) in formula_starts(text) {
+    for (character, begins) in formula_starts(text, cell_ends) {
         if begins {
             guarded.push('\'');
         }
@@ -57,7 +72,8 @@ pub(crate) fn unguarded(cell: &str) -> Cow<'_, str> {
         return cell.into();
     }
 
-    let kept = formula_starts(cell).filter(|(character, begins)| !(*begins && *character == '\''));
+    let kept = formula_starts(cell, CELL_ENDS)
+        .filter(|(character, begins)| !(*begins && *character == '\''));
     let mut text: String = kept.map(|(character, _)| character).collect();
     if text.starts_with('\'') && would_be_converted(text.trim_start_matches('\'')) {
         text.remove(0);
@@ -70,9 +86,9 @@ pub(super) fn guarded_for_workbook(text: &str) -> Cow<'_, str> {
     if unguarded(text) == text {
         text.into()
     } else if would_be_converted(text.trim_start_matches('\'')) {
-        without_formulas(&format!("'{text}")).into()
+        without_formulas(&format!("'{text}"), CELL_ENDS).into()
     } else {
-        without_formulas(text).into()
+        without_formulas(text, CELL_ENDS).into()
     }
 }
 
@@ -105,7 +121,7 @@ pub struct Csv {
 
 impl Csv {
     pub fn new(dialect: Dialect) -> Self {
-        let mark = if dialect == Dialect::Api { "" } else { "\u{feff}" };
+        let mark = if matches!(dialect, Dialect::Spreadsheet { .. }) { "\u{feff}" } else { "" };
         Self { text: mark.to_owned(), in_line: false, dialect }
     }
 
@@ -123,10 +139,7 @@ impl Csv {
 
     fn field(&mut self, field: &str) {
         if self.in_line {
-            self.text.push(match self.dialect {
-                Dialect::Api => ',',
-                Dialect::Spreadsheet { separator } => separator,
-            });
+            self.text.push(self.dialect.separator());
         }
         self.in_line = true;
         self.text.push_str(field);
@@ -134,7 +147,8 @@ impl Csv {
 
     /// Writes a name that a user gave.
     pub fn name(&mut self, name: &str) {
-        if self.dialect != Dialect::Api && would_be_converted(name.trim_start_matches('\'')) {
+        let is_for_people = matches!(self.dialect, Dialect::Spreadsheet { .. });
+        if is_for_people && would_be_converted(name.trim_start_matches('\'')) {
             self.text(&format!("'{name}"));
         } else {
             self.text(name);
@@ -144,14 +158,19 @@ impl Csv {
     /// Writes text. An apostrophe goes wherever a spreadsheet could begin a formula (CSV
     /// injection).
     pub fn text(&mut self, text: &str) {
-        let mut guarded = without_formulas(text);
+        // A spreadsheet that splits at the file's own commas also respects its quotes, so an invoice
+        // can say `Key, -1st floor`.
+        let has_commas = self.dialect == Dialect::Accounting { separator: ',' };
+        let cell_ends = if has_commas { CELL_ENDS.trim_start_matches(',') } else { CELL_ENDS };
+
+        let mut guarded = without_formulas(text, cell_ends);
         if self.dialect == Dialect::Api && text.starts_with(['\t', '\r']) {
             guarded.insert(0, '\'');
         }
 
         let needs_quotes = match self.dialect {
-            Dialect::Api => ",\"\n\r",
-            Dialect::Spreadsheet { .. } => ",;\t\"\n\r",
+            Dialect::Api | Dialect::Accounting { separator: ',' } => ",\"\n\r",
+            Dialect::Spreadsheet { .. } | Dialect::Accounting { .. } => ",;\t\"\n\r",
         };
         if guarded.contains(|character| needs_quotes.contains(character)) {
             self.field(&format!("\"{}\"", guarded.replace('"', "\"\"")));
@@ -176,7 +195,7 @@ impl Csv {
     /// Writes a number that has a decimal point. Where the separator is a semicolon, that becomes a
     /// comma.
     pub(super) fn decimal(&mut self, number: &str) {
-        if self.dialect == (Dialect::Spreadsheet { separator: ';' }) {
+        if self.dialect.separator() == ';' {
             self.field(&number.replace('.', ","));
         } else {
             self.field(number);

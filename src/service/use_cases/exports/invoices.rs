@@ -1,201 +1,261 @@
-//! Draft invoices as a file, with the columns of Xero's template for sales invoices.
+//! Draft invoices as a file. Each accounting program is one table of columns.
 
-use mesto_booking::model::{Cost, Item, Line, Owed, Price, Unit};
-use mesto_booking::values::{Amount, Code, Month, Name};
+use mesto_booking::model::{Invoicing, Program};
+use mesto_booking::values::{Code, Name};
 
+use self::Value as V;
 use super::Selection;
-use super::csv::decimal_text;
-use super::spreadsheet::{
-    ExportCell::{Date, Hundredths, Key, Money, Text},
-    Heading, SpreadsheetWriter,
-};
+use super::spreadsheet::{ExportCell, Heading, SpreadsheetWriter};
 use crate::shared::Failure;
-use crate::use_cases::statements::invoices::INVOICES_PER_PART;
-use crate::use_cases::{Invoice, PayerStatement, Statement};
+use crate::use_cases::statements::drafts::percentage;
+use crate::use_cases::{Draft, DraftRow, Statement};
 
-/// The last three are not Xero's. Its `InventoryItemCode` is left out, because it refuses a code
-/// that is not among its own items. Invoice Ninja takes an invoice without a status as sent.
-const HEADINGS: [Heading<'_>; 15] = [
-    ("ContactName", 28),
-    ("EmailAddress", 32),
-    ("InvoiceNumber", 22),
-    ("Reference", 14),
-    ("InvoiceDate", 12),
-    ("DueDate", 12),
-    ("Description", 48),
-    ("Quantity", 10),
-    ("UnitAmount", 12),
-    ("AccountCode", 14),
-    ("TaxType", 20),
-    ("Currency", 10),
-    ("Code", 14),
-    ("Payer", 20),
-    ("Status", 8),
+/// What a column holds.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Value {
+    Name,
+    /// QuickBooks reads a colon as the step from a customer to a sub-customer.
+    NameWithoutColons,
+    Email,
+    /// One of four lines for the postal address and the VAT number, counted from 0.
+    AddressLine(usize),
+    AddressAndVatNumber,
+    Number,
+    CustomerNumber,
+    /// The payer's own reference, or else their customer number.
+    Reference,
+    ReferenceAndVatNumber,
+    Date,
+    DueDate,
+    Description,
+    Quantity,
+    UnitAmount,
+    Amount,
+    Account,
+    Tax,
+    TaxPercentage,
+    Currency,
+    Code,
+    Payer,
+    Fixed(&'static str),
+}
+
+const EMPTY: Value = V::Fixed("");
+const ADDRESS_LINES: usize = 4;
+
+/// Mesto's own columns. Scripts read them, so they stay as they are.
+const OWN: &[(&str, Value)] = &[
+    ("ContactName", V::Name),
+    ("EmailAddress", V::Email),
+    ("InvoiceNumber", V::Number),
+    ("Reference", V::CustomerNumber),
+    ("InvoiceDate", V::Date),
+    ("DueDate", V::DueDate),
+    ("Description", V::Description),
+    ("Quantity", V::Quantity),
+    ("UnitAmount", V::UnitAmount),
+    ("AccountCode", V::Account),
+    ("TaxType", V::Tax),
+    ("Currency", V::Currency),
+    ("Code", V::Code),
+    ("Payer", V::Payer),
+    ("Status", V::Fixed("draft")),
 ];
 
-/// A quantity of one. Quantities are counted in hundredths.
-const ONE_ITEM: i64 = 100;
+/// Xero's template, from which no column may be removed. It refuses an `InventoryItemCode` that is
+/// not among its own items.
+const XERO: &[(&str, Value)] = &[
+    ("*ContactName", V::Name),
+    ("EmailAddress", V::Email),
+    ("POAddressLine1", V::AddressLine(0)),
+    ("POAddressLine2", V::AddressLine(1)),
+    ("POAddressLine3", V::AddressLine(2)),
+    ("POAddressLine4", V::AddressLine(3)),
+    ("POCity", EMPTY),
+    ("PORegion", EMPTY),
+    ("POPostalCode", EMPTY),
+    ("POCountry", EMPTY),
+    ("*InvoiceNumber", V::Number),
+    ("Reference", V::Reference),
+    ("*InvoiceDate", V::Date),
+    ("*DueDate", V::DueDate),
+    ("Total", EMPTY),
+    ("InventoryItemCode", EMPTY),
+    ("*Description", V::Description),
+    ("*Quantity", V::Quantity),
+    ("*UnitAmount", V::UnitAmount),
+    ("Discount", EMPTY),
+    ("*AccountCode", V::Account),
+    ("*TaxType", V::Tax),
+    ("TaxAmount", EMPTY),
+    ("TrackingName1", EMPTY),
+    ("TrackingOption1", EMPTY),
+    ("TrackingName2", EMPTY),
+    ("TrackingOption2", EMPTY),
+    ("Currency", V::Currency),
+    ("BrandingTheme", EMPTY),
+];
 
-type OwedLine<'a> = (&'a PayerStatement, &'a Line, Owed);
+/// The sample file of QuickBooks Online. A product decides the account there.
+const QUICKBOOKS: &[(&str, Value)] = &[
+    ("*InvoiceNo", V::Number),
+    ("*Customer", V::NameWithoutColons),
+    ("*InvoiceDate", V::Date),
+    ("*DueDate", V::DueDate),
+    ("Terms", EMPTY),
+    ("Location", EMPTY),
+    ("Memo", V::ReferenceAndVatNumber),
+    ("Item(Product/Service)", V::Account),
+    ("ItemDescription", V::Description),
+    ("ItemQuantity", V::Quantity),
+    ("ItemRate", V::UnitAmount),
+    ("*ItemAmount", V::Amount),
+    ("*ItemTaxCode", V::Tax),
+    ("Service Date", EMPTY),
+];
+
+/// Invoice Ninja suggests a field for each heading from its words. It takes an invoice without a
+/// status as sent.
+const INVOICE_NINJA: &[(&str, Value)] = &[
+    ("Invoice Number", V::Number),
+    ("Client Name", V::Name),
+    ("Client Email", V::Email),
+    ("Invoice Date", V::Date),
+    ("Invoice Due Date", V::DueDate),
+    ("Invoice Status", V::Fixed("draft")),
+    ("Invoice PO Number", V::Reference),
+    ("Invoice Public Notes", V::AddressAndVatNumber),
+    ("Item Product Key", V::Code),
+    ("Item Notes", V::Description),
+    ("Item Quantity", V::Quantity),
+    ("Item Cost", V::UnitAmount),
+    ("Item Tax Name 1", V::Tax),
+    ("Item Tax Rate 1", V::TaxPercentage),
+];
 
 pub(super) fn write(
     writer: &mut SpreadsheetWriter,
     statement: &Statement,
     selection: &Selection,
 ) -> Result<(), Failure> {
-    writer.header(&HEADINGS)?;
+    let drafts = statement.drafts(selection.program, !selection.without_fees);
+    let mut columns = match selection.program {
+        None => OWN,
+        Some(Program::Xero) => XERO,
+        Some(Program::QuickBooks) => QUICKBOOKS,
+        Some(Program::InvoiceNinja) => INVOICE_NINJA,
+    }
+    .to_vec();
 
-    let mut invoices = statement.invoices();
-    invoices.retain(|invoice| !invoice.is_empty());
-    let skipped = selection.part.map_or(0, |part| (part - 1) * INVOICES_PER_PART);
-    let count = selection.part.map_or(usize::MAX, |_| INVOICES_PER_PART);
+    // In the United States, QuickBooks has no tax codes.
+    if selection.program == Some(Program::QuickBooks) && !drafts.has_tax() {
+        columns.retain(|(_, value)| *value != V::Tax);
+    }
+    // A program would import less than is owed, without saying so.
+    if selection.program.is_some()
+        && let Some((code, month)) = drafts.without_price.first_key_value()
+    {
+        let why = format!("the code {code} has no price in {month}; give it one, which may be 0");
+        return Err(Failure::field("/month", "no_price", why));
+    }
 
-    // A line without a price stays, with an empty amount, so that no program imports less than is
-    // owed without saying so.
-    let is_wanted = |(_, line, owed): &OwedLine<'_>| {
-        let is_free = owed.cost.is_some_and(|cost| cost.amount == Amount::ZERO);
-        !(is_free || selection.without_fees && line.item.is_fee())
-    };
-    for invoice in invoices.iter().skip(skipped).take(count) {
-        if selection.payer.is_none_or(|payer| payer == invoice.payer) {
-            for line in invoice.owed().filter(is_wanted) {
-                write_line(writer, statement, invoice, line)?;
-            }
+    let headings: Vec<Heading<'_>> = columns.iter().map(|(name, it)| (*name, it.width())).collect();
+    writer.header(&headings)?;
+
+    let parts = (1..).zip(&drafts.parts);
+    let parts = parts.filter(|(number, _)| selection.part.is_none_or(|part| part == *number));
+    for draft in parts.flat_map(|(_, part)| part) {
+        if selection.payer.is_none_or(|payer| payer == draft.invoice.payer) {
+            write_draft(writer, statement, draft, &columns)?;
         }
     }
     Ok(())
 }
 
-/// Writes one line of an invoice as a row under [`HEADINGS`].
-fn write_line(
+fn write_draft(
     writer: &mut SpreadsheetWriter,
     statement: &Statement,
-    invoice: &Invoice<'_>,
-    (entry, line, owed): OwedLine<'_>,
+    draft: &Draft<'_>,
+    columns: &[(&str, Value)],
 ) -> Result<(), Failure> {
-    let month = statement.month;
-    let settings = statement.prices.invoicing.of(month);
-    let date = month.dates().last().ok_or(Failure::NotFound("month"))?;
-    let due_date = date.plus_days(settings.due_days.into()).unwrap_or(date);
+    let Invoicing { currency, due_days, .. } = statement.prices.invoicing.of(statement.month);
+    let date = statement.month.dates().last().ok_or(Failure::NotFound("month"))?;
+    let due_date = date.plus_days(due_days.into()).unwrap_or(date);
 
-    let code = line.code.as_ref();
-    let price = code.and_then(|code| statement.prices.price(code, line.corrects.unwrap_or(month)));
+    for row in &draft.rows {
+        let text = |value: Value| match value {
+            V::Date => date.to_string(),
+            V::DueDate => due_date.to_string(),
+            V::Currency => currency.code().unwrap_or_default().to_owned(),
+            _ => value.text(draft, row),
+        };
+        let texts: Vec<String> = columns.iter().map(|(_, value)| text(*value)).collect();
 
-    // A plan or a desk that another has followed counts no month, but is owed for its days.
-    let quantity = match line.fee_days.get() {
-        Some(fee) if line.item.is_extra() => fee.quantity,
-        _ if line.item.is_fee() && line.used == 0 => ONE_ITEM,
-        _ => line.quantity(),
-    };
-
-    // Programs round a product in different ways, so a line that needs rounding is written as one
-    // item at the line's whole amount.
-    let rounded = owed.cost.filter(|cost| !is_exact(*cost, quantity));
-    let unit_amount = match rounded {
-        Some(cost) => Some(cost.amount),
-        None => owed.cost.map(|cost| cost.unit_amount),
-    };
-
-    // A line on the invoice of another payer, such as a company, says whose it is.
-    let mut description = vec![subject(line, price)];
-    if entry.figures.payer != invoice.payer && !entry.is_erased && !entry.name().is_empty() {
-        description.push(entry.name().to_owned());
+        writer.row(columns.iter().zip(&texts).map(|((_, value), text)| match value {
+            V::Name | V::Email | V::Description => ExportCell::Text(text),
+            V::Quantity => ExportCell::Hundredths(Some(row.quantity)),
+            V::UnitAmount => ExportCell::Money(row.unit_amount.map(|amount| currency.text(amount))),
+            V::Amount => ExportCell::Money(Some(currency.text(row.amount()))),
+            V::TaxPercentage => ExportCell::Money(row.tax.and_then(percentage)),
+            _ => ExportCell::Key(text),
+        }))?;
     }
-    description.extend(dates(line));
-    description.extend(calculation(line, owed, quantity, rounded));
-
-    let payer = invoice.payer.to_string();
-    writer.row([
-        Text(if invoice.name.is_empty() { &payer } else { invoice.name }),
-        Text(invoice.email),
-        Key(&invoice.number(month)),
-        Key(invoice.customer_ref.map_or("", Code::as_str)),
-        Date(&date.to_string()),
-        Date(&due_date.to_string()),
-        Text(&description.join(" · ")),
-        Hundredths(Some(if rounded.is_some() { ONE_ITEM } else { quantity })),
-        Money(unit_amount.map(|amount| settings.currency.text(amount))),
-        Key(price.and_then(|price| price.account.as_ref()).map_or("", Code::as_str)),
-        Key(price.and_then(|price| price.tax.as_ref()).map_or("", Name::as_str)),
-        Key(settings.currency.code().unwrap_or_default()),
-        Key(code.map_or("", Code::as_str)),
-        Key(&payer),
-        Key("draft"),
-    ])
+    Ok(())
 }
 
-/// Whether a quantity in hundredths, times the unit amount, is the line's amount.
-fn is_exact(cost: Cost, quantity: i64) -> bool {
-    let product = i128::from(cost.unit_amount.0) * i128::from(quantity);
-    product == i128::from(cost.amount.0) * i128::from(ONE_ITEM)
-}
-
-/// The subject of a line. The owner's own words name it, so it is in their language.
-fn subject(line: &Line, price: Option<&Price>) -> String {
-    let described = price.and_then(|price| price.description.clone()).map(String::from);
-    match (line.item, described, &line.note) {
-        (Item::AssignedDesk(_), Some(text), Some(label)) if text != *label => {
-            format!("{text} {label}")
+impl Value {
+    /// In characters, for a workbook.
+    const fn width(self) -> u8 {
+        match self {
+            V::Description => 48,
+            V::Name | V::NameWithoutColons | V::Email | V::AddressAndVatNumber => 30,
+            V::Number | V::Tax | V::Payer | V::AddressLine(_) => 22,
+            _ => 14,
         }
-        (_, Some(text), _) => text,
-        (_, None, Some(name)) if !matches!(line.item, Item::OtherPlanAllowance(..)) => name.clone(),
-        (_, None, _) => line.code.as_ref().map_or(unnamed(line.item), Code::as_str).to_owned(),
+    }
+
+    /// Empty for a value that is a number, or depends on the month.
+    fn text(self, draft: &Draft<'_>, row: &DraftRow<'_>) -> String {
+        let invoice = &draft.invoice;
+        let billing = invoice.billing;
+        let vat_number = billing.and_then(|billing| billing.vat_number.as_ref()).map(Code::as_str);
+        let own_reference =
+            billing.and_then(|billing| billing.reference.as_ref()).map(Name::as_str);
+        let reference = own_reference.or(invoice.customer_ref.map(Code::as_str));
+        let address = billing.and_then(|billing| billing.address.as_ref());
+        let address_lines =
+            address.into_iter().flat_map(|it| it.as_str().lines()).chain(vat_number);
+
+        let text = match self {
+            // An erased payer has only an id.
+            V::Name | V::NameWithoutColons if invoice.name.is_empty() => {
+                return invoice.payer.to_string();
+            }
+            V::Payer => return invoice.payer.to_string(),
+            V::NameWithoutColons => return invoice.name.replace(':', "."),
+            V::AddressLine(number) if number + 1 < ADDRESS_LINES => {
+                address_lines.into_iter().nth(number)
+            }
+            V::AddressLine(number) => return joined(address_lines.skip(number)),
+            V::AddressAndVatNumber => return joined(address_lines),
+            V::ReferenceAndVatNumber => return joined(reference.into_iter().chain(vat_number)),
+            V::Name => Some(invoice.name),
+            V::Email => Some(invoice.email),
+            V::Number => Some(draft.number.as_str()),
+            V::CustomerNumber => invoice.customer_ref.map(Code::as_str),
+            V::Reference => reference,
+            V::Description => Some(row.description.as_str()),
+            V::Account => row.account.map(Code::as_str),
+            V::Tax => row.tax.map(Name::as_str),
+            V::Code => row.line.code.as_ref().map(Code::as_str),
+            V::Fixed(text) => Some(text),
+            V::Date | V::DueDate | V::Currency => None,
+            V::Quantity | V::UnitAmount | V::Amount | V::TaxPercentage => None,
+        };
+        text.unwrap_or_default().to_owned()
     }
 }
 
-/// The subject of a line for which the owner has given no word at all.
-const fn unnamed(item: Item) -> &'static str {
-    match item {
-        Item::Team | Item::Plan => "Monthly fee",
-        Item::TeamAllowance
-        | Item::PlanAllowance
-        | Item::OtherPlanAllowance(..)
-        | Item::TeamShare(_) => "Use beyond the allowance",
-        Item::Rate(_) => "Booked time",
-        Item::GuestRate(_) => "Booked time of guests",
-        Item::PassGiven(_) => "Pass",
-        Item::PassUsed(_) => "Use beyond the pass",
-        Item::AssignedDesk(_) => "Assigned desk",
-        Item::Unlimited | Item::Guests | Item::OutsideGuest => "Booked hours",
-        Item::Extra(..) | Item::MonthlyExtra(..) => "Extra",
-    }
-}
-
-/// The date of a sale, the dates of a fee that began or ended, or the month that is corrected.
-fn dates(line: &Line) -> Option<String> {
-    if !line.item.is_fee() {
-        let of_sale = line.from.map(|date| date.to_string());
-        return of_sale.or_else(|| line.corrects.map(|month| month.to_string()));
-    }
-
-    let month = Month::of(line.from.or(line.until)?);
-    let from = line.from.or_else(|| month.dates().next())?;
-    let until = line.until.or_else(|| month.dates().last())?;
-    Some(format!("{from} – {until}"))
-}
-
-/// How the amount of a line is made up, such as `7/31 × 240.00`, unless its columns say so.
-fn calculation(line: &Line, owed: Owed, quantity: i64, rounded: Option<Cost>) -> Option<String> {
-    let mut factors = Vec::new();
-    if rounded.is_some() && (quantity != ONE_ITEM || owed.part.is_none()) {
-        factors.push(quantity_text(line, quantity));
-    }
-    factors.extend(owed.part.map(|part| format!("{}/{}", part.days, part.days_of_month)));
-    factors.extend(rounded.map(|cost| cost.currency.text(cost.unit_amount)));
-    (!factors.is_empty()).then(|| factors.join(" × "))
-}
-
-/// Writes a quantity exactly. Hours that have no exact decimals are written with their minutes.
-fn quantity_text(line: &Line, hundredths: i64) -> String {
-    if line.unit != Some(Unit::Hours) {
-        return decimal_text(hundredths);
-    }
-
-    let (minutes, _) = line.exact_quantity();
-    let sign = if minutes < 0 { "-" } else { "" };
-    match (minutes.abs() / 60, minutes.abs() % 60) {
-        _ if minutes * ONE_ITEM % 60 == 0 => format!("{} h", decimal_text(hundredths)),
-        (0, rest) => format!("{sign}{rest} min"),
-        (hours, rest) => format!("{sign}{hours} h {rest} min"),
-    }
+fn joined<'a>(texts: impl Iterator<Item = &'a str>) -> String {
+    texts.collect::<Vec<_>>().join(", ")
 }

@@ -11,16 +11,16 @@ mod statement;
 use std::sync::Arc;
 
 use jiff::civil::Date;
-use mesto_booking::model::{Payer, Space};
+use mesto_booking::model::{Payer, Program, Space};
 use mesto_booking::query;
 use mesto_booking::values::Month;
 use tokio::sync::OwnedSemaphorePermit;
 
 use self::spreadsheet::SpreadsheetWriter;
 use crate::shared::{Admin, Caller, Consistency, Failure, Indexed, ReadView, boxed};
-use crate::use_cases::Service;
 use crate::use_cases::memberships::all_spaces;
 use crate::use_cases::memberships::balances::today_for;
+use crate::use_cases::{Service, Statement};
 
 /// The most rows in one export. An Excel worksheet holds slightly more.
 pub const MAX_EXPORTED_ROWS: u32 = 1_000_000;
@@ -94,6 +94,8 @@ pub struct Selection {
     pub without_fees: bool,
     /// Only the invoices of this part, counted from 1.
     pub part: Option<usize>,
+    /// The accounting program that the invoices are for.
+    pub program: Option<Program>,
 }
 
 /// A file to download.
@@ -155,6 +157,9 @@ impl Service {
                 read.entries.retain(|entry| entry.figures.payer == payer);
             }
             name = format!("{name}-{}", read.month);
+            if subject == ExportKind::Invoices {
+                name = invoices_name(&name, selection.program, &read);
+            }
             if let Some(part) = selection.part {
                 name = format!("{name}-{part}");
             }
@@ -168,7 +173,15 @@ impl Service {
             // The task holds the turn, since it runs on even if the request is dropped.
             let _turn = turn;
 
-            let mut writer = SpreadsheetWriter::new(format, subject.name())?;
+            let mut writer = match format {
+                ExportFormat::Csv { separator }
+                    if subject == ExportKind::Invoices
+                        && (separator == ',' || selection.program.is_some()) =>
+                {
+                    SpreadsheetWriter::for_accounting(separator)
+                }
+                _ => SpreadsheetWriter::new(format, subject.name())?,
+            };
             match (subject, usage, statement) {
                 (_, Some(usage), _) => lists::usage(&mut writer, &usage),
                 (ExportKind::Charges, _, Some(statement)) => {
@@ -225,6 +238,14 @@ impl Service {
         let turn = tokio::time::timeout(self.read_deadline(), acquire).await;
         turn.ok().and_then(Result::ok).ok_or(Failure::Busy)
     }
+}
+
+/// Such as `invoices-2027-03-xero-preview`, for a month that can still change.
+fn invoices_name(stem: &str, program: Option<Program>, statement: &Statement) -> String {
+    let mut words = vec![stem];
+    words.extend(program.map(|program| program.name()));
+    words.extend(statement.closed_at.is_none().then_some("preview"));
+    words.join("-")
 }
 
 /// Returns the space with this id or slug, or without a name all spaces that are not archived.

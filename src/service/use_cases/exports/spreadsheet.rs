@@ -4,7 +4,7 @@ use jiff::{ZonedDateTime, civil};
 use rust_xlsxwriter::{ExcelDateTime, Workbook, XlsxError};
 
 use super::{
-    Export, ExportFormat, ExportKind, MAX_EXPORTED_ROWS,
+    Export, ExportFormat, MAX_EXPORTED_ROWS,
     csv::{Csv, Dialect, guarded_for_workbook},
 };
 use crate::shared::Failure;
@@ -51,11 +51,6 @@ fn failed(_: XlsxError) -> Failure {
 impl SpreadsheetWriter {
     pub(super) fn new(format: ExportFormat, name: &str) -> Result<Self, Failure> {
         let output = match format {
-            // An accounting program reads this file, and may take a byte-order mark for a part of
-            // the first heading.
-            ExportFormat::Csv { separator: ',' } if name == ExportKind::Invoices.name() => {
-                Output::Csv(Csv::new(Dialect::Api))
-            }
             ExportFormat::Csv { separator } => {
                 Output::Csv(Csv::new(Dialect::Spreadsheet { separator }))
             }
@@ -78,6 +73,10 @@ impl SpreadsheetWriter {
             }
         };
         Ok(Self { output, rows: 0 })
+    }
+
+    pub(super) fn for_accounting(separator: char) -> Self {
+        Self { output: Output::Csv(Csv::new(Dialect::Accounting { separator })), rows: 0 }
     }
 
     pub(super) fn header(&mut self, headings: &[Heading<'_>]) -> Result<(), Failure> {

@@ -7,9 +7,6 @@ use mesto_booking::values::{Amount, Code, DisplayName, Email, Month};
 
 use super::read::{PayerStatement, Statement};
 
-/// The most invoices that Xero imports from one file.
-pub const INVOICES_PER_PART: usize = 500;
-
 /// All lines of one recipient: their own, and for a company those of the people that it pays for.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Invoice<'a> {
@@ -61,6 +58,12 @@ impl<'a> Invoice<'a> {
             Some(number) => number.to_string(),
             None => format!("INV-{}-{}", month.to_string().replace('-', ""), self.short_id()),
         }
+    }
+
+    /// Such as `PREVIEW-03-5K2000`. A trial import must not take the number of the real invoice.
+    pub(crate) fn preview_number(&self, month: Month) -> String {
+        let month = month.to_string();
+        format!("PREVIEW-{}-{}", &month[month.len() - 2..], self.short_id())
     }
 
     fn short_id(&self) -> String {

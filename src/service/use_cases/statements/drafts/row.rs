@@ -1,0 +1,163 @@
+//! One line of an invoice, in the words and figures that an accounting program gets.
+
+use mesto_booking::model::{Cost, Item, Line, Owed, Price, Unit};
+use mesto_booking::values::{Amount, Code, Month, Name};
+
+use crate::use_cases::exports::csv::decimal_text;
+use crate::use_cases::{Invoice, PayerStatement, Statement};
+
+/// A quantity of one. Quantities are counted in hundredths.
+pub(super) const ONE_ITEM: i64 = 100;
+
+#[derive(Clone, Debug)]
+pub struct DraftRow<'a> {
+    pub line: &'a Line,
+    pub description: String,
+    /// In hundredths. With the unit amount, it makes the row's amount exactly.
+    pub quantity: i64,
+    /// `None` if the line has no price.
+    pub unit_amount: Option<Amount>,
+    /// Those of its price, or else the owner's defaults.
+    pub account: Option<&'a Code>,
+    pub tax: Option<&'a Name>,
+}
+
+impl<'a> DraftRow<'a> {
+    pub(super) fn of(
+        statement: &'a Statement,
+        invoice: &Invoice<'a>,
+        (entry, line, owed): (&'a PayerStatement, &'a Line, Owed),
+    ) -> Self {
+        let prices = &statement.prices;
+        let month = line.corrects.unwrap_or(statement.month);
+        let price = line.code.as_ref().and_then(|code| prices.price(code, month));
+
+        // Programs round a product in different ways, so a line that needs rounding is written as
+        // one item at the line's whole amount.
+        let quantity = quantity_of(line);
+        let rounded = owed.cost.filter(|cost| !is_exact(*cost, quantity));
+        let unit_amount = match rounded {
+            Some(cost) => Some(cost.amount),
+            None => owed.cost.map(|cost| cost.unit_amount),
+        };
+
+        // A line on the invoice of another payer, such as a company, says whose it is.
+        let mut description = vec![subject(line, price)];
+        if entry.figures.payer != invoice.payer && !entry.is_erased && !entry.name().is_empty() {
+            description.push(entry.name().to_owned());
+        }
+        let has_two_months = prices.invoicing.of(statement.month).fees_in_advance.is_some();
+        description.extend(dates(line, has_two_months.then_some(statement.month)));
+        description.extend(calculation(line, owed, quantity, rounded));
+
+        // The first price of a fee in advance may begin with the fee's own month.
+        let price = price.or_else(|| prices.price(line.code.as_ref()?, line.advance.get()?.month));
+        let (usual_account, usual_tax) = prices.defaults.of(month);
+        Self {
+            line,
+            description: description.join(" · "),
+            quantity: if rounded.is_some() { ONE_ITEM } else { quantity },
+            unit_amount,
+            account: price.and_then(|price| price.account.as_ref()).or(usual_account),
+            tax: price.and_then(|price| price.tax.as_ref()).or(usual_tax),
+        }
+    }
+
+    /// Zero without a price.
+    pub fn amount(&self) -> Amount {
+        let cost =
+            self.unit_amount.map_or(0, |price| i128::from(price.0) * i128::from(self.quantity));
+        Amount(i64::try_from(cost / i128::from(ONE_ITEM)).unwrap_or(i64::MAX))
+    }
+}
+
+/// In hundredths. That of a fee is for a whole month, whatever part of one is owed.
+fn quantity_of(line: &Line) -> i64 {
+    match (line.advance.get(), line.fee_days.get()) {
+        (Some(advance), _) if advance.days < 0 => -line.hundredths(advance.quantity),
+        (Some(advance), _) => line.hundredths(advance.quantity),
+        (None, Some(fee)) => line.hundredths(fee.quantity),
+        // A plan or a desk that another has followed counts no month, but is owed for its days.
+        (None, None) if line.item.is_fee() && line.used == 0 => ONE_ITEM,
+        (None, None) => line.quantity(),
+    }
+}
+
+/// Whether a quantity in hundredths, times the unit amount, is the line's amount.
+fn is_exact(cost: Cost, quantity: i64) -> bool {
+    let product = i128::from(cost.unit_amount.0) * i128::from(quantity);
+    product == i128::from(cost.amount.0) * i128::from(ONE_ITEM)
+}
+
+/// The subject of a line. The owner's own words name it, so it is in their language.
+fn subject(line: &Line, price: Option<&Price>) -> String {
+    let listed = price.filter(|_| line.own_price.is_none());
+    let described = listed.and_then(|price| price.description.clone()).map(String::from);
+    match (line.item, described, &line.note) {
+        (Item::AssignedDesk(_), Some(text), Some(label)) if text != *label => {
+            format!("{text} {label}")
+        }
+        (_, Some(text), _) => text,
+        (_, None, Some(name)) if !matches!(line.item, Item::OtherPlanAllowance(..)) => name.clone(),
+        (_, None, _) => line.code.as_ref().map_or(unnamed(line.item), Code::as_str).to_owned(),
+    }
+}
+
+/// The subject of a line for which the owner has given no word at all.
+const fn unnamed(item: Item) -> &'static str {
+    match item {
+        Item::Team | Item::Plan => "Monthly fee",
+        Item::TeamAllowance
+        | Item::PlanAllowance
+        | Item::OtherPlanAllowance(..)
+        | Item::TeamShare(_) => "Use beyond the allowance",
+        Item::Rate(_) => "Booked time",
+        Item::GuestRate(_) => "Booked time of guests",
+        Item::PassGiven(_) => "Pass",
+        Item::PassUsed(_) => "Use beyond the pass",
+        Item::AssignedDesk(_) => "Assigned desk",
+        Item::Unlimited | Item::Guests | Item::OutsideGuest => "Booked hours",
+        Item::Extra(..) | Item::MonthlyExtra(..) => "Extra",
+    }
+}
+
+/// The date of a sale, the dates of a fee, or the month that is corrected. A fee for a whole month
+/// has dates only if `own_month` is given, or if it is in advance.
+fn dates(line: &Line, own_month: Option<Month>) -> Option<String> {
+    if !line.item.is_fee() {
+        let of_sale = line.from.map(|date| date.to_string());
+        return of_sale.or_else(|| line.corrects.map(|month| month.to_string()));
+    }
+
+    let of_advance = line.advance.map(|advance| advance.month);
+    let month = line.from.or(line.until).map(Month::of).or(of_advance).or(own_month)?;
+    let from = line.from.or_else(|| month.dates().next())?;
+    let until = line.until.or_else(|| month.dates().last())?;
+    Some(format!("{from} – {until}"))
+}
+
+/// How the amount of a line is made up, such as `7/31 × 240.00`, unless its columns say so.
+fn calculation(line: &Line, owed: Owed, quantity: i64, rounded: Option<Cost>) -> Option<String> {
+    let mut factors = Vec::new();
+    if rounded.is_some() && (quantity != ONE_ITEM || owed.part.is_none()) {
+        factors.push(quantity_text(line, quantity));
+    }
+    factors.extend(owed.part.map(|part| format!("{}/{}", part.days, part.days_of_month)));
+    factors.extend(rounded.map(|cost| cost.currency.text(cost.unit_amount)));
+    (!factors.is_empty()).then(|| factors.join(" × "))
+}
+
+/// Writes a quantity exactly. Hours that have no exact decimals are written with their minutes.
+fn quantity_text(line: &Line, hundredths: i64) -> String {
+    if line.unit != Some(Unit::Hours) {
+        return decimal_text(hundredths);
+    }
+
+    let (minutes, _) = line.exact_quantity();
+    let sign = if minutes < 0 { "-" } else { "" };
+    match (minutes.abs() / 60, minutes.abs() % 60) {
+        _ if minutes * ONE_ITEM % 60 == 0 => format!("{} h", decimal_text(hundredths)),
+        (0, rest) => format!("{sign}{rest} min"),
+        (hours, rest) => format!("{sign}{hours} h {rest} min"),
+    }
+}
