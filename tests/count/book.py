@@ -18,6 +18,10 @@ def month_of(day: date) -> date:
     return day.replace(day=1)
 
 
+def month_after(month: date) -> date:
+    return month_of(month + timedelta(days=31))
+
+
 def days_of(month: date) -> list[date]:
     days = (month + timedelta(days=number) for number in range(31))
     return [day for day in days if day.month == month.month]
@@ -69,6 +73,7 @@ class Person:
     is_outside: bool = False
     plans: Timeline[Terms] = field(default_factory=Timeline)
     teams: Timeline[Terms] = field(default_factory=Timeline)
+    desks: Timeline[Place] = field(default_factory=Timeline)
     absences: list[tuple[date, date]] = field(default_factory=list)
 
     @property
@@ -77,6 +82,9 @@ class Person:
 
     def is_away(self, day: date) -> bool:
         return any(first <= day <= last for first, last in self.absences)
+
+    def has_left(self, day: date) -> bool:
+        return any(first <= day and last == date.max for first, last in self.absences)
 
 
 @dataclass(frozen=True)
@@ -123,23 +131,37 @@ class Booking:
         return f"#{self.moment} {self.place.label} {self.day} {hours}{guest}"
 
 
-@dataclass(frozen=True)
+@dataclass(eq=False)
 class Sale:
-    buyer: Person
-    code: str
+    """An extra. With an amount of its own, which a credit has below zero, it takes no price from the list."""
+
+    buyer: Person | Terms
+    code: str | None
     quantity: int
     day: date
     moment: int
     booking: Booking | None = None
     is_monthly: bool = False
+    until: date = date.max
+    unit_amount: str | None = None
+    description: str | None = None
+    id: str = ""
+
+    def __str__(self) -> str:
+        return f"#{self.moment} {self.description or self.code}"
 
 
 @dataclass
 class Book:
+    """`in_advance` says of each month whether its invoices have the next month's fees. `team_days` has a first and a last day."""
+
     prorate: bool
+    in_advance: Timeline[bool] = field(default_factory=Timeline)
     rates_since: int | None = None
     people: dict[str, Person] = field(default_factory=dict)
     teams: list[Terms] = field(default_factory=list)
+    team_days: dict[str, tuple[date, date]] = field(default_factory=dict)
+    billing_names: dict[str, str] = field(default_factory=dict)
     prices: list[Price] = field(default_factory=list)
     passes: list[Pass] = field(default_factory=list)
     bookings: list[Booking] = field(default_factory=list)

@@ -1,4 +1,4 @@
-"""What people do by chance: book, cancel, move, extend, bring guests and have lunch."""
+"""What people do by chance: book, cancel, move, extend, bring guests have lunch and complain."""
 
 from datetime import date, timedelta
 from random import Random
@@ -18,6 +18,7 @@ class Everyday:
 
     def live(self) -> None:
         habits = {self.meet: 13, self.work: 10, self.invite: 2, self.lunch: 2, self.cancel: 4, self.move: 4, self.extend: 5}
+        habits[self.complain] = 1
         for person in self.book.people.values():
             if person.name not in SCRIPTED and self.chance.random() < 0.4:
                 self.chance.choices(list(habits), list(habits.values()))[0](person)
@@ -69,6 +70,10 @@ class Everyday:
     def lunch(self, person: Person) -> None:
         if not person.is_outside and not person.is_away(self.office.today):
             self.office.sell(person, "lunch", self.chance.randint(1, 5))
+
+    def complain(self, person: Person) -> None:
+        if not person.is_outside:
+            self.office.enter(person, self.chance.choice(["-5", "-12.50", "-30", "-0.99"]), "Goodwill", quantity=self.chance.randint(1, 3))
 
     def upcoming(self, person: Person) -> Booking | None:
         if person.name in STEADFAST:

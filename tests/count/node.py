@@ -43,7 +43,7 @@ class Node:
         draft.write_text(f"{round(morning.timestamp() - time.time()):+d}\n")
         draft.replace(self.clock)
 
-    def fetch(self, method: str, path: str, body: object = None, token: str | None = None) -> str:
+    def fetch(self, method: str, path: str, body: object = None, token: str | None = None) -> bytes:
         """Retries with one key while the node is starting or busy."""
         headers = {"Content-Type": "application/json", "Idempotency-Key": str(uuid.uuid4())}
         if bearer := self.token if token is None else token:
@@ -56,11 +56,11 @@ class Node:
             try:
                 connection.request(method, "/api/v1" + path, payload, headers)
                 response = connection.getresponse()
-                text = response.read().decode("utf-8-sig")
+                content = response.read()
                 if response.status < 300:
-                    return text
+                    return content
                 if response.status != 503:
-                    raise Refused(f"{method} {path} {payload}", text)
+                    raise Refused(f"{method} {path} {payload}", content.decode())
             except ConnectionError:
                 pass
             finally:

@@ -1,6 +1,6 @@
 """What staff do: each method asks the server, and enters in the book only what succeeded."""
 
-from dataclasses import asdict
+from dataclasses import asdict, replace
 from datetime import date, datetime, timedelta
 from fractions import Fraction
 from typing import Any
@@ -33,12 +33,19 @@ def interval(booking: Booking) -> dict[str, str]:
     return {"starts_at": start.isoformat(), "ends_at": end.isoformat()}
 
 
+def kind_of(payer: Person | Terms) -> str:
+    if isinstance(payer, Terms):
+        return "team"
+    return "customer" if payer.is_outside else "user"
+
+
 class Office:
     def __init__(self, node: Node, book: Book, today: date) -> None:
         self.node = node
         self.book = book
         self.today = today
         self.ids: dict[str, str] = {}
+        self.invoicing: dict[str, object] = {}
         self.has_rates = False
         self.amounts_compared = 0
         self.differences: list[tuple[str, str]] = []
@@ -108,9 +115,41 @@ class Office:
         self.add_terms("/admin/plans", plan, {"charge_guests": plan.charge_guests})
 
     def add_team(self, team: Terms) -> None:
-        self.add_terms("/admin/teams", team, {"pays_for_members": team.pays_for_members})
+        self.add_terms("/admin/teams", team, {"pays_for_members": team.pays_for_members, "from": self.today})
         self.book.teams.append(team)
+        self.book.team_days[team.name] = (self.today, date.max)
         self.note(team.name, f"is founded: {asdict(team)}")
+
+    def end_team(self, team: Terms, last: date) -> None:
+        """Only for a team without members."""
+        self.node.call("POST", f"{self.account(team)}/end", {"until": last, "cancel_bookings": True})
+        self.book.team_days[team.name] = (self.book.team_days[team.name][0], last)
+        self.note(team.name, f"ends after {last}")
+
+    def let_pay(self, team: Terms, month: date) -> None:
+        """Only for a team without allowances, whose members stay."""
+        self.node.call("PATCH", self.account(team), {"pays_for_members": True, "pays_from": f"{month:%Y-%m}"})
+        for person in self.book.people.values():
+            if person.teams.on(month) == team:
+                person.teams.entries.append((month, replace(team, pays_for_members=True)))
+        self.note(team.name, f"pays for its members from {month:%B}")
+
+    # Invoices
+
+    def set_invoicing(self, settings: dict[str, object]) -> None:
+        self.node.call("PATCH", "/admin/invoicing", settings)
+        self.invoicing |= settings
+        self.note(None, f"sets {settings}")
+
+    def set_in_advance(self, is_on: bool, month: date) -> None:
+        self.set_invoicing({"fees_in_advance": is_on, "from": f"{month:%Y-%m}"})
+        self.book.in_advance.entries.append((month, is_on))
+
+    def set_billing(self, payer: Person | Terms, name: str) -> None:
+        billing = {"name": name, "address": "Uferstraße 8\n13357 Berlin", "vat_number": "DE123456789", "reference": "PO 4711"}
+        self.node.call("PATCH", self.account(payer), {"billing": billing})
+        self.book.billing_names[payer.name] = name
+        self.note(payer.name, f"is invoiced as {name}")
 
     # People and their terms
 
@@ -120,8 +159,8 @@ class Office:
             self.ids[person.name] = self.node.call("POST", "/users", account, token="")["id"]
         self.book.people[person.name] = person
 
-    def account(self, person: Person) -> str:
-        return f"/admin/users/{self.ids[person.name]}"
+    def account(self, payer: Person | Terms) -> str:
+        return f"/admin/{kind_of(payer)}s/{self.ids[payer.name]}"
 
     def set_plan(self, person: Person, plan: Terms, first: date) -> None:
         self.node.call("PATCH", self.account(person), {"plan": plan.name, "plan_from": first})
@@ -144,6 +183,16 @@ class Office:
         self.node.call("DELETE", f"/me/team/members/{self.ids[person.name]}", token=self.node.sign_in(manager.email))
         person.teams.entries.append((self.today + ONE_DAY, None))
         self.note(person.name, f"is removed from the team by {manager.name}")
+
+    def assign(self, person: Person, desk: Place, first: date) -> None:
+        self.node.call("PATCH", f"/admin/desks/{self.ids[desk.label]}", {"assigned_to": self.ids[person.name], "assigned_from": first})
+        person.desks.entries.append((first, desk))
+        self.note(person.name, f"has {desk.label} from {first}")
+
+    def take_desk(self, person: Person, desk: Place, last: date) -> None:
+        self.node.call("PATCH", f"/admin/desks/{self.ids[desk.label]}", {"assigned_until": last})
+        person.desks.entries.append((last + ONE_DAY, None))
+        self.note(person.name, f"has {desk.label} until {last}")
 
     def pause(self, person: Person, first: date, last: date) -> None:
         self.node.call("POST", f"{self.account(person)}/membership/pause", {"from": first, "until": last, "cancel_bookings": True})
@@ -170,11 +219,37 @@ class Office:
         self.book.passes.append(Pass(person, code, kind, amount, self.today, last or date.max, self.book.moment))
         self.note(person.name, f"gets the pass {code}: {amount} {UNITS[kind]}" + (f" until {last}" if last else ""))
 
-    def sell(self, person: Person, code: str, quantity: int, booking: Booking | None = None, is_monthly: bool = False) -> None:
-        target = {"booking": booking.id} if booking else {"user": self.ids[person.name], "from" if is_monthly else "date": str(self.today)}
-        self.node.call("POST", "/admin/sales", {"code": code, "quantity": quantity} | target)
-        self.book.sales.append(Sale(person, code, quantity, self.today, self.book.moment, booking, is_monthly))
-        self.note(person.name, f"buys {quantity} {code}" + (f" on {booking}" if booking else ""))
+    def record(self, sale: Sale) -> Sale:
+        body = {"code": sale.code, "quantity": sale.quantity, "unit_amount": sale.unit_amount, "description": sale.description}
+        if sale.booking:
+            target: dict[str, object] = {"booking": sale.booking.id}
+        else:
+            target = {kind_of(sale.buyer): self.ids[sale.buyer.name], "from" if sale.is_monthly else "date": sale.day}
+            target |= {"until": sale.until} if sale.until != date.max else {}
+        sale.id = self.node.call("POST", "/admin/sales", {name: value for name, value in body.items() if value} | target)["id"]
+
+        self.book.sales.append(sale)
+        when = f"each month from {sale.day} to {sale.until}" if sale.is_monthly else f"on {sale.booking or sale.day}"
+        self.note(sale.buyer.name, f"buys {sale.quantity} of {sale} at {sale.unit_amount or 'its price'} {when}")
+        return sale
+
+    def sell(self, buyer: Person | Terms, code: str, quantity: int, booking: Booking | None = None, is_monthly: bool = False) -> Sale:
+        return self.record(Sale(buyer, code, quantity, self.today, self.book.moment, booking, is_monthly))
+
+    def enter(self, buyer: Person | Terms, amount: str, description: str, **more: Any) -> Sale:
+        """A charge or a credit with its own amount. It is for today unless `more`, which has fields of a sale, says otherwise."""
+        sale = Sale(buyer, None, 1, self.today, self.book.moment, unit_amount=amount, description=description)
+        return self.record(replace(sale, **more))
+
+    def end_sale(self, sale: Sale, last: date) -> None:
+        self.node.call("PATCH", f"/admin/sales/{sale.id}", {"until": last})
+        sale.until = last
+        self.note(sale.buyer.name, f"has {sale} until {last}")
+
+    def remove_sale(self, sale: Sale) -> None:
+        self.node.call("DELETE", f"/admin/sales/{sale.id}")
+        self.book.sales.remove(sale)
+        self.note(sale.buyer.name, f"did not buy {sale} after all")
 
     # Bookings
 

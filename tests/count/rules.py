@@ -5,10 +5,11 @@ Where the two differ, ask what the payer would call fair. Everything is counted 
 """
 
 from collections import Counter, defaultdict
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from datetime import date
 from fractions import Fraction
+from functools import partial
 from math import floor
 
 from book import (
@@ -18,8 +19,10 @@ from book import (
     Book,
     Booking,
     Person,
+    Sale,
     Terms,
     days_of,
+    month_after,
     month_of,
 )
 
@@ -51,9 +54,9 @@ def price_of(book: Book, code: str | None, month: date, moment: int) -> Fraction
     return max(begun, key=lambda price: (price.month, price.moment)).amount if begun else None
 
 
-def payer_on(person: Person, day: date) -> str:
-    team = person.teams.on(day)
-    return team.name if team and team.pays_for_members else person.name
+def payer_on(buyer: Person | Terms, day: date) -> str:
+    team = buyer.teams.on(day) if isinstance(buyer, Person) else None
+    return team.name if team and team.pays_for_members else buyer.name
 
 
 def plan_days(person: Person, month: date) -> list[tuple[date, Terms]]:
@@ -165,31 +168,80 @@ def charge_now(book: Book, booking: Booking) -> Line | None:
     return charge(book, booking, uncovered(book, related)[booking])
 
 
-def fees(book: Book, person: Person, month: date, days: list[tuple[date, str]]) -> Iterator[Line]:
-    """The lines of a monthly fee, from the code that each day has. Fees take the price of their month."""
-    length = len(days_of(month))
-    shares = Counter((payer_on(person, day), code) for day, code in days)
-    if days and not book.prorate:
-        shares = Counter({(payer_on(person, days[0][0]), days[-1][1]): length})
+def days_here(book: Book, buyer: Person | Terms, month: date) -> list[date]:
+    """The days on which a team exists, or a member has not left. A pause does not interrupt them."""
+    if isinstance(buyer, Person):
+        return [day for day in days_of(month) if not buyer.has_left(day)]
 
-    for (payer, code), count in shares.items():
-        price = price_of(book, code, month, book.moment) or Fraction(0)
-        yield Line(payer, rounded(price * count / length), f"{person.name} {code}: {count}/{length} x {float(price):.2f}")
+    first, last = book.team_days[buyer.name]
+    return [day for day in days_of(month) if first <= day <= last]
+
+
+def shares(book: Book, buyer: Person | Terms, days: list[tuple[date, str]], price_for: Callable[[str], Fraction]) -> Iterator[Line]:
+    """The lines of one monthly fee, from what is owed for on each day of a month."""
+    if not days:
+        return
+
+    first = days[0][0]
+    length = len(days_of(month_of(first)))
+    counts = Counter((payer_on(buyer, day), what) for day, what in days)
+    if not book.prorate:
+        counts = Counter({(payer_on(buyer, first), days[-1][1]): length})
+
+    # Splitting a fee keeps its total, and leaves the earlier days alone. So an odd cent is the later payer's.
+    before: Counter[str] = Counter()
+    for (payer, what), count in counts.items():
+        price = price_for(what)
+        amount = rounded(price * (before[what] + count) / length) - rounded(price * before[what] / length)
+        before[what] += count
+        yield Line(payer, amount, f"{buyer.name} {what} in {first:%B}: {count}/{length} x {float(price):.2f}")
+
+
+def fee_price(book: Book, month: date, code: str) -> Fraction:
+    """Fees take the price of their month."""
+    return price_of(book, code, month, book.moment) or Fraction(0)
+
+
+def sale_price(book: Book, sale: Sale, month: date) -> Fraction:
+    if sale.unit_amount is not None:
+        return Fraction(sale.unit_amount)
+    return price_of(book, sale.code, month, book.moment if sale.is_monthly else sale.moment) or Fraction(0)
+
+
+def monthly_extra(book: Book, sale: Sale, month: date) -> Iterator[Line]:
+    days = [(day, str(sale)) for day in days_here(book, sale.buyer, month) if sale.day <= day <= sale.until]
+    return shares(book, sale.buyer, days, lambda _: sale.quantity * sale_price(book, sale, month))
+
+
+def fees(book: Book, month: date) -> Iterator[Line]:
+    """Teams, plans, assigned desks and monthly extras."""
+    price_for = partial(fee_price, book, month)
+    for team in book.teams:
+        yield from shares(book, team, [(day, team.name) for day in days_here(book, team, month)], price_for)
+
+    for person in book.people.values():
+        yield from shares(book, person, [(day, plan.name) for day, plan in plan_days(person, month)], price_for)
+        desk_days = [(day, desk.code) for day in days_here(book, person, month) if (desk := person.desks.on(day)) and desk.code]
+        yield from shares(book, person, desk_days, price_for)
+
+    for sale in book.sales:
+        if sale.is_monthly:
+            yield from monthly_extra(book, sale, month)
 
 
 def items(book: Book, month: date) -> Iterator[Line]:
-    """Passes and extras. An extra on a booking is owed on the booking's date, wherever that has moved."""
-    sold = [(each.holder, each.code, 1, each.first, each.moment) for each in book.passes]
-    for sale in book.sales:
-        if sale.is_monthly:
-            yield from fees(book, sale.buyer, month, [(day, sale.code) for day in days_of(month) if day >= sale.day])
-        else:
-            sold.append((sale.buyer, sale.code, sale.quantity, sale.booking.day if sale.booking else sale.day, sale.moment))
+    """Passes and single extras. An extra on a booking is owed on the booking's date, wherever that has moved."""
+    for each in book.passes:
+        if month_of(each.first) == month:
+            price = price_of(book, each.code, month, each.moment) or Fraction(0)
+            yield Line(payer_on(each.holder, each.first), price, f"{each.holder.name} {each.code} {each.first}")
 
-    for buyer, code, quantity, day, moment in sold:
-        if month_of(day) == month:
-            price = price_of(book, code, month, moment) or Fraction(0)
-            yield Line(payer_on(buyer, day), quantity * price, f"{buyer.name} {code} {day}: {quantity} x {float(price):.2f}")
+    for sale in book.sales:
+        day = sale.booking.day if sale.booking else sale.day
+        if not sale.is_monthly and month_of(day) == month:
+            price = sale_price(book, sale, month)
+            reason = f"{sale.buyer.name} {sale} {day}: {sale.quantity} x {float(price):.2f}"
+            yield Line(payer_on(sale.buyer, day), sale.quantity * price, reason)
 
 
 def charges_in(book: Book, month: date) -> dict[Booking, Line]:
@@ -201,9 +253,18 @@ def charges_in(book: Book, month: date) -> dict[Booking, Line]:
     }
 
 
-def owed(book: Book, month: date) -> list[Line]:
-    lines = [Line(team.name, price_of(book, team.name, month, book.moment) or Fraction(0), "the team's fee") for team in book.teams]
-    for person in book.people.values():
-        lines += fees(book, person, month, [(day, plan.name) for day, plan in plan_days(person, month)])
+def due_by(book: Book, months: list[date]) -> Counter[Line]:
+    """All that the invoices of these months should have asked for together, as things stand now."""
+    due: Counter[Line] = Counter()
+    for month in months:
+        due.update([*fees(book, month), *items(book, month), *charges_in(book, month).values()])
 
-    return [*lines, *items(book, month), *charges_in(book, month).values()]
+    if months and book.in_advance.on(months[-1]):
+        due.update(fees(book, month_after(months[-1])))
+    return due
+
+
+def still_owed(due: Counter[Line], invoiced: Counter[Line]) -> list[Line]:
+    """An invoice asks for what is due and was not invoiced, and gives back what was invoiced and is not due."""
+    returned = [Line(line.payer, -line.amount, f"invoiced before: {line.reason}") for line in (invoiced - due).elements()]
+    return [*(due - invoiced).elements(), *returned]

@@ -21,6 +21,8 @@ ROOMS = [BOARDROOM, STUDIO, Place("Room 1", "room"), Place("Room 2", "room"), Pl
 DESKS = [Place(f"Desk {number}", "desk") for number in range(1, 13)]
 # Chance never books this room, so the scenes find it free.
 LIBRARY = Place("Library", "room")
+# These are assigned by the month, and never booked.
+FIXED_DESKS = [Place(f"Fixed desk {number}", "desk", code="fixed-desk") for number in range(1, 5)]
 
 RESIDENT = Terms("Resident", (Allowance("room", 8, True, "resident-hour"), Allowance("desk", None)))
 LITE = Terms("Lite", (Allowance("room", 0, True, "lite-hour"), Allowance("desk", 2, True, "lite-day")))
@@ -61,8 +63,14 @@ FOUNDERS: dict[str, tuple[Terms | None, Terms | None]] = {
 }  # fmt: skip
 CUSTOMERS = ["Olga", "Otto", "Oskar", "Odile"]
 
+# These are here for the scenes about invoices.
+PAYERS = {
+    "Bea": RESIDENT, "Ben": RESIDENT, "Bo": FLEX, "Britt": FLEX, "Bruno": RESIDENT, "Cem": LITE, "Cora": FLEX, "Dana": RESIDENT,
+    "Fritz": FLEX, "Mia": FLEX, "Max": RESIDENT, "Nele": None, "Zeno": None,
+}  # fmt: skip
+
 # These do only what their scenes say.
-SCRIPTED = {"Pat", "Pam", "Eva", "Emil", "Erik", "Odile"}
+SCRIPTED = {"Pat", "Pam", "Eva", "Emil", "Erik", "Odile", *PAYERS}
 # These draw on two sources. The design does not say whether freed time moves from one to the other, so they free none.
 STEADFAST = {"Tess", "Tom", "Tilda", "Theo", "Tara", "Ada", "Gert"}
 # The design does not say who owes a booking that lies after a removal, so this member makes none beforehand.
@@ -90,7 +98,7 @@ class Story:
 
     def begin(self) -> None:
         office = self.office
-        office.open_space([*ROOMS, LIBRARY, *DESKS])
+        office.open_space([*ROOMS, LIBRARY, *DESKS, *FIXED_DESKS])
         for plan in PLANS:
             office.add_plan(plan)
         for team in TEAMS:
@@ -98,6 +106,7 @@ class Story:
         for code, amount in PRICES.items():
             office.set_price(code, amount)
         office.set_price("boardroom", "50", more={"per": "hour"})
+        office.set_price("fixed-desk", "120", more={"per": "month"})
 
         for name, (first_plan, first_team) in FOUNDERS.items():
             self.join(name, first_plan)
