@@ -1,5 +1,6 @@
 //! The payers of extras, and their lines in a month.
 
+use super::customer::UNNAMED;
 use super::itemised::only_space;
 use super::price_book::PriceBook;
 use super::{names, pricing, team};
@@ -36,7 +37,9 @@ pub fn payer_of(store: &dyn Store, buyer: Buyer) -> Result<(Payer, String), Refu
                 return payer_of(store, Buyer::User(booking.user)).map_err(|_| NO_PAYER);
             }
 
-            let id = keys::CUSTOMER_OF_BOOKING.get(store, id).ok_or(NO_PAYER)?;
+            let id = keys::CUSTOMER_OF_BOOKING.get(store, id);
+            let id =
+                id.filter(|id| *id != UNNAMED && names::is_named(store, *id)).ok_or(NO_PAYER)?;
             payer_of(store, Buyer::Customer(Since, id)).map_err(|_| NO_PAYER)
         }
         Buyer::Customer(_, id) => {

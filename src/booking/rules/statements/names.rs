@@ -2,7 +2,6 @@
 //!
 //! They are stored apart from the lines, so that erasing one leaves the figures.
 
-use super::customer::UNNAMED;
 use super::team;
 use crate::model::{Billing, ClosedMonths, Contact, Guest, Payer, PayerMonth, User, UserStatus};
 use crate::rules::memberships::month::in_utc;
@@ -24,10 +23,9 @@ pub(crate) fn is_named(store: &dyn Store, id: CustomerId) -> bool {
     !keys::NAMED_BOOKING.newest_of(store, id, None, 1).is_empty()
 }
 
-/// An outside customer whom a booking still names.
+/// An outside customer whom a booking or an invoice still names.
 pub fn customer(store: &dyn Store, id: CustomerId) -> Option<Guest> {
-    let customer = keys::CUSTOMER.get(store, id)?;
-    (id != UNNAMED && is_named(store, id)).then_some(customer.person)
+    keys::CUSTOMER.get(store, id).map(|customer| customer.person)
 }
 
 /// A payer's present billing details, if there are any.

@@ -6,18 +6,20 @@ use mesto_booking::values::{Amount, Currency};
 
 use super::row::{DraftRow, ONE_ITEM};
 
-/// Returns false, and changes nothing, if a credit exceeds the charges with its account and tax
-/// rate. Deducting it from others would change the tax.
+/// Returns false, and changes nothing, if a credit exceeds the charges with its tax rate.
+/// Deducting it from others would change the tax.
 pub(super) fn deduct(rows: &mut Vec<DraftRow<'_>>, currency: Currency) -> bool {
     let (credits, mut charges): (Vec<_>, Vec<_>) =
         rows.iter().cloned().partition(|row| row.amount() < Amount::ZERO);
 
     for credit in credits {
-        // A correction goes to the same thing if it can, and any other credit to the largest charge.
+        // It goes to the same thing if it can, then to the same account, then to the largest charge.
         let mut candidates: Vec<&mut DraftRow<'_>> = charges.iter_mut().collect();
-        candidates.retain(|charge| (charge.account, charge.tax) == (credit.account, credit.tax));
-        candidates
-            .sort_by_key(|charge| (charge.line.code != credit.line.code, Reverse(charge.amount())));
+        candidates.retain(|charge| charge.tax == credit.tax);
+        candidates.sort_by_key(|charge| {
+            let is_other_thing = charge.line.code != credit.line.code;
+            (is_other_thing, charge.account != credit.account, Reverse(charge.amount()))
+        });
 
         let mut left = Amount::ZERO.minus(credit.amount());
         for charge in candidates {

@@ -1,7 +1,7 @@
 //! A month's invoices as one accounting program takes them: in parts, and without what it refuses.
 //!
 //! The file and the things to check at month's end both come from here, so they cannot disagree.
-//! docs/guide/invoicing.md says what each program's rules rest on.
+//! docs/guide/accounting.md says what each program's rules rest on.
 
 mod credits;
 mod row;

@@ -143,7 +143,13 @@ fn calculation(line: &Line, owed: Owed, quantity: i64, rounded: Option<Cost>) ->
         factors.push(quantity_text(line, quantity));
     }
     factors.extend(owed.part.map(|part| format!("{}/{}", part.days, part.days_of_month)));
-    factors.extend(rounded.map(|cost| cost.currency.text(cost.unit_amount)));
+
+    // Each booking is rounded by itself, so their time at the price may not make their sum.
+    let (time, scale) = line.exact_quantity();
+    let adds_up = |cost: &Cost| {
+        line.unit.is_none() || cost.currency.share(cost.unit_amount, time, scale) == cost.amount
+    };
+    factors.extend(rounded.filter(adds_up).map(|cost| cost.currency.text(cost.unit_amount)));
     (!factors.is_empty()).then(|| factors.join(" × "))
 }
 
