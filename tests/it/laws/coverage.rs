@@ -30,7 +30,9 @@ const UNRELATED: &[&str] = &[
     "Statement BeginPricing",
     // The months of a scenario are too small for it; those of `months` are not.
     "Statement ContinueClosing",
-    // The years of `prices`, and the lived year, have their laws.
+    // The years of `prices` and `invoices`, and the lived year, have their laws.
+    "Statement ChangeAccounting",
+    "Statement ChangeBilling",
     "Statement SetPrice",
     "Statement CorrectPrice",
     "Statement SetRates",

@@ -21,6 +21,7 @@ mod files;
 mod forms;
 mod front_desk;
 mod invitations;
+mod invoices;
 mod managers;
 mod meetings;
 mod memberships;
