@@ -1,8 +1,9 @@
 //! Closing benchmark: the time to close a month, and the latency of other bookings meanwhile.
 //!
 //! Three nodes run as processes. Each member has a plan, a team and twelve days in each of three
-//! past months, which are closed in turn through a follower. It fails if closing takes 2 s, if the
-//! 99th percentile of the bookings is 200 ms, or if a month's draft invoices take 2 s or 100 MiB.
+//! past months, which are closed in turn through a follower, with fees in advance and numbers.
+//! It fails if closing takes 2 s, if the 99th percentile of the bookings is 200 ms, or if a month's
+//! draft invoices take 2 s or 100 MiB.
 //!
 //! ```text
 //! cargo bench --bench closing -- --members 3000
@@ -42,6 +43,11 @@ async fn add_members(cluster: &Cluster, members: usize, first: Date) {
         let set = cluster.call(1, Method::PUT, &path, Some(OPERATOR), None, Some(&price)).await;
         assert_eq!(set.expect("a response").status, 200);
     }
+
+    let settings = json!({"fees_in_advance": true, "prorate": true, "next_number": 1});
+    let set =
+        cluster.call(1, Method::PATCH, "/admin/invoicing", Some(OPERATOR), None, Some(&settings));
+    assert_eq!(set.await.expect("a response").status, 200);
 
     // No fee is owed for the months before a member's first day.
     let row = |it| format!("m{it}@example.org,Member {it},Flex,Team {},{first},{first}\n", it / 10);
@@ -109,7 +115,7 @@ async fn export_invoices(cluster: &Cluster, node: u64, month: &str) -> (Duration
     let before_kib = status_kib(pid, "VmRSS:");
 
     let began = Instant::now();
-    let path = format!("/admin/exports/invoices?month={month}");
+    let path = format!("/admin/exports/invoices?month={month}&program=xero");
     let request = cluster.endpoint(node).request(Method::GET, &path, Some(OPERATOR), None, None);
     let file = request.send().await.expect("a response").text().await.expect("a file");
     let took = began.elapsed();

@@ -15,6 +15,7 @@ mod guests;
 mod identity;
 mod images;
 mod imports;
+mod invoices;
 mod leaving;
 mod maintenance;
 mod meetings;

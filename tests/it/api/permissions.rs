@@ -215,6 +215,7 @@ const TABLE: &[(&str, &str, &str)] = &[
     ("GET", "/api/v1/admin/prices", "----xx--x"),
     ("PUT", "/api/v1/admin/prices/{code}", "----xx--x"),
     ("DELETE", "/api/v1/admin/prices/{code}/{month}", "----xx--x"),
+    ("PATCH", "/api/v1/admin/customers/{id}", "----xx--x"),
     ("GET", "/api/v1/admin/invoicing", "----xx--x"),
     ("PATCH", "/api/v1/admin/invoicing", "----xx--x"),
     ("GET", "/api/v1/admin/sales", "----xx--x"),

@@ -10,7 +10,7 @@ use super::identity::text;
 use super::{Client, instant};
 
 /// A slot in the middle of the month before the one in which the simulation runs.
-const PAST: u64 = SLOT - 21 * 24;
+pub(super) const PAST: u64 = SLOT - 21 * 24;
 /// One in the month before that, so that closing takes more than one step.
 const EARLIER: u64 = PAST - 28 * 24;
 

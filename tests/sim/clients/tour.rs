@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use super::{Client, accounts, maintenance};
 
-const STORIES: u64 = 30;
+const STORIES: u64 = 31;
 /// The longest pause between two stories, in milliseconds.
 const PAUSE_MS: u64 = 200;
 
@@ -70,6 +70,7 @@ impl Client {
             26 => self.book_anyway().await,
             27 => self.sell_extras().await,
             28 => self.book_at_a_rate().await,
+            29 => self.invoice_in_sequence().await,
             _ => self.suspend_by_old_command().await,
         }
     }

@@ -1,7 +1,10 @@
 //! Statements: sales, closing, waivers, and who pays after new terms.
 
+mod advance;
 mod amounts;
+mod billing;
 mod closing;
+mod credits;
 mod customers;
 mod date_events;
 mod dates;
@@ -18,10 +21,12 @@ mod late_prices;
 mod leaving;
 mod lived_year;
 mod new_terms;
+mod numbers;
 mod past;
 mod pauses;
 pub(crate) mod price_list;
 mod prices;
+mod programs;
 mod sales;
 mod team_ending;
 mod upgrade;

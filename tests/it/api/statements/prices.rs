@@ -97,7 +97,7 @@ async fn a_correction_has_the_price_of_its_own_month() {
     club.price("DAY", "25").await;
     club.waive(&booking).await;
     club.book("anna", &club.desk, "04-09", (9, 10)).await;
-    assert_eq!(club.invoices("04").await, ["anna 1", "anna DAY 1 25.00", "anna DAY -1 20.00"]);
+    assert_eq!(club.invoices("04").await, ["anna DAY 1 25.00", "anna DAY -1 20.00"]);
 }
 
 #[tokio::test]

@@ -1,9 +1,10 @@
-//! Closing a month races with a waiver and an import on three nodes, while the leader is killed.
+//! A month is closed on three nodes, while the leader is killed.
 
+use std::collections::BTreeMap;
 use std::time::Duration;
 
-use futures_util::future::join4;
-use jiff::{SignedDuration, Timestamp, ToSpan, tz::TimeZone};
+use futures_util::future::{join, join4};
+use jiff::{SignedDuration, Timestamp, ToSpan, civil::Date, tz::TimeZone};
 use reqwest::Method;
 use serde_json::{Value, json};
 
@@ -119,4 +120,76 @@ async fn a_waiver_and_an_import_that_race_with_closing_are_each_counted_once() {
         let hours: i64 = own.chain(corrections).map(|it| it["used"].as_i64().expect("hours")).sum();
         assert_eq!(hours, 2 - 1 + 2, "{closed} {next}");
     }
+}
+
+/// Adds members who have had a plan with a fee since a day, and begins a sequence of numbers.
+async fn add_paying_members(cluster: &Cluster, count: usize, since: Date) {
+    surely(cluster, 0, "/admin/plans", "plan", Some(json!({"name": "Flex", "code": "FLEX"}))).await;
+    for (method, path, body) in [
+        (Method::PUT, "/admin/prices/FLEX", json!({"amount": "190"})),
+        (Method::PATCH, "/admin/invoicing", json!({"fees_in_advance": true, "next_number": 1})),
+    ] {
+        let response = cluster.call(1, method, path, Some(OPERATOR), None, Some(&body)).await;
+        assert_eq!(response.expect("a response").status, 200);
+    }
+
+    let rows: Vec<_> =
+        (0..count).map(|number| format!("m{number}@example.org,Flex,{since}")).collect();
+    let file = format!("email,plan,plan_from\n{}", rows.join("\n"));
+    let import = cluster.endpoint(1).request(
+        Method::POST,
+        "/admin/imports/members",
+        Some(OPERATOR),
+        None,
+        None,
+    );
+    let imported = import.header("content-type", "text/csv").body(file).send().await;
+    assert_eq!(imported.expect("a response").status(), 200);
+}
+
+/// Waits until closing has numbered some invoices after `last`.
+async fn numbering_has_begun(cluster: &Cluster, node: u64, last: u64) {
+    for _ in 0..20_000 {
+        let settings = cluster.get(node, "/admin/invoicing?consistency=local", OPERATOR).await.body;
+        if settings["next_number"].as_u64() > Some(last + 1) {
+            return;
+        }
+        tokio::time::sleep(Duration::from_millis(2)).await;
+    }
+    panic!("closing never began");
+}
+
+/// `MESTO_CLOSING_MEMBERS` chooses the number of members.
+#[tokio::test(flavor = "multi_thread")]
+async fn invoice_numbers_survive_the_loss_of_the_leader() {
+    let members = std::env::var("MESTO_CLOSING_MEMBERS").map_or(640, |text| text.parse().unwrap());
+    let mut cluster = Cluster::start("").await;
+    let person = &cluster.people("first", 1).await[0];
+    let now = cluster.get(1, "/me", &person.token).await.body["created_at"].take();
+    let now: Timestamp = now.as_str().unwrap().parse().unwrap();
+    let first = now.to_zoned_datetime(TimeZone::UTC).date().first_of_month() - 3.months();
+    add_paying_members(&cluster, members, first).await;
+
+    let mut numbers = BTreeMap::new();
+    for round in 0..2 {
+        let month = (first + round.months()).strftime("%Y-%m").to_string();
+        let leader = cluster.leader().await;
+        let path = format!("/admin/statements/{month}/close");
+        let kill = async {
+            numbering_has_begun(&cluster, leader, numbers.len() as u64).await;
+            Cluster::kill_pid(cluster.pid(leader));
+        };
+        let (closed, ()) = join(surely(&cluster, leader, &path, &month, None), kill).await;
+        cluster.reap(leader);
+        cluster.spawn(leader);
+        cluster.ready().await;
+
+        for line in closed["lines"].as_array().unwrap() {
+            let number: usize = line["invoice_number"].as_str().unwrap().parse().unwrap();
+            let invoice = (month.clone(), line["payer"].clone());
+            assert_eq!(*numbers.entry(number).or_insert_with(|| invoice.clone()), invoice);
+        }
+    }
+
+    assert!(numbers.into_keys().eq(1..=2 * members));
 }

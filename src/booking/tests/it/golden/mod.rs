@@ -21,6 +21,7 @@ mod file;
 mod guests;
 mod invitations;
 mod invited_plans;
+mod invoices;
 mod limits;
 mod mail_outage;
 mod meetings;

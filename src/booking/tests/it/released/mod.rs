@@ -13,6 +13,7 @@ pub(crate) mod dates;
 mod edge_cases;
 mod edits;
 mod features;
+pub(crate) mod invoices;
 mod meetings;
 pub(crate) mod rates;
 mod record;
