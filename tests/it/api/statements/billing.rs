@@ -1,6 +1,5 @@
 //! Billing details: who keeps them, what closing keeps of them, and their erasure.
 
-use mesto_booking::store::Order;
 use serde_json::{Value, json};
 
 use super::cells;
@@ -15,13 +14,6 @@ fn details(name: &str) -> Value {
 }
 
 impl Club {
-    /// Whether any stored value has a text.
-    pub(super) fn has_stored(&self, text: &str) -> bool {
-        let has_text = |value: &[u8]| value.windows(text.len()).any(|part| part == text.as_bytes());
-        let all = self.app.look(|store| store.scan(&[], &[], Order::Ascending, usize::MAX));
-        all.iter().any(|(_, value)| has_text(value))
-    }
-
     async fn recipients(&self, month: &str) -> Vec<String> {
         let file = self.file(&format!("invoices?month=2026-{month}&program=xero")).await;
         let columns =
@@ -115,5 +107,5 @@ async fn billing_details_are_erased_with_the_name() {
     assert!(club.recipients("03").await[0].contains("Kanalweg"));
 
     club.go_to("05-20", 9).await;
-    assert!(!club.has_stored("Kanalweg"));
+    assert!(!club.stores("Kanalweg"));
 }

@@ -132,7 +132,7 @@ async fn the_text_of_a_credit_is_erased_with_the_name() {
     let path = format!("/api/v1/admin/users/{}", email("anna"));
     succeeded(club.app.send(delete(&path).token(OPERATOR)).await);
 
-    assert!(!club.has_stored("Building noise"));
+    assert!(!club.stores("Building noise"));
     let file = club.file("invoices?month=2026-03").await;
     assert_eq!(cells(&file, &["Description", "UnitAmount"]), ["CREDIT · 2026-03-02 -30.00"]);
 }

@@ -3,7 +3,7 @@
 use jiff::{ToSpan, civil::Date};
 use serde_json::json;
 
-use super::twins::{MEMBERS, PLANS, TEAMS, Twins, month_text};
+use super::twins::{FIRST_DAY, MEMBERS, PLANS, TEAMS, Twins, month_text};
 use crate::api::club::{Club, email};
 use crate::api::fixture::{patch, post, put};
 
@@ -66,8 +66,10 @@ impl Twins {
         self.rng.below(most).try_into().expect("a few days")
     }
 
+    /// No day is before the first month, since closing that would also close an earlier one.
     fn day_between(&mut self, first: i64, last: i64) -> Date {
-        self.today + (first + self.days_up_to(last.abs_diff(first))).days()
+        let day = self.today + (first + self.days_up_to(last.abs_diff(first))).days();
+        day.max(FIRST_DAY.first_of_month())
     }
 
     fn amount(&mut self) -> String {
