@@ -8,6 +8,7 @@ pub mod invoices;
 pub mod invoicing;
 pub mod itemised;
 pub mod member;
+mod open_months;
 pub mod own_invoice;
 pub mod prices;
 pub mod read;
