@@ -12,7 +12,7 @@ use mesto_api::{
     problem::{Code, Problem},
 };
 use mesto_booking::Refusal;
-use mesto_booking::model::User;
+use mesto_booking::model::{Payer, User};
 use mesto_booking::values::Change;
 use mesto_service::Failure;
 use mesto_service::shared::MIN_PASSWORD_CHARS;
@@ -89,10 +89,15 @@ fn name_card(ctx: &PageContext, user: &User, sent: Option<(&Problem, &str)>) -> 
     let locale = &ctx.locale;
     let (problem, typed) = sent.unzip();
     let name = user.display_name.as_ref().map(ToString::to_string);
+    let billing = ctx.service().billing(Payer::Member(user.id)).ok().flatten();
+    let on_invoices = billing.and_then(|billing| billing.name).map(String::from);
+    let on_invoices = on_invoices.filter(|billed| Some(billed) != name.as_ref());
+
     let field = Field::text("display_name", locale.t("name"))
         .value(typed.map(str::to_owned).or(name).unwrap_or_default())
         .attribute("autocomplete", "name")
-        .hint(locale.t("name-hint"));
+        .hint(locale.t("name-hint"))
+        .hint(on_invoices.map(|name| locale.t_with("billing-name-is", &[("name", name.into())])));
 
     html! {
         section.card {

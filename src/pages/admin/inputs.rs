@@ -3,9 +3,11 @@
 use std::{ops::RangeInclusive, str::FromStr};
 
 use mesto_api::problem::Problem;
+use mesto_booking::values::Change;
 use mesto_service::shared::text;
 use mesto_service::{Failure, FieldError};
 
+use crate::shared::draft::first;
 use crate::shared::{form::Form, locale::Locale};
 
 /// Weekdays, as the fields of opening hours name them.
@@ -42,6 +44,12 @@ pub(super) fn number<T: Copy + PartialOrd + FromStr + Into<u64>>(
             None
         }
     }
+}
+
+/// The change that a field asks for, if it differs from the value that it was first shown with.
+pub(super) fn edited(form: &Form, name: &str) -> Change<String> {
+    let shown = form.text(&first(name));
+    if form.text(name).lines().eq(shown.lines()) { Change::Keep } else { form.change(name) }
 }
 
 /// Fails with all the field errors, if there are any.

@@ -5,6 +5,7 @@ use mesto_booking::model::{Role, Space};
 use mesto_booking::values::{SpaceId, gate};
 
 use super::{settings, spaces::first::ANY_SPACE};
+use crate::admin::statements::way_back;
 use crate::shared::{
     context::PageContext,
     field::Field,
@@ -27,6 +28,7 @@ pub(super) enum Section {
     Places,
     Plans,
     Prices,
+    Invoicing,
     Teams,
     Settings,
     Webhooks,
@@ -99,6 +101,7 @@ const SET_UP: [Entry; 5] = [
         tabs: &[
             (Section::Plans, "/admin/plans", "admin-plans"),
             (Section::Prices, "/admin/prices", "prices"),
+            (Section::Invoicing, "/admin/invoicing", "invoicing"),
         ],
     },
     Entry {
@@ -131,7 +134,9 @@ fn may_open(ctx: &PageContext, section: Section) -> bool {
     match section {
         Section::Today | Section::Requests | Section::Bookings => true,
         Section::Users => sees_members(ctx),
-        Section::Prices if !ctx.service().is_enabled(gate::HAS_PRICES) => false,
+        Section::Prices | Section::Invoicing if !ctx.service().is_enabled(gate::HAS_PRICES) => {
+            false
+        }
         _ => ctx.caller().is_some_and(|caller| caller.role == Role::Admin),
     }
 }
@@ -237,8 +242,12 @@ fn entry_tabs(ctx: &PageContext, current: Section) -> Markup {
     }
 }
 
-/// The link back to the list of settings, on the pages that its rows lead to.
+/// The link back to Month's end or to the list of settings, on the pages that their rows lead to.
 fn way_up(ctx: &PageContext, current: Section) -> Markup {
+    if let Some(link) = way_back::link(ctx) {
+        return link;
+    }
+
     html! {
         @if current == Section::Settings && this_path(ctx) != settings::PATH {
             a.to-list href=(settings::PATH) { (icon("left")) (ctx.locale.t("admin-settings")) }

@@ -47,13 +47,23 @@ pub(super) fn link(path: &str, topic: &str, state: &str, warning: Option<String>
 
 /// The address of a page with one of its folds open.
 pub(super) fn opened(path: &str, id: &str) -> String {
-    format!("{path}?{OPEN}={id}#{id}")
+    format!("{}#{id}", with_opened(path, id))
+}
+
+/// As [`opened`], without scrolling to it.
+pub(super) fn with_opened(path: &str, id: &str) -> String {
+    links::replacing(path, OPEN, Some(id))
+}
+
+/// The id of the fold that an address asks to open.
+pub(super) fn opened_in(path: &str) -> Option<String> {
+    let (_, query) = path.split_once('?')?;
+    links::parameter(query, OPEN).filter(|id| id.bytes().all(|byte| byte.is_ascii_graphic()))
 }
 
 /// Whether the page's address asks to open this fold.
 pub(super) fn is_opened(ctx: &PageContext, id: &str) -> bool {
-    let (_, query) = ctx.locale.here.split_once('?').unwrap_or_default();
-    links::parameter(query, OPEN).is_some_and(|wanted| wanted == id)
+    opened_in(&ctx.locale.here).is_some_and(|wanted| wanted == id)
 }
 
 /// A button that unfolds the form of a new item, so that the list of saved ones reads first.

@@ -2,11 +2,10 @@
 
 use maud::{Markup, html};
 use mesto_booking::model::{Item, Row};
-use mesto_booking::rules::statements::amounts::PaidTime;
-use mesto_booking::values::Month;
+use mesto_booking::values::{Amount, Month};
 use mesto_service::use_cases::{OwnInvoice, OwnLine};
 
-use super::{allowances::quantity, amounts, lines, month_name};
+use super::{allowances::quantity, amounts, invoice_lines, lines, month_name};
 use crate::shared::{links, locale::Locale};
 
 /// A month's lines and their total. `current` is the month of today.
@@ -19,7 +18,7 @@ pub(super) fn card(locale: &Locale, invoice: &OwnInvoice, current: Month) -> Mar
     html! {
         section.card.own-invoice #statement {
             div.own-total {
-                h2 { (title) }
+                h2 { (title) (number(locale, invoice)) }
                 strong #total { (locale.money(invoice.total(), invoice.currency)) }
             }
             @if shown.is_empty() {
@@ -45,6 +44,7 @@ pub(super) fn earlier(locale: &Locale, url: &str, invoices: &[OwnInvoice]) -> Ma
                                 a href=(links::with_query(url, [("month", invoice.month.to_string())])) {
                                     (month_name(locale, invoice.month))
                                 }
+                                (number(locale, invoice))
                                 @if !invoice.is_closed {
                                     " " span.fine { (locale.t("month-not-final")) }
                                 }
@@ -58,10 +58,40 @@ pub(super) fn earlier(locale: &Locale, url: &str, invoices: &[OwnInvoice]) -> Ma
     }
 }
 
-/// Such as "€190.00 a month", if the member pays for the plan that they have at the month's end.
-pub(super) fn plan_fee(locale: &Locale, invoice: &OwnInvoice) -> Option<String> {
-    let is_plan = |own: &&OwnLine| own.line.item == Item::Plan && own.line.corrects.is_none();
-    let cost = invoice.lines.iter().rfind(is_plan)?.line.owed?.cost?;
+/// Such as "invoice F-0212", or "credit note" for a closed month with a negative total.
+fn number(locale: &Locale, invoice: &OwnInvoice) -> Markup {
+    let is_credit_note = invoice.is_closed && invoice.total() < Amount::ZERO;
+    let message = if is_credit_note { "month-credit-note" } else { "month-invoice" };
+    html! {
+        @if let Some(number) = &invoice.number {
+            " " span.fine { (locale.t_with(message, &[("number", number.as_str().into())])) }
+        } @else if is_credit_note {
+            " " span.fine { (locale.t("credit-note")) }
+        }
+    }
+}
+
+/// Such as "€190.00 a month", if the member pays for their `plan` in `month`. In advance, its fee
+/// is on the invoice before, so `invoices` are both, oldest first.
+pub(super) fn plan_fee(
+    locale: &Locale,
+    plan: &str,
+    month: Month,
+    invoices: &[OwnInvoice],
+) -> Option<String> {
+    let mut fees = Vec::new();
+    for invoice in invoices {
+        let lines = invoice.lines.iter().map(|own| &own.line);
+        fees.extend(lines.filter(|line| {
+            line.item == Item::Plan
+                && invoice_lines::month_of_fee(line, invoice.month) == month
+                && line.advance.map_or(line.corrects.is_none(), |advance| advance.days > 0)
+        }));
+    }
+
+    // A closed invoice may have the plan under a former name.
+    let of_plan = fees.iter().rfind(|line| line.note.as_deref() == Some(plan));
+    let cost = of_plan.or(fees.last())?.owed?.cost?;
     Some(amounts::with_amount(locale, "amount-a-month", cost.unit_amount, cost.currency))
 }
 
@@ -79,11 +109,10 @@ fn line(locale: &Locale, invoice: &OwnInvoice, own: &OwnLine) -> Markup {
     let about = html! {
         span.user-text {
             @if let Some(member) = &own.member { (lines::name_or_erased(locale, member)) " · " }
-            (lines::subject(locale, line))
+            (invoice_lines::title(locale, line, invoice.month))
         }
-        (lines::dates(locale, line))
         br;
-        span.fine { (details(locale, invoice, own).join(" · ")) }
+        span.fine { (invoice_lines::small_print(locale, line, invoice.currency, own.is_paid_by_team)) }
     };
 
     html! {
@@ -104,48 +133,6 @@ fn line(locale: &Locale, invoice: &OwnInvoice, own: &OwnLine) -> Markup {
             }
         }
     }
-}
-
-/// The small print of a line, such as "2 h included" and "1 h × €20.00".
-fn details(locale: &Locale, invoice: &OwnInvoice, own: &OwnLine) -> Vec<String> {
-    let line = &own.line;
-    let price = line.owed.and_then(|owed| owed.cost).map(|cost| cost.unit_amount);
-    let mut parts = Vec::new();
-    if let Some(month) = line.corrects {
-        parts.push(locale.t_with("month-corrects", &[("month", month_name(locale, month).into())]));
-    }
-
-    let Some(unit) = line.unit.filter(|_| !line.item.is_sale()) else {
-        if line.item.is_extra() {
-            let count = locale.hundredths(line.used);
-            let price = price.map(|price| locale.money(price, invoice.currency));
-            parts.push(format!(
-                "{count} × {}",
-                price.unwrap_or_else(|| lines::subject(locale, line))
-            ));
-        }
-        if line.item.is_fee() {
-            parts.push(locale.t("month-fee"));
-        }
-        return parts;
-    };
-
-    if !line.invoices_use() && line.corrects.is_none() && line.used > 0 {
-        parts.push(amounts::included(locale, unit, line.used.unsigned_abs()));
-    }
-    let (paid_quantity, _) = line.exact_quantity();
-    match paid_quantity {
-        0 => {}
-        beyond if own.is_paid_by_team => {
-            let time = lines::signed(locale, line, beyond);
-            parts.push(time.trim_start_matches('+').to_owned());
-        }
-        beyond => {
-            let paid = PaidTime { unit, quantity: beyond, unit_amount: price };
-            parts.push(amounts::paid_time(locale, paid, invoice.currency));
-        }
-    }
-    parts
 }
 
 /// Such as "Mon 1 Mar, 09:00–12:00, Boardroom (200 %): 6 h".

@@ -7,9 +7,12 @@ use mesto_service::use_cases::{PayerStatement, Statement};
 
 use super::{
     allowances::{kinds, quantity},
-    month_name,
+    month_in_full, month_name,
 };
 use crate::shared::{context::PageContext, locale::Locale};
+
+/// The quantity of one extra, which is counted in hundredths.
+pub(crate) const ONE_ITEM: i64 = 100;
 
 pub(crate) fn name_or_erased(locale: &Locale, name: &str) -> String {
     if name.is_empty() { locale.t("guest-erased") } else { name.to_owned() }
@@ -73,9 +76,8 @@ pub(crate) fn subject(locale: &Locale, line: &Line) -> String {
     }
 }
 
-/// The small print after a line: the dates between which it applies, and how much of the month
-/// counts.
-pub(super) fn dates(locale: &Locale, line: &Line) -> Markup {
+/// The date of a sale, or the dates between which a line applies.
+pub(super) fn period(locale: &Locale, line: &Line) -> Option<String> {
     let date = |id, date: Option<LocalDate>| {
         date.map(|date| locale.t_with(id, &[("date", locale.short_date(date).into())]))
     };
@@ -84,14 +86,24 @@ pub(super) fn dates(locale: &Locale, line: &Line) -> Markup {
         _ => date("statement-from", line.from),
     };
 
-    let part = line.owed.and_then(|owed| owed.part).map(|part| {
-        let days = [("days", part.days.into()), ("all", part.days_of_month.into())];
-        locale.t_with("statement-days-of-month", &days)
-    });
+    let both: Vec<_> = first.into_iter().chain(date("pass-until", line.until)).collect();
+    (!both.is_empty()).then(|| both.join(", "))
+}
+
+/// Such as "15 of 31 days", for a fee that is prorated.
+pub(super) fn part_of_month(locale: &Locale, line: &Line) -> Option<String> {
+    let part = line.owed?.part?;
+    let days = [("days", part.days.into()), ("all", part.days_of_month.into())];
+    Some(locale.t_with("statement-days-of-month", &days))
+}
+
+/// The small print after a line: the dates between which it applies, and how much of the month
+/// counts.
+fn dates(locale: &Locale, line: &Line) -> Markup {
     let is_free = line.item.is_fee() && line.used == 0 && line.owed.is_none();
     let not_counted = is_free.then(|| locale.t("statement-former-plan"));
 
-    let all = [first, date("pass-until", line.until), part, not_counted];
+    let all = [period(locale, line), part_of_month(locale, line), not_counted];
     let all = Vec::from_iter(all.into_iter().flatten());
     html! { @if !all.is_empty() { " " span.fine { (all.join(", ")) } } }
 }
@@ -106,8 +118,16 @@ fn is_shown(line: &Line) -> bool {
 /// Such as "Desks: 8 days / 10 days".
 pub(crate) fn in_words(locale: &Locale, line: &Line) -> Markup {
     html! {
-        @if line.item.is_extra() { (locale.hundredths(line.used)) " × " }
-        (subject(locale, line))
+        @if line.item.is_extra() && (line.own_price.is_none() || line.used != ONE_ITEM) {
+            (locale.hundredths(line.used)) " × "
+        }
+        @match line.advance.get() {
+            Some(advance) => {
+                @let month = month_in_full(locale, advance.month);
+                (locale.t_with("line-fee-for", &[("name", subject(locale, line).into()), ("month", month.into())]))
+            }
+            None => (subject(locale, line)),
+        }
         @if line.unit.is_some() && !matches!(line.item, Item::PassGiven(_)) {
             ": " (use_in_words(locale, line))
         }
@@ -144,8 +164,12 @@ pub(crate) fn remarks(locale: &Locale, line: &Line) -> Markup {
     html! {
         (dates(locale, line))
         @if let Some(code) = line.code.as_ref() { " " span.tag { (code) } }
-        @if line.is_suspended.is_some() { " " span.tag.bad { (locale.t("account-disabled")) } }
+        (suspension(locale, line))
     }
+}
+
+pub(crate) fn suspension(locale: &Locale, line: &Line) -> Markup {
+    html! { @if line.is_suspended.is_some() { " " span.tag.bad { (locale.t("account-disabled")) } } }
 }
 
 /// A payer's lines of the month itself. Each opens to its bookings.
@@ -218,14 +242,15 @@ pub(crate) fn own_file_links(locale: &Locale, month: Month) -> Markup {
     }
 }
 
-/// The corrections of closed months that are to be invoiced.
+/// The corrections of closed months that are to be invoiced, without changes of fees in advance.
 fn corrections<'a>(
     locale: &Locale,
     entries: impl Iterator<Item = &'a PayerStatement>,
     payer: impl Fn(&PayerStatement) -> Markup,
 ) -> Markup {
     let of_entry = |entry: &'a PayerStatement| {
-        entry.figures.invoiced().filter_map(move |line| Some((entry, line.corrects?, line)))
+        let lines = entry.figures.invoiced().filter(|line| line.advance.is_none());
+        lines.filter_map(move |line| Some((entry, line.corrects?, line)))
     };
     let all = Vec::from_iter(entries.flat_map(of_entry));
 

@@ -5,6 +5,7 @@ pub(crate) mod amounts;
 pub(crate) mod consent;
 pub(crate) mod desks;
 mod invoice;
+pub(crate) mod invoice_lines;
 mod left;
 pub(crate) mod lines;
 pub(crate) mod new_terms;
@@ -63,7 +64,7 @@ async fn page(
 
     let mut fee = None;
     let statement = if has_amounts {
-        fee = invoice::plan_fee(locale, &service.own_invoice(&caller, allowance.month).await?);
+        fee = plan_fee(ctx, &caller, allowance).await?;
         month_with_amounts(ctx, &caller, shown_month, allowance.month).await?
     } else {
         month_without_amounts(ctx, &caller, shown_month).await?
@@ -111,6 +112,23 @@ async fn page(
     let problem = refused.map(|refused| &refused.problem);
     let page = Page::new(locale.t("membership"), NavItem::Bookings, main).as_of(&this);
     Ok(page.status_of(problem).show(ctx))
+}
+
+async fn plan_fee(
+    ctx: &PageContext,
+    caller: &Caller,
+    membership: &MemberMonth,
+) -> Result<Option<String>, Failure> {
+    let Some(plan) = &membership.plan else {
+        return Ok(None);
+    };
+
+    let month = membership.month;
+    let mut invoices = Vec::new();
+    for month in month.previous().into_iter().chain([month]) {
+        invoices.push(ctx.service().own_invoice(caller, month).await?);
+    }
+    Ok(invoice::plan_fee(&ctx.locale, plan.name.as_str(), month, &invoices))
 }
 
 /// The member's lines of a month with their total, and the totals of the months before `current`.
@@ -327,6 +345,17 @@ pub(crate) fn booked_kinds(locale: &Locale, used: &Used) -> String {
 pub(crate) fn month_name(locale: &Locale, month: Month) -> String {
     let year = 1970 + month.number() / 12;
     format!("{} {year}", month_alone(locale, month))
+}
+
+/// Such as "March 2026".
+pub(crate) fn month_and_year(locale: &Locale, month: Month) -> String {
+    let year = 1970 + month.number() / 12;
+    format!("{} {year}", month_in_full(locale, month))
+}
+
+/// Such as "March".
+pub(crate) fn month_in_full(locale: &Locale, month: Month) -> String {
+    locale.t(&format!("month-{}-full", month.number() % 12 + 1))
 }
 
 /// Such as "Mar".

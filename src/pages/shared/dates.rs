@@ -6,7 +6,7 @@
 use jiff::{Span, Timestamp, civil::Date, tz::TimeZone};
 use mesto_booking::{
     Instant, Interval,
-    values::{DAY_MINUTES, LocalDate, MINUTE_MS, TimeZoneName},
+    values::{DAY_MINUTES, LocalDate, MINUTE_MS, Month, TimeZoneName},
 };
 use mesto_service::shared::{IntervalFormat, LocalTime};
 use mesto_service::use_cases::SlotEnd;
@@ -41,6 +41,18 @@ impl Locale {
         let month = self.t(&format!("month-{}", civil.month()));
         let day = FluentValue::from(date.day());
         self.t_with(id, &[("day", day), ("month", month.into()), ("year", date.year().into())])
+    }
+
+    /// The days from a day of a month until a date in it: "16–30 April".
+    pub(crate) fn days_of_month(&self, first_day: u8, last: LocalDate) -> String {
+        let days = match last.day() {
+            day if day == first_day => day.to_string(),
+            day => format!("{first_day}{DASH}{day}"),
+        };
+
+        let id = if self.american { "date-days-american" } else { "date-days" };
+        let month = self.t(&format!("month-{}", Month::of(last).number() % 12 + 1));
+        self.t_with(id, &[("days", days.into()), ("month", month.into())])
     }
 
     /// A date as people speak of it: today, tomorrow, or its weekday and date.

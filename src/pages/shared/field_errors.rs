@@ -22,11 +22,12 @@ const GAP: &str = "<!--field errors-->";
 const ERROR_TAG: &str = "<p class=\"wrong";
 
 /// The limits of the domain, with the messages that name them. They all have one error code.
-const LIMITS: [(Invalid, &str); 27] = [
+const LIMITS: [(Invalid, &str); 28] = [
     (Invalid::Prices, "limit-prices"),
     (Invalid::Extras, "limit-extras"),
     (Invalid::ExtraWithoutPayer, "limit-extra-without-payer"),
     (Invalid::MonthlyExtra, "limit-monthly-extra"),
+    (Invalid::InvoiceNumber, "limit-invoice-number"),
     (Invalid::BlockDesks, "limit-block-desks"),
     (Invalid::BlockLength, "limit-block-length"),
     (Invalid::BulkCancelLength, "limit-cancel-length"),

@@ -235,13 +235,14 @@ async fn closing_warns_of_missing_codes_and_customer_numbers_once_some_are_used(
     let mut root = admin(&club.app).await;
     let mut warnings = async || {
         let page = root.open("/admin/statement?month=2026-03").await.text;
-        ["has no code: 1", "without a customer number: 1"].map(|warning| page.contains(warning))
+        ["<li>Flex has no fee", "<li>boris@example.com has no customer number"]
+            .map(|warning| page.contains(warning))
     };
     assert_eq!(warnings().await, [false, false]);
 
     club.change("plans/Lite", json!({"code": "LITE-1"})).await;
     club.set("anna", json!({"customer_ref": "C-17"})).await;
-    assert_eq!(warnings().await, [true, true]);
+    assert_eq!(warnings().await, [true, false]);
 
     club.change("plans/Flex", json!({"code": "FLEX-1"})).await;
     assert_eq!(warnings().await, [false, true]);

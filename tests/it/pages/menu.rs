@@ -50,7 +50,7 @@ async fn ten_entries_lead_to_every_section() {
     assert_eq!(links_of(&root.open("/admin/today").await, MENU).len(), 10);
 
     let sections = "today bookings requests users teams invites statement usage audit plans prices \
-        settings identity-providers branding letters devices imports cluster webhooks \
+        invoicing settings identity-providers branding letters devices imports cluster webhooks \
         spaces/nevsky spaces/nevsky/statistics spaces/nevsky/places spaces/nevsky/blocks \
         spaces/nevsky/assignments spaces/nevsky/places?tab=room spaces/nevsky/places?tab=desk \
         spaces/nevsky/places?tab=floors";

@@ -20,6 +20,7 @@ mod imports;
 mod intervals;
 mod invitations;
 mod invite_codes;
+mod invoices;
 mod later_dates;
 mod legal_links;
 mod links;

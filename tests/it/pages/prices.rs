@@ -35,7 +35,7 @@ async fn a_plans_form_makes_codes_for_its_prices_and_its_review_shows_the_amount
 
     let undo = undo_of(&mut root, &saved).await;
     root.submit(&undo).await;
-    assert_eq!(club.invoices("03").await, ["anna 1", "anna 1"]);
+    assert_eq!(club.invoices("03").await, ["anna 1"]);
     assert_eq!(club.read("prices").await["items"], json!([]));
 }
 
@@ -73,7 +73,7 @@ async fn a_room_gets_its_price_on_its_page() {
     let page = format!("/admin/spaces/berlin/places/{}", club.room);
     let form = root.open(&page).await.form(&format!("{page}/price"));
     root.save(&form.fill("price", "40")).await;
-    assert_eq!(club.invoices("03").await[2], "gil R 2 40.00");
+    assert_eq!(club.invoices("03").await[1], "gil R 2 40.00");
 }
 
 #[tokio::test]
@@ -87,13 +87,13 @@ async fn a_monthly_rent_is_never_charged_for_each_hour() {
     let form = root.open(&page).await.form(&action);
     root.save(&form.fill("price", "900").fill("per", "month")).await;
 
-    assert_eq!(club.invoices("03").await[2], "gil R 2");
+    assert_eq!(club.invoices("03").await[1], "gil R 2");
     let words = root.open("/admin/statement").await.words();
     assert!(words.contains("The price of R is for another unit"), "{words}");
 
     let form = root.open(&page).await.form(&action);
     root.save(&form.fill("per", "hour")).await;
-    assert_eq!(club.invoices("03").await[2], "gil R 2 900.00");
+    assert_eq!(club.invoices("03").await[1], "gil R 2 900.00");
 }
 
 #[tokio::test]
@@ -136,11 +136,11 @@ async fn a_price_that_a_closed_month_lacks_is_set_from_its_page_and_can_be_undon
     assert!(month.words().contains("MAILBOX has no price"), "{}", month.words());
     let page = root.open(&month.links("/admin/prices?").remove(0)).await;
     let saved = root.save(&page.forms("/admin/prices").remove(0).fill("amount", "1500")).await;
-    assert_eq!(club.invoices("03").await[2], "anna MAILBOX 1 1500.00");
+    assert_eq!(club.invoices("03").await[1], "anna MAILBOX 1 1500.00");
 
     let undo = undo_of(&mut root, &saved).await;
     root.submit(&undo).await;
-    assert_eq!(club.invoices("03").await[2], "anna MAILBOX 1");
+    assert_eq!(club.invoices("03").await[1], "anna MAILBOX 1");
 }
 
 #[tokio::test]
@@ -155,7 +155,7 @@ async fn no_undo_takes_a_price_from_a_month_that_was_closed_with_it() {
     let undo = undo_of(&mut root, &saved).await;
     succeeded(club.close("03").await);
     root.submit(&undo).await;
-    assert_eq!(club.invoices("03").await[2], "anna LUNCH 1 8.00");
+    assert_eq!(club.invoices("03").await[1], "anna LUNCH 1 8.00");
 }
 
 #[tokio::test]
@@ -167,12 +167,12 @@ async fn staff_add_an_extra_from_a_members_page_and_undo_it() {
     let link = root.open(&page_of(&club, "anna").await).await.links("/admin/extras").remove(0);
     let form = root.open(&link).await.form("/admin/extras");
     let saved = root.submit(&form.fill("code", "LUNCH").fill("quantity", "2,5")).await;
-    assert_eq!(club.invoices("03").await[2], "anna LUNCH 2.5 8.00");
+    assert_eq!(club.invoices("03").await[1], "anna LUNCH 2.5 8.00");
     assert!(root.open("/admin/statement").await.words().contains("€20.00"));
 
     let undo = root.follow(&saved).await.forms("/admin/extras/delete").remove(0);
     root.submit(&undo).await;
-    assert_eq!(club.invoices("03").await.len(), 2);
+    assert_eq!(club.invoices("03").await.len(), 1);
 }
 
 #[tokio::test]
@@ -258,6 +258,7 @@ async fn a_new_price_never_replaces_that_of_something_else() {
 #[tokio::test]
 async fn a_company_begins_to_pay_in_this_month_or_the_chosen_one() {
     let (club, _) = with_overage_day().await;
+    club.change("plans/anna", json!({"code": "FLEX"})).await;
     club.team(&["anna"], &[]).await;
     club.go_to("04-02", 9).await;
     let is_annas = async |month| club.invoices(month).await.iter().any(|it| it.starts_with("anna"));

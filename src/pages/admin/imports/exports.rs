@@ -8,15 +8,14 @@ use axum::{
     response::IntoResponse,
 };
 use maud::{Markup, html};
-use mesto_booking::model::Payer;
-use mesto_booking::values::Month;
-use mesto_service::Failure;
+use mesto_booking::model::Program;
 use mesto_service::use_cases::{ExportFormat, ExportKind, Selection};
+use mesto_service::{Failure, Indexed};
 
 use crate::{
     PageResult,
-    admin::{context::AdminContext, rows},
-    shared::{context::PageContext, links},
+    admin::context::AdminContext,
+    shared::{context::PageContext, field_errors, flash::Flash, links},
 };
 
 /// The message that names a subject.
@@ -66,53 +65,18 @@ pub(in crate::admin) fn file_links(
     }
 }
 
-/// The menu that exports a month, for one payer or for all. `invoices` is how many there are.
-pub(in crate::admin) fn statement_menu(
-    ctx: &PageContext,
-    month: Month,
-    payer: Option<Payer>,
-    invoices: usize,
-) -> Markup {
-    let locale = &ctx.locale;
-    let payer = payer.map(|payer| payer.to_string()).unwrap_or_default();
-    let row = |subject: ExportKind, label: String, more: Option<(&str, String)>| {
-        let link = |format: &str| {
-            let pairs = [("month", month.to_string()), ("payer", payer.clone())];
-            let pairs =
-                pairs.into_iter().chain(more.clone()).chain([("format", format.to_owned())]);
-            links::with_given(&format!("/admin/exports/{}", subject.name()), pairs)
-        };
-        html! {
-            p.file-row {
-                span { (label) }
-                a href=(link("xlsx")) aria-label={ "Excel: " (label) } { "Excel" }
-                a href=(link("csv")) aria-label={ "CSV: " (label) } { "CSV" }
-            }
-        }
-    };
-
-    let parts = if invoices > 500 { invoices.div_ceil(500) } else { 0 };
-    let items = html! {
-        @if invoices > 0 {
-            (row(ExportKind::Invoices, locale.t("invoices"), None))
-            (row(ExportKind::Invoices, locale.t("invoices-without-fees"), Some(("fees", "false".to_owned()))))
-        }
-        @for part in 1..=parts {
-            @let label = locale.t_with("invoices-part", &[("part", part.into()), ("parts", parts.into())]);
-            (row(ExportKind::Invoices, label, Some(("part", part.to_string()))))
-        }
-        (row(ExportKind::Statement, locale.t("statement-own"), None))
-        (row(ExportKind::Charges, locale.t("statement-itemised"), None))
-    };
-    html! { div #export { (rows::menu(&html! { (locale.t("statement-export")) }, false, &items)) } }
-}
-
 fn parse_format(ctx: &PageContext, query: &str) -> Result<ExportFormat, Failure> {
     match links::parameter(query, "format").as_deref() {
         None | Some("csv") => Ok(ExportFormat::Csv { separator: ctx.locale.csv_separator() }),
         Some("xlsx") => Ok(ExportFormat::Xlsx),
         Some(_) => Err(Failure::field("/format", "unknown_value", "is csv or xlsx")),
     }
+}
+
+fn parse_program(query: &str) -> Result<Option<Program>, Failure> {
+    let unknown = || Failure::field("/program", "unknown_value", "is no accounting program");
+    let name = parse_parameter::<String>(query, "program")?;
+    name.map(|name| Program::from_name(&name).ok_or_else(unknown)).transpose()
 }
 
 /// A member's own itemised statement, with that of the team that they manage.
@@ -158,11 +122,21 @@ pub(crate) async fn download(
         payer: parse_parameter(&query, "payer")?,
         without_fees: parse_parameter(&query, "fees")? == Some(false),
         part: part.map(|part| part.get().into()),
-        program: None,
+        program: parse_program(&query)?,
     };
 
-    let export = ctx.service().export_list(admin, subject, format, &selection).await?.value;
-    Ok(attachment(&export.name, export.content_type, export.bytes))
+    match ctx.service().export_list(admin, subject, format, &selection).await {
+        Ok(Indexed { value: export, .. }) => {
+            Ok(attachment(&export.name, export.content_type, export.bytes))
+        }
+        // The things to check say which price is missing.
+        Err(Failure::Fields(errors)) if errors.len() == 1 && errors[0].code == "no_price" => {
+            let month = selection.month.map(|month| month.to_string()).unwrap_or_default();
+            let page = links::with_given("/admin/statement", [("month", month)]);
+            Ok(Flash::refusal(field_errors::wording(&ctx.locale, &errors[0])).at(ctx, &page, ""))
+        }
+        Err(failure) => Err(failure.into()),
+    }
 }
 
 /// A response that the browser saves as a file.

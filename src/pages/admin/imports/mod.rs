@@ -27,7 +27,7 @@ use mesto_service::use_cases::{
     Reviewed, UndoToken,
 };
 
-pub(super) use self::exports::{file_links, statement_menu};
+pub(super) use self::exports::file_links;
 use self::{preview::PreviewPage, report::ImportOutcome};
 use super::{
     context::AdminContext,

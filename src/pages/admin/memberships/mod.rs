@@ -5,7 +5,7 @@ mod beyond;
 pub(super) mod dates;
 pub(super) mod desks;
 pub(super) mod included;
-mod plan_fields;
+pub(super) mod plan_fields;
 pub(super) mod plans;
 pub(super) mod rates;
 pub(super) mod team_ending;

@@ -24,8 +24,8 @@ use crate::{
 pub(super) const PART: &str = "part";
 
 // The parts. Each is also the id of its fold, and the message of its topic.
-const PRICE: &str = "plan-price";
-const INCLUDED: &str = "plan-included";
+pub(in crate::admin) const PRICE: &str = "plan-price";
+pub(in crate::admin) const INCLUDED: &str = "plan-included";
 pub(super) const WHERE: &str = "plan-where";
 pub(super) const GUESTS: &str = "plan-guests";
 const CAP: &str = "plan-cap";

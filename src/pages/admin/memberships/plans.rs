@@ -13,6 +13,7 @@ use mesto_service::{Consistency, Failure, Service};
 
 use super::plan_fields::{GUESTS, PART, PlanFields, WHERE};
 use super::{allowances, included, rates::RatesCard};
+use crate::admin::statements::way_back;
 use crate::{
     PageResult,
     admin::{
@@ -32,7 +33,7 @@ use crate::{
     },
 };
 
-pub(super) const PATH: &str = "/admin/plans";
+pub(in crate::admin) const PATH: &str = "/admin/plans";
 
 #[derive(Clone, Copy)]
 pub(super) enum Refusal<'a> {
@@ -234,7 +235,7 @@ async fn save(
         Reviewed::Saved { .. } if plan.is_none() => Ok(done(ctx, "saved").at(ctx, PATH, "")),
         Reviewed::Saved { value, undo } => {
             let own_page = format!("{PATH}/{}", value.value.id);
-            Ok(review::with_undo(done(ctx, "saved"), undo).at(ctx, &own_page, ""))
+            Ok(way_back::or_at(review::with_undo(done(ctx, "saved"), undo), ctx, &own_page))
         }
     }
 }

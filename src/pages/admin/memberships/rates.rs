@@ -19,7 +19,7 @@ use crate::admin::{
     layout::Section,
     review::{self, Heading},
     rows::{self, Fold},
-    statements::{price_fields, prices::path_for},
+    statements::{price_fields, prices::path_for, way_back},
 };
 use crate::memberships::{kind_name, month_name};
 use crate::shared::{alert::alert, context::PageContext, draft::Draft, field::Field, form::Form};
@@ -248,7 +248,8 @@ async fn save(admin_ctx: &AdminContext, kind: DeskKind, form: &Form) -> Result<R
             review::page(admin_ctx, form, heading, &review).await
         }
         Reviewed::Saved { undo, .. } => {
-            Ok(review::with_undo(done(ctx, "saved"), undo).back_at(ctx, plans::PATH, ""))
+            let page = if ctx.back() == "/" { plans::PATH } else { ctx.back() };
+            Ok(way_back::or_at(review::with_undo(done(ctx, "saved"), undo), ctx, page))
         }
     }
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use axum::extract::{Path, RawQuery};
 use axum::response::Response;
 use maud::{Markup, html};
-use mesto_booking::model::{Period, Team, User};
+use mesto_booking::model::{Payer, Period, Team, User};
 use mesto_booking::values::{LocalDate, Month};
 use mesto_service::Failure;
 use mesto_service::use_cases::{NamedBuyer, Owner, TeamMembers};
@@ -16,7 +16,7 @@ use crate::PageResult;
 use crate::admin::context::AdminContext;
 use crate::admin::layout::{Section, page, sub_pages};
 use crate::admin::people::{self, terms::Action};
-use crate::admin::statements::extras;
+use crate::admin::statements::{billing, extras};
 use crate::admin::timeline::{self, Bar, BarKind, Row, Window};
 use crate::memberships::allowances::describe;
 use crate::shared::locale::Locale;
@@ -82,7 +82,8 @@ async fn team_page(
         Tab::Members => {
             let buyer = NamedBuyer::Team(team.id.to_string());
             let extras = extras::card(ctx, &(*admin).into(), &buyer).await?;
-            html! { (terms_card(ctx, people)) (members_card(ctx, people, sent)) (extras) }
+            let billing = billing::card(ctx, Payer::Team(team.id))?;
+            html! { (terms_card(ctx, people)) (members_card(ctx, people, sent)) (extras) (billing) }
         }
         Tab::Details => details(admin_ctx, team, sent).await?,
     };

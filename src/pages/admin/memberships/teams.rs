@@ -23,6 +23,7 @@ use super::{
     plan_fields::{checkboxes, texts},
     team_page::{self, Tab},
 };
+use crate::admin::statements::way_back;
 use crate::{
     PageResult,
     admin::{
@@ -240,7 +241,7 @@ async fn save(
                 // The page of a new team is gone after its Undo.
                 None => review::with_undo_to(flash, undo, PATH),
             };
-            Ok(flash.at(ctx, &path(&value.value), ""))
+            Ok(way_back::or_at(flash, ctx, &path(&value.value)))
         }
     }
 }

@@ -8,7 +8,7 @@
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
 use mesto_api::problem::Problem;
-use mesto_booking::model::{Role, Space, User, UserStatus};
+use mesto_booking::model::{Payer, Role, Space, User, UserStatus};
 use mesto_service::use_cases::{AuditQuery, MemberDetails, NamedBuyer};
 use mesto_service::{Admin, Failure};
 
@@ -17,7 +17,7 @@ use crate::PageResult;
 use crate::admin::audit;
 use crate::admin::context::StaffContext;
 use crate::admin::layout::{Section, page, sub_pages};
-use crate::admin::statements::extras;
+use crate::admin::statements::{billing, extras};
 use crate::shared::icons::initials;
 use crate::shared::{alert::alert, calls::read, context::PageContext, form::Form, links};
 
@@ -134,6 +134,7 @@ async fn content(
                     (membership::month_card(&ctx.locale, member, can_change))
                     @if !is_erased { (passes::card(ctx, member, sent)) }
                     (extras)
+                    @if !is_erased { (billing::card(ctx, Payer::Member(user.id))?) }
                 }
                 (coming_up)
             })

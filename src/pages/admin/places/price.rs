@@ -5,7 +5,7 @@ use std::sync::Arc;
 use axum::{extract::Path, response::Response};
 use maud::{Markup, html};
 use mesto_api::wire::Fields;
-use mesto_booking::model::{DeskKind, PricePeriod, Unit};
+use mesto_booking::model::{Desk, DeskKind, PricePeriod, Unit};
 use mesto_booking::values::DeskId;
 use mesto_service::use_cases::{AssignmentRequest, Prices, Reviewed};
 use mesto_service::{Consistency, Failure, Service};
@@ -19,9 +19,15 @@ use crate::admin::layout::Section;
 use crate::admin::memberships::{dates, rates};
 use crate::admin::review::{self, Heading};
 use crate::admin::statements::price_fields::{self, Priced};
+use crate::admin::{rows, statements::way_back};
 use crate::shared::{alert::alert, draft::Draft, form::Form, path::parse_id};
 
 const FOLD: &str = "price";
+
+/// The address of a place's page, with this fold open.
+pub(in crate::admin) fn path(place: &Desk) -> String {
+    rows::opened(&super::path(&place.space.to_string(), place.id), &format!("place-{FOLD}"))
+}
 
 pub(super) fn fold(view: &PlaceView<'_>) -> Markup {
     let PlaceView { ctx, whole, place, .. } = view;
@@ -143,7 +149,7 @@ async fn review_or_save(
             // An Undo would restore the price, but not the code.
             let undo = if keeps_code { undo } else { None };
             let flash = review::with_undo(done(ctx, "saved"), undo);
-            Ok(flash.at(ctx, &super::path(space, id), ""))
+            Ok(way_back::or_at(flash, ctx, &super::path(space, id)))
         }
     }
 }

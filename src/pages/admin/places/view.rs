@@ -7,7 +7,7 @@ use mesto_api::problem::Problem;
 use mesto_booking::model::{Desk, Hall, Zone};
 use mesto_service::use_cases::WholeSpace;
 
-use crate::admin::rows::Fold;
+use crate::admin::rows::{self, Fold};
 use crate::shared::{context::PageContext, form::Form};
 
 /// A form that was refused.
@@ -52,12 +52,13 @@ impl<'a> PlaceView<'a> {
         saved: &Markup,
         content: &Markup,
     ) -> Markup {
+        let id = format!("place-{name}");
         let fold = Fold {
-            id: &format!("place-{name}"),
+            id: &id,
             group: Some("place"),
             topic: self.ctx.locale.t(topic),
             state: saved.clone(),
-            is_open: self.sent(name).is_some(),
+            is_open: self.sent(name).is_some() || rows::is_opened(self.ctx, &id),
         };
         fold.show(content)
     }

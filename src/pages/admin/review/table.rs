@@ -10,7 +10,8 @@ use mesto_service::use_cases::{
 };
 
 use crate::admin::memberships::dates;
-use crate::memberships::{lines, month_name};
+use crate::memberships::invoice_lines::{is_change_of_fee, month_of_fee};
+use crate::memberships::{lines, month_in_full, month_name};
 use crate::shared::locale::Locale;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -161,30 +162,49 @@ fn totals(locale: &Locale, change: &MonthChange) -> Markup {
 fn subjects<'a>(locale: &Locale, change: &'a MonthChange) -> Vec<Subject<'a>> {
     let mut all = Vec::new();
     for row in change.rows_before() {
-        subject_of(locale, &mut all, &row).before.push(row);
+        subject_of(&mut all, name_of(locale, change, row.line), row.item).before.push(row);
     }
     for row in change.rows_after() {
-        subject_of(locale, &mut all, &row).after.push(row);
+        subject_of(&mut all, name_of(locale, change, row.line), row.item).after.push(row);
     }
     all
 }
 
-/// Finds the subject of a row, and adds it if it is new.
-fn subject_of<'a, 'b>(
-    locale: &Locale,
-    all: &'b mut Vec<Subject<'a>>,
-    row: &StatementRow<'a>,
-) -> &'b mut Subject<'a> {
-    let mut name = lines::subject(locale, row.line);
-    if let Some(month) = row.line.corrects {
-        let with = [("line", name.into()), ("month", month_name(locale, month).into())];
-        name = locale.t_with("review-correction", &with);
+/// The subject of a line. A fee also says which month it is for, wherever fees are in advance.
+fn name_of(locale: &Locale, change: &MonthChange, line: &Line) -> String {
+    let subject = ("line", lines::subject(locale, line).into());
+    if let Some(month) = line.corrects.filter(|_| line.advance.is_none()) {
+        return locale
+            .t_with("review-correction", &[subject, ("month", month_name(locale, month).into())]);
     }
 
-    let known = all.iter().position(|subject| subject.name == name && subject.item == row.item);
+    let statements = change.before.iter().chain(&change.after);
+    let mut all_lines = statements.flat_map(|statement| &statement.figures.lines);
+    if !line.item.is_fee() || all_lines.all(|line| line.advance.is_none()) {
+        return lines::subject(locale, line);
+    }
+
+    let is_one_month = change.last == Some(change.first);
+    let message = match line.advance.get() {
+        _ if is_change_of_fee(line) => "review-change-of-fee",
+        _ if is_one_month => "review-fee-for",
+        Some(_) => "review-fee-for-next",
+        None => "review-fee-for-same",
+    };
+    let month = month_in_full(locale, month_of_fee(line, change.first));
+    locale.t_with(message, &[subject, ("month", month.into())])
+}
+
+/// Finds a subject, and adds it if it is new.
+fn subject_of<'a, 'b>(
+    all: &'b mut Vec<Subject<'a>>,
+    name: String,
+    item: &'static str,
+) -> &'b mut Subject<'a> {
+    let known = all.iter().position(|subject| subject.name == name && subject.item == item);
     let position = known.unwrap_or(all.len());
     if known.is_none() {
-        all.push(Subject { name, item: row.item, before: Vec::new(), after: Vec::new() });
+        all.push(Subject { name, item, before: Vec::new(), after: Vec::new() });
     }
     &mut all[position]
 }
@@ -215,7 +235,9 @@ fn cell(locale: &Locale, rows: &[StatementRow<'_>]) -> Markup {
 /// Such as "1 month", or "8 h / 8 h +2 h".
 fn figures(locale: &Locale, line: &Line) -> Markup {
     html! {
-        @if matches!(line.item, Item::PassGiven(_)) {
+        @if let Some(advance) = line.advance.get().filter(|_| is_change_of_fee(line)) {
+            (locale.t(if advance.days < 0 { "line-given-back" } else { "line-added" }))
+        } @else if matches!(line.item, Item::PassGiven(_)) {
             (line.used) " ×"
         } @else if line.item.is_extra() {
             (locale.hundredths(line.used)) " ×"

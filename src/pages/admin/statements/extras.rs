@@ -1,4 +1,4 @@
-//! A payer's extras: their card on the page of a member or a team, and the page that records them.
+//! A payer's extras, charges and credits: their card, and the page that lists them.
 
 use std::cmp::Reverse;
 
@@ -6,7 +6,7 @@ use axum::extract::RawQuery;
 use maud::{Markup, html};
 use mesto_api::problem::{Code, Problem};
 use mesto_api::statements::wire::extra::{NewSale, SalePatch, buyer_of};
-use mesto_booking::model::{Extra, ExtraDates, Payer, Period};
+use mesto_booking::model::{Extra, ExtraDates, Period};
 use mesto_booking::values::{BookingId, Change, ExtraId, Month};
 use mesto_service::shared::collation::sort_by_name;
 use mesto_service::shared::money;
@@ -14,6 +14,7 @@ use mesto_service::use_cases::{ExtraRequest, Extras, NamedBuyer};
 use mesto_service::{Consistency, Failure, Staff};
 
 use super::price_fields::{self, amount_field};
+use super::{charges, has_billing, own_page, way_back};
 use crate::PageResult;
 use crate::admin::{
     context::StaffContext,
@@ -21,6 +22,7 @@ use crate::admin::{
     layout::{Section, page, sees_members},
     memberships::dates,
 };
+use crate::memberships::lines::ONE_ITEM;
 use crate::shared::{
     alert::alert,
     calls::{read, with_retries},
@@ -52,13 +54,19 @@ fn parameter(buyer: &NamedBuyer) -> (&'static str, String) {
     }
 }
 
-fn path(buyer: &NamedBuyer) -> String {
+pub(super) fn path(buyer: &NamedBuyer) -> String {
     links::with_query(PATH, [parameter(buyer)])
 }
 
 fn buyer_in(form: &Form) -> Result<NamedBuyer, Failure> {
     let booking = form.optional("booking");
-    let buyer = buyer_of(form.optional("user"), form.optional("team"), booking.as_deref(), None);
+    let customer = form.optional("customer");
+    let buyer = buyer_of(
+        form.optional("user"),
+        form.optional("team"),
+        booking.as_deref(),
+        customer.as_deref(),
+    );
     buyer.unwrap_or(Err(Failure::NotFound("page")))
 }
 
@@ -86,13 +94,13 @@ pub(in crate::admin) async fn on_date_of(
     };
 
     let extras = found.value;
-    let sold = extras.sold.iter().map(|(extra, _)| extra);
+    let sold = in_order(&extras).into_iter().map(|(extra, _)| extra);
     let of_date: Vec<_> =
         sold.filter(|extra| extra.dates == ExtraDates::Once(extras.usual_date)).collect();
     html! {
         @if !of_date.is_empty() {
             p #extras { (ctx.locale.t("extras-stay")) " " a href=(path(&buyer)) { (ctx.locale.t("extras-manage")) } }
-            ul.rows { @for extra in of_date { li { (in_words(&ctx.locale, extra, None)) } } }
+            ul.rows { @for extra in of_date { li { (in_words(&ctx.locale, &extras, extra, None)) } } }
         }
     }
 }
@@ -104,12 +112,12 @@ pub(in crate::admin) async fn card(
     buyer: &NamedBuyer,
 ) -> Result<Markup, Failure> {
     let extras = ctx.service().extras(staff, Consistency::LOCAL, buyer).await?.value;
-    if extras.sold.is_empty() && extras.prices.list.is_empty() {
+    let listed = in_order(&extras);
+    if listed.is_empty() && extras.prices.list.is_empty() && !offers_charges(ctx, &extras) {
         return Ok(html! {});
     }
 
     let locale = &ctx.locale;
-    let listed = in_order(&extras);
     Ok(html! {
         section.card #extras {
             div.card-head {
@@ -119,17 +127,27 @@ pub(in crate::admin) async fn card(
             @if listed.is_empty() { p.fine { (locale.t("extras-none")) } } @else {
                 ul.rows {
                     @for (extra, period) in listed.iter().take(MAX_ON_CARD) {
-                        li { (in_words(locale, extra, *period)) }
+                        li { (in_words(locale, &extras, extra, *period)) }
                     }
                 }
+            }
+            @if offers_charges(ctx, &extras) {
+                p { a href=(charges::path(extras.payer, None)) { (locale.t("charge-add")) } }
             }
         }
     })
 }
 
-/// The monthly extras that have not ended, and then the others, latest first.
+/// Charges and credits are for administrators, in a space that has prices.
+fn offers_charges(ctx: &PageContext, extras: &Extras) -> bool {
+    extras.shows_amounts && has_billing(ctx) && ctx.service().has_amounts()
+}
+
+/// The monthly extras that have not ended, and then the others, latest first. The front desk sees no
+/// charges or credits.
 fn in_order(extras: &Extras) -> Vec<&(Extra, Option<Period>)> {
     let mut all: Vec<_> = extras.sold.iter().collect();
+    all.retain(|(extra, _)| extras.shows_amounts || extra.own_price.is_none());
     all.sort_by_key(|(extra, period)| {
         let is_running = period.is_some_and(|period| !period.ends_before(extras.usual_date));
         Reverse((is_running, extra.dates.first(), extra.id))
@@ -137,10 +155,16 @@ fn in_order(extras: &Extras) -> Vec<&(Extra, Option<Period>)> {
     all
 }
 
-fn in_words(locale: &Locale, extra: &Extra, period: Option<Period>) -> Markup {
+fn in_words(locale: &Locale, extras: &Extras, extra: &Extra, period: Option<Period>) -> Markup {
+    let quantity = i64::from(extra.quantity);
+    let currency = extras.prices.list.currency(extra.first_month());
     html! {
         span {
-            strong.user-text { (locale.hundredths(extra.quantity.into())) " × " (extra.label()) }
+            strong.user-text {
+                @if extra.own_price.is_none() || quantity != ONE_ITEM { (locale.hundredths(quantity)) " × " }
+                (extra.label())
+                @if let Some(price) = extra.own_price.get() { " · " (locale.money(price, currency)) }
+            }
             br;
             span.fine {
                 @match period {
@@ -165,13 +189,21 @@ async fn extras_page(staff_ctx: &StaffContext, buyer: &NamedBuyer, sent: Sent<'_
 
     let (section, back) = match (buyer, extras.payer) {
         (NamedBuyer::Booking(id), _) => (Section::Bookings, format!("/bookings/{id}")),
-        (_, Payer::Team(id)) => (Section::Teams, format!("/admin/teams/{id}")),
-        (_, payer) => (Section::Users, format!("/admin/users/{payer}")),
+        (_, payer) => own_page(payer),
     };
     let listed = in_order(extras);
     let main = html! {
-        a.to-list.user-text href=(back) { (icon("left")) (extras.name) }
-        div.page-head { h1 { (locale.t("extras")) } }
+        @if way_back::month_page(ctx).is_none() {
+            a.to-list.user-text href=(back) { (icon("left")) (extras.name) }
+        }
+        div.page-head {
+            h1 { (locale.t("extras")) " " small.user-text { (extras.name) } }
+            @if offers_charges(ctx, extras) {
+                a.button.small href=(way_back::kept(ctx, &charges::path(extras.payer, None))) {
+                    (icon("plus")) (locale.t("charge-add"))
+                }
+            }
+        }
         div.space-part.stack {
             (alert(ctx, sent.map(|(_, problem)| problem)))
             (new_form(ctx, buyer, extras, sent.filter(|(form, _)| form.has("quantity"))))
@@ -180,7 +212,7 @@ async fn extras_page(staff_ctx: &StaffContext, buyer: &NamedBuyer, sent: Sent<'_
                     ul.rows {
                         @for (extra, period) in listed.iter().take(MAX_LISTED) {
                             li id=(extra.id) {
-                                (in_words(locale, extra, *period))
+                                (in_words(locale, extras, extra, *period))
                                 (actions(ctx, buyer, extras, extra, sent))
                             }
                         }
@@ -232,7 +264,7 @@ fn new_form(ctx: &PageContext, buyer: &NamedBuyer, extras: &Extras, sent: Sent<'
                 (draft.field(amount_field("quantity", locale.t("extra-quantity")).required(true), "1"))
                 (draft.field(date, &extras.usual_date.to_string()))
             }
-            @if !matches!(buyer, NamedBuyer::Booking(_)) {
+            @if matches!(buyer, NamedBuyer::User(_) | NamedBuyer::Team(_)) {
                 (draft.checkbox("monthly", locale.t("extra-every-month"), false))
             }
             button.main { (locale.t("extra-add")) }
@@ -293,6 +325,7 @@ fn request_of(form: &Form) -> Result<ExtraRequest, Failure> {
         user: form.optional("user"),
         team: form.optional("team"),
         booking: form.optional("booking"),
+        customer: form.optional("customer"),
         date,
         from,
         ..NewSale::default()
@@ -315,11 +348,15 @@ pub(crate) async fn record(staff_ctx: StaffContext, form: Form) -> PageResult {
 
         let quantity = ctx.locale.hundredths(extra.quantity.into());
         let with = [("quantity", quantity.into()), ("name", extra.label().into())];
-        let undo_fields = [parameter(&buyer), ("extra", extra.id.to_string())];
-        Ok(Flash::new(ctx.locale.t_with("extra-recorded", &with))
-            .undo(format!("{PATH}/delete"), undo_fields))
+        Ok(with_undo(Flash::new(ctx.locale.t_with("extra-recorded", &with)), &buyer, &extra))
     };
     finish(&staff_ctx, &buyer, &form, recorded.await).await
+}
+
+/// Adds the Undo button, which removes an extra that was just recorded.
+pub(super) fn with_undo(flash: Flash, buyer: &NamedBuyer, extra: &Extra) -> Flash {
+    let fields = [parameter(buyer), ("extra", extra.id.to_string())];
+    flash.undo(format!("{PATH}/delete"), fields)
 }
 
 pub(crate) async fn end(staff_ctx: StaffContext, form: Form) -> PageResult {
@@ -352,7 +389,7 @@ async fn finish(
     result: Result<Flash, Failure>,
 ) -> PageResult {
     match result {
-        Ok(flash) => Ok(flash.at(&staff_ctx.ctx, &path(buyer), "")),
+        Ok(flash) => Ok(way_back::or_at(flash, &staff_ctx.ctx, &path(buyer))),
         Err(failure) => {
             let problem = form.problem(&staff_ctx.ctx, failure)?;
             extras_page(staff_ctx, buyer, Some((form, &problem))).await

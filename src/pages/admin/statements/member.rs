@@ -6,12 +6,12 @@ use mesto_booking::model::{Charge, CountedBooking, Cover, DayCharges, Payer, Uni
 use mesto_booking::values::LocalDate;
 use mesto_service::use_cases::{MemberBookings, PayerStatement};
 
+use super::export_menu::ExportMenu;
 use super::{PATH, correct, payers, waive};
 use crate::{
     PageResult,
     admin::{
         context::AdminContext,
-        imports,
         layout::{Section, page},
         people,
     },
@@ -57,12 +57,12 @@ pub(crate) async fn show(
             }
             div.buttons {
                 (month_links(locale, &path, month))
-                (imports::statement_menu(ctx, month, Some(Payer::Member(user.id)), 0))
+                (ExportMenu { locale, month, payer: Some(Payer::Member(user.id)) }.of_statement())
             }
         }
         (people::member::tabs(ctx, user, people::member::Tab::Statements))
         (lines::card(locale, statement, entry))
-        @if let Some(entry) = entry { (payers::amounts_card(ctx, statement, entry)) }
+        @if let Some(entry) = entry { (payers::amounts_card(locale, statement, entry)) }
 
         @if dates.is_empty() {
             @if entry.is_none_or(|payer| payer.figures.used.is_empty()) {

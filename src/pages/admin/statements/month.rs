@@ -1,24 +1,27 @@
-//! Month's end: what to check, who is invoiced for what, and closing the month.
+//! Month's end: how much there is to invoice, what to check, and who pays.
 
-use axum::extract::{Path, RawQuery};
+use axum::extract::RawQuery;
 use maud::{Markup, html};
 use mesto_booking::model::{Payer, RetentionChange, USUAL_INVOICE_NAMES_DAYS};
 use mesto_booking::values::{Added, Month, gate};
-use mesto_service::use_cases::{Invoice, SettingsChange, Statement};
+use mesto_service::use_cases::{SettingsChange, Statement};
 use mesto_service::{Consistency, Failure};
 
-use super::checks::Checks;
+use super::checks::{self, Check};
+use super::export_menu::ExportMenu;
 use super::payers::{self, Filter};
-use super::{PATH, path_of, turnover};
+use super::{
+    PATH, closing, first_month, has_amounts, has_billing, is_invoiced_elsewhere, path_of, totals,
+    turnover,
+};
 use crate::{
     PageResult,
     admin::{
         context::AdminContext,
-        imports,
         layout::{Section, page},
     },
-    memberships::{lines, month_links, month_name},
-    shared::{calls::read, context::PageContext, flash::Flash, form::Form},
+    memberships::{lines, month_and_year, month_name},
+    shared::{calls::read, context::PageContext, flash::Flash, form::Form, layout::icon},
 };
 
 pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
@@ -31,87 +34,98 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
     let statement = &found.indexed.value;
     let month = statement.month;
     let invoices = statement.invoices();
+    let drafts = statement.drafts(statement.prices.accounting.program, true);
+    let checks = checks::find(&admin_ctx, statement, &invoices, &drafts).await?;
 
     let settings = service.settings(admin, Consistency::LOCAL).await?.value;
     let offers_names =
         settings.invoice_names_days.is_none() && service.is_enabled(gate::HAS_STATEMENTS);
     let waiting = service.month_to_close(admin).await?.filter(|open| *open < month);
 
-    // The cards are about everybody, so a filtered list and its further pages leave them out.
-    let checks = Checks::of(statement, &invoices);
-    let mut cards = html! {};
-    if filter.is_everybody() {
-        let turns = service.turnover(admin, month).await?;
-        let to_check = checks.card(&admin_ctx).await?;
-        cards = html! {
-            div.month-cards {
-                (to_check) (turnover::card(ctx, month, &turns)) (total_card(ctx, statement, &invoices))
-            }
-        };
-    }
-
-    let team = filter.team.map(Payer::Team);
-    let chosen_team = statement.teams().find(|entry| Some(entry.figures.payer) == team);
-    let is_offered = |invoice: &&Invoice<'_>| {
-        !statement.prices.is_empty()
-            && invoice.owed().next().is_some()
-            && team.is_none_or(|team| team == invoice.payer)
-    };
+    let export = ExportMenu { locale, month, payer: filter.team.map(Payer::Team) };
     let main = html! {
         div.page-head.month-head {
-            h1 {
-                span.vh { (locale.t("statement")) ": " } (month_name(locale, month))
-                @if let Some(team) = chosen_team { " " small.user-text { (team.name()) } }
-                " " (lines::closed_tag(locale, statement))
-                @if can_close(ctx, statement) { span.tag.waiting { (locale.t("statement-ended")) } }
-            }
+            (heading(ctx, statement, &filter))
             div.buttons {
-                (month_links(locale, &filter.link(month), month))
-                @if can_close(ctx, statement) { (close_form(ctx, month, &checks)) }
-                (imports::statement_menu(ctx, month, team, invoices.iter().filter(is_offered).count()))
+                @if closing::is_possible(ctx, statement) { (closing::form(&admin_ctx, statement, &checks).await?) }
+                (export.with_invoices(statement, &drafts, has_billing(ctx)))
             }
         }
 
         (filter.ignored.show(locale))
         @if offers_names { (names_offer(ctx)) }
         (status(ctx, statement, waiting))
-        (cards)
+
+        // These are about everybody, so a filtered list and its further pages leave them out.
+        @if filter.is_everybody() {
+            (first_month::question(&admin_ctx).await?)
+            (cards(&admin_ctx, statement, &checks).await?)
+        }
         (payers::card(ctx, statement, &invoices, &filter))
     };
 
     Ok(page(ctx, Section::Statement, locale.t("statement"), &main).as_of(&found).show(ctx))
 }
 
-fn can_close(ctx: &PageContext, statement: &Statement) -> bool {
-    statement.has_ended
-        && statement.closed_at.is_none()
-        && ctx.service().is_enabled(gate::HAS_STATEMENTS)
-}
-
-fn total_card(ctx: &PageContext, statement: &Statement, invoices: &[Invoice<'_>]) -> Markup {
-    if statement.prices.is_empty() {
-        return html! {};
-    }
-
+/// The month's name and state, after the links to the month before and the month after.
+fn heading(ctx: &PageContext, statement: &Statement, filter: &Filter) -> Markup {
     let locale = &ctx.locale;
-    let total = invoices.iter().map(Invoice::total).sum();
-    let unpriced = invoices.iter().flat_map(Invoice::unpriced).count();
+    let month = statement.month;
+    let steps = [(month.previous(), "left"), (Some(month.next()), "right")];
+    let team = filter.team.map(Payer::Team);
+    let chosen_team = statement.teams().find(|entry| Some(entry.figures.payer) == team);
+
     html! {
-        section.card #month-total {
-            h2 { (locale.t("statement-to-invoice-net")) }
-            p.figure { (locale.money(total, statement.prices.currency(statement.month))) }
-            @if unpriced > 0 {
-                p.fine { (locale.t_with("statement-without-unpriced", &[("count", unpriced.into())])) }
+        div.month-title {
+            nav aria-label=(locale.t("usage-month")) {
+                @for (other, direction) in steps {
+                    @if let Some(other) = other {
+                        a.button.small href=(filter.link(other)) aria-label=(month_and_year(locale, other)) {
+                            (icon(direction))
+                        }
+                    }
+                }
+            }
+            h1 {
+                span.vh { (locale.t("statement")) ": " } (month_and_year(locale, month))
+                @if let Some(team) = chosen_team { " " small.user-text { (team.name()) } }
+                " " (lines::closed_tag(locale, statement))
+                @if closing::is_possible(ctx, statement) { span.tag.waiting { (locale.t("statement-ended")) } }
             }
         }
     }
+}
+
+async fn cards(
+    admin_ctx: &AdminContext,
+    statement: &Statement,
+    checks: &[Check],
+) -> Result<Markup, Failure> {
+    let AdminContext { ctx, admin, .. } = admin_ctx;
+    let service = ctx.service();
+    let turns = service.turnover(admin, statement.month).await?;
+
+    let last = match statement.month.previous().filter(|_| has_amounts(statement)) {
+        Some(month) => Some(service.statement(admin, Consistency::LOCAL, Some(month)).await?.value),
+        None => None,
+    };
+
+    Ok(html! {
+        div.month-cards {
+            @if has_amounts(statement) { (totals::card(&ctx.locale, statement, last.as_ref())) }
+            @if !is_invoiced_elsewhere(statement) { (checks::card(&ctx.locale, checks)) }
+            (turnover::card(ctx, statement.month, &turns))
+        }
+    })
 }
 
 /// Says why a month cannot be closed. `waiting` is an earlier month that is still to be closed.
 fn status(ctx: &PageContext, statement: &Statement, waiting: Option<Month>) -> Markup {
     let locale = &ctx.locale;
     html! {
-        @if statement.closed_at.is_some() {
+        @if is_invoiced_elsewhere(statement) {
+            (first_month::remark(locale, statement))
+        } @else if statement.closed_at.is_some() {
             p.hint { (locale.t("statement-closed-why")) }
         } @else if !statement.has_ended {
             p.hint {
@@ -125,22 +139,6 @@ fn status(ctx: &PageContext, statement: &Statement, waiting: Option<Month>) -> M
                         (locale.t_with("statement-waits", &[("month", month_name(locale, month).into())]))
                     }
                 }
-            }
-        }
-    }
-}
-
-fn close_form(ctx: &PageContext, month: Month, checks: &Checks<'_>) -> Markup {
-    let locale = &ctx.locale;
-    let label = locale.t_with("statement-close", &[("month", month_name(locale, month).into())]);
-    html! {
-        details.link-menu #close data-popup {
-            summary.button.small.main { (label) "…" }
-            form.popup method="post" action={ "/admin/statements/" (month) "/close" } data-send {
-                (ctx.hidden_fields())
-                p { (locale.t("statement-close-why")) }
-                (checks.before_closing(locale))
-                button.main { (label) }
             }
         }
     }
@@ -163,21 +161,6 @@ fn names_offer(ctx: &PageContext) -> Markup {
             }
         }
     }
-}
-
-pub(crate) async fn close(
-    admin_ctx: AdminContext,
-    Path(month): Path<String>,
-    form: Form,
-) -> PageResult {
-    let AdminContext { ctx, admin, .. } = &admin_ctx;
-    let month: Month = month.parse().map_err(|_| Failure::NotFound("month"))?;
-    form.submit(ctx, || ctx.service().close_month(admin, form.write(), month)).await?;
-
-    let locale = &ctx.locale;
-    let text =
-        locale.t_with("statement-was-closed", &[("month", month_name(locale, month).into())]);
-    Ok(Flash::new(text).at(ctx, &path_of(month), ""))
 }
 
 /// Takes the answer to [`names_offer`].

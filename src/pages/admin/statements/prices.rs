@@ -1,24 +1,23 @@
-//! The page of the price list, and of the settings of invoices.
+//! The page of the price list.
 
 use std::sync::Arc;
 
 use axum::{extract::RawQuery, response::Response};
 use maud::{Markup, html};
 use mesto_api::problem::{Code as ProblemCode, Problem};
-use mesto_api::statements::wire::price::{InvoicingPatch, NewPrice};
-use mesto_booking::model::{MAX_DUE_DAYS, Price};
+use mesto_api::statements::wire::price::NewPrice;
+use mesto_booking::model::{Price, PriceList};
 use mesto_booking::values::{Change, Code, Month};
 use mesto_service::use_cases::statements::prices::code_from;
-use mesto_service::use_cases::{InvoicingRequest, PriceRequest, Prices, Reviewed};
+use mesto_service::use_cases::{PriceRequest, Prices, Reviewed};
 use mesto_service::{Failure, Service};
 
-use super::listed_pass;
 use super::price_fields::{self, amount_field};
+use super::{invoicing, listed_pass, way_back};
 use crate::PageResult;
 use crate::admin::{
     context::AdminContext,
     done,
-    inputs::{number, require_valid},
     layout::{Section, page},
     memberships::rates,
     review::{self, Heading},
@@ -27,18 +26,11 @@ use crate::admin::{
 };
 use crate::memberships::month_name;
 use crate::shared::{
-    alert::alert,
-    calls::read,
-    context::PageContext,
-    draft::{Draft, first},
-    field::Field,
-    form::Form,
-    links,
+    alert::alert, calls::read, context::PageContext, draft::Draft, field::Field, form::Form, links,
     table::pager,
 };
 
 const PATH: &str = "/admin/prices";
-const SETTINGS_PATH: &str = "/admin/invoicing";
 const PAGE: usize = 50;
 /// The field that tells the form of a listed code from that of a new one.
 const LISTED: &str = "listed";
@@ -48,6 +40,19 @@ type Sent<'a> = Option<(&'a Form, &'a Problem)>;
 /// The page, with the form that gives a code its missing price from a month on.
 pub(in crate::admin) fn path_for(code: &Code, month: Month) -> String {
     links::with_query(PATH, [("code", code.to_string()), ("from", month.to_string())])
+}
+
+/// The page, with the form of a listed code open.
+pub(super) fn path_of_listed(list: &PriceList, code: Option<&Code>) -> String {
+    let Some(position) = list.prices.keys().position(|listed| Some(listed) == code) else {
+        return PATH.to_owned();
+    };
+    let page = links::with_query(PATH, [("offset", (position / PAGE * PAGE).to_string())]);
+    rows::opened(&page, &fold_id(position))
+}
+
+fn fold_id(position: usize) -> String {
+    format!("price-{position}")
 }
 
 pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
@@ -61,9 +66,8 @@ async fn prices_page(admin_ctx: &AdminContext, query: &str, sent: Sent<'_>) -> P
     let prices = &found.indexed.value;
     let codes = &prices.list.prices;
 
-    let of_settings = sent.filter(|(form, _)| form.path() == SETTINGS_PATH);
     let of_listed = sent.filter(|(form, _)| form.has(LISTED));
-    let of_new = sent.filter(|_| of_settings.is_none() && of_listed.is_none());
+    let of_new = sent.filter(|_| of_listed.is_none());
 
     // A refused form is shown on the page that has its code.
     let refused_code = of_listed.map(|(form, _)| form.text("code"));
@@ -78,7 +82,12 @@ async fn prices_page(admin_ctx: &AdminContext, query: &str, sent: Sent<'_>) -> P
         div.page-head { h1 { (locale.t("prices")) } }
         p.lead { (locale.t("prices-why")) }
         div.space-part {
-            section.card.folds { (settings_fold(ctx, prices, of_settings)) }
+            @if prices.list.currency(prices.current).code().is_none() {
+                p.banner {
+                    span { (locale.t("check-no-currency")) }
+                    a href=(invoicing::terms_path(None)) { (locale.t("check-set-currency")) }
+                }
+            }
             (rows::add(ctx, &locale.t("price-new"), is_open, &new_form(ctx, &wanted, of_new)))
             @if !codes.is_empty() {
                 section.card.folds #price-list {
@@ -98,45 +107,7 @@ async fn prices_page(admin_ctx: &AdminContext, query: &str, sent: Sent<'_>) -> P
         .show(ctx))
 }
 
-fn settings_fold(ctx: &PageContext, prices: &Prices, sent: Sent<'_>) -> Markup {
-    let locale = &ctx.locale;
-    let draft = Draft::new(ctx, sent);
-    let settings = prices.list.invoicing.of(prices.current);
-    let currency = settings.currency.code().unwrap_or_default();
-
-    let planned = prices.list.invoicing.0.range(prices.current.next()..).next();
-    let state = html! {
-        @if !currency.is_empty() { (currency) " · " }
-        (locale.t_with("invoicing-due-in", &[("days", settings.due_days.into())])) " · "
-        (locale.t(if settings.prorate { "invoicing-prorated" } else { "invoicing-whole-months" }))
-        @if let Some((month, _)) = planned {
-            " " span.tag {
-                (locale.t_with("invoicing-changes-in", &[("month", month_name(locale, *month).into())]))
-            }
-        }
-    };
-
-    let currency_field =
-        Field::text("currency", locale.t("currency")).attribute("placeholder", "EUR");
-    let due_days = Field::input("number", "due_days", locale.t("invoicing-due-days"));
-    let content = html! {
-        form.stack method="post" action=(SETTINGS_PATH) data-send {
-            (ctx.hidden_fields())
-            (alert(ctx, draft.problem()))
-            div.side-by-side {
-                (draft.field(currency_field, currency))
-                (draft.field(due_days, &settings.due_days.to_string()))
-            }
-            (draft.checkbox("prorate", locale.t("invoicing-prorate"), settings.prorate))
-            (draft.field(from_field(ctx, "price-from-hint"), ""))
-            button.main { (locale.t("save")) }
-        }
-    };
-    let topic = locale.t("invoicing");
-    Fold { id: "invoicing", group: None, topic, state, is_open: sent.is_some() }.show(&content)
-}
-
-fn from_field(ctx: &PageContext, hint: &str) -> Field {
+pub(super) fn from_field(ctx: &PageContext, hint: &str) -> Field {
     Field::input("month", "from", ctx.locale.t("price-from"))
         .hint(ctx.locale.t(hint))
         .refused_as(ProblemCode::MonthClosed)
@@ -222,9 +193,10 @@ fn price_fold(
         }
     };
 
-    let id = format!("price-{position}");
+    let id = fold_id(position);
+    let is_open = sent.is_some() || rows::is_opened(ctx, &id);
     let topic = code.to_string();
-    Fold { id: &id, group: Some("price"), topic, state, is_open: sent.is_some() }.show(&content)
+    Fold { id: &id, group: Some("price"), topic, state, is_open }.show(&content)
 }
 
 fn hidden_code(ctx: &PageContext, code: &Code) -> Markup {
@@ -358,38 +330,6 @@ pub(crate) async fn remove(admin_ctx: AdminContext, form: Form) -> PageResult {
     finish(&admin_ctx, &form, removed.await).await
 }
 
-pub(crate) async fn change_settings(admin_ctx: AdminContext, form: Form) -> PageResult {
-    let AdminContext { ctx, admin, .. } = &admin_ctx;
-    let write = form.write();
-
-    let saved = async {
-        let mut wrong = Vec::new();
-        let due_days = number(&form, "due_days", 0..=MAX_DUE_DAYS, &mut wrong);
-        require_valid(wrong)?;
-
-        // A field that is left as it was must not reach the other months of the change.
-        let is_edited = |name| form.text(name) != form.text(&first(name));
-        let has_edit = ["currency", "due_days", "prorate"].into_iter().any(is_edited);
-        let is_sent = |name| is_edited(name) || !has_edit;
-        let patch = InvoicingPatch {
-            currency: form.optional("currency").filter(|_| is_sent("currency")),
-            due_days: due_days.filter(|_| is_sent("due_days")).map(i64::from),
-            prorate: is_sent("prorate").then(|| form.has("prorate")),
-            from: month_in(&form, "from"),
-            ..InvoicingPatch::default()
-        };
-        let InvoicingRequest { from, settings, .. } = patch.parse()?;
-        let wanted = settings.expect("the patch has no rates, and an empty one does not parse");
-
-        let change = |service: Arc<Service>| async move {
-            service.change_invoicing(admin, write, from, wanted).await.map(drop)
-        };
-        let heading = Heading::new(Section::Prices, ctx.locale.t("invoicing"));
-        respond(&admin_ctx, &form, heading, review::run(&admin_ctx, &form, change).await?).await
-    };
-    finish(&admin_ctx, &form, saved.await).await
-}
-
 /// Shows the review of a change, or the list once it is saved.
 async fn respond(
     admin_ctx: &AdminContext,
@@ -401,7 +341,7 @@ async fn respond(
     match reviewed {
         Reviewed::Pending { review, .. } => review::page(admin_ctx, form, heading, &review).await,
         Reviewed::Saved { undo, .. } => {
-            Ok(review::with_undo(done(ctx, "saved"), undo).at(ctx, PATH, ""))
+            Ok(way_back::or_at(review::with_undo(done(ctx, "saved"), undo), ctx, PATH))
         }
     }
 }

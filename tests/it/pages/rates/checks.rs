@@ -29,7 +29,7 @@ async fn time_at_a_rate_shows_its_price_for_an_hour() {
     club.book("anna", &club.room, "03-10", (9, 11)).await;
 
     let words = owner.open(MONTH).await.words();
-    assert_says(&words, "2 h ROOM-HOUR €20.00 an hour €40.00");
+    assert_says(&words, "Rooms 2 h × €20.00 €40.00");
 }
 
 /// Anna has a plan and a locker.

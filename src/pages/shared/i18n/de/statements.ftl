@@ -109,5 +109,3 @@ import-field-membership-until = Mitgliedschaft bis
 import-field-customer-ref = Kundennummer
 limit-membership-ended = Die Mitgliedschaft ist dann schon beendet. Geben Sie dem Mitglied zuerst einen Tarif mit einem ersten Tag.
 kind-series-email-due = E-Mail zu einer wiederkehrenden Buchung
-statement-without-code = Zahler mit einer Zeile ohne Code: { $count }. In einem abgeschlossenen Monat lässt er sich nicht nachtragen.
-statement-without-number = Zahler ohne Kundennummer: { $count }. In einem abgeschlossenen Monat lässt sie sich nicht nachtragen.

@@ -109,5 +109,3 @@ import-field-membership-until = Membership until
 import-field-customer-ref = Customer number
 limit-membership-ended = The membership has ended by then. First give the member a plan with a first day.
 kind-series-email-due = Email about a recurring booking
-statement-without-code = Payers with a line that has no code: { $count }. A closed month can't get one.
-statement-without-number = Payers without a customer number: { $count }. A closed month can't get one.

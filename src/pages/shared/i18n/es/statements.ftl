@@ -109,5 +109,3 @@ import-field-membership-until = Membresía hasta
 import-field-customer-ref = Número de cliente
 limit-membership-ended = Para entonces la membresía ya ha terminado. Asigne primero un plan con un primer día.
 kind-series-email-due = Correo sobre una reserva periódica
-statement-without-code = Pagadores con una línea sin código: { $count }. No se puede añadir en un mes cerrado.
-statement-without-number = Pagadores sin número de cliente: { $count }. No se puede añadir en un mes cerrado.

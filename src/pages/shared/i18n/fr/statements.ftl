@@ -109,5 +109,3 @@ import-field-membership-until = Adhésion jusqu’au
 import-field-customer-ref = Numéro de client
 limit-membership-ended = L’adhésion est alors terminée. Attribuez d’abord une formule avec un premier jour.
 kind-series-email-due = E-mail sur une réservation récurrente
-statement-without-code = Payeurs avec une ligne sans code : { $count }. Il ne peut pas être ajouté dans un mois clôturé.
-statement-without-number = Payeurs sans numéro de client : { $count }. Il ne peut pas être ajouté dans un mois clôturé.

@@ -109,5 +109,3 @@ import-field-membership-until = Членство до
 import-field-customer-ref = Номер клиента
 limit-membership-ended = К этому дню членство уже закончилось. Сначала назначьте тариф и укажите его первый день.
 kind-series-email-due = Письмо о повторяющейся брони
-statement-without-code = Плательщиков со строкой без кода: { $count }. В закрытом месяце его не добавить.
-statement-without-number = Плательщиков без номера клиента: { $count }. В закрытом месяце его не добавить.

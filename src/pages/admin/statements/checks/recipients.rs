@@ -1,0 +1,74 @@
+//! These checks find payers whom an accounting program could not tell apart.
+
+use std::collections::BTreeMap;
+
+use maud::html;
+use mesto_booking::model::Payer;
+use mesto_service::use_cases::Invoice;
+
+use super::{Check, Fix, Subject};
+use crate::admin::statements::{billing, has_amounts, has_billing, own_page};
+
+pub(super) fn find(subject: &Subject<'_>) -> Vec<Check> {
+    let mut checks = Vec::new();
+    if subject.is_open() {
+        checks.extend(without_number(subject));
+    }
+    if has_amounts(subject.statement) {
+        checks.extend(namesakes(subject));
+    }
+    checks
+}
+
+fn without_number(subject: &Subject<'_>) -> Option<Check> {
+    let statement = subject.statement;
+    if statement.entries.iter().all(|entry| entry.customer_ref().is_none()) {
+        return None;
+    }
+
+    let mut payers = Vec::new();
+    for invoice in subject.invoices.iter().filter(|invoice| lacks_number(subject, invoice)) {
+        payers.push((invoice.name, subject.fix("check-add-number", &billing::path(invoice.payer))));
+    }
+
+    let locale = &subject.ctx.locale;
+    match &payers[..] {
+        [(name, fix)] => Some(Check {
+            title: locale.t_with("check-no-number-of", &[("name", (*name).into())]),
+            details: html! { (locale.t("check-no-number-why")) },
+            fix: fix.clone(),
+        }),
+        _ => subject.about_payers(locale.t("check-no-number"), "check-no-number-why", &payers),
+    }
+}
+
+/// An outside customer or an erased member cannot get one. A program's file has the payer's own
+/// reference in its place.
+fn lacks_number(subject: &Subject<'_>, invoice: &Invoice<'_>) -> bool {
+    let can_get_one = !matches!(invoice.payer, Payer::Customer(_)) && !invoice.name.is_empty();
+    let has_reference = subject.statement.prices.accounting.program.is_some()
+        && invoice.billing.is_some_and(|billing| billing.reference.is_some());
+    can_get_one && !has_reference && invoice.customer_ref.is_none()
+}
+
+/// Accounting programs find a customer by name, and would merge these.
+fn namesakes(subject: &Subject<'_>) -> Option<Check> {
+    let mut by_name = BTreeMap::<String, Vec<&Invoice<'_>>>::new();
+    for invoice in subject.invoices.iter().filter(|invoice| !invoice.name.is_empty()) {
+        by_name.entry(invoice.name.to_lowercase()).or_default().push(invoice);
+    }
+
+    let same = by_name.into_values().filter(|same| same.len() > 1).flatten();
+    let payers: Vec<_> = same.map(|invoice| (invoice.name, rename(subject, invoice))).collect();
+    let why = if subject.is_open() { "check-namesakes-why" } else { "check-namesakes-closed" };
+    subject.about_payers(subject.ctx.locale.t("check-namesakes"), why, &payers)
+}
+
+fn rename(subject: &Subject<'_>, invoice: &Invoice<'_>) -> Fix {
+    let page = match invoice.payer {
+        payer if has_billing(subject.ctx) => billing::path(payer),
+        payer @ Payer::Customer(_) => return subject.show_invoice(payer),
+        payer => format!("{}?tab=details", own_page(payer).1),
+    };
+    subject.fix("check-change-name", &page)
+}
