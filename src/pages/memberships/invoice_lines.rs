@@ -2,7 +2,7 @@
 
 use mesto_booking::model::{Item, Line};
 use mesto_booking::rules::statements::amounts::PaidTime;
-use mesto_booking::values::{Amount, Currency, Month};
+use mesto_booking::values::{Amount, Currency, LocalDate, Month};
 
 use super::{amounts, lines, month_in_full};
 use crate::shared::locale::Locale;
@@ -29,7 +29,7 @@ pub(crate) fn title(locale: &Locale, line: &Line, month: Month) -> String {
     };
     let month = month_of_fee(line, month);
     let last_day = month.dates().last();
-    let from = line.from.map_or(1, |date| date.day());
+    let from = line.from.map_or(1, LocalDate::day);
     let until = line.until.or(last_day);
 
     match until.filter(|_| from > 1 || until != last_day) {

@@ -35,7 +35,12 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
     let month = statement.month;
     let invoices = statement.invoices();
     let drafts = statement.drafts(statement.prices.accounting.program, true);
-    let checks = checks::find(&admin_ctx, statement, &invoices, &drafts).await?;
+    let can_close = closing::is_possible(ctx, statement);
+    let checks = if filter.is_everybody() || can_close {
+        checks::find(&admin_ctx, statement, &invoices, &drafts).await?
+    } else {
+        Vec::new()
+    };
 
     let settings = service.settings(admin, Consistency::LOCAL).await?.value;
     let offers_names =
@@ -47,7 +52,7 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
         div.page-head.month-head {
             (heading(ctx, statement, &filter))
             div.buttons {
-                @if closing::is_possible(ctx, statement) { (closing::form(&admin_ctx, statement, &checks).await?) }
+                @if can_close { (closing::form(&admin_ctx, statement, &checks).await?) }
                 (export.with_invoices(statement, &drafts, has_billing(ctx)))
             }
         }

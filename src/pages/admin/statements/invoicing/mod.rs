@@ -68,7 +68,7 @@ async fn settings_page(admin_ctx: &AdminContext, sent: Sent<'_>) -> PageResult {
         div.page-head { h1 { (locale.t("invoicing")) } }
         p.lead { (locale.t("invoicing-why")) }
         div.space-part {
-            section.card.folds #invoicing {
+            section.card.folds.setting-rows #invoicing {
                 (terms::fold(ctx, prices, sent))
                 @if has_billing(ctx) {
                     (terms::first_month_fold(ctx, prices, sent))

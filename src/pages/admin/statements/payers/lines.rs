@@ -19,9 +19,13 @@ pub(super) fn row(
     line: &Line,
     has_bookings: bool,
 ) -> Markup {
-    let is_on_invoice = line.owed.is_some()
-        && (line.code.is_some() || !line.item.is_fee())
-        && has_amounts(statement);
+    // A plan or a desk without a fee still says what the member has. A team's, or its change, does not.
+    let is_no_fee = line.item.is_fee() && line.code.is_none();
+    if is_no_fee && has_amounts(statement) && (line.item == Item::Team || line.corrects.is_some()) {
+        return html! {};
+    }
+
+    let is_on_invoice = line.owed.is_some() && !is_no_fee && has_amounts(statement);
     let opens = has_bookings && entry.figures.rows_of(line).next().is_some();
     let item = if line.corrects.is_some() { "correction" } else { line.item.name() };
 
