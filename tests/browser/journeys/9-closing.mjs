@@ -6,10 +6,10 @@ import { ADMIN, api, clean, cluster, kill, leader, looked, person, register, sig
 const [PLAN, INCLUDED] = ["Four room hours", 4];
 const [desktop, phone] = [{ language: "en" }, { language: "en", phone: true }];
 
-/** Months that have ended in every time zone. */
+/** Months that have ended in every time zone. The one after them is left for 9-invoicing.mjs to close. */
 const now = new Date(Date.now() - 2 * 86400000);
 const monthAgo = (/** @type {number} */ ago) => new Date(Date.UTC(now.getUTCFullYear(), now.getUTCMonth() - ago, 1)).toISOString().slice(0, 7);
-const [FIRST, SECOND] = [monthAgo(2), monthAgo(1)];
+const [FIRST, SECOND] = [monthAgo(3), monthAgo(2)];
 const toast = (page, text) => page.locator(".toast", { hasText: text }).waitFor();
 
 async function addSpace(admin) {
@@ -108,6 +108,8 @@ export const alone = {
     await looked(owner, desktop, "member-terms");
     await owner.getByRole("link", { name: "Change plan" }).click();
     await owner.selectOption("main select[name=plan]", "");
+    // The suggested day depends on whether it is already tomorrow in another space.
+    await owner.fill("main [name=plan_from]", `${monthAgo(-2)}-01`);
     await owner.getByRole("button", { name: "Review the change" }).click();
     await owner.locator("#review").waitFor();
     await looked(owner, desktop, "new-terms");

@@ -32,12 +32,13 @@ export const alone = {
 
     const owner = await person();
     await signIn(owner, ADMIN);
-    await owner.goto("/admin/prices");
-    await owner.click("#invoicing > summary");
+    await owner.goto("/admin/invoicing");
+    await owner.click("#invoicing-terms > summary");
     await owner.fill("[name=currency]", "eur");
-    await looked(owner, desktop, "prices-empty");
-    await owner.click("#invoicing button.main");
+    await owner.click("#invoicing-terms button.main");
     await toast(owner, "Saved");
+    await owner.goto("/admin/prices");
+    await looked(owner, desktop, "prices-empty");
     await owner.fill("#new [name=description]", "Locker");
     await owner.fill("#new [name=amount]", "€ 10");
     await owner.click("#new button.main");

@@ -136,13 +136,13 @@ export const alone = {
     await owner.waitForURL(/by=team/);
     const row = owner.locator("#results > details", { hasText: TEAM });
     if ((await row.getAttribute("open")) === null) await row.locator("summary").click();
-    await row.getByRole("link", { name: "Itemised by booking" }).click();
+    await row.getByRole("link", { name: "Bookings" }).click();
     await owner.locator("h1 small").waitFor();
     assert.match(await owner.innerText("#payers .total"), new RegExp(`\\+${roomHours - TEAM_HOURS}\\sh`));
     const ofTeam = await exportStatement(owner);
     assert.doesNotMatch(readFileSync(await ofTeam.path(), "utf8"), /@/, "a team's file names no other payer");
     await owner.click(`#${id} > summary`);
-    await owner.locator(`#${id} a`).click();
+    await owner.locator(`#${id}`).getByRole("link", { name: "Bookings" }).click();
     await owner.getByRole("link", { name: "Board" }).first().waitFor();
     await looked(owner, { language: "en" }, "statement-of-member");
 
