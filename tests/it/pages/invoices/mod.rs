@@ -1,4 +1,4 @@
-//! These tests are about the pages for invoices: month's end, charges, billing details and settings.
+//! These tests are about month's end, charges, billing details and the settings of invoices.
 
 mod billing;
 mod charges;
