@@ -191,6 +191,7 @@ fn request(
         ("{team}", "x"),
         ("{pass}", "x"),
         ("{sale}", "x"),
+        ("{payer}", "x"),
         ("{code}", "x"),
         ("{kind}", "room"),
         ("{list}", "members"),
