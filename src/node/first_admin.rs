@@ -59,6 +59,7 @@ async fn invite(service: &Service) -> Result<Option<String>, Failure> {
         fingerprint: Fingerprint::of(&[b"first administrator"]),
     };
     let wanted = NewInvite {
+        max_uses: 1,
         send_email: false,
         email: None,
         role: RequestedRole::Admin,

@@ -3,12 +3,14 @@
 use std::sync::Arc;
 
 use axum::extract::State;
+use axum::http::HeaderMap;
 use axum::response::Response;
 use mesto_booking::values::InviteId;
 
 use super::wire::settings::{
     InviteBody, MadeInviteBody, NewInviteBody, SettingsBody, SettingsPatch,
 };
+use crate::bookings::check_ins::origin;
 use crate::memberships::review::ReviewQuery;
 use crate::{
     App,
@@ -71,7 +73,7 @@ pub(crate) async fn change(
 
 /// Invite somebody
 ///
-/// The token lets one person register, whatever the settings say, with the role that is given here. It is shown only once; a
+/// The token lets one person register, or `max_uses` people, whatever the settings say, with the role that is given here. It is shown only once; a
 /// retry with the same `Idempotency-Key` shows it again. It is emailed only with `send_email`.
 #[utoipa::path(
     post,
@@ -82,18 +84,22 @@ pub(crate) async fn change(
         (status = 201, description = "The invitation with its token", body = MadeInviteBody),
         (
             status = 409,
-            description = "`full`: the limit is reached; `mail_off`: the cluster sends no email",
+            description = "`full`: the limit is reached; `mail_off`: the cluster sends no email; \
+                `upgrade_pending`",
         ),
     ),
 )]
 pub(crate) async fn create_invite(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
+    headers: HeaderMap,
     request: Json<NewInviteBody>,
 ) -> Result<JsonResponse<MadeInviteBody>, Problem> {
     let wanted = request.value.parse()?;
     let result = app.service.create_invite(&admin, &request.write, wanted).await?;
-    Ok(JsonResponse::created(result, |(invite, token)| MadeInviteBody::show(&invite, &token)))
+    Ok(JsonResponse::created(result, |(invite, token)| {
+        MadeInviteBody::show(&invite, &token, &origin(&headers))
+    }))
 }
 
 /// Invitations

@@ -172,7 +172,7 @@ pub(crate) async fn qr(
 
 /// Returns the origin that the client used, from the request's and the proxy's headers, or an empty
 /// string if it is unknown.
-fn origin(headers: &HeaderMap) -> String {
+pub(crate) fn origin(headers: &HeaderMap) -> String {
     let host = host_of(headers);
     let scheme = if is_forwarded_https(headers) { "https" } else { "http" };
     host.map_or(String::new(), |host| format!("{scheme}://{host}"))

@@ -32,7 +32,9 @@ pub use accounts::account::{
     Session, SigningKey, User, UserStatus,
 };
 pub use accounts::identity::{AccountEvent, NewTerm};
-pub use accounts::invite::{Invite, InviteUse, InvitedPlan, MAX_INVITE_TTL_MS, MAX_INVITES};
+pub use accounts::invite::{
+    Invite, InviteUse, InvitedPlan, JoinLink, MAX_INVITE_TTL_MS, MAX_INVITE_USES, MAX_INVITES,
+};
 pub use accounts::second_factor::{
     FRESH_SIGN_IN_MS, FactorProof, MAX_RECOVERY_CODES, STEP_MS, SecondFactor,
 };

@@ -365,3 +365,11 @@ pub const PRICES_BOOKINGS: Gate = Gate(12);
 pub const HAS_NO_FEE_BEFORE_JOINING: Gate = Gate(12);
 /// Whether closing keeps the billing details of teams and customers, and payers can have any.
 pub const KEEPS_BILLING_DETAILS: Gate = Gate(12);
+/// Whether doors and check-in refuse the bookings of members who have left or are paused.
+pub const JUDGES_WHO_COMES_IN: Gate = Gate(12);
+/// Whether a handover drops the former user's private texts, and tells attendees of moved dates.
+pub const HANDS_OVER_ONLY_THE_MEETING: Gate = Gate(12);
+/// Whether erasing an account remembers that its address was verified.
+pub const REMEMBERS_PROVEN_AUTHORS: Gate = Gate(12);
+/// Whether an invitation can serve many people.
+pub const HAS_JOIN_LINKS: Gate = Gate(12);

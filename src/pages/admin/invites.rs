@@ -23,6 +23,7 @@ use super::{
     layout::{Section, page},
     people::role,
 };
+use crate::accounts::sign_in::invitation_link;
 use crate::{
     PageResult,
     shared::{
@@ -38,6 +39,8 @@ use crate::{
 };
 
 const PAGE: usize = 50;
+/// The form offers a link for this many people.
+const USUAL_USES: u16 = 50;
 
 /// The result of the form that was just submitted.
 #[derive(Default)]
@@ -122,9 +125,9 @@ fn token_banner(ctx: &PageContext, created: &[(Invite, Secret)]) -> Markup {
     let locale = &ctx.locale;
     let emails = created.iter().filter_map(|(invite, _)| invite.email.as_ref());
     let emails: Vec<_> = emails.map(ToString::to_string).collect();
-    let label = |invite: &Invite| match &invite.email {
-        Some(email) => format!("{}: {email}", locale.t("invite-new")),
-        None => locale.t("invite-new"),
+    let label = |message: &str, invite: &Invite| match &invite.email {
+        Some(email) => format!("{}: {email}", locale.t(message)),
+        None => locale.t(message),
     };
 
     html! {
@@ -135,10 +138,12 @@ fn token_banner(ctx: &PageContext, created: &[(Invite, Secret)]) -> Markup {
                 }
             }
             @for (invite, token) in created {
-                (Field::text("token", label(invite))
-                    .value(token.reveal())
-                    .flag("readonly", true)
-                    .show(ctx, None))
+                @let link = invitation_link(&ctx.origin(), token.reveal());
+                (Field::text("url", label("invite-link", invite)).value(link).flag("readonly", true).show(ctx, None))
+                @if invite.link.is_none() {
+                    @let code = Field::text("token", label("invite-new", invite)).value(token.reveal());
+                    (code.flag("readonly", true).show(ctx, None))
+                }
             }
             p { (locale.t("invite-once")) }
         }
@@ -173,7 +178,15 @@ fn row(
                     span.fine.user-text { (plan) }
                 }
             }
-            td { span.tag.free[state == "open"] { (locale.t(&format!("invite-{state}"))) } }
+            td {
+                span.tag.free[state == "open"] { (locale.t(&format!("invite-{state}"))) }
+                @if let Some(link) = invite.link.get() {
+                    br;
+                    span.fine {
+                        (locale.t_with("invite-uses", &[("uses", link.uses.into()), ("max", link.max_uses.into())]))
+                    }
+                }
+            }
             td { time datetime=(until) { (locale.short_date(until)) } }
             td {
                 form method="post" action={ "/admin/invites/" (invite.id) "/remove" } data-send {
@@ -262,6 +275,9 @@ fn new_form(
     let days = Field::input("number", "expires_in_days", locale.t("invite-days"))
         .value(text("expires_in_days", &INVITE_DAYS_DEFAULT.to_string()))
         .hint(locale.t("invite-days-hint"));
+    let max_uses = Field::input("number", "max_uses", locale.t("invite-max-uses"))
+        .value(text("max_uses", &USUAL_USES.to_string()))
+        .hint(locale.t("invite-max-uses-hint"));
 
     html! {
         form.card.stack method="post" action="/admin/invites" data-send {
@@ -273,6 +289,7 @@ fn new_form(
                 (role.show(ctx, problem))
                 (days.show(ctx, problem))
             }
+            @if ctx.service().is_enabled(gate::HAS_JOIN_LINKS) { (max_uses.show(ctx, problem)) }
             (plan_fields(ctx, plans, sent))
             button.main { (locale.t("invite-make")) }
         }

@@ -62,6 +62,8 @@ const UNRELATED: &[&str] = &[
     "CloseSession",
     "ChangePassword",
     "Membership DeletePlan",
+    // It makes the same accounts as an invitation does.
+    "Access CreateJoinLink",
     // Only older builds send it.
     "SetUserDisabled",
 ];

@@ -123,7 +123,15 @@ impl Client {
     }
 
     async fn withdraw_an_invitation(&mut self) -> Option<()> {
-        let invite = Request::new("POST", "/api/v1/admin/invites").body(json!({}));
+        for max_uses in [1, 50] {
+            self.register_after_withdrawal(max_uses).await?;
+        }
+        Some(())
+    }
+
+    async fn register_after_withdrawal(&mut self, max_uses: u16) -> Option<()> {
+        let invite =
+            Request::new("POST", "/api/v1/admin/invites").body(json!({"max_uses": max_uses}));
         let made = self.order(invite).await?.body;
         let uri = format!("/api/v1/admin/invites/{}", text(&made, "id"));
         self.order(Request::new("DELETE", uri)).await?;

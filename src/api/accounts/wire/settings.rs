@@ -1,7 +1,8 @@
 //! Request and response bodies of cluster-wide settings and invitations.
 
 use mesto_booking::model::{
-    Invite, LegalLinksChange, LegalPage, MAX_INVITE_TTL_MS, Registration, RetentionChange, Settings,
+    Invite, LegalLinksChange, LegalPage, MAX_INVITE_TTL_MS, MAX_INVITE_USES, Registration,
+    RetentionChange, Settings,
 };
 use mesto_booking::values::{Added, Change, DAY_MS, MailDomain};
 use mesto_service::Failure;
@@ -152,6 +153,10 @@ pub struct NewInviteBody {
     #[serde(default)]
     #[schema(format = Date)]
     pub plan_from: Option<String>,
+    /// How many people can register with it; 1 if left out. With more, it has no `email` and makes only members.
+    #[serde(default)]
+    #[schema(minimum = 1, maximum = 5000)]
+    pub max_uses: Option<i64>,
 }
 
 /// An invitation without its token.
@@ -177,9 +182,13 @@ pub struct InviteBody {
     pub created_at: String,
     /// Until when it can be used.
     pub expires_at: String,
-    /// The id of the user who used it.
+    /// How many people can register with it.
+    pub max_uses: u16,
+    /// How many have.
+    pub uses: u16,
+    /// The id of the user who used it up.
     pub used_by: Option<String>,
-    /// When it was used.
+    /// When it was used up.
     pub used_at: Option<String>,
 }
 
@@ -188,6 +197,8 @@ pub struct InviteBody {
 pub struct MadeInviteBody {
     /// For `invite` of `POST /users`.
     pub token: String,
+    /// The page on which to register with it, at the address that this request went to.
+    pub url: String,
     /// Its stored fields.
     #[serde(flatten)]
     pub shown: InviteBody,
@@ -317,6 +328,7 @@ impl NewInviteBody {
         if self.plan_from.is_some() && self.plan.is_none() {
             fields.refuse("/plan", "missing_field", "name the plan that begins on that day");
         }
+        let max_uses = self.max_uses(&mut fields);
         let plan = self.plan.map(|name| RequestedPlan { name, first_day });
 
         fields.finish_with(|| {
@@ -326,8 +338,25 @@ impl NewInviteBody {
                 days: days?,
                 send_email: self.send_email,
                 plan,
+                max_uses,
             })
         })
+    }
+
+    fn max_uses(&self, fields: &mut Fields) -> u16 {
+        let max_uses = u16::try_from(self.max_uses.unwrap_or(1)).unwrap_or(0);
+        let is_for_any_member =
+            self.email.is_none() && matches!(self.role, None | Some(RoleBody::Member));
+        if !(1..=MAX_INVITE_USES).contains(&max_uses) {
+            fields.refuse("/max_uses", "out_of_range", format!("must be 1 to {MAX_INVITE_USES}"));
+        } else if max_uses > 1 && !is_for_any_member {
+            fields.refuse(
+                "/max_uses",
+                "not_taken",
+                "a link for many has no email, and makes only members",
+            );
+        }
+        max_uses
     }
 }
 
@@ -344,6 +373,8 @@ impl InviteBody {
             created_by: invite.created_by.map(|user| user.to_string()),
             created_at: show_utc(invite.created_at),
             expires_at: show_utc(invite.expires_at),
+            max_uses: invite.uses().max_uses,
+            uses: invite.uses().uses,
             used_by: invite.used.map(|used| used.by.to_string()),
             used_at: invite.used.map(|used| show_utc(used.at)),
         }
@@ -351,7 +382,12 @@ impl InviteBody {
 }
 
 impl MadeInviteBody {
-    pub fn show(invite: &Invite, token: &Secret) -> Self {
-        Self { token: token.reveal().to_owned(), shown: InviteBody::show(invite) }
+    pub fn show(invite: &Invite, token: &Secret, site: &str) -> Self {
+        let token = token.reveal().to_owned();
+        Self {
+            url: format!("{site}/register?invite={token}"),
+            token,
+            shown: InviteBody::show(invite),
+        }
     }
 }

@@ -35,7 +35,10 @@ impl Applier<'_> {
                 self.change_settings(change, expected_version)
             }
             AccessCommand::CreateInvite { email, role, hash, ttl_ms, emailed, plan } => {
-                self.create_invite(email, role, hash, ttl_ms, emailed, plan)
+                self.create_invite(email, role, hash, ttl_ms, emailed, plan).map(Outcome::Invite)
+            }
+            AccessCommand::CreateJoinLink { hash, ttl_ms, max_uses, plan, .. } => {
+                self.create_join_link(hash, ttl_ms, max_uses, plan).map(Outcome::Invite)
             }
             AccessCommand::DeleteInvite { invite } => self.delete_invite(invite),
             AccessCommand::CreateApiToken { user, name, scopes, hash, last_four, ttl_ms } => {

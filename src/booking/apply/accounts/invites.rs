@@ -2,8 +2,8 @@
 
 use crate::apply::{Applier, check_unknown};
 use crate::model::{
-    AccountEvent, Actor, Invalid, Invite, InviteUse, InvitedPlan, Limited, MAX_INVITE_TTL_MS,
-    MAX_INVITES, Outcome, RecordKind, Refusal, Role,
+    AccountEvent, Actor, Invalid, Invite, InviteUse, InvitedPlan, JoinLink, Limited,
+    MAX_INVITE_TTL_MS, MAX_INVITE_USES, MAX_INVITES, Outcome, RecordKind, Refusal, Role,
 };
 use crate::rules::authorization::admission;
 use crate::store::keys;
@@ -24,7 +24,7 @@ impl Applier<'_> {
         ttl_ms: u64,
         emailed: AddedFlag<9>,
         plan: Added<11, InvitedPlan>,
-    ) -> Result<Outcome, Refusal> {
+    ) -> Result<Invite, Refusal> {
         self.require_admin()?;
         self.check_role(role)?;
         if let Some(plan) = plan.get() {
@@ -64,11 +64,30 @@ impl Applier<'_> {
             expires_at: self.now().plus_ms(ttl_ms),
             used: None,
             plan,
+            link: Added(None),
         };
         keys::INVITE_BY_HASH.put(self.store, hash, &invite.id);
         keys::INVITE.save(self.store, &invite);
         self.note(AccountEvent::InviteMade { invite: invite.id, role });
-        Ok(Outcome::Invite(invite))
+        Ok(invite)
+    }
+
+    pub(in crate::apply) fn create_join_link(
+        &mut self,
+        hash: TokenHash,
+        ttl_ms: u64,
+        max_uses: u16,
+        plan: Option<InvitedPlan>,
+    ) -> Result<Invite, Refusal> {
+        if !(1..=MAX_INVITE_USES).contains(&max_uses) {
+            return Err(Refusal::BadCommand);
+        }
+
+        let mut invite =
+            self.create_invite(None, Role::Member, hash, ttl_ms, Added(None), Added(plan))?;
+        invite.link = Added(Some(JoinLink { max_uses, uses: 0 }));
+        keys::INVITE.save(self.store, &invite);
+        Ok(invite)
     }
 
     pub(in crate::apply) fn delete_invite(&mut self, id: InviteId) -> Result<Outcome, Refusal> {
@@ -98,9 +117,15 @@ impl Applier<'_> {
         admission(self.store, self.now(), email, token)
     }
 
-    /// Marks an invitation as used by a new account, and gives that its plan.
+    /// Counts a new account's use of an invitation, and gives the account its plan. A link counts as
+    /// unused until its last use, so that whatever withdraws unused invitations withdraws it too.
     pub(in crate::apply) fn use_up(&mut self, mut invite: Invite, by: UserId) {
-        invite.used = Some(InviteUse { by, at: self.now() });
+        if let Some(link) = invite.link.as_mut() {
+            link.uses += 1;
+        }
+        if invite.link.is_none_or(|link| link.uses >= link.max_uses) {
+            invite.used = Some(InviteUse { by, at: self.now() });
+        }
         keys::INVITE.save(self.store, &invite);
         if let Some(plan) = invite.plan.get() {
             self.give_invited_plan(by, plan);

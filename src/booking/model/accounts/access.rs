@@ -95,4 +95,12 @@ pub enum AccessCommand {
     /// Records a new address, and the token that confirms it. Whether the address is taken shows
     /// only then. The user.
     RequestEmailChange { since: Since<8>, user: UserId, email: Email, hash: TokenHash },
+    /// As [`Self::CreateInvite`], for so many members with any address.
+    CreateJoinLink {
+        since: Since<12>,
+        hash: TokenHash,
+        ttl_ms: u64,
+        max_uses: u16,
+        plan: Option<InvitedPlan>,
+    },
 }

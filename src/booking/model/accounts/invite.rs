@@ -12,7 +12,10 @@ pub const MAX_INVITE_TTL_MS: u64 = 90 * DAY_MS;
 /// The most invitations that are stored, including recently used and expired ones.
 pub const MAX_INVITES: usize = 500;
 
-/// An invitation. It lets one person register, once.
+/// The most people who can register with one link.
+pub const MAX_INVITE_USES: u16 = 5_000;
+
+/// An invitation. It lets one person register, unless it is a link to join.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Invite {
     pub id: InviteId,
@@ -24,11 +27,20 @@ pub struct Invite {
     pub created_by: Option<UserId>,
     pub created_at: Instant,
     pub expires_at: Instant,
+    /// The use that has exhausted it.
     pub used: Option<InviteUse>,
     /// Set if the link was emailed to the address, so that registering with it verifies the
     /// address.
     pub emailed: AddedFlag<9>,
     pub plan: Added<11, InvitedPlan>,
+    pub link: Added<12, JoinLink>,
+}
+
+/// An invitation for many people. It makes only members, and verifies no address.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct JoinLink {
+    pub max_uses: u16,
+    pub uses: u16,
 }
 
 /// The plan that an invitation gives to its new account.
@@ -50,6 +62,11 @@ impl Invite {
     pub fn admits(&self, email: &Email, now: Instant) -> bool {
         let is_for_address = self.email.as_ref().is_none_or(|own| own == email);
         is_for_address && self.is_open(now)
+    }
+
+    /// How many people have registered with it, and how many may.
+    pub fn uses(&self) -> JoinLink {
+        self.link.unwrap_or(JoinLink { max_uses: 1, uses: self.used.is_some().into() })
     }
 
     /// Whether it can still be used.

@@ -2,7 +2,7 @@
 
 use mesto_api::accounts::wire::{account::RoleBody, settings::NewInviteBody};
 use mesto_api::wire::Fields;
-use mesto_booking::model::{Invite, MAX_INVITE_TTL_MS};
+use mesto_booking::model::{Invite, MAX_INVITE_TTL_MS, MAX_INVITE_USES};
 use mesto_booking::values::{DAY_MS, Email};
 use mesto_service::use_cases::{NewInvite, Secret};
 use mesto_service::{Failure, FieldError};
@@ -151,6 +151,7 @@ fn request_of(form: &Form, address: Option<&str>, can_send: bool) -> Result<NewI
     let mut wrong = Vec::new();
     let days_max = u16::try_from(MAX_INVITE_TTL_MS / DAY_MS).expect("a few months");
     let days = number(form, "expires_in_days", 1..=days_max, &mut wrong);
+    let max_uses = number(form, "max_uses", 1..=MAX_INVITE_USES, &mut wrong);
     require_valid(wrong)?;
 
     let sent = form.text("role");
@@ -160,7 +161,10 @@ fn request_of(form: &Form, address: Option<&str>, can_send: bool) -> Result<NewI
         None => (RoleBody::Member, None),
     };
 
+    // The field is for a link, and an invitation of staff or of one address is for one person.
+    let is_link = address.is_none() && role == RoleBody::Member;
     let body = NewInviteBody {
+        max_uses: max_uses.filter(|_| is_link).map(i64::from),
         email: address.map(str::to_owned),
         role: Some(role),
         space,

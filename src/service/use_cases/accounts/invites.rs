@@ -2,7 +2,9 @@
 
 use mesto_booking::model::{AccessCommand, Invite, InvitedPlan, Role};
 use mesto_booking::query::{self, Page};
-use mesto_booking::values::{Added, Change, DAY_MS, Email, InviteId, LocalDate, TokenHash, gate};
+use mesto_booking::values::{
+    Added, Change, DAY_MS, Email, InviteId, LocalDate, Since, TokenHash, gate,
+};
 
 use super::{sessions::Secret, tokens::SecretToken};
 use crate::shared::{Admin, Consistency, Failure, Indexed, ReadView, Write, boxed};
@@ -38,6 +40,8 @@ pub struct NewInvite {
     /// Whether the link is emailed to `email`.
     pub send_email: bool,
     pub plan: Option<RequestedPlan>,
+    /// With more than one, it is a link to join, which has no address and makes only members.
+    pub max_uses: u16,
 }
 
 /// The plan of an invitation, as administrators name it.
@@ -111,13 +115,24 @@ impl Service {
         let request = write.secret_request(self, admin.actor());
         let WithSecret { proposed, secret, .. } = self
             .propose_with_secret(request, LABEL, |drawn| {
-                let command = AccessCommand::CreateInvite {
-                    email: wanted.email,
-                    role: role?,
-                    hash: TokenHash::new(SecretToken::from_bytes(*drawn).hash()),
-                    ttl_ms: u64::from(wanted.days) * DAY_MS,
-                    emailed: Added(is_emailed.then_some(())),
-                    plan: Added(plan?),
+                let hash = TokenHash::new(SecretToken::from_bytes(*drawn).hash());
+                let ttl_ms = u64::from(wanted.days) * DAY_MS;
+                let command = match wanted.max_uses {
+                    0 | 1 => AccessCommand::CreateInvite {
+                        email: wanted.email,
+                        role: role?,
+                        hash,
+                        ttl_ms,
+                        emailed: Added(is_emailed.then_some(())),
+                        plan: Added(plan?),
+                    },
+                    max_uses => AccessCommand::CreateJoinLink {
+                        since: Since,
+                        hash,
+                        ttl_ms,
+                        max_uses,
+                        plan: plan?,
+                    },
                 };
                 Ok(command.into())
             })

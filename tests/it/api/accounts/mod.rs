@@ -7,6 +7,7 @@ mod directory;
 mod email_links;
 pub(crate) mod erasure;
 mod former_admins;
+mod join_links;
 mod one_time_secrets;
 mod security;
 mod settings;

@@ -24,6 +24,7 @@ fn an_invitation_with_a_plan_keeps_its_bytes() {
     golden.pin("create", create);
 
     let invite = Invite {
+        link: Added(None),
         id: InviteId::from_number(8),
         token_hash: hash,
         email: None,

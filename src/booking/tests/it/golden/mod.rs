@@ -22,6 +22,7 @@ mod guests;
 mod invitations;
 mod invited_plans;
 mod invoices;
+mod join_links;
 mod limits;
 mod mail_outage;
 mod meetings;

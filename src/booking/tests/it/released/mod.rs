@@ -14,6 +14,7 @@ mod edge_cases;
 mod edits;
 mod features;
 pub(crate) mod invoices;
+pub(crate) mod join_links;
 mod meetings;
 pub(crate) mod rates;
 mod record;

@@ -43,8 +43,8 @@ plan-cap-none = Für alle Stunden zusammen gibt es keine Obergrenze.
 ## Invitations and holidays
 
 invite-emails = E-Mail-Adressen
-invite-emails-hint = Eine oder mehrere; jede erhält eine Einladung per E-Mail. Ohne Adresse entsteht ein Code, den jede Person nutzen kann.
-invite-codes-hint = Eine oder mehrere; für jede entsteht ein Code zum Weitergeben. Ohne Adresse entsteht ein Code, den jede Person nutzen kann.
+invite-emails-hint = Eine oder mehrere; jede erhält eine Einladung per E-Mail. Ohne Adresse entsteht ein Link, den viele Personen nutzen können.
+invite-codes-hint = Eine oder mehrere; für jede entsteht ein Link zum Weitergeben. Ohne Adresse entsteht ein Link, den viele Personen nutzen können.
 invite-malformed = „{ $text }“ ist keine E-Mail-Adresse. Niemand wurde eingeladen.
 holiday-then-cancel = Speichern, dann stornieren…
 

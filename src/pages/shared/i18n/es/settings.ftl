@@ -43,8 +43,8 @@ plan-cap-none = No hay tope para el total de horas.
 ## Invitations and holidays
 
 invite-emails = Direcciones de correo
-invite-emails-hint = Una o varias; cada una recibe una invitación por correo. Sin dirección se crea un código que cualquiera puede usar.
-invite-codes-hint = Una o varias; para cada una se crea un código que hay que hacerle llegar. Sin dirección se crea un código que cualquiera puede usar.
+invite-emails-hint = Una o varias; cada una recibe una invitación por correo. Sin dirección se crea un enlace que pueden usar muchas personas.
+invite-codes-hint = Una o varias; para cada una se crea un enlace que hay que hacerle llegar. Sin dirección se crea un enlace que pueden usar muchas personas.
 invite-malformed = «{ $text }» no es una dirección de correo. No se invitó a nadie.
 holiday-then-cancel = Guardar y cancelarlas…
 
