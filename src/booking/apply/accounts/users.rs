@@ -8,6 +8,7 @@ use crate::model::{
 use crate::rules::authorization::{self, Authority};
 use crate::rules::statements::names::present_contact;
 use crate::store::keys;
+use crate::store::lookups::is_proven_author;
 use crate::values::{
     Added, Change, DisplayName, Email, MembershipPlanId, Month, PasswordHash, SessionId, TokenHash,
     UserId, gate,
@@ -329,6 +330,10 @@ impl Applier<'_> {
             ..Preferences::default()
         };
         keys::PREFERENCES.put_unless_default(self.store, user.id, &kept);
+
+        if self.is_enabled(gate::REMEMBERS_PROVEN_AUTHORS) && is_proven_author(self.store, &user) {
+            keys::PROVEN_AUTHOR.insert(self.store, user.id);
+        }
 
         user.display_name = None;
         user.privacy = Added(None);

@@ -203,6 +203,20 @@ impl Applier<'_> {
         }
     }
 
+    /// Erases those who are invited to one date of a series, and not to the series.
+    pub(in crate::apply) fn erase_attendees_of_date_alone(
+        &mut self,
+        date: &Booking,
+        series: SeriesId,
+    ) {
+        for attendee in query::attendees(self.store, date) {
+            if keys::series_details::attendee(self.store, (series, attendee.number)).is_none() {
+                keys::ATTENDEE.delete(self.store, (date.id, attendee.number));
+                self.unindex_attendee(date.id, &attendee);
+            }
+        }
+    }
+
     /// Erases a user as an attendee and as a host of visitors, as far as one entry may. Returns
     /// whether more is left.
     pub(in crate::apply) fn erase_from_meetings(&mut self, user: UserId) -> bool {

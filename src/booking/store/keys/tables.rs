@@ -238,6 +238,9 @@ pub(crate) const ACCOUNTING: Single<Accounting> = Single::new(0x68);
 pub(crate) const ACCOUNT_DEFAULTS: Table<Month, (Month, AccountDefaults)> = Table::new(0x69);
 /// The last number that an invoice has got, by the hash of its prefix.
 pub(crate) const LAST_INVOICE_NUMBER: Table<[u8; 32], u32> = Table::new(0x6a);
+/// The erased accounts that were staff or had a verified address. Their texts may live on in
+/// another's series, and may still be emailed.
+pub(crate) const PROVEN_AUTHOR: Index<UserId> = Index::new(0x6b);
 /// The teams that were deleted on the first of a month, and are not invoiced for it.
 pub(crate) const DELETED_ON_FIRST: Table<TeamId, Month> = Table::new(0x4f);
 /// By log index.

@@ -14,4 +14,4 @@ pub use events::events_of_entry;
 pub use mail::{failed_email, mail_outbox};
 pub(crate) use meetings::{account_of, attendees_to_invite, dates_with_number, invited};
 pub use meetings::{attendees, dates_of, dates_with, has_opted_out, recipient, series_attendee};
-pub use unproven::{is_stranger, is_unproven};
+pub use unproven::{is_proven_author, is_stranger, is_unproven};

@@ -4,7 +4,7 @@
 //!
 //! Staff are exempt, because the person who gave them their role vouched for them.
 
-use crate::model::{Role, User};
+use crate::model::{Role, User, UserStatus};
 use crate::store::{Store, keys};
 
 /// Whether somebody can sign in to this member's account without having verified its address. An
@@ -23,4 +23,11 @@ pub fn is_stranger(store: &dyn Store, user: &User) -> bool {
 
 fn is_unverified_member(user: &User) -> bool {
     user.role == Role::Member && user.email_verified_at.is_none()
+}
+
+/// Whether an account's texts are by staff or by somebody with a verified address, also after its
+/// erasure.
+pub fn is_proven_author(store: &dyn Store, user: &User) -> bool {
+    !is_unverified_member(user)
+        || user.status == UserStatus::Erased && keys::PROVEN_AUTHOR.contains(store, user.id)
 }

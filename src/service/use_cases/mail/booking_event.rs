@@ -7,7 +7,7 @@ use mesto_booking::values::UserId;
 use mesto_booking::values::ids::index_of;
 use mesto_booking::{Actor, query};
 
-use super::quoting::{Quoted, UserText, is_proven};
+use super::quoting::{Quoted, UserText};
 use crate::shared::ReadView;
 use crate::use_cases::bookings::feeds::event_of;
 use crate::use_cases::bookings::ical;
@@ -192,7 +192,9 @@ pub(crate) fn has_proven_authors(view: &ReadView<'_>, booking: &Booking) -> bool
     });
 
     let authors = maker.into_iter().chain(maker_of_series).chain([booking.user]);
-    authors.filter_map(|id| query::user(view.store, id)).all(|author| is_proven(&author))
+    authors
+        .filter_map(|id| query::user(view.store, id))
+        .all(|author| query::is_proven_author(view.store, &author))
 }
 
 /// The event of an invitation to a booking that has ended since. It is sent one version back if the

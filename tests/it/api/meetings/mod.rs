@@ -6,6 +6,7 @@ mod attendees;
 mod devices;
 mod far_dates;
 mod handover;
+mod handover_texts;
 mod invitation_preview;
 mod invitations;
 mod latecomers;

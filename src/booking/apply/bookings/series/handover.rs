@@ -1,13 +1,14 @@
 //! Handing a series to another member.
 //!
 //! Its upcoming bookings become theirs, and keep their ids, texts, attendees and approval. The past
-//! ones stay with the former user, who has paid for them.
+//! ones stay with the former user, who has paid for them. What was private to that user is dropped:
+//! their answers, and whatever the cancelled dates had of their own.
 
 use crate::apply::Applier;
 use crate::apply::bookings::batch::refuse_all;
 use crate::model::{
-    Booking, CalendarEvent, Conflict, EventKind, Handover, Intent, NewDate, Outcome, PartNews,
-    Placement, RecordKind, Refusal, Series, SeriesChange, Topic, User,
+    Booking, BookingInfo, CalendarEvent, Conflict, EventKind, Handover, Intent, NewDate, Outcome,
+    PartNews, PartText, Placement, RecordKind, Refusal, Series, SeriesChange, Topic, User,
 };
 use crate::rules::bookings::admission::Admission;
 use crate::rules::bookings::judge::check_coherent;
@@ -15,7 +16,7 @@ use crate::rules::bookings::origin::Origin;
 use crate::rules::memberships::settlement::SettlementCause;
 use crate::store::keys::{self, series_details};
 use crate::store::lookups::is_stranger;
-use crate::values::{Added, BookingId, Instant, Since, UserId};
+use crate::values::{Added, BookingId, Instant, Since, UserId, gate};
 
 impl Applier<'_> {
     /// Hands over all upcoming dates, or none. It writes even if it refuses, so it must run
@@ -44,6 +45,9 @@ impl Applier<'_> {
         }
 
         self.tell_former_user(&series, &intent, &upcoming);
+        if self.is_enabled(gate::HANDS_OVER_ONLY_THE_MEETING) {
+            self.drop_private_texts(&series, &intent, &upcoming);
+        }
         self.give_series_to(&mut series, &mut intent, handover.user)?;
         self.hand_over_dates(&series, handover)?;
 
@@ -76,6 +80,40 @@ impl Applier<'_> {
 
         let is_willing = user.privacy().bookable_by_others && (is_teammate || has_accepted);
         if is_willing { Ok(()) } else { Err(unknown) }
+    }
+
+    fn drop_private_texts(&mut self, series: &Series, intent: &Intent, upcoming: &[Booking]) {
+        for part in &intent.parts {
+            let has_dates = upcoming.iter().any(|booking| {
+                intent.date_of(booking.id).is_some_and(|date| date.part == Some(part.number))
+            });
+            let goes_on = has_dates || intent.end_of(part) >= self.today().previous();
+
+            let old = series_details::text(self.store, series.id, part.number);
+            let text =
+                if goes_on { PartText { answers: Vec::new(), ..old } } else { PartText::default() };
+            series_details::put_text(self.store, series.id, part.number, text);
+        }
+
+        for booking in upcoming.iter().filter(|booking| booking.info.is_some()) {
+            let mut info = BookingInfo {
+                answers: Added(None),
+                approved_answers: None,
+                former_answers: None,
+                ..keys::booking_info::get(self.store, booking)
+            };
+
+            // A cancelled date comes back as a usual one, if it is restored.
+            if !booking.is_active() {
+                let part = intent.date_of(booking.id).and_then(|date| date.part);
+                let usual = part.map(|part| series_details::text(self.store, series.id, part));
+                let usual = usual.unwrap_or_default();
+                info.title = usual.title;
+                info.description = usual.description;
+                self.erase_attendees_of_date_alone(booking, series.id);
+            }
+            keys::booking_info::put(self.store, booking, &info);
+        }
     }
 
     /// Moves the series' own record and its indexes.
@@ -196,6 +234,12 @@ impl Applier<'_> {
         }
         for booking in with_own_events(intent, upcoming) {
             self.email_user_of_series(booking, Topic::Booked);
+            if self.is_enabled(gate::HANDS_OVER_ONLY_THE_MEETING) {
+                let given = self.stored_booking(booking.id);
+                for number in self.recipients_of_date(&given).into_iter().flatten() {
+                    self.note_series_email(&given, Some(number), Topic::Changed);
+                }
+            }
         }
     }
 }
