@@ -1,11 +1,13 @@
 //! Door access: the bookings, invitations and assigned desks that admit a person at a door.
 
+use std::collections::BTreeSet;
+
+use super::Entry;
 use crate::model::{Attendee, Booking, Desk, Device, EARLY_ENTRY_MS};
 use crate::rules::bookings::undo;
 use crate::store::lookups::is_stranger;
 use crate::store::{Store, View, keys};
-use crate::values::{BookingId, Email, Instant, Interval, SpaceId, UserId};
-use std::collections::BTreeSet;
+use crate::values::{BookingId, Email, Interval, SpaceId, UserId, gate};
 
 /// The most bookings that are read to find an address at a door.
 const MAX_READ_AT_DOOR: usize = 2_000;
@@ -48,9 +50,10 @@ impl DoorRights {
     }
 }
 
-/// The rights of an address at a door. A booking counts if it is not pending, and runs or starts
-/// soon. A suspended account has no rights.
-pub fn door_rights(store: &dyn Store, now: Instant, door: &Device, email: &Email) -> DoorRights {
+/// The rights of an address at a door. A booking counts if it runs or starts soon, and
+/// [lets its people in](super::entry). A suspended account has no rights.
+pub fn door_rights(view: View<'_>, door: &Device, email: &Email) -> DoorRights {
+    let View { store, now, .. } = view;
     let mut rights = DoorRights::default();
     let account = super::user_by_email(store, email);
     let Ok(soon) = Interval::new(now, now.plus_ms(EARLY_ENTRY_MS + 1)) else {
@@ -86,11 +89,11 @@ pub fn door_rights(store: &dyn Store, now: Instant, door: &Device, email: &Email
         let is_occupant = Some(booking.occupant()) == user;
         let is_guest = guest.is_some_and(|guest| guest.person.email.as_ref() == Some(email));
 
-        if is_occupant || (is_guest && host_may_receive(store, &booking)) {
+        if (is_occupant || is_guest) && lets_in(view, &booking) {
             rights.bookings.push(booking);
         } else if let Some(attendee) =
             super::attendees(store, &booking).into_iter().find(is_own_invitation)
-            && host_may_receive(store, &booking)
+            && lets_in(view, &booking)
         {
             rights.attended.push((booking, attendee));
         }
@@ -119,7 +122,9 @@ fn candidates(
     own.iter().map(|stay| stay.booking).chain(of_space).collect()
 }
 
-/// Whether a booking's guest and attendees may come in. A suspended host cannot receive anybody.
-fn host_may_receive(store: &dyn Store, booking: &Booking) -> bool {
-    super::user(store, booking.user).is_none_or(|host| host.is_active())
+fn lets_in(view: View<'_>, booking: &Booking) -> bool {
+    match super::entry(view, booking) {
+        entry if gate::JUDGES_WHO_COMES_IN.is_enabled(view.format) => entry.opens_door(),
+        entry => entry != Entry::Suspended,
+    }
 }

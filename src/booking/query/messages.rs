@@ -1,20 +1,26 @@
 //! A space's arrival instructions, and the bookings that entitle to them.
 
 use crate::model::Booking;
-use crate::store::{Store, keys};
-use crate::values::{Description, Instant, SpaceId};
+use crate::store::{Store, View, keys};
+use crate::values::{Description, SpaceId};
 
 /// The instructions as they are stored, for an administrator.
 pub fn arrival_instructions(store: &dyn Store, space: SpaceId) -> Option<Description> {
     Some(keys::SPACE_MESSAGES.get(store, space)?.arrival_instructions)
 }
 
-/// The instructions for a booking's user or guest, if it is confirmed and not over. A door code may
-/// have changed since, so a past booking has none.
-pub fn instructions_for(store: &dyn Store, booking: &Booking, now: Instant) -> Option<Description> {
-    let is_confirmed = booking.is_active() && !booking.is_pending() && booking.hold.is_none();
-    if !is_confirmed || booking.interval.ends() <= now {
-        return None;
-    }
-    arrival_instructions(store, booking.space)
+/// The instructions for a booking's user or guest, if it [lets them in](super::entry).
+///
+/// A date of a series that is not booked yet borrows the id of another, and has none.
+pub fn instructions_for(
+    view: View<'_>,
+    booking: &Booking,
+    has_mail_server: bool,
+) -> Option<Description> {
+    let instructions = arrival_instructions(view.store, booking.space)?;
+    let stored = keys::BOOKING.get(view.store, booking.id)?;
+
+    let is_booked = (stored.user, stored.interval) == (booking.user, booking.interval);
+    let is_shown = stored.hold.is_none() && super::entry(view, &stored).shows_code(has_mail_server);
+    (is_booked && is_shown).then_some(instructions)
 }

@@ -11,6 +11,7 @@ mod closed_wait;
 pub mod cover;
 mod details;
 mod door;
+mod entry;
 mod events;
 pub(crate) mod fallback;
 mod feeds;
@@ -50,6 +51,7 @@ pub use bookings::{
 pub use closed_wait::is_wait_blocked;
 pub use details::{BookingDetails, DetailsReader, booking_cost, booking_details, part_details};
 pub use door::{DoorRights, door_rights};
+pub use entry::{Entry, entry};
 pub use events::{
     SpaceEvents, changes_of, event_of_email, event_of_message, event_of_wait, head, is_used_after,
     ledger, ledger_before,

@@ -207,6 +207,7 @@ impl BookingView<'_> {
                 }
                 (details::facts(ctx, &placed.shown.details))
                 (arrival::facts(ctx, instructions))
+                (arrival::obstacle(ctx, booking))
             }
         }
     }

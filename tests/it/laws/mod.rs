@@ -15,6 +15,7 @@ mod coverage;
 mod dates;
 mod devices;
 mod emails;
+mod entry;
 mod exceptions;
 mod features;
 mod files;

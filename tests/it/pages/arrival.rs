@@ -1,9 +1,9 @@
-//! The form of a space's arrival instructions.
+//! The form of a space's arrival instructions, and the pages of a booking that lets nobody in.
 
 use serde_json::json;
 
 use super::browser::Browser;
-use crate::api::club::{Club, email};
+use crate::api::club::{Club, email, succeeded};
 
 const SPACE: &str = "/admin/spaces/berlin";
 
@@ -23,4 +23,32 @@ async fn an_old_form_shows_the_newer_door_code_before_it_replaces_it() {
 
     let again = refused.form_with(SPACE, "first/arrival_instructions");
     assert_eq!(owner.submit(&again.fill("arrival_instructions", "Ring twice")).await.status, 303);
+}
+
+#[tokio::test]
+async fn the_form_warns_while_anybody_can_register() {
+    let club = Club::new(&["olga"]).await;
+    club.set("olga", json!({"role": "admin"})).await;
+    let mut owner = Browser::signed_in_as(&club.app, &email("olga")).await;
+    let details = format!("{SPACE}?tab=details");
+    assert!(owner.open(&details).await.text.contains("Anybody can register"));
+
+    club.change("settings", json!({"registration": {"policy": "invitation"}})).await;
+
+    assert!(!owner.open(&details).await.text.contains("Anybody can register"));
+}
+
+#[tokio::test]
+async fn the_kept_booking_of_a_leaver_is_marked_for_them_and_for_staff() {
+    let club = Club::with_front_desk(&["anna"]).await;
+    let booking = club.book("anna", &club.room, "03-10", (9, 11)).await;
+    succeeded(club.end("anna", "03-05", false).await);
+    club.go_to("03-10", 8).await;
+
+    let mut anna = Browser::signed_in_as(&club.app, &email("anna")).await;
+    assert!(
+        anna.open(&format!("/bookings/{booking}")).await.text.contains("is paused or has ended")
+    );
+    let mut desk = Browser::signed_in_as(&club.app, &email("desk")).await;
+    assert!(desk.open("/admin/today").await.text.contains("No access"));
 }

@@ -15,6 +15,7 @@ use crate::model::{
     Outcome, Placement, RecordKind, Refusal, Rules,
 };
 use crate::query;
+use crate::query::Entry;
 use crate::rules::authorization::{authority, own_booking};
 use crate::rules::bookings::admission::{Admission, Seated};
 use crate::rules::bookings::judge::check_coherent;
@@ -75,6 +76,7 @@ impl Applier<'_> {
             return Ok(booking);
         }
 
+        self.check_may_come_in(&booking)?;
         let window = booking.check_in.ok_or(Refusal::CheckInOff)?;
         if self.now() < window.starts() {
             let opens_at = window.starts();
@@ -86,6 +88,21 @@ impl Applier<'_> {
         }
 
         Ok(self.mark_checked_in(booking))
+    }
+
+    /// Checks that a booking's holder [may come in](query::entry). Staff can let anybody in.
+    pub(in crate::apply) fn check_may_come_in(&self, booking: &Booking) -> Result<(), Refusal> {
+        if !self.is_enabled(gate::JUDGES_WHO_COMES_IN) {
+            return Ok(());
+        }
+
+        let refusal = match query::entry(self.view(), booking) {
+            Entry::Suspended => Refusal::Forbidden,
+            Entry::Away => Refusal::NotInPlan,
+            // The other checks name the reason for a booking that is not confirmed.
+            Entry::NotConfirmed | Entry::Unverified | Entry::Allowed => return Ok(()),
+        };
+        self.require_staff_of(booking.space).map_err(|_| refusal)
     }
 
     /// Records an arrival on behalf of staff, at any time from a day before the start until the

@@ -311,6 +311,7 @@ impl Applier<'_> {
             && is_near
             && booking.is_active()
             && booking.checked_in_at.is_none()
+            && self.check_may_come_in(&booking).is_ok()
         {
             self.mark_checked_in(booking);
         }

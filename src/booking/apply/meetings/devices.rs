@@ -221,6 +221,7 @@ impl Applier<'_> {
             return Err(Refusal::CheckInTooEarly { opens_at });
         }
 
+        self.check_may_come_in(&booking)?;
         Ok(Outcome::Booking(self.check_in_once(booking)))
     }
 
@@ -333,7 +334,7 @@ impl Applier<'_> {
 
     /// Checks in the bookings and invitations that admit an address at a door.
     fn enter(&mut self, door: &Device, email: &Email) -> Outcome {
-        let rights = query::door_rights(self.store, self.now(), door, email);
+        let rights = query::door_rights(self.view(), door, email);
         for id in rights.undoable(self.view()) {
             keys::OPENED_DOOR.insert(self.store, id);
             self.forget_move(id);

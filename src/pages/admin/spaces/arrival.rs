@@ -22,6 +22,12 @@ pub(super) fn card(view: &SpaceView<'_>, saved: &str) -> Markup {
     let field = Field::textarea(TEXT, locale.t("arrival-title"), 3).hint(locale.t("arrival-who"));
     let content = html! {
         (view.draft(PART).field(field, saved))
+        @if view.ctx.service().is_open_to_anybody() {
+            p.alert #open-registration {
+                (locale.t("arrival-open")) " "
+                a href="/admin/settings" { (locale.t("arrival-open-fix")) }
+            }
+        }
         button.main { (locale.t("save")) }
     };
 

@@ -10,6 +10,7 @@ use mesto_service::shared::ListedBooking;
 use mesto_service::use_cases::SuggestedPerson;
 
 use super::{TodayView, groups::Group, visitors::Visit};
+use crate::bookings::arrival;
 use crate::{
     admin::{bookings::occupant_name, cancel, layout::sees_members, people, statements::waive},
     bookings::{running, unavailable_tag},
@@ -28,6 +29,7 @@ pub(super) fn booking(screen: &TodayView<'_>, listed: &ListedBooking, group: Gro
     let tags = html! {
         @if booking.is_guest() { " " span.tag { (locale.t("guest")) } }
         (unavailable_tag(ctx, booking))
+        (arrival::no_access_tag(ctx, booking))
     };
 
     html! {

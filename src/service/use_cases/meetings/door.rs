@@ -30,7 +30,7 @@ impl Service {
                 return Err(Failure::Forbidden);
             }
 
-            let rights = query::door_rights(view.store, view.now, door, email);
+            let rights = query::door_rights(view.judged(), door, email);
             let is_allowed = !rights.bookings.is_empty()
                 || !rights.attended.is_empty()
                 || rights.assigned.iter().any(|desk| is_open(view, desk));

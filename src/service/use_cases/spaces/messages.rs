@@ -1,6 +1,7 @@
 //! A space's arrival instructions: setting them, and showing them with a booking.
 
-use mesto_booking::model::Booking;
+use mesto_booking::model::{Booking, Registration};
+use mesto_booking::query::Entry;
 use mesto_booking::values::{Description, Since};
 use mesto_booking::{Command, query};
 
@@ -50,7 +51,30 @@ impl Service {
 
     /// As [`Self::instructions_for`], for a reader who has proven by a token to be its guest.
     pub fn instructions_for_guest(&self, booking: &Booking) -> Option<Description> {
-        let read = self.read_local(|view| query::instructions_for(view.store, booking, view.now));
+        // This reads the state, so it must not be inside another read.
+        let has_mail_server = self.has_mail_server();
+        let read = self
+            .read_local(|view| query::instructions_for(view.judged(), booking, has_mail_server));
         read.ok()?.value
+    }
+
+    /// Whether anybody can register, book, and so read the arrival instructions.
+    pub fn is_open_to_anybody(&self) -> bool {
+        let read =
+            self.read_local(|view| query::settings(view.store).registration == Registration::Open);
+        read.is_ok_and(|read| read.value)
+    }
+
+    /// Why a confirmed booking lets nobody in, or comes without its arrival instructions.
+    pub fn entry_obstacle(&self, booking: &Booking) -> Option<Entry> {
+        let has_mail_server = self.has_mail_server();
+        let read = self.read_local(|view| match query::entry(view.judged(), booking) {
+            entry if entry.shows_code(has_mail_server) => None,
+            Entry::Unverified => {
+                query::arrival_instructions(view.store, booking.space).map(|_| Entry::Unverified)
+            }
+            entry => (booking.is_active() && booking.interval.ends() > view.now).then_some(entry),
+        });
+        read.ok()?.value.filter(|entry| *entry != Entry::NotConfirmed)
     }
 }

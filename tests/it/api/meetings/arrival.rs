@@ -1,5 +1,6 @@
 //! Arrival instructions reach those who have a confirmed booking, and nobody else.
 
+use mesto_service::shared::MailRoute;
 use serde_json::{Value, json};
 
 use super::{path, people, to, weekly::club};
@@ -7,6 +8,7 @@ use crate::api::{
     club::{Club, email, succeeded},
     fixture::{get, post},
 };
+use crate::pages::mail::configure;
 
 const CODE: &str = "Door code 4711";
 
@@ -81,4 +83,69 @@ async fn a_cancelled_booking_and_an_export_have_none() {
     assert_eq!(shown_to(&club, "anna", &booking).await, Value::Null);
     assert!(!club.read("spaces/berlin/export").await.to_string().contains("4711"));
     assert_eq!(club.read("spaces/berlin/messages").await["arrival_instructions"], CODE);
+}
+
+#[tokio::test]
+async fn an_unverified_member_has_them_only_without_a_mail_server() {
+    let club = club_with_code().await;
+    let booking = club.meeting("m2", ("03-04", 9, 11), json!({})).await;
+    assert_eq!(shown_to(&club, "m2", &booking).await, CODE);
+
+    configure(&club.app, "", |report| report.mail = MailRoute::Smtp);
+    assert_eq!(shown_to(&club, "m2", &booking).await, Value::Null);
+
+    club.change("settings", json!({"registration": {"policy": "invitation"}})).await;
+    assert_eq!(shown_to(&club, "m2", &booking).await, CODE);
+}
+
+#[tokio::test]
+async fn a_paused_member_has_them_only_for_their_own_desk() {
+    let club = club_with_code().await;
+    club.set_desk(&club.desk, json!({"assigned_to": email("anna")})).await;
+    let at_own_desk = json!({"id": club.book("anna", &club.desk, "03-04", (9, 11)).await});
+    let after_pause = club.meeting("anna", ("03-25", 9, 11), json!({})).await;
+
+    let pause = json!({"from": "2026-03-02", "until": "2026-03-20"});
+    succeeded(club.admin_post(&format!("users/{}/membership/pause", email("anna")), &pause).await);
+
+    assert_eq!(shown_to(&club, "anna", &at_own_desk).await, CODE);
+    assert_eq!(shown_to(&club, "anna", &after_pause).await, Value::Null);
+    club.go_to("03-21", 0).await;
+    assert_eq!(shown_to(&club, "anna", &after_pause).await, CODE);
+}
+
+#[tokio::test]
+async fn a_suspended_member_is_not_emailed_them_with_news_of_a_series() {
+    let club = club_with_code().await;
+    club.two_weeks_ahead(json!({})).await;
+    club.rolling(json!({})).await;
+    club.deliver(&mut Vec::new()).await;
+
+    club.set("anna", json!({"status": "disabled"})).await;
+    let mut inbox = Vec::new();
+    for date in ["03-04", "03-08", "03-12"] {
+        club.roll_to(date).await;
+        club.deliver(&mut inbox).await;
+    }
+
+    let emails = to(&inbox, "anna");
+    assert!(!emails.is_empty() && emails.iter().all(|sent| !sent.text.contains(CODE)));
+}
+
+#[tokio::test]
+async fn a_date_that_is_not_booked_has_none() {
+    let club = club_with_code().await;
+    club.two_weeks_ahead(json!({"approval": true})).await;
+    let series = club.rolling(json!({})).await;
+    for date in series["bookings"].as_array().expect("dates") {
+        succeeded(club.call("anna", post(&path(date, "/cancel"))).await);
+    }
+    club.deliver(&mut Vec::new()).await;
+
+    succeeded(club.change_series(&series, json!({"title": "Sync"})).await);
+
+    let mut inbox = Vec::new();
+    club.deliver(&mut inbox).await;
+    let emails = to(&inbox, "anna");
+    assert!(!emails.is_empty() && emails.iter().all(|sent| !sent.text.contains(CODE)));
 }

@@ -1,0 +1,84 @@
+//! Whether a booking lets its people come in. Doors, check-in, pages and emails all ask here.
+//!
+//! The answer is about the booking's holder, or the host of its guest. Attendees follow their host.
+
+use crate::model::{Booking, Registration, Role, User};
+use crate::rules::memberships::access::{PlanAccess, is_own_desk};
+use crate::store::lookups::is_unproven;
+use crate::store::{View, keys};
+use crate::values::{DAY_MS, LocalDate, MINUTE_MS};
+
+/// The first of these that is true of a booking.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Entry {
+    /// Its holder is suspended or erased.
+    Suspended,
+    /// It is cancelled, released, over, or waits for approval.
+    NotConfirmed,
+    /// Its holder has left, is paused, or has no plan any more: today, or on its date.
+    Away,
+    /// Anybody could have made its holder's account, and nobody has vouched for it.
+    Unverified,
+    Allowed,
+}
+
+impl Entry {
+    pub const fn opens_door(self) -> bool {
+        matches!(self, Entry::Unverified | Entry::Allowed)
+    }
+
+    /// Whether it comes with the arrival instructions, which may hold a door code. Without a mail
+    /// server nobody can verify their address.
+    pub const fn shows_code(self, has_mail_server: bool) -> bool {
+        matches!(self, Entry::Allowed) || (matches!(self, Entry::Unverified) && !has_mail_server)
+    }
+}
+
+pub fn entry(view: View<'_>, booking: &Booking) -> Entry {
+    // An outside customer has no account.
+    let holder = keys::USER.get(view.store, booking.user);
+    if holder.as_ref().is_some_and(|holder| !holder.is_active()) {
+        return Entry::Suspended;
+    }
+    if !booking.is_active() || booking.is_pending() || booking.interval.ends() <= view.now {
+        return Entry::NotConfirmed;
+    }
+
+    match holder {
+        Some(member) if member.role == Role::Member => entry_of_member(view, &member, booking),
+        _ => Entry::Allowed,
+    }
+}
+
+fn entry_of_member(view: View<'_>, member: &User, booking: &Booking) -> Entry {
+    if is_own_desk(view.store, member.id, booking.desk, booking.local, booking.interval) {
+        return Entry::Allowed;
+    }
+
+    let today = today_at(view, booking);
+    let is_away =
+        |date| PlanAccess::of(view.store, member, date, view.format) == PlanAccess::Nothing;
+    if is_away(today) || is_away(booking.local.date.max(today)) {
+        return Entry::Away;
+    }
+
+    // Typing an address of an admitted domain proves as little as typing any other.
+    let has_terms = member.plan.is_some() || member.team().is_some();
+    let is_open =
+        || keys::settings::read(view.store, |it| it.registration != Registration::Invitation);
+    if !has_terms && is_unproven(view.store, member) && is_open() {
+        return Entry::Unverified;
+    }
+    Entry::Allowed
+}
+
+/// The present date in a booking's space, by the offset from UTC that the booking has.
+fn today_at(view: View<'_>, booking: &Booking) -> LocalDate {
+    let local_start =
+        booking.local.date.midnight_in_utc().as_ms() + u64::from(booking.local.minute) * MINUTE_MS;
+    let local_now =
+        (view.now.as_ms() + local_start).saturating_sub(booking.charged().starts().as_ms());
+
+    let days = u32::try_from(local_now / DAY_MS).ok();
+    days.and_then(LocalDate::from_days).unwrap_or(booking.local.date)
+}
