@@ -35,11 +35,29 @@ impl Applier<'_> {
         // The latest defaults begin after `from` only if the cluster's time was set back.
         let from = from.max(latest_from);
         if defaults != old_defaults {
+            self.fill_in_defaults(from, &defaults);
             keys::ACCOUNT_DEFAULTS.put(self.store, from, &(from, defaults));
         }
         keys::ACCOUNTING.put(self.store, &new);
         self.note(AccountEvent::InvoicingChanged { since: Since, from });
         Ok(())
+    }
+
+    /// Gives the months before `from` the defaults that they lack. As with a price, what is filled in
+    /// then stays.
+    fn fill_in_defaults(&mut self, from: Month, new: &AccountDefaults) {
+        let mut earlier = keys::ACCOUNT_DEFAULTS.all(self.store);
+        if earlier.first().is_none_or(|(month, _)| *month > Month::FIRST) {
+            earlier.push((Month::FIRST, AccountDefaults::default()));
+        }
+
+        for (month, old) in earlier.into_iter().filter(|(month, _)| *month < from) {
+            let filled = AccountDefaults {
+                account: old.account.or_else(|| new.account.clone()),
+                tax: old.tax.or_else(|| new.tax.clone()),
+            };
+            keys::ACCOUNT_DEFAULTS.put(self.store, month, &(month, filled));
+        }
     }
 
     /// Each prefix has numbers of its own, so a new one begins with 1 unless a number is named.
@@ -67,11 +85,6 @@ impl Applier<'_> {
 
         new.next = named.or(kept_number).unwrap_or(first_unused);
         Ok(Some(new))
-    }
-
-    /// The price list, if the invoices that are closed now get numbers.
-    pub(super) fn prices_for_numbers(&self) -> Option<PriceList> {
-        keys::ACCOUNTING.get(self.store)?.sequence.map(|_| PriceList::get(self.store))
     }
 
     /// Numbers the recipients of a payer's lines. A company gets its number with its first line,

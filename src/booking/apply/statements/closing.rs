@@ -4,13 +4,14 @@ use std::collections::BTreeSet;
 
 use crate::apply::Applier;
 use crate::model::{
-    AccountEvent, Booking, ClosedMonths, Closing, CountedBooking, Payer, PriceList, ROWS_PER_VALUE,
-    Refusal, Row, UserStatus,
+    AccountEvent, Booking, ClosedMonths, Closing, CountedBooking, Line, Payer, PriceList,
+    ROWS_PER_VALUE, Refusal, Row, UserStatus,
 };
 use crate::rules::memberships::month::in_utc;
 use crate::rules::statements::closed::{
     correction_number, first_to_close, next_payer, with_corrections,
 };
+use crate::rules::statements::pricing::key_of;
 use crate::rules::statements::{names, sales};
 use crate::store::keys;
 use crate::values::{BookingId, DAY_MS, Month, gate};
@@ -62,14 +63,14 @@ impl Applier<'_> {
             }
         }
 
-        let prices = self.prices_for_numbers();
+        let prices = PriceList::get(self.store);
         for _ in 0..PAYERS_PER_STEP {
             closing.after = next_payer(self.store, month, closing.after);
             let Some(payer) = closing.after else {
                 self.set_closed(&mut months, month);
                 break;
             };
-            self.store_lines(payer, month, prices.as_ref());
+            self.store_lines(payer, month, &prices);
         }
 
         months.closing = if months.has(closing.until) { None } else { Some(closing) };
@@ -90,8 +91,8 @@ impl Applier<'_> {
     }
 
     /// Stores a payer's lines of the month that is being closed, with the corrections that are
-    /// due. With `prices`, their invoices get numbers.
-    fn store_lines(&mut self, payer: Payer, month: Month, prices: Option<&PriceList>) {
+    /// due.
+    fn store_lines(&mut self, payer: Payer, month: Month, prices: &PriceList) {
         let found = with_corrections(self.view(), payer, month);
         for (_, changed) in keys::CHANGED_MONTH.all_of(self.store, payer) {
             keys::CHANGED_MONTH.delete(self.store, (payer, changed));
@@ -104,8 +105,11 @@ impl Applier<'_> {
         for recipient in recipients.collect::<BTreeSet<_>>() {
             self.keep_contact(recipient, month);
         }
-        if let Some(prices) = prices {
+        if prices.accounting.sequence.is_some() {
             self.number_invoices(prices, month, &found);
+        }
+        for line in &found.lines {
+            self.keep_terms_of(line, (payer, month), prices);
         }
 
         for (number, line) in (0..).zip(std::mem::take(&mut found.lines)) {
@@ -126,6 +130,28 @@ impl Applier<'_> {
         {
             let contact = names::present_contact(self.store, &user);
             keys::INVOICE_NAME.put(self.store, (id, month), &(month, contact));
+        }
+    }
+
+    /// Stores what the line of a charge, a credit or a fee in advance takes from outside its month.
+    fn keep_terms_of(&mut self, line: &Line, (payer, month): (Payer, Month), prices: &PriceList) {
+        let has_own_amount =
+            line.own_price.is_some() || (line.advance.is_some() && line.priced.is_some());
+        if has_own_amount && keys::FIRST_CLOSED_AMOUNT.get(self.store).is_none() {
+            keys::FIRST_CLOSED_AMOUNT.put(self.store, &month);
+        }
+
+        let Some(advance) = line.advance.filter(|_| line.corrects.is_none()) else {
+            return;
+        };
+        if let (Some(team), Payer::Member(user)) = (line.paid_by.get(), payer) {
+            keys::PAID_IN_ADVANCE.insert(self.store, (team, user));
+        }
+        if let Some(code) = line.code.as_ref()
+            && prices.price(code, month).is_none()
+            && let Some(price) = prices.price(code, advance.month)
+        {
+            keys::PRICE_IN_ADVANCE.put(self.store, (month, key_of(code)), &(month, price.clone()));
         }
     }
 

@@ -99,12 +99,14 @@ impl Applier<'_> {
 
         // A member cannot put what they have ordered on a colleague's invoice.
         let is_by_staff = self.actor != Actor::System && self.require_staff_of(new.space).is_ok();
+        let is_by_admin = self.require_admin().is_ok();
         for mut extra in extras::of_booking(self.store, new.id) {
             self.unlist_extra(&extra);
             if old.local.date != new.local.date {
                 extra.dates = ExtraDates::Once(new.local.date);
             }
-            if old.user != new.user && is_by_staff && !new.is_anonymous() {
+            let may_give = if extra.own_price.is_some() { is_by_admin } else { is_by_staff };
+            if old.user != new.user && may_give && !new.is_anonymous() {
                 extra.payer = Payer::Member(new.user);
                 extra.space = None;
             }

@@ -6,6 +6,7 @@ use crate::apply::Applier;
 use crate::model::{Booking, ClosedMonths, Contact, Payer, UserStatus};
 use crate::rules::statements::closed::payer_month;
 use crate::rules::statements::customer::keys_of;
+use crate::rules::statements::extras;
 use crate::rules::statements::names::{are_kept, is_named};
 use crate::store::keys;
 use crate::store::keys::timer::{Timer, TimerKind};
@@ -39,7 +40,8 @@ impl Applier<'_> {
         // The lines depend on the charges, which the cancellations have only marked so far.
         self.charge_marked();
         let closed = ClosedMonths::get(self.store);
-        let last_month = self.month().next().max(last_month.unwrap_or(Month::FIRST));
+        let later_months = last_month.into_iter().chain(self.last_month_with_extras(user));
+        let last_month = later_months.fold(self.month().next(), Month::max);
         for month in self.months_to_invoice(Payer::Member(user), last_month) {
             if !closed.has(month) && keys::INVOICE_NAME.get(self.store, (user, month)).is_none() {
                 keys::INVOICE_NAME.put(self.store, (user, month), &(month, contact.clone()));
@@ -47,6 +49,17 @@ impl Applier<'_> {
         }
 
         self.expire_names(user);
+    }
+
+    /// An extra may be dated ahead, as the return of a deposit is.
+    fn last_month_with_extras(&self, user: UserId) -> Option<Month> {
+        let has_extras =
+            |month: &Month| !extras::sold_in(self.store, Payer::Member(user), *month).is_empty();
+        let later_months = keys::EXTRA_OF_PAYER.months_after(self.store, self.month());
+        later_months
+            .into_iter()
+            .rfind(has_extras)
+            .filter(|_| self.is_enabled(gate::KEEPS_BILLING_DETAILS))
     }
 
     /// Gives an erased account's name, if one is still kept, to the month of a correction: the

@@ -52,7 +52,12 @@ impl Applier<'_> {
         if old == Some(price) && !(is_correction && self.has_other_prices(price)) {
             return Ok(());
         }
-        if self.is_closed(price.from) && old.is_some_and(|old| !price.only_adds_to(old)) {
+        let last_closed = ClosedMonths::get(self.store).first_untouched().previous();
+        let changes_invoices = |old: &Price| {
+            !price.only_adds_to(old)
+                || last_closed.is_some_and(|last| list.defaults.is_replaced_by(price, old, last))
+        };
+        if self.is_closed(price.from) && old.is_some_and(changes_invoices) {
             return Err(Refusal::MonthClosed(Since, price.from));
         }
         if old.is_none_or(|old| old.from != price.from) && list.all().count() >= MAX_PRICES {
@@ -179,6 +184,8 @@ impl Applier<'_> {
             }
         }
 
+        self.check_currency_in_advance(&list, new)?;
+
         keys::INVOICING.put(self.store, new);
         self.note(AccountEvent::InvoicingChanged { since: Since, from });
 
@@ -186,6 +193,29 @@ impl Applier<'_> {
         let prorated = starts.filter(|month| old.of(*month).prorate != new.of(*month).prorate);
         if let Some(first) = prorated.min() {
             self.resettle_priced_months(AffectedUsers::Everybody(Since), first);
+        }
+        Ok(())
+    }
+
+    /// The first open month keeps its currency if its fees are on a closed invoice. Nothing could
+    /// convert them.
+    fn check_currency_in_advance(
+        &self,
+        list: &PriceList,
+        new: &InvoicingHistory,
+    ) -> Result<(), Refusal> {
+        let first_open = ClosedMonths::get(self.store).first_untouched();
+        let Some(last_closed) = first_open.previous() else {
+            return Ok(());
+        };
+
+        let closed = list.invoicing.of(last_closed);
+        let was_invoiced = closed.fees_in_advance.is_some()
+            && closed.is_invoiced_elsewhere.is_none()
+            && list.first_month().is_some_and(|first| first <= last_closed)
+            && closed.currency.agrees_with(list.currency(first_open));
+        if was_invoiced && !closed.currency.agrees_with(new.of(first_open).currency) {
+            return Err(Refusal::MonthClosed(Since, last_closed));
         }
         Ok(())
     }

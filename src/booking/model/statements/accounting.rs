@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
+use crate::model::Price;
 use crate::values::named::named;
 use crate::values::{Change, Code, Month, Name, NumberPrefix};
 
@@ -68,15 +69,25 @@ pub struct AccountDefaults {
 pub struct DefaultsHistory(pub BTreeMap<Month, AccountDefaults>);
 
 impl DefaultsHistory {
-    /// As with a price, what a closed month lacks can be filled in later.
     pub fn of(&self, month: Month) -> (Option<&Code>, Option<&Name>) {
-        let own = self.0.range(..=month).next_back().map(|(_, defaults)| defaults);
-        let later = self.0.iter().filter(|(from, _)| month < **from).map(|(_, defaults)| defaults);
-        let mut all = own.into_iter().chain(later);
+        match self.0.range(..=month).next_back() {
+            Some((_, defaults)) => (defaults.account.as_ref(), defaults.tax.as_ref()),
+            None => (None, None),
+        }
+    }
 
-        let account = all.clone().find_map(|defaults| defaults.account.as_ref());
-        let tax = all.find_map(|defaults| defaults.tax.as_ref());
-        (account, tax)
+    /// Whether a price's own account or tax rate would take the place of another usual one, in a
+    /// month from its first one up to `last`. `old` is the price that it replaces.
+    pub(crate) fn is_replaced_by(&self, price: &Price, old: &Price, last: Month) -> bool {
+        let later_starts = self.0.keys().filter(|month| (price.from..=last).contains(month));
+        std::iter::once(&price.from).chain(later_starts).any(|month| {
+            let (account, tax) = self.of(*month);
+            let has_new_account = price.account != old.account
+                && account.is_some_and(|usual| Some(usual) != price.account.as_ref());
+            let has_new_tax =
+                price.tax != old.tax && tax.is_some_and(|usual| Some(usual) != price.tax.as_ref());
+            has_new_account || has_new_tax
+        })
     }
 }
 

@@ -139,6 +139,15 @@ impl InvoicingHistory {
         first.map(|(month, _)| *month)
     }
 
+    /// Whether a month's invoice has the next month's fees. A first choice holds for all time, and so
+    /// says nothing of what another program has invoiced.
+    pub fn has_fees_in_advance(&self, month: Month) -> bool {
+        let settings = self.of(month);
+        let is_unknown = settings.is_invoiced_elsewhere.is_some()
+            && self.0.range(..=month).all(|(_, earlier)| earlier.fees_in_advance.is_some());
+        settings.fees_in_advance.is_some() && !is_unknown
+    }
+
     /// Whether the owner has chosen anything but the first month.
     pub fn has_choices(&self) -> bool {
         self.0.values().any(|settings| {
@@ -179,6 +188,12 @@ pub struct PriceList {
     pub rates: RateHistory,
     pub accounting: Accounting,
     pub defaults: DefaultsHistory,
+    /// The prices that closed months have taken from the month after them, for fees in advance.
+    pub(crate) taken_in_advance: BTreeMap<Code, BTreeMap<Month, Price>>,
+    /// The first closed month with an amount that needs no price in that month.
+    pub(crate) first_closed_amount: Option<Month>,
+    /// The first month that is [priced by booking](super::rates::Pricing), if there is one.
+    pub first_priced_by_booking: Option<Month>,
 }
 
 impl PriceList {
@@ -205,9 +220,16 @@ impl PriceList {
         self.invoicing.of(month).currency
     }
 
-    /// The earliest month that has a price.
+    /// The price whose account and tax rate a fee of `fee_month` has on the invoice of an earlier
+    /// `month`, in which its code has no price yet.
+    pub fn price_in_advance(&self, code: &Code, month: Month, fee_month: Month) -> Option<&Price> {
+        let closed = self.taken_in_advance.get(code).and_then(|prices| prices.get(&month));
+        closed.or_else(|| self.price(code, fee_month))
+    }
+
+    /// The earliest month that has a price, or was closed with an amount.
     pub fn first_month(&self) -> Option<Month> {
-        self.all().map(|price| price.from).min()
+        self.all().map(|price| price.from).chain(self.first_closed_amount).min()
     }
 }
 

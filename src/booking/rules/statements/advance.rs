@@ -19,7 +19,7 @@ use crate::model::{
     Advance, ClosedMonths, InvoicingHistory, Line, Payer, PayerMonth, Priced, Pricing,
 };
 use crate::store::{Store, View, keys};
-use crate::values::{Added, Amount, LocalDate, Month};
+use crate::values::{Added, Amount, LocalDate, Month, TeamId, UserId};
 
 /// A payer's lines now, with each fee on the invoice that it belongs to.
 pub(super) fn lines_to_invoice(view: View<'_>, payer: Payer, month: Month) -> Option<PayerMonth> {
@@ -66,7 +66,7 @@ impl Fees<'_> {
         let next_currency = self.settings.of(month.next()).currency;
 
         // A newcomer's first fee is on the invoice of their first month, since there is no earlier one.
-        settings.fees_in_advance.is_some()
+        self.settings.has_fees_in_advance(month)
             && self.pricing.first_month <= month.next()
             && settings.currency.agrees_with(next_currency)
             && (was_known(self.view.store, self.payer, month)
@@ -233,4 +233,9 @@ fn dates_of(fees: &[Line]) -> BTreeSet<LocalDate> {
         dates.extend(own.take(days.unsigned_abs().into()));
     }
     dates
+}
+
+/// The members whose fees a closed invoice of a team has in advance.
+pub fn members_paid_by(store: &dyn Store, team: TeamId) -> Vec<UserId> {
+    keys::PAID_IN_ADVANCE.all_of(store, team)
 }

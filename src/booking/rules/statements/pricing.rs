@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::price_book::PriceBook;
 use crate::model::{
     Advance, Cost, DefaultsHistory, FeeDays, Item, Line, Owed, PartOfMonth, PayerMonth, PriceList,
-    Priced, RateHistory,
+    Priced, Pricing, RateHistory,
 };
 use crate::store::{Store, keys};
 use crate::values::ids::index_of;
@@ -38,6 +38,11 @@ impl PriceList {
         list.rates = RateHistory::get(store);
         list.accounting = keys::ACCOUNTING.get_or_default(store);
         list.defaults = DefaultsHistory(keys::ACCOUNT_DEFAULTS.all(store).into_iter().collect());
+        list.first_closed_amount = keys::FIRST_CLOSED_AMOUNT.get(store);
+        list.first_priced_by_booking = Pricing::get(store).map(|pricing| pricing.first_month);
+        for (month, price) in keys::PRICE_IN_ADVANCE.all(store) {
+            list.taken_in_advance.entry(price.code.clone()).or_default().insert(month, price);
+        }
         for price in keys::PRICE.all(store) {
             list.prices.entry(price.code.clone()).or_default().insert(price.from, price);
         }

@@ -238,6 +238,14 @@ pub(crate) const ACCOUNTING: Single<Accounting> = Single::new(0x68);
 pub(crate) const ACCOUNT_DEFAULTS: Table<Month, (Month, AccountDefaults)> = Table::new(0x69);
 /// The last number that an invoice has got, by the hash of its prefix.
 pub(crate) const LAST_INVOICE_NUMBER: Table<[u8; 32], u32> = Table::new(0x6a);
+/// For a closed month whose fees in advance had a code without a price yet: the next month's price,
+/// as it was at the closing. By the hash of the code.
+pub(crate) const PRICE_IN_ADVANCE: Table<(Month, [u8; 32]), (Month, Price)> = Table::new(0x6c);
+/// The first closed month with a charge, a credit or a fee in advance. Those have amounts before any
+/// price begins.
+pub(crate) const FIRST_CLOSED_AMOUNT: Single<Month> = Single::new(0x6d);
+/// The members whose fees a team was invoiced for in advance. They may never join it.
+pub(crate) const PAID_IN_ADVANCE: Index<(TeamId, UserId)> = Index::new(0x6e);
 /// The erased accounts that were staff or had a verified address. Their texts may live on in
 /// another's series, and may still be emailed.
 pub(crate) const PROVEN_AUTHOR: Index<UserId> = Index::new(0x6b);

@@ -61,11 +61,19 @@ impl ExportMenu<'_> {
 
         let label = locale.t_with("export-without-fees", &name);
         let parameters = [parameters, vec![without_fees()]].concat();
-        let other_files = self.parts(&statement.drafts(Some(program), false), &label, &parameters);
+        let without_fees = statement.drafts(Some(program), false);
+        let other_files = self.parts(&without_fees, &label, &parameters);
+        let left_out: Vec<_> =
+            without_fees.by_hand.iter().map(|draft| draft.invoice.name).collect();
 
         let items = html! {
             @if is_preview && main.is_some() { p.fine { (locale.t("export-preview-why")) } }
             @for file in files.chain(other_files) { a href=(self.link_to(&file)) { (file.label) } }
+            @if !left_out.is_empty() {
+                p.fine.user-text #left-out {
+                    (locale.t_with("export-left-out", &[("names", left_out.join(", ").into())]))
+                }
+            }
             @if main.is_some() || !drafts.by_hand.is_empty() {
                 (self.row(ExportKind::Invoices, &locale.t("invoices"), &[]))
             }

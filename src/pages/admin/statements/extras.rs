@@ -143,11 +143,9 @@ fn offers_charges(ctx: &PageContext, extras: &Extras) -> bool {
     extras.shows_amounts && has_billing(ctx) && ctx.service().has_amounts()
 }
 
-/// The monthly extras that have not ended, and then the others, latest first. The front desk sees no
-/// charges or credits.
+/// The monthly extras that have not ended, and then the others, latest first.
 fn in_order(extras: &Extras) -> Vec<&(Extra, Option<Period>)> {
     let mut all: Vec<_> = extras.sold.iter().collect();
-    all.retain(|(extra, _)| extras.shows_amounts || extra.own_price.is_none());
     all.sort_by_key(|(extra, period)| {
         let is_running = period.is_some_and(|period| !period.ends_before(extras.usual_date));
         Reverse((is_running, extra.dates.first(), extra.id))

@@ -73,7 +73,8 @@ pub struct Extras {
 }
 
 impl Service {
-    /// A buyer's monthly extras, and the others of the last year.
+    /// A buyer's monthly extras, and the others of the last year. The front desk gets no charges or
+    /// credits.
     #[boxed]
     pub async fn extras(
         &self,
@@ -96,6 +97,8 @@ impl Service {
             all.sort_by_key(|extra| extra.id);
 
             let shows_amounts = view.caller.is_none_or(|caller| caller.role == Role::Admin);
+            all.retain(|extra| shows_amounts || extra.own_price.is_none());
+
             let mut prices = Prices::read(view);
             let mut unsold = codes_of_plans_and_teams(view.store);
             unsold.extend(prices.passes().map(|(price, _)| price.code.clone()));

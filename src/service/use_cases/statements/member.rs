@@ -6,7 +6,7 @@ use mesto_booking::model::{DayCharges, Payer, PayerMonth, PriceList, Row, User};
 use mesto_booking::query;
 use mesto_booking::rules::memberships::balance::charged_days;
 use mesto_booking::rules::memberships::month;
-use mesto_booking::rules::statements::closed;
+use mesto_booking::rules::statements::{advance, closed};
 use mesto_booking::values::{Month, TeamId, UserId};
 
 use super::read::{PAYERS_PER_VIEW, Statement, payer_statement};
@@ -154,5 +154,6 @@ impl Service {
 fn people_of(view: &ReadView<'_>, team: TeamId) -> BTreeSet<UserId> {
     let present = query::members_of_team(view.store, team).into_iter().map(|user| user.id);
     let former = query::former_members(view.store, team).into_iter().map(|former| former.user);
-    present.chain(former).chain(query::future_members(view.store, team)).collect()
+    let future = query::future_members(view.store, team);
+    present.chain(former).chain(future).chain(advance::members_paid_by(view.store, team)).collect()
 }

@@ -4,7 +4,7 @@
 
 use std::collections::BTreeMap;
 
-use mesto_booking::model::{Booking, Cost, Extra, Item, Line, Payer, PriceList, Row};
+use mesto_booking::model::{Booking, Cost, Extra, Item, Line, Payer, PriceList, Role, Row};
 use mesto_booking::query;
 use mesto_booking::rules::statements::extras;
 use mesto_booking::values::{Amount, Code, Currency, Month, SpaceId, TimeZoneName};
@@ -149,7 +149,9 @@ impl Service {
             // After a handover, earlier extras stay on the invoice of whoever ordered them.
             let mut all = extras::of_booking(view.store, booking.id);
             all.retain(|it| {
-                caller.manages(booking.space) || it.payer == Payer::Member(caller.user)
+                let is_for_staff = it.own_price.is_none() || caller.role == Role::Admin;
+                (caller.manages(booking.space) && is_for_staff)
+                    || it.payer == Payer::Member(caller.user)
             });
             all.into_iter().map(with_cost).collect()
         });

@@ -3,6 +3,7 @@
 mod advance;
 mod amounts;
 mod billing;
+mod closed_invoices;
 mod closing;
 mod credits;
 mod customers;

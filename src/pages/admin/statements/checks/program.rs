@@ -12,6 +12,7 @@ use crate::memberships::lines;
 pub(super) fn find(subject: &Subject<'_>, drafts: &Drafts<'_>) -> Vec<Check> {
     let mut checks = Vec::new();
     checks.extend(without_currency(subject));
+    checks.extend(fees_elsewhere(subject));
     checks.extend(without_default(subject, "check-no-account", &drafts.without_account()));
     checks.extend(without_default(subject, "check-no-tax", &drafts.without_tax()));
     checks.extend(without_percentage(subject, drafts));
@@ -53,6 +54,23 @@ fn without_currency(subject: &Subject<'_>) -> Option<Check> {
         title: locale.t("check-no-currency"),
         details: html! { (locale.t("check-no-currency-why")) },
         fix: subject.fix("check-set-currency", &invoicing::terms_path(from)),
+    })
+}
+
+/// The first month lacks its own fees, if the owner's former program has invoiced them in advance.
+fn fees_elsewhere(subject: &Subject<'_>) -> Option<Check> {
+    let month = subject.statement.month;
+    let settings = &subject.statement.prices.invoicing;
+    let previous = month.previous().filter(|previous| settings.has_fees_in_advance(*previous))?;
+    if !subject.is_open() || settings.first_month() != Some(month) {
+        return None;
+    }
+
+    let locale = &subject.ctx.locale;
+    Some(Check {
+        title: locale.t("check-fees-elsewhere"),
+        details: html! { (locale.t("check-fees-elsewhere-why")) },
+        fix: subject.fix("invoicing", &invoicing::terms_path(Some(previous))),
     })
 }
 

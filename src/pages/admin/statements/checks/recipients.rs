@@ -16,6 +16,7 @@ pub(super) fn find(subject: &Subject<'_>) -> Vec<Check> {
     }
     if has_amounts(subject.statement) {
         checks.extend(namesakes(subject));
+        checks.extend(without_name(subject));
     }
     checks
 }
@@ -49,6 +50,15 @@ fn lacks_number(subject: &Subject<'_>, invoice: &Invoice<'_>) -> bool {
     let has_reference = subject.statement.prices.accounting.program.is_some()
         && invoice.billing.is_some_and(|billing| billing.reference.is_some());
     can_get_one && !has_reference && invoice.customer_ref.is_none()
+}
+
+fn without_name(subject: &Subject<'_>) -> Option<Check> {
+    let nameless = subject.invoices.iter().filter(|invoice| invoice.name.is_empty());
+    let payers: Vec<_> = nameless.map(|it| (it.name, subject.show_invoice(it.payer))).collect();
+
+    // A closed month loses names in time, long after its invoices were sent.
+    let title = subject.ctx.locale.t("check-no-name");
+    subject.about_payers(title, "check-no-name-why", &payers).filter(|_| subject.is_open())
 }
 
 /// Accounting programs find a customer by name, and would merge these.

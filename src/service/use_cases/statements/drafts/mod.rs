@@ -129,7 +129,15 @@ impl Statement {
             invoice.number(self.month)
         };
 
-        let wanted = invoice.to_invoice().filter(|(_, line, _)| has_fees || !line.item.is_fee());
+        // They also find the months from before an upgrade as they were, with the fees that lack a code.
+        let first_month = self.prices.first_priced_by_booking;
+        let keeps_all = program.is_none() && first_month.is_none_or(|first| self.month < first);
+        let wanted = invoice.owed().filter(|(_, line, owed)| {
+            // No other program knows of a monthly charge or credit.
+            let is_repeated = line.item.is_fee() && line.own_price.is_none();
+            (line.is_to_invoice() || (keeps_all && owed.cost.is_none()))
+                && (has_fees || !is_repeated)
+        });
         let rows = wanted.map(|owed| DraftRow::of(self, &invoice, owed)).collect();
         Draft { invoice, number, rows }
     }

@@ -51,7 +51,9 @@ impl<'a> DraftRow<'a> {
         description.extend(calculation(line, owed, quantity, rounded));
 
         // The first price of a fee in advance may begin with the fee's own month.
-        let price = price.or_else(|| prices.price(line.code.as_ref()?, line.advance.get()?.month));
+        let price = price.or_else(|| {
+            prices.price_in_advance(line.code.as_ref()?, month, line.advance.get()?.month)
+        });
         let (usual_account, usual_tax) = prices.defaults.of(month);
         Self {
             line,
