@@ -8,6 +8,7 @@ use maud::{Markup, html};
 use mesto_api::problem::{Code, Problem};
 use mesto_booking::model::{ExtraDates, Payer};
 use mesto_booking::values::{Amount, LocalDate, Month, Title};
+use mesto_service::shared::collation::sort_by_name;
 use mesto_service::shared::{money, text};
 use mesto_service::use_cases::{ExtraRequest, Extras, NamedBuyer, Prices};
 use mesto_service::{Consistency, Failure, FieldError};
@@ -32,7 +33,7 @@ use crate::shared::{
 const CHARGE: &str = "charge";
 const CREDIT: &str = "credit";
 
-/// The page, for the invoice of a month. Without one it is for the current month.
+/// The page, for the invoice of a month. Without one it is for the next invoice.
 pub(super) fn path(payer: Payer, month: Option<Month>) -> String {
     let month = month.map(|month| month.to_string()).unwrap_or_default();
     links::with_given(&format!("/admin/charges/{payer}"), [("month", month)])
@@ -50,7 +51,10 @@ impl<'a> Target<'a> {
     fn new(ctx: &'a PageContext, extras: &'a Extras, wanted: Option<Month>) -> Self {
         let Prices { list, current, first_open, .. } = &extras.prices;
         let first_invoiced = list.invoicing.first_month().unwrap_or(Month::FIRST);
-        let month = wanted.unwrap_or(*current).max(*first_open).max(first_invoiced);
+
+        // An owner who closes months has not sent last month's invoices until it is closed.
+        let next_invoice = if first_open.next() == *current { *first_open } else { *current };
+        let month = wanted.unwrap_or(next_invoice).max(*first_open).max(first_invoiced);
         Self { ctx, extras, month }
     }
 
@@ -137,6 +141,7 @@ async fn charge_page(
                 (ctx.hidden_fields())
                 (alert(ctx, draft.problem()))
                 (amount_fields(&target, draft))
+                (item_field(&target, draft))
                 (month_fields(&target, draft))
                 @if let Some(remark) = target.team_remark() { p.banner.waiting.user-text { (remark) } }
                 button.main { (locale.t("charge-save")) }
@@ -173,6 +178,27 @@ fn amount_fields(target: &Target<'_>, draft: Draft<'_>) -> Markup {
         (Field::group("kind", locale.t("charge-kind"), kinds).show(ctx, draft.problem()))
         div.columns { (draft.field(description, "")) (draft.field(amount, "")) }
     }
+}
+
+/// The item of the price list whose account and tax rate it has, such as a returned deposit's.
+fn item_field(target: &Target<'_>, draft: Draft<'_>) -> Markup {
+    let locale = &target.ctx.locale;
+    let list = &target.extras.prices.list;
+    let option = |code| {
+        let price = list.price_or_first(code, target.month)?;
+        let name = price.description.as_ref().map_or(code.as_str(), |text| text.as_str());
+        Some((code.to_string(), name.to_owned()))
+    };
+    let mut options: Vec<(String, String)> = list.prices.keys().filter_map(option).collect();
+    if options.is_empty() {
+        return html! {};
+    }
+
+    sort_by_name(&mut options, |(_, name)| name.as_str());
+    options.insert(0, (String::new(), locale.t("charge-item-none")));
+    Field::select("code", locale.t("charge-item"), options, &draft.value("code", ""))
+        .hint(locale.t("charge-item-hint"))
+        .show(target.ctx, draft.problem())
 }
 
 fn month_fields(target: &Target<'_>, draft: Draft<'_>) -> Markup {
@@ -246,6 +272,9 @@ fn request_of(form: &Form, target: &Target<'_>) -> Result<ExtraRequest, Failure>
     let description = text::parse::<Title>(&form.text("description"));
     let description = description.map_err(|error| wrong.push(error.at("/description"))).ok();
     let amount = signed_amount(form, target, &mut wrong);
+    let code = form
+        .optional("code")
+        .and_then(|typed| text::parse(&typed).map_err(|error| wrong.push(error.at("/code"))).ok());
 
     month_in(form, "month", &mut wrong);
     let dates = if form.has("monthly") {
@@ -266,7 +295,7 @@ fn request_of(form: &Form, target: &Target<'_>) -> Result<ExtraRequest, Failure>
     require_valid(wrong)?;
     Ok(ExtraRequest {
         buyer: target.extras.payer.into(),
-        code: None,
+        code,
         own: description.zip(amount),
         quantity: ONE_ITEM.try_into().expect("one item is a quantity"),
         dates: Some(dates),

@@ -175,6 +175,14 @@ impl Service {
         read.is_ok_and(|read| read.value)
     }
 
+    pub fn is_paused_throughout(&self, member: UserId, month: Month) -> bool {
+        let read = self.read_local(|view| {
+            let user = query::user(view.store, member);
+            user.is_some_and(|user| month.dates().all(|date| user.is_paused_on(date)))
+        });
+        read.is_ok_and(|read| read.value)
+    }
+
     /// Gives a monthly extra its last day, or takes that away.
     #[boxed]
     pub async fn end_extra(

@@ -6,7 +6,7 @@ use super::{
     APRIL, MARCH, assert_lacks, assert_leads_to, assert_says, click, close_march, credit, owner_of,
     payer, set_invoicing, with_flex,
 };
-use crate::api::club::{Club, email};
+use crate::api::club::{Club, email, succeeded};
 use crate::pages::browser::{Browser, Form};
 use crate::pages::review::undo_of;
 
@@ -150,4 +150,45 @@ async fn the_front_desk_sees_no_credits() {
         }
     }
     assert_eq!(desk.open(&format!("/admin/charges/{anna}")).await.status, 404);
+}
+
+#[tokio::test]
+async fn a_returned_deposit_has_the_account_and_the_tax_rate_of_its_item() {
+    let club = with_flex().await;
+    set_invoicing(&club, json!({"account": "200", "tax": "VAT 20%"})).await;
+    let deposit = json!({"amount": "300", "account": "850", "tax": "No VAT"});
+    succeeded(club.try_price("DEPOSIT", deposit).await);
+    let mut owner = owner_of(&club).await;
+
+    let form = credit_form(&mut owner, MARCH).await;
+    owner.submit(&form.fill("code", "DEPOSIT").fill("amount", "300")).await;
+
+    let file = club.file("invoices?month=2026-03&program=xero").await;
+    let row = file.lines().find(|row| row.contains("-300.00")).expect("the credit");
+    assert!(row.contains(",850,No VAT"), "{row}");
+}
+
+#[tokio::test]
+async fn a_credit_from_a_members_page_is_for_the_invoice_that_goes_out_next() {
+    let club = with_flex().await;
+    close_march(&club).await;
+    club.go_to("05-01", 9).await;
+    let mut owner = owner_of(&club).await;
+
+    let action = format!("/admin/charges/{}", club.id_of("anna").await.as_str().unwrap());
+    assert_eq!(owner.open(&action).await.form(&action).value("month"), "2026-04");
+}
+
+#[tokio::test]
+async fn a_discount_in_a_paused_month_is_a_thing_to_check() {
+    let club = with_flex().await;
+    let mut owner = owner_of(&club).await;
+    let form = credit_form(&mut owner, MARCH).await;
+    owner.submit(&form.fill("monthly", "yes")).await;
+    let pause = json!({"from": "2026-04-01", "until": "2026-04-30"});
+    succeeded(club.admin_post(&format!("users/{}/membership/pause", email("anna")), &pause).await);
+
+    let warning = "A monthly credit goes on during a pause";
+    assert_says(&owner.open(APRIL).await.text, warning);
+    assert_lacks(&owner.open(MARCH).await.text, warning);
 }

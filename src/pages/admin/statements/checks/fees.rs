@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use maud::html;
 use mesto_booking::model::{Item, Line, MembershipPlan, Payer};
+use mesto_booking::values::Amount;
 use mesto_service::use_cases::PayerStatement;
 
 use super::{Check, Subject, some_names};
@@ -26,6 +27,7 @@ pub(super) fn find(subject: &Subject<'_>) -> Vec<Check> {
         checks.extend(desks_without_price(subject));
     }
     checks.extend(extras_without_plan(subject));
+    checks.extend(credits_in_a_pause(subject));
     checks
 }
 
@@ -111,4 +113,28 @@ fn extras_without_plan(subject: &Subject<'_>) -> Option<Check> {
 
     let fixes: Vec<_> = found.values().map(|(name, fix)| (name.as_str(), fix.clone())).collect();
     subject.about_payers(ctx.locale.t("check-extra-without-plan"), "check-extra-why", &fixes)
+}
+
+/// The members whose monthly credit, such as a discount, is paid out while their fee is paused.
+fn credits_in_a_pause(subject: &Subject<'_>) -> Option<Check> {
+    let Subject { ctx, statement, .. } = *subject;
+
+    let mut found = BTreeMap::new();
+    for (entry, line) in statement.lines() {
+        let is_credit = line.own_price.get().is_some_and(|amount| amount < Amount::ZERO);
+        let is_taken_back = line.advance.get().is_some_and(|advance| advance.days < 0);
+        if let Payer::Member(id) = entry.figures.payer
+            && let Item::MonthlyExtra(_, extra) = line.item
+            && is_credit
+            && !is_taken_back
+            && ctx.service().is_paused_throughout(id, month_of_fee(line, statement.month))
+        {
+            let name = format!("{} ({})", entry.name(), lines::subject(&ctx.locale, line));
+            let page = extras::path(&entry.figures.payer.into());
+            found.insert(extra, (name, subject.fix("check-end-extra", &page)));
+        }
+    }
+
+    let fixes: Vec<_> = found.values().map(|(name, fix)| (name.as_str(), fix.clone())).collect();
+    subject.about_payers(ctx.locale.t("check-credit-in-pause"), "check-credit-why", &fixes)
 }

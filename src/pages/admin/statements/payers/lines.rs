@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use maud::{Markup, html};
 use mesto_booking::model::{Item, Line, Overage, Payer};
 use mesto_service::use_cases::statements::invoices;
-use mesto_service::use_cases::{PayerStatement, Statement};
+use mesto_service::use_cases::{Invoice, PayerStatement, Statement};
 
 use crate::admin::statements::has_amounts;
 use crate::memberships::{invoice_lines, lines, month_name};
@@ -104,6 +104,7 @@ pub(in crate::admin::statements) fn amounts_card(
             h2 { (locale.t("statement-to-invoice-net")) }
             div.payer-lines {
                 @for (team, lines) in by_payer {
+                    (closed_head(&entry.invoice_to(team.map_or(entry.figures.payer, Payer::Team))))
                     @for line in &lines { (row(locale, statement, entry, line, false)) }
                     div.line {
                         b.user-text {
@@ -115,6 +116,21 @@ pub(in crate::admin::statements) fn amounts_card(
                         }
                         b.amount { (locale.money(invoices::total(lines), currency)) }
                     }
+                }
+            }
+        }
+    }
+}
+
+/// The number and the billing details with which an invoice was closed.
+fn closed_head(invoice: &Invoice<'_>) -> Markup {
+    html! {
+        @if let Some(number) = invoice.closed_number {
+            p.user-text {
+                b.number { (number) } " " (invoice.name)
+                @if let Some(billing) = invoice.billing {
+                    @if let Some(address) = &billing.address { br; (address) }
+                    @if let Some(vat_number) = &billing.vat_number { br; (vat_number) }
                 }
             }
         }
