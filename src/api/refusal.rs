@@ -71,6 +71,7 @@ pub(super) fn members(refusal: &Refusal) -> Map<String, Value> {
             json!({"members": members})
         }
         Refusal::AmountExceeded(_, amount, currency) => json!({"amount": currency.text(*amount)}),
+        Refusal::NoMembership(_) => json!({"no_membership": true}),
         Refusal::PlanIsDefault => json!({"members": 0, "is_default": true}),
         Refusal::QuotaExceeded(quota) => json!({"quota": quota_json(quota)}),
         Refusal::UserAlreadyBooked { booking } => json!({"booking": booking.to_string()}),
@@ -132,7 +133,7 @@ pub(super) fn code(refusal: &Refusal) -> Code {
         Refusal::TooFarAhead => Code::TooFarAhead,
         Refusal::TooLong => Code::TooLong,
         Refusal::QuotaExceeded(_) => Code::QuotaExceeded,
-        Refusal::NotInPlan => Code::NotInPlan,
+        Refusal::NotInPlan | Refusal::NoMembership(_) => Code::NotInPlan,
         Refusal::DeskAssigned => Code::DeskAssigned,
         Refusal::DeskNotAssigned => Code::DeskNotAssigned,
         Refusal::PlanNameTaken => Code::PlanNameTaken,
@@ -305,6 +306,7 @@ mod tests {
             Refusal::TooLong,
             Refusal::QuotaExceeded(Quota::OpenBookings { max: 1 }),
             Refusal::NotInPlan,
+            Refusal::NoMembership(Since),
             Refusal::DeskAssigned,
             Refusal::DeskNotAssigned,
             Refusal::PlanNameTaken,

@@ -124,7 +124,7 @@ fn table() -> Vec<Operation> {
         statements::months { show, close }
         statements::prices { list, set, remove, show_invoicing, change_invoicing }
         statements::extras { record, list, change, remove }
-        statements::customers { change }
+        statements::customers { list, show, change, merge, erase }
         exports { download }
         bookings::feeds { of_desk }
         bookings::check_ins { code, qr }

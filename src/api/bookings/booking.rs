@@ -116,8 +116,8 @@ pub(crate) async fn check(
 ) -> Result<JsonResponse<CheckBody>, Problem> {
     // A move takes no user. Its `user` stays in the request, so that `parse` refuses it.
     let address = match request.booking {
-        None => take_address(&mut request.user)?,
-        Some(_) => None,
+        None if !request.without_host => take_address(&mut request.user)?,
+        _ => None,
     };
     let wanted = request.parse()?;
 
@@ -304,7 +304,7 @@ pub(crate) async fn show(
         (
             status = 409,
             description = "As for a new booking; `already_started`, `booking_cancelled`, \
-                `too_late_to_cancel`",
+                `too_late_to_cancel`, `month_closed`",
         ),
         (status = 412, description = "`version_mismatch`"),
     ),

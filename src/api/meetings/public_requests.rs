@@ -104,7 +104,7 @@ pub(crate) async fn withdraw(
     Extension(context): Extension<Context>,
     request: Json<RequestToken>,
 ) -> Result<JsonResponse<BookingBody>, Problem> {
-    let result = app.service.withdraw_request(&context, &request.value.token).await?;
+    let result = app.service.withdraw_request(&context, &request.value.token, None).await?;
     Ok(JsonResponse::ok(result, |booking| BookingBody::show(&booking)))
 }
 

@@ -129,6 +129,9 @@ pub struct RefusalMembersBody {
     /// `plan_in_use`: whether it is the default plan.
     #[schema(nullable = false)]
     pub is_default: Option<bool>,
+    /// `not_in_plan`: set if the membership is paused or has ended on that date.
+    #[schema(nullable = false)]
+    pub no_membership: Option<bool>,
     /// `version_mismatch`: the version that the resource has now.
     #[schema(nullable = false)]
     pub current_version: Option<u32>,

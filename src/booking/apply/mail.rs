@@ -12,7 +12,9 @@ use crate::values::{Added, EmailId, UserId, gate};
 impl Applier<'_> {
     pub(super) fn decide_mail(&mut self, command: MailCommand) -> Result<Outcome, Refusal> {
         match command {
-            MailCommand::AdvanceMail { from, to, failed } => self.advance_mail(from, to, &failed),
+            MailCommand::AdvanceMail { from, to, failed, has_mail_server } => {
+                self.advance_mail(from, to, &failed, has_mail_server.is_some())
+            }
             MailCommand::SettleEmails { emails } => self.settle_emails(&emails),
             MailCommand::RetryEmail { email } => self.retry_email(email),
             MailCommand::DropEmail { email } => self.drop_email(email),
@@ -30,6 +32,7 @@ impl Applier<'_> {
         from: u64,
         to: u64,
         failed: &[SendAttempt],
+        has_mail_server: bool,
     ) -> Result<Outcome, Refusal> {
         self.require_system()?;
 
@@ -47,6 +50,7 @@ impl Applier<'_> {
         }
 
         outbox.cursor = to;
+        outbox.sent_from = Added(outbox.sent_from.or(Some(from)).filter(|_| has_mail_server));
         for attempt in failed {
             if keys::FAILED_EMAIL.get(self.store, attempt.email).is_none() {
                 self.record_attempt(&mut outbox, attempt, 0);

@@ -66,6 +66,7 @@ limited! {
     SeriesParts = "series_parts", "parts of a series; each change of its later dates begins one";
     RollingSeries = "rolling_series", "rolling series of an account";
     StackedSeries = "stacked_series", "rolling series of an account on one desk at the same time";
+    CustomerBookings = "customer_bookings", "bookings of a customer that can change at once";
 }
 
 impl Limited {

@@ -229,6 +229,10 @@ pub(crate) use memberships::undo::{
 pub(crate) use reply::MAX_REPLY_BYTES;
 pub(crate) use settings::Closed;
 pub(crate) use statements::customer::Customer;
+pub use statements::customer::{
+    CustomerAction, CustomerChoice, GuestChange, MAX_CUSTOMER_BOOKINGS, NewSeriesGuest,
+    PersonChange, SeriesGuest,
+};
 pub(crate) use statements::extras::EVERY_MONTH;
 pub(crate) use statements::itemised::ROWS_PER_VALUE;
 pub(crate) use statements::sales::{AssignmentPeriod, PlanChanged, PlanDates, SalesPeriod};

@@ -316,6 +316,9 @@ pub enum Refusal {
     AmountExceeded(Since<12>, Amount, Currency),
     #[error("a seat would cost its member money or a pass, so they must book it themselves")]
     CostsAnotherMember(Since<12>),
+    /// Stands in the place of [`Self::NotInPlan`], and has its code.
+    #[error("the user's membership is paused or has ended on this day")]
+    NoMembership(Since<12>),
 }
 
 impl Refusal {
@@ -334,6 +337,7 @@ impl Refusal {
         matches!(
             self,
             Refusal::NotInPlan
+                | Refusal::NoMembership(_)
                 | Refusal::TeamsOnly
                 | Refusal::QuotaExceeded(_)
                 | Refusal::UserAlreadyBooked { .. }
@@ -370,7 +374,7 @@ impl Refusal {
             Refusal::TooFarAhead => "too_far_ahead",
             Refusal::TooLong => "too_long",
             Refusal::QuotaExceeded(_) => "quota_exceeded",
-            Refusal::NotInPlan => "not_in_plan",
+            Refusal::NotInPlan | Refusal::NoMembership(_) => "not_in_plan",
             Refusal::DeskAssigned => "desk_assigned",
             Refusal::DeskNotAssigned => "desk_not_assigned",
             Refusal::PlanNameTaken => "plan_name_taken",
@@ -460,6 +464,7 @@ pub enum RecordKind {
     Device,
     Price,
     Extra,
+    Customer,
 }
 
 impl std::fmt::Display for RecordKind {
@@ -470,6 +475,7 @@ impl std::fmt::Display for RecordKind {
             RecordKind::Pass => "pass",
             RecordKind::Price => "price",
             RecordKind::Extra => "sale",
+            RecordKind::Customer => "customer",
             RecordKind::Attendee => "attendee",
             RecordKind::Visitor => "visitor",
             RecordKind::Device => "device",

@@ -8,10 +8,11 @@ use crate::model::{
 };
 use crate::rules::authorization::authority;
 use crate::rules::statements::amounts::{self, BookingCost};
+use crate::rules::statements::customer::UNNAMED;
 use crate::store::lookups::is_stranger;
 use crate::store::{Store, View, keys};
 use crate::values::ids::index_of;
-use crate::values::{Added, Description, Label, Notice, TimeZoneName, Title, gate};
+use crate::values::{Added, CustomerId, Description, Label, Notice, TimeZoneName, Title, gate};
 
 /// The reader of a booking. Together with the booking, it decides which texts are shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -76,6 +77,8 @@ pub struct BookingDetails {
     pub approved_label: Option<Label>,
     /// Those who are invited or have declined.
     pub attendees: Vec<Attendee>,
+    /// The outside customer who is invoiced for it, for staff.
+    pub customer: Option<CustomerId>,
 }
 
 /// A booking as `reader` may see it now. The booking may be newer than the state, so the result is
@@ -100,7 +103,15 @@ pub fn part_details(
 ) -> Option<BookingDetails> {
     let series = booking.series?;
     let text = keys::series_details::text(store, series, part);
+    let guest = super::series_guest(store, &booking).map(|guest| StoredGuest {
+        emailed: guest.person.email.is_some(),
+        person: guest.person,
+        timer_due: booking.interval.ends(),
+        missed_change: Added(None),
+        link_index: Added(guest.link_index),
+    });
     let info = BookingInfo {
+        guest,
         title: text.title,
         description: text.description,
         answers: Added(Some(text.answers)),
@@ -203,10 +214,19 @@ fn details_of(
     }
 
     let is_display = matches!(reader, DetailsReader::Display { .. });
-    let sees_description = is(Holder) || (is(Attendee) && !is_display);
+    // Staff expect these texts to be hidden from somebody who has made a public request, which has a
+    // language, and from a customer from before there were links.
+    let is_requested = request_token.is_some() || language.is_some();
+    let has_link = is(Guest)
+        && !is_requested
+        && guest.as_ref().is_some_and(|guest| guest.link_index.is_some());
+    let sees_description = is(Holder) || (is(Attendee) && !is_display) || has_link;
+    let sees_customer = is(Holder) && booking.has_no_host();
+    let customer = sees_customer.then(|| keys::CUSTOMER_OF_BOOKING.get(store, booking.id));
     let sees_answers = is(Holder) || (is(Guest) && request_token.is_some());
     Some(BookingDetails {
-        title: if is(Holder) || is(Attendee) { title } else { None },
+        customer: customer.flatten().filter(|id| *id != UNNAMED),
+        title: if is(Holder) || is(Attendee) || has_link { title } else { None },
         guest: if is(Holder) || is(Guest) { guest } else { None },
         notice,
         waiver_reason: if is(Holder) { waiver_reason } else { None },

@@ -41,6 +41,11 @@ pub fn is_opted_out_by(store: &dyn Store, token: InvitationToken) -> Option<bool
 /// Whether outsiders may be sent a host's own text. Anybody can register, so only staff may send
 /// it, and verified members whom staff gave a plan or a team.
 pub fn is_trusted_host(store: &dyn Store, host: UserId) -> bool {
+    // The texts of a booking without a host are by staff.
+    if host == UserId::NOBODY {
+        return true;
+    }
+
     super::user(store, host).is_some_and(|user| {
         let is_customer =
             user.email_verified_at.is_some() && (user.plan.is_some() || user.team().is_some());

@@ -9,6 +9,7 @@ mod bookings;
 pub mod changed;
 mod closed_wait;
 pub mod cover;
+pub mod customers;
 mod details;
 mod door;
 mod entry;
@@ -125,7 +126,7 @@ pub use crate::store::keys::user_timetable::Stay;
 pub use crate::store::lookups::{
     attendees, booking, dates_of, dates_with, events_of_entry, failed_email, has_opted_out,
     invite_by_token, is_history_indexed, is_proven_author, is_stranger, is_unproven, mail_outbox,
-    recipient, series, series_attendee, user, user_by_email,
+    recipient, series, series_attendee, series_guest, user, user_by_email,
 };
 
 use crate::model::{

@@ -371,5 +371,7 @@ pub const JUDGES_WHO_COMES_IN: Gate = Gate(12);
 pub const HANDS_OVER_ONLY_THE_MEETING: Gate = Gate(12);
 /// Whether erasing an account remembers that its address was verified.
 pub const REMEMBERS_PROVEN_AUTHORS: Gate = Gate(12);
+/// Whether outside customers are matched by address, can be corrected, and are emailed a link.
+pub const KNOWS_CUSTOMERS: Gate = Gate(12);
 /// Whether an invitation can serve many people.
 pub const HAS_JOIN_LINKS: Gate = Gate(12);

@@ -19,6 +19,7 @@ pub(super) enum Section {
     Requests,
     Bookings,
     Users,
+    Customers,
     Invites,
     Statistics,
     Usage,
@@ -65,6 +66,7 @@ const DAILY_WORK: [Entry; 5] = [
         tabs: &[
             (Section::Users, "/admin/users", "admin-users"),
             (Section::Teams, "/admin/teams", "teams"),
+            (Section::Customers, "/admin/customers", "customers"),
             (Section::Invites, "/admin/invites", "invites"),
         ],
     },
@@ -134,6 +136,7 @@ fn may_open(ctx: &PageContext, section: Section) -> bool {
     match section {
         Section::Today | Section::Requests | Section::Bookings => true,
         Section::Users => sees_members(ctx),
+        Section::Customers => sees_members(ctx) && ctx.service().is_enabled(gate::KNOWS_CUSTOMERS),
         Section::Prices | Section::Invoicing if !ctx.service().is_enabled(gate::HAS_PRICES) => {
             false
         }

@@ -17,6 +17,7 @@ mod cancel;
 mod cluster;
 mod confirmation;
 pub(crate) mod context;
+pub(crate) mod customers;
 mod desk_codes;
 mod editor;
 mod editor_tools;

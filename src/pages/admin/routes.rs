@@ -6,9 +6,10 @@ use axum::Router;
 use mesto_api::App;
 
 use super::{
-    audit, blocks, book_for, bookings, branding, bulk_cancel, cancel, cluster, desk_codes, editor,
-    imports, invites, mail, meetings, memberships, outbox, people, places, removal, review,
-    room_rules, settings, setup, spaces, statements, statistics, today, undo, webhooks,
+    audit, blocks, book_for, bookings, branding, bulk_cancel, cancel, cluster, customers,
+    desk_codes, editor, imports, invites, mail, meetings, memberships, outbox, people, places,
+    removal, review, room_rules, settings, setup, spaces, statements, statistics, today, undo,
+    webhooks,
 };
 use crate::shared::route_table::RouteTable;
 
@@ -147,6 +148,15 @@ pub(crate) fn routes() -> Router<Arc<App>> {
         .get("/admin/invoicing", statements::invoicing::show)
         .post("/admin/invoicing", statements::invoicing::terms::change)
         .post("/admin/invoicing/accounting", statements::invoicing::accounting::change)
+        .get("/admin/customers", customers::list::show)
+        .get("/admin/customers.json", customers::suggestions)
+        .get("/admin/customers/{id}", customers::customer::show)
+        .post("/admin/customers/{id}", customers::customer::change)
+        .post("/admin/customers/{id}/delete", customers::customer::erase)
+        .get("/admin/customers/{id}/merge", customers::merge::ask)
+        .post("/admin/customers/{id}/merge", customers::merge::submit)
+        .get("/admin/bookings/{id}/guest", customers::guest::show)
+        .post("/admin/bookings/{id}/guest", customers::guest::correct)
         .get("/admin/billing/{payer}", statements::billing::show)
         .post("/admin/billing/{payer}", statements::billing::change)
         .get("/admin/charges/{payer}", statements::charges::show)

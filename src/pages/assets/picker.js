@@ -1,9 +1,9 @@
 // Suggests people under a field with `data-picker`, as a combobox. The field works as a plain one until this has loaded.
 //
 // A field for one person takes the chosen one as its value. A field with `data-typing` belongs to a list of people, and announces
-// the choice with the event `picked`.
+// the choice with the event `picked`. With `data-source` the people come from that address, and may fill in other fields of the form.
 
-/** @typedef {{ id: string, name: string, email: string | null, value: string, chip: string }} Person */
+/** @typedef {{ id: string, name: string, email: string | null, value: string, chip: string, note?: string, fields?: Record<string, string> }} Person */
 
 const PAUSE_MS = 120;
 let pickers = 0;
@@ -27,6 +27,7 @@ function element(tag, attributes, ...children) {
 function optionOf(person, id) {
   const option = element("li", { id, role: "option" }, element("strong", {}, person.name));
   if (person.email && person.email !== person.name) option.append(" ", element("span", {}, person.email));
+  if (person.note) option.append(" ", element("span", {}, `· ${person.note}`));
   return option;
 }
 
@@ -70,14 +71,20 @@ export function enhance(input) {
     if (path) return location.assign(path + person.id);
 
     input.value = isList ? "" : person.value;
+    for (const [name, value] of Object.entries(person.fields ?? {})) {
+      const field = input.form?.elements.namedItem(name);
+      if (field instanceof HTMLInputElement) field.value = value;
+    }
     open(false);
     input.dispatchEvent(new CustomEvent(isList ? "picked" : "change", { bubbles: true, detail: person }));
   }
 
   async function suggest() {
     const typed = input.value;
-    if (!typed.trim()) return open(false);
-    const response = await fetch(`/people.json?${new URLSearchParams({ q: typed })}`).catch(() => null);
+    // A sheet's field suggests only for some of its choices.
+    if (!typed.trim() || !input.hasAttribute("data-picker")) return open(false);
+    const source = input.dataset.source ?? "/people.json";
+    const response = await fetch(`${source}?${new URLSearchParams({ q: typed })}`).catch(() => null);
     /** @type {Person[] | null} */
     const found = response?.ok ? await response.json().catch(() => null) : null;
     if (!found || input.value !== typed || document.activeElement !== input) return;

@@ -145,6 +145,7 @@ impl BookingView<'_> {
                     (self.facts())
                     (self.state())
                     (self.related_links)
+                    (crate::admin::customers::links_of(ctx, &placed.shown.details))
 
                     (running::actions(ctx, placed, day.now))
                     @if is_upcoming {

@@ -5,6 +5,7 @@
 
 pub(crate) mod attendance;
 pub(crate) mod attendees;
+pub(crate) mod customer;
 pub(crate) mod details;
 pub(crate) mod display;
 pub(crate) mod linked_text;

@@ -1,9 +1,6 @@
-//! The pages on which people without an account request a room, and confirm and manage the request.
+//! The pages on which people without an account request a room.
 
-use axum::{
-    extract::{Path, RawQuery},
-    response::Response,
-};
+use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
 use mesto_api::{
     extract::ClientAddress,
@@ -15,9 +12,9 @@ use mesto_booking::values::{DeskId, HOUR_MS, LocalDate, TimeZoneName, UserId};
 use mesto_booking::{Instant, Interval};
 use mesto_service::Failure;
 use mesto_service::shared::schedule::at_clock;
-use mesto_service::use_cases::{NewRequest, PublicRoom, PublicRooms, RequestState};
+use mesto_service::use_cases::{NewRequest, PublicRoom, PublicRooms};
 
-use super::{details, questions};
+use super::questions;
 use crate::{
     PageError, PageResult,
     memberships::amounts,
@@ -166,7 +163,7 @@ fn room_list(ctx: &PageContext, space: &str, all: &PublicRooms) -> Markup {
 }
 
 /// The net price that an outside customer pays for a room, if it has one.
-fn price(ctx: &PageContext, room: &Desk, date: LocalDate) -> Markup {
+pub(super) fn price(ctx: &PageContext, room: &Desk, date: LocalDate) -> Markup {
     let price = amounts::room_price(ctx, UserId::NOBODY, room, date);
     html! {
         @if let Some(price) = price {
@@ -339,77 +336,6 @@ pub(crate) async fn sent(ctx: PageContext) -> PageResult {
     Ok(Page::new(title, NavItem::Elsewhere, main).show(&ctx))
 }
 
-/// The page that the link in a request's email opens, to confirm the request or to manage it.
-pub(crate) async fn state(ctx: PageContext, RawQuery(query): RawQuery) -> PageResult {
-    let locale = &ctx.locale;
-    let token = links::parameter(&query.unwrap_or_default(), "token").unwrap_or_default();
-    // No form may name a page whose address has the token.
-    ctx.set_return_page("/");
-
-    let button = |action: &str, id: &str| {
-        html! {
-            form method="post" action=(action) data-send {
-                (ctx.hidden_fields())
-                input type="hidden" name="token" value=(token);
-                button.main[id != "request-withdraw"] { (locale.t(id)) }
-            }
-        }
-    };
-    let when = |interval, zone: &TimeZoneName| {
-        html! {
-            dt { (locale.t("when")) }
-            dd { strong { (locale.interval(interval, zone, None)) } " (" (locale.city(zone)) ")" }
-        }
-    };
-
-    let (title, body) = match ctx.service().request_state(&token).await? {
-        RequestState::Unconfirmed { room, interval, time_zone } => (
-            "request-confirm",
-            html! {
-                h1 { (room.label) }
-                dl.facts { (when(interval, &time_zone)) }
-                (price(&ctx, &room, dates::local_date(interval.starts(), &time_zone)))
-                (button("/requests/confirm", "request-confirm"))
-            },
-        ),
-        RequestState::Confirmed(shown) => {
-            let all = &shown.details;
-            let booking = &shown.details.booking;
-            let now = Instant::from_ms(ctx.service().now_ms());
-            let instructions = ctx.service().instructions_for_guest(booking);
-            let may_check_in = booking.is_active()
-                && !booking.is_pending()
-                && booking.check_in.is_some_and(|window| window.contains(now));
-            let is_upcoming = shown.status == BookingStatus::Active
-                && booking.interval.starts().as_ms() > ctx.service().now_ms();
-
-            (
-                status_id(booking.approval.get(), shown.status),
-                html! {
-                    h1 { (all.desk_label) }
-                    dl.facts {
-                        (when(booking.interval, &all.time_zone)) (details::facts(&ctx, all))
-                        (crate::bookings::amount::facts(&ctx, shown.cost.as_ref(), &[]))
-                        (crate::bookings::arrival::facts(&ctx, instructions))
-                    }
-                    @if booking.is_pending() { p { (locale.t("pending-why")) } }
-                    @if let Some(notice) = &all.notice { p.alert.user-text { (notice) } }
-                    @if booking.checked_in_at.is_some() {
-                        p.banner.done role="status" { (locale.t("attendance-arrived")) }
-                    } @else if may_check_in {
-                        (button("/requests/check-in", "check-in"))
-                    }
-                    @if is_upcoming { (button("/requests/withdraw", "request-withdraw")) }
-                },
-            )
-        }
-    };
-
-    let main =
-        html! { section.narrow.ticket { p.eyebrow role="status" { (locale.t(title)) } (body) } };
-    Ok(Page::new(locale.t(title), NavItem::Elsewhere, main).once(true).show(&ctx))
-}
-
 /// The message for the status of a booking that has not started.
 pub(crate) fn status_id(approval: Option<Approval>, status: BookingStatus) -> &'static str {
     match (approval, status) {
@@ -420,27 +346,4 @@ pub(crate) fn status_id(approval: Option<Approval>, status: BookingStatus) -> &'
         (_, BookingStatus::Past) => "status-past",
         (_, BookingStatus::Cancelled) => "status-cancelled",
     }
-}
-
-pub(crate) async fn confirm(ctx: PageContext, form: Form) -> PageResult {
-    let token = form.text("token");
-    form.submit(&ctx, || ctx.service().confirm_request(&ctx.context, &token)).await?;
-    Ok(back_to_state(&token))
-}
-
-pub(crate) async fn withdraw(ctx: PageContext, form: Form) -> PageResult {
-    let token = form.text("token");
-    form.submit(&ctx, || ctx.service().withdraw_request(&ctx.context, &token)).await?;
-    Ok(back_to_state(&token))
-}
-
-pub(crate) async fn check_in(ctx: PageContext, form: Form) -> PageResult {
-    let token = form.text("token");
-    form.submit(&ctx, || ctx.service().check_in_request(&ctx.context, &token)).await?;
-    Ok(back_to_state(&token))
-}
-
-fn back_to_state(token: &str) -> Response {
-    let url = links::with_query("/requests/confirm", [("token", token.to_owned())]);
-    redirect(&url, Vec::new())
 }

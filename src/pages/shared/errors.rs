@@ -300,7 +300,10 @@ pub fn title(locale: &Locale, problem: &Problem) -> String {
 /// Returns the message id for a problem. A conflict with the user's own booking, and a booking made
 /// for another user, have their own wording, which is used if it exists.
 fn message_id(locale: &Locale, problem: &Problem, ending: &str) -> String {
-    let code = id_part(problem.code().as_str());
+    let code = match problem.member("no_membership") {
+        Some(_) => "no-membership".to_owned(),
+        None => id_part(problem.code().as_str()),
+    };
     let is_own = problem.code() == Code::SlotTaken && problem.member("booking").is_some();
     let own = if is_own { "-own" } else { "" };
     let of_guest = format!("problem-{code}{own}-of-guest{ending}");
@@ -411,6 +414,7 @@ pub fn of_part(locale: &Locale, part: &RefusedPart) -> String {
         Refusal::UserAlreadyBooked { .. }
         | Refusal::QuotaExceeded(_)
         | Refusal::NotInPlan
+        | Refusal::NoMembership(_)
         | Refusal::TeamsOnly
         | Refusal::EmailUnverified
             if part.is_anothers =>

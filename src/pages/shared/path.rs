@@ -50,6 +50,10 @@ impl Id for ids::BookingId {
     const NOUN: &str = "booking";
 }
 
+impl Id for ids::CustomerId {
+    const NOUN: &str = "customer";
+}
+
 impl Id for ids::DeskId {
     const NOUN: &str = "desk";
 }

@@ -107,7 +107,9 @@ fn outside_plan(view: &DayView<'_>, desk: &Desk, cells: &[Cell]) -> Option<Strin
     {
         return None;
     }
-    Some(view.ctx.locale.t("desk-outside-plan"))
+    let message =
+        if view.day.lacks_membership { "problem-no-membership-why" } else { "desk-outside-plan" };
+    Some(view.ctx.locale.t(message))
 }
 
 async fn judge(view: &DayView<'_>, desk: &Desk, time: Interval) -> Result<Offer, String> {
@@ -160,6 +162,7 @@ async fn dry_run(view: &DayView<'_>, desk: &Desk, time: Interval) -> Result<Cost
         desk: Some(desk.id),
         spans: vec![(time.starts(), Some(time.ends()))],
         overrides_rules: false,
+        overridable: None,
     };
     let Ok(checked) = ctx.service().check(&ctx.context, caller, Consistency::LOCAL, &wanted).await
     else {

@@ -166,7 +166,9 @@ impl Search<'_> {
 
         html! {
             div.find-more {
-                @if view.desks().any(|(desk, _)| is_outside_plan(desk.id)) {
+                @if view.day.lacks_membership {
+                    p.fine { (locale.t("problem-no-membership-why")) }
+                } @else if view.desks().any(|(desk, _)| is_outside_plan(desk.id)) {
                     p.fine { (locale.t("hall-outside-plan")) }
                 }
                 div.ways {

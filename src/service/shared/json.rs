@@ -152,6 +152,13 @@ fn show_account_event(event: &AccountEvent, zone: &TimeZoneName) -> Value {
         }
         AccountEvent::InvoicingChanged { from, .. } => json!({"from": from.to_string()}),
         AccountEvent::BillingChanged { payer, .. } => json!({"payer": payer.to_string()}),
+        AccountEvent::CustomerChanged { customer, .. }
+        | AccountEvent::CustomerErased { customer, .. } => {
+            json!({"customer": customer.to_string()})
+        }
+        AccountEvent::CustomersMerged { customer, into, .. } => {
+            json!({"customer": customer.to_string(), "into": into.to_string()})
+        }
         AccountEvent::ExtraSaved { extra, payer, .. }
         | AccountEvent::ExtraRemoved { extra, payer, .. } => {
             json!({"sale": extra.to_string(), "payer": payer.to_string()})

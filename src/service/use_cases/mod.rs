@@ -50,7 +50,7 @@ pub use bookings::booking::{DetailsEdit, Move, NewBooking, NewDetails, StaffExce
 pub use bookings::booking_list::{BookingList, BulkCancelled, ListOrder, NewBulkCancel, Next};
 pub use bookings::channel::Channel;
 pub use bookings::check_ins::ScannedCode;
-pub use bookings::dry_run::{DryRunQuery, DryRunResult};
+pub use bookings::dry_run::{DisplacedSeries, DryRunQuery, DryRunResult};
 pub use bookings::feeds::{FeedToken, OpenFeed};
 pub use bookings::groups::suggestions::{Suggested, Suggestion, SuggestionQuery};
 pub use bookings::groups::{NewGroup, NewSeat, OrganisedGroup, ShownGroup};
@@ -88,6 +88,7 @@ pub use mail::{
     Transport,
 };
 pub use meetings::attendees::{Invitation, MeetingOfAttendee};
+pub use meetings::customer_link::{CustomerDate, CustomerPage};
 pub use meetings::devices::{DeviceChange, NewDevice, ShownDevice};
 pub use meetings::display::{DisplayAction, DisplayedMeeting, RoomNow, RoomState, Screen};
 pub use meetings::invitation_link::{Ending, ShownInvitation};
@@ -130,6 +131,7 @@ pub use spaces::layout::{DeskPlan, HallPlan, OptionalSetting, SpacePlan, WholeSp
 pub use spaces::people::{Colleague, People};
 pub use spaces::removal::{ArchivedParts, Located, RemovalOptions, Removed, TargetName};
 pub use spaces::rooms::ShownRoom;
+pub use statements::customers::ListedCustomer;
 pub use statements::drafts::{Draft, DraftRow, Drafts};
 pub use statements::extras::{ExtraRequest, Extras, NamedBuyer};
 pub use statements::invoices::Invoice;

@@ -34,6 +34,7 @@ pub(super) async fn seat_and_undo(world: &mut World) -> Checked {
         answers: Default::default(),
         attendees: Default::default(),
         description: Default::default(),
+        customer: Default::default(),
     };
     let details = NewDetails { info, ..NewDetails::default() };
     let seated = service.book(&caller, &write(), Channel::Api, wanted, &details).await;

@@ -47,7 +47,7 @@ pub(crate) async fn create(
     }
 
     let write = limited(&write, value.max_amount.as_deref())?;
-    let address = take_address(&mut value.user)?;
+    let address = if value.without_host { None } else { take_address(&mut value.user)? };
     let wanted = value.parse()?;
     let result = match address {
         Some(address) => service.book_series_for(&caller, &write, &address, wanted).await?,

@@ -16,8 +16,8 @@ use mesto_booking::values::{Added, BookingId, Change, LocalDate, Since};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::bookings::wire::booking::{BookingBody, optional};
-use crate::bookings::wire::info::CancelRequest;
+use crate::bookings::wire::booking::{BookingBody, ForCustomer, optional};
+use crate::bookings::wire::info::{CancelRequest, GuestRequest, parse_info};
 use crate::meetings::wire::attendee::{AttendeeBody, AttendeeRequest, parse_attendees};
 use crate::spaces::wire::parse_minute;
 use crate::wire::{Fields, show_instant};
@@ -26,6 +26,7 @@ const WEEKDAYS: [&str; 7] = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];
 
 /// A recurring booking: all occurrences, or none. The recurrence is given by `every` and `until`, or by `rrule`.
 #[derive(Debug, Default, Deserialize, ToSchema)]
+#[expect(clippy::struct_excessive_bools, reason = "each is a field of the API")]
 #[serde(deny_unknown_fields)]
 pub struct SeriesRequest {
     /// The desk's id. Required without `booking`.
@@ -68,6 +69,19 @@ pub struct SeriesRequest {
     #[serde(default)]
     #[schema(pattern = "^(usr_[0-9a-f][0-9a-hjkmnp-tv-z]{12}|[^@ ]+@[^@ ]+)$")]
     pub user: Option<String>,
+    /// With `without_host`: the outside customer, who gets the emails and the link.
+    #[serde(default)]
+    pub guest: Option<GuestRequest>,
+    /// For staff, beside `guest`: the series is for an outside customer, who is invoiced.
+    #[serde(default)]
+    pub without_host: bool,
+    /// With `without_host`: the id of the customer who is invoiced, or `new`. If left out, the guest's address finds them, or else their name.
+    #[serde(default)]
+    #[schema(example = "new")]
+    pub customer: Option<String>,
+    /// With `without_host`: books despite opening hours, length and notice, and with an end also despite the window. Closures stay.
+    #[serde(default)]
+    pub override_rules: bool,
     /// The answers to the desk's `questions`, by key, for every booking.
     #[serde(default)]
     #[schema(value_type = Object, required = false)]
@@ -234,6 +248,9 @@ pub struct SeriesBody {
     pub desk: String,
     /// The user's id.
     pub user: String,
+    /// The outside customer's id, if it is for one; else left out. It then has no user.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub customer: Option<String>,
     /// When it repeats, as a recurrence rule of iCalendar whose last date is a local one. Dates that were left out are in it. A series without an end has no `UNTIL`.
     #[schema(example = "FREQ=WEEKLY;BYDAY=MO,WE;UNTIL=20260430")]
     pub rrule: String,
@@ -311,6 +328,12 @@ impl SeriesRequest {
         let starts_at = self.starts_at.as_ref().and_then(|text| fields.instant("/starts_at", text));
         let ends_at = optional(self.ends_at.as_deref(), |text| fields.instant("/ends_at", text));
         let user = optional(self.user.as_deref(), |text| fields.parse("/user", text));
+        let for_customer = ForCustomer {
+            without_host: self.without_host,
+            has_guest: self.guest.is_some(),
+            customer: self.customer.as_deref(),
+        };
+        let user = for_customer.user(user, &mut fields);
         let pattern = self.pattern(&mut fields);
         let except = dates(&mut fields, "/except", &self.except);
 
@@ -321,7 +344,8 @@ impl SeriesRequest {
             title: self.title.as_ref().and_then(|text| fields.text("/title", text)),
             description: Added(description),
             attendees: Added((!attendees.is_empty()).then_some(attendees)),
-            ..NewInfo::default()
+            customer: Added(for_customer.choice()?),
+            ..parse_info(None, self.guest.as_ref())?
         };
 
         let series = || {
@@ -339,6 +363,7 @@ impl SeriesRequest {
                 skips_conflicts: self.skip_conflicts,
                 adopts,
                 accepts_costs: self.allow_overage,
+                overrides_rules: self.override_rules,
             })
         };
         fields.finish(series())
@@ -586,6 +611,7 @@ impl SeriesBody {
             space: series.space.to_string(),
             desk: series.desk.to_string(),
             user: series.user.to_string(),
+            customer: next.and_then(|it| it.customer).map(|id| id.to_string()),
             rrule: series.rule.to_string(),
             created_at: show_instant(series.created_at, &shown.time_zone),
             bookings: shown.bookings.iter().map(BookingBody::show).collect(),

@@ -1,7 +1,7 @@
 //! Request and response bodies of single bookings.
 
-use mesto_booking::model::{Answer, Approval, BookingStatus, NewInfo};
-use mesto_booking::values::{BookingId, Change, Email, UserId};
+use mesto_booking::model::{Answer, Approval, BookingStatus, CustomerChoice, GuestChange, NewInfo};
+use mesto_booking::values::{Added, BookingId, Change, Email, UserId};
 use mesto_service::Failure;
 use mesto_service::shared::{GivenAnswers, ShownBooking};
 use mesto_service::use_cases::meetings::questions::to_json;
@@ -12,6 +12,7 @@ use utoipa::ToSchema;
 use super::info::{
     GuestBody, GuestRequest, parse_description, parse_info, parse_meeting, parse_title,
 };
+use crate::statements::wire::customer::{GuestPatch, parse_choice};
 use crate::{
     meetings::wire::attendee::{AttendeeBody, AttendeeRequest, parse_attendees},
     wire::{Fields, show_instant},
@@ -54,6 +55,10 @@ pub struct BookingRequest {
     /// For staff, beside `guest`: the guest is an outside customer, who has no host and is invoiced.
     #[serde(default)]
     pub without_host: bool,
+    /// With `without_host`: the id of the customer who is invoiced, or `new`. If left out, the guest's address finds them, or else their name.
+    #[serde(default)]
+    #[schema(example = "new")]
+    pub customer: Option<String>,
     /// The answers to the desk's `questions`, by key.
     #[serde(default)]
     #[schema(value_type = Object, required = false)]
@@ -117,6 +122,12 @@ pub struct BookingChange {
     #[serde(default)]
     #[schema(max_items = 50)]
     pub attendees: Option<Vec<AttendeeRequest>>,
+    /// For staff: corrects an outside customer's name or address, in a series for all dates. The customer is then found anew.
+    #[serde(default)]
+    pub guest: Option<GuestPatch>,
+    /// For staff: the id of the outside customer who is invoiced for it from now on, or `new`.
+    #[serde(default)]
+    pub customer: Option<String>,
     /// For staff: moves it despite opening hours, closures, notice, window, length, buffer and quotas.
     #[serde(default)]
     pub override_rules: bool,
@@ -159,6 +170,9 @@ pub struct BookingBody {
     pub arrival_instructions: Option<String>,
     /// The guest, if it is for one.
     pub guest: Option<GuestBody>,
+    /// For staff: the id of the outside customer, if it is for one; else left out.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub customer: Option<String>,
     /// From when, in the space's local time.
     #[schema(format = DateTime)]
     pub starts_at: String,
@@ -307,6 +321,45 @@ pub fn take_address(user: &mut Option<String>) -> Result<Option<Email>, Failure>
     fields.finish(address).map(Some)
 }
 
+/// The fields by which a new booking or series is for an outside customer.
+#[derive(Clone, Copy)]
+pub(crate) struct ForCustomer<'a> {
+    pub(crate) without_host: bool,
+    pub(crate) has_guest: bool,
+    pub(crate) customer: Option<&'a str>,
+}
+
+impl ForCustomer<'_> {
+    /// The user to book for, given the one that the request names. Both are as [`optional`] returns.
+    #[expect(clippy::option_option, reason = "the outer one says whether the field is valid")]
+    pub(crate) fn user(
+        self,
+        named: Option<Option<UserId>>,
+        fields: &mut Fields,
+    ) -> Option<Option<UserId>> {
+        if !self.without_host {
+            if self.customer.is_some() {
+                fields.refuse("/customer", "conflicting", "it goes only with `without_host`");
+            }
+            return named;
+        }
+
+        if !self.has_guest {
+            fields.refuse("/guest", "missing", "name the customer who has no host");
+        }
+        if named != Some(None) {
+            fields.refuse("/user", "conflicting", "a guest without a host has no user");
+        }
+        Some(Some(UserId::NOBODY))
+    }
+
+    pub(crate) fn choice(self) -> Result<Option<CustomerChoice>, Failure> {
+        let mut fields = Fields::new();
+        let choice = parse_choice(self.customer, &mut fields);
+        fields.finish(Some(choice))
+    }
+}
+
 impl BookingRequest {
     /// Parses who books which desk, and when.
     pub fn parse(&self) -> Result<NewBooking, Failure> {
@@ -318,13 +371,7 @@ impl BookingRequest {
         let ends_at = optional(self.ends_at.as_deref(), |text| fields.instant("/ends_at", text));
         let user = optional(self.user.as_deref(), |text| fields.parse("/user", text));
 
-        if self.without_host && self.guest.is_none() {
-            fields.refuse("/guest", "missing", "name the customer who has no host");
-        }
-        if self.without_host && self.user.is_some() {
-            fields.refuse("/user", "conflicting", "a guest without a host has no user");
-        }
-        let user = if self.without_host { Some(Some(UserId::NOBODY)) } else { user };
+        let user = self.for_customer().user(user, &mut fields);
 
         fields.finish_with(|| {
             Some(NewBooking { user: user?, desk: desk?, starts_at: starts_at?, ends_at: ends_at? })
@@ -336,7 +383,15 @@ impl BookingRequest {
     pub fn info(&self) -> Result<NewInfo, Failure> {
         let meeting = parse_meeting(self.description.as_deref(), &self.attendees)?;
         let NewInfo { title, guest, .. } = parse_info(self.title.as_deref(), self.guest.as_ref())?;
-        Ok(NewInfo { title, guest, ..meeting })
+        Ok(NewInfo { title, guest, customer: Added(self.for_customer().choice()?), ..meeting })
+    }
+
+    fn for_customer(&self) -> ForCustomer<'_> {
+        ForCustomer {
+            without_host: self.without_host,
+            has_guest: self.guest.is_some(),
+            customer: self.customer.as_deref(),
+        }
     }
 
     /// The exception from the rules that staff ask for. Recording a visit includes overage.
@@ -408,7 +463,25 @@ impl BookingChange {
 
         let attendees = self.attendees.as_deref().map(parse_attendees).transpose()?;
         let is_silent = !description.is_keep() && self.send_description == Some(false);
-        Ok(DetailsEdit { title, answers: self.answers.clone(), description, is_silent, attendees })
+        let guest = self.guest_change()?;
+        Ok(DetailsEdit {
+            title,
+            answers: self.answers.clone(),
+            description,
+            is_silent,
+            attendees,
+            guest,
+        })
+    }
+
+    fn guest_change(&self) -> Result<Option<GuestChange>, Failure> {
+        let mut fields = Fields::new();
+        let person = self.guest.as_ref().map(|guest| guest.parse("/guest", &mut fields));
+        let customer = parse_choice(self.customer.as_deref(), &mut fields);
+
+        let is_given = person.is_some() || customer.is_some();
+        let change = GuestChange { person: person.unwrap_or_default(), customer };
+        fields.finish(Some(is_given.then_some(change)))
     }
 
     /// Whether the request names nothing to change.
@@ -421,6 +494,8 @@ impl BookingChange {
             && self.answers.is_none()
             && self.description.is_keep()
             && self.attendees.is_none()
+            && self.guest.is_none()
+            && self.customer.is_none()
     }
 }
 
@@ -466,6 +541,7 @@ impl BookingBody {
             amount: shown.cost.as_ref().map(|cost| cost.currency.text(cost.amount)),
             paid_by: shown.cost.as_ref().and_then(|cost| Some(cost.paid_by?.to_string())),
             guest: GuestBody::show(details),
+            customer: details.customer.map(|id| id.to_string()),
             starts_at: local(booking.interval.starts()),
             ends_at: local(booking.interval.ends()),
             time_zone: time_zone.to_string(),

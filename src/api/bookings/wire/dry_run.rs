@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 use utoipa::ToSchema;
 
-use super::booking::optional;
+use super::booking::{ForCustomer, optional};
 use crate::{
     memberships::wire::allowance::AllowanceUseBody,
     refusal,
@@ -38,6 +38,9 @@ pub struct CheckRequest {
     /// Whether a new one would be for a guest of that user.
     #[serde(default)]
     pub for_guest: bool,
+    /// For staff: whether a new one would be for an outside customer.
+    #[serde(default)]
+    pub without_host: bool,
     /// For staff: whether they would override the rules that they can.
     #[serde(default)]
     pub override_rules: bool,
@@ -76,6 +79,9 @@ pub struct CheckBody {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = "40.00")]
     pub amount: Option<String>,
+    /// With `override_rules`: the ids of the rolling series that would then skip a date; absent if there are none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub displaced_series: Vec<String>,
 }
 
 /// The result for one interval.
@@ -126,6 +132,10 @@ impl CheckRequest {
         let moving = optional(self.booking.as_deref(), |text| fields.parse("/booking", text));
         let user = optional(self.user.as_deref(), |text| fields.parse("/user", text));
 
+        let for_customer =
+            ForCustomer { without_host: self.without_host, has_guest: true, customer: None };
+        let user = for_customer.user(user, &mut fields);
+
         // A new booking needs a desk, and a move keeps its booking's user.
         if self.desk.is_none() && self.booking.is_none() {
             fields.refuse("/desk", "missing", "name a desk, or a booking to move");
@@ -151,11 +161,12 @@ impl CheckRequest {
         fields.finish_with(|| {
             Some(DryRunQuery {
                 user: user?,
-                for_guest: self.for_guest,
+                for_guest: self.for_guest || self.without_host,
                 moving: moving?,
                 desk: desk?,
                 spans: spans?,
                 overrides_rules: self.override_rules,
+                overridable: None,
             })
         })
     }
@@ -186,6 +197,7 @@ impl CheckBody {
             time_zone: time_zone.to_string(),
             intervals,
             amount: checked.quote.as_ref().map(|quote| quote.cost.currency.text(quote.added)),
+            displaced_series: checked.displaced.iter().map(|it| it.id.to_string()).collect(),
             uses: checked.costs.uses.iter().map(AllowanceUseBody::show).collect(),
         }
     }

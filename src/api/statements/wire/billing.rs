@@ -1,8 +1,7 @@
-//! Request and response bodies of billing details, and of outside customers.
+//! Request and response bodies of billing details.
 
-use mesto_booking::model::{Billing, BillingChange, Guest};
-use mesto_booking::values::{Change, CustomerId};
-use mesto_service::Failure;
+use mesto_booking::model::{Billing, BillingChange};
+use mesto_booking::values::Change;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -45,31 +44,6 @@ pub struct BillingBody {
     pub reference: Option<String>,
 }
 
-/// A change of an outside customer.
-#[derive(Debug, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct CustomerPatch {
-    /// `null` removes all billing details.
-    #[serde(default)]
-    #[schema(value_type = Option<BillingPatch>)]
-    pub billing: Change<BillingPatch>,
-}
-
-/// Somebody without an account who has booked.
-#[derive(Debug, Serialize, ToSchema)]
-pub struct CustomerBody {
-    /// Their id, which is the `payer` of their lines.
-    #[schema(example = "cus_0000000002000")]
-    pub id: String,
-    /// Their name.
-    pub name: String,
-    /// Their email address.
-    pub email: Option<String>,
-    /// Left out without any.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub billing: Option<BillingBody>,
-}
-
 impl BillingPatch {
     /// Parses the field `billing` of a request; `None` if that is left out.
     pub fn parse(given: Change<&Self>, fields: &mut Fields) -> Option<BillingChange> {
@@ -99,28 +73,6 @@ impl BillingBody {
             address: text_of(billing.address),
             vat_number: text_of(billing.vat_number),
             reference: text_of(billing.reference),
-        }
-    }
-}
-
-impl CustomerPatch {
-    pub fn parse(&self) -> Result<BillingChange, Failure> {
-        let mut fields = Fields::new();
-        let change = BillingPatch::parse(self.billing.as_ref(), &mut fields);
-        if change.is_none() {
-            fields.refuse("", "empty", "name something to change");
-        }
-        fields.finish(change)
-    }
-}
-
-impl CustomerBody {
-    pub fn show(id: CustomerId, person: Guest, billing: Option<Billing>) -> Self {
-        Self {
-            id: id.to_string(),
-            name: person.name.into(),
-            email: text_of(person.email),
-            billing: billing.map(BillingBody::show),
         }
     }
 }

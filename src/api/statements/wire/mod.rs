@@ -1,6 +1,7 @@
 //! Request and response bodies of statements.
 
 pub mod billing;
+pub mod customer;
 pub mod extra;
 pub mod price;
 pub mod statement;

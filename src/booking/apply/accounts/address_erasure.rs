@@ -5,7 +5,8 @@
 //! to remove its owner's visits.
 
 use crate::apply::Applier;
-use crate::model::{AddressSearch, EventKind, Guest, User};
+use crate::model::{AddressSearch, Booking, EventKind, Guest, User};
+use crate::rules::statements::matching;
 use crate::store::keys;
 use crate::store::keys::timer::{Timer, TimerKind};
 use crate::values::ids::index_of;
@@ -79,10 +80,28 @@ impl Applier<'_> {
         }
     }
 
+    /// Keeps an outside customer with an erased address from being suggested, and from booking on.
+    fn stop_knowing_customer(&mut self, booking: &Booking, erased: &Guest) {
+        let customer = self.customer_of(booking).filter(|_| self.is_enabled(gate::KNOWS_CUSTOMERS));
+        let Some(id) = customer else {
+            return;
+        };
+
+        if matching::present(self.store, id).is_some_and(|known| known.email == erased.email) {
+            self.retire_customer(id);
+        }
+        if let Some(series) = booking.series {
+            self.erase_series_of_customer(series);
+        }
+    }
+
     /// Erases the guest of a booking.
     fn erase_guest(&mut self, id: BookingId) {
         let booking = self.stored_booking(id);
         let mut info = keys::booking_info::get(self.store, &booking);
+        if let Some(guest) = &info.guest {
+            self.stop_knowing_customer(&booking, &guest.person);
+        }
 
         if info.request_token.is_some() {
             // A requester wrote all of the text. Their upcoming booking is cancelled, as the

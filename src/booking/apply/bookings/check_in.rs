@@ -5,7 +5,8 @@
 //! window. If nobody has checked in by then, the booking is released: its desk and its user are
 //! free for the rest of the interval, and its hours count towards no quota. It stays in the history
 //! as a no-show, which is neither cancelled nor active. If the space has switched check-in off
-//! meanwhile, or the cluster was down when the window ended, nobody loses a desk.
+//! meanwhile, or the cluster was down when the window ended, nobody loses a desk. Neither does an
+//! outside customer who was sent no link.
 
 use super::Draft;
 use crate::apply::Applier;
@@ -22,7 +23,7 @@ use crate::rules::bookings::judge::check_coherent;
 use crate::store::keys;
 use crate::store::keys::timer::{Timer, TimerKind};
 use crate::store::lookups::is_stranger;
-use crate::values::{BookingId, DAY_MS, DeskId, Instant, Interval, UserId, gate};
+use crate::values::{BookingId, DAY_MS, DeskId, Instant, Interval, Since, UserId, gate};
 
 /// How many UTC days, from today on, are searched for a booking that can be checked in to now.
 const DAYS_TO_CHECK_IN: usize = 2;
@@ -98,7 +99,7 @@ impl Applier<'_> {
 
         let refusal = match query::entry(self.view(), booking) {
             Entry::Suspended => Refusal::Forbidden,
-            Entry::Away => Refusal::NotInPlan,
+            Entry::Away => Refusal::NoMembership(Since),
             // The other checks name the reason for a booking that is not confirmed.
             Entry::NotConfirmed | Entry::Unverified | Entry::Allowed => return Ok(()),
         };
@@ -296,8 +297,8 @@ impl Applier<'_> {
         if rules.check_in.is_none() {
             return;
         }
-        if self.was_down_at(timer.due) {
-            // The user may be there, but could not check in during the outage.
+        if self.was_down_at(timer.due) || self.lacks_link(&booking) {
+            // They may be there, but could not check in.
             booking.check_in = None;
             self.commit(&mut booking);
             return self.record_details_changed(&booking);

@@ -106,7 +106,7 @@ impl Applier<'_> {
         Ok(booking)
     }
 
-    /// Checks a new booking's answers and attendees, and that the room holds its people.
+    /// Checks a new booking's answers, attendees and customer, and that the room holds its people.
     pub(in crate::apply) fn check_info(
         &self,
         admitted: &Admitted,
@@ -115,6 +115,7 @@ impl Applier<'_> {
         let people = info.attendees.as_deref().unwrap_or_default();
         check_answers(info.answers.as_deref())?;
         check_people(people)?;
+        self.check_choice(info.customer.get())?;
         check_capacity(self.view(), admitted.desk.id, admitted.user, people)
     }
 
@@ -134,8 +135,9 @@ impl Applier<'_> {
         self.note_if_pending(&booking);
         self.charge_new_booking(&booking, admitted);
 
-        let Some(NewInfo { title, guest, answers, attendees, description }) = draft.info else {
-            self.record_customer(&booking);
+        let Some(NewInfo { title, guest, answers, attendees, description, customer }) = draft.info
+        else {
+            self.record_customer(&booking, None);
             return booking;
         };
 
@@ -150,7 +152,7 @@ impl Applier<'_> {
             ..BookingInfo::default()
         };
         keys::booking_info::put(self.store, &booking, &info);
-        self.record_customer(&booking);
+        self.record_customer(&booking, customer.get());
         if let Some(token) = draft.request_token {
             keys::BOOKING_BY_REQUEST.put(self.store, token, &booking.id);
         }

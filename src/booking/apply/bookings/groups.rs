@@ -10,7 +10,7 @@ use crate::model::{
 };
 use crate::query;
 use crate::rules::authorization::user_booked_for;
-use crate::rules::memberships::access::{PlanAccess, plan_access};
+use crate::rules::memberships::access::{PlanAccess, no_membership, plan_access};
 use crate::rules::statements::amounts;
 use crate::store::keys;
 use crate::store::lookups::is_stranger;
@@ -81,7 +81,7 @@ impl Applier<'_> {
         let is_shut_out = self.is_enabled(gate::LIMITS_FORMER_MEMBERS)
             && !self.authority()?.manages(placement.space)
             && plan_access(self.view(), organiser, placement.local.date) == PlanAccess::Nothing;
-        if is_shut_out { Err(Refusal::NotInPlan) } else { Ok(()) }
+        if is_shut_out { Err(no_membership(self.stamp.format)) } else { Ok(()) }
     }
 
     /// Only staff, and a team's manager, can make another member pay or spend a pass. Anybody can

@@ -17,6 +17,7 @@ use crate::query;
 use crate::rules::bookings::origin::Applies;
 use crate::store::keys;
 use crate::store::keys::timer::{Timer, TimerKind};
+use crate::store::lookups::were_sent;
 use crate::values::{Added, BookingId, DAY_MS, Email, Instant, UserId, gate};
 
 impl Applier<'_> {
@@ -30,23 +31,50 @@ impl Applier<'_> {
         let timer_due = over_at(booking).max(self.now()).plus_ms(DAY_MS);
         self.arm(erasure_timer(booking, timer_due));
 
-        let is_within_limit = emails == Applies::ByRules
-            && person
-                .email
-                .as_ref()
-                .is_some_and(|email| self.admit_recipient(booking, email, RecipientKind::Outsider));
+        // The dates of a series share the emails and the link of its customer.
+        let (emailed, link_index) = match query::series_guest(self.store, booking) {
+            Some(of_series) => (person.email.is_some(), of_series.link_index),
+            None => {
+                let is_within_limit = emails == Applies::ByRules
+                    && person.email.as_ref().is_some_and(|email| {
+                        self.admit_recipient(booking, email, RecipientKind::Outsider)
+                    });
+                let emailed = emails.holds(is_within_limit);
+                let has_link =
+                    emailed && booking.has_no_host() && self.is_enabled(gate::KNOWS_CUSTOMERS);
+                (emailed, has_link.then_some(self.stamp.index))
+            }
+        };
         StoredGuest {
-            emailed: emails.holds(is_within_limit),
+            emailed,
             person,
             timer_due,
             missed_change: Added(None),
+            link_index: Added(link_index),
         }
+    }
+
+    /// Whether a booking is for an outside customer who has no way to check in, because they have
+    /// not been sent a link.
+    pub(in crate::apply) fn lacks_link(&self, booking: &Booking) -> bool {
+        if !booking.has_no_host() || !self.is_enabled(gate::KNOWS_CUSTOMERS) {
+            return false;
+        }
+
+        let info = keys::booking_info::get(self.store, booking);
+        let link_index = info.guest.and_then(|guest| guest.link_index.get());
+        info.request_token.is_none()
+            && !link_index.is_some_and(|index| were_sent(self.store, index))
     }
 
     /// Records the emails that are due to a booking's guest and attendees.
     pub(in crate::apply) fn notify_invitees(&mut self, booking: &Booking, topic: Topic) {
         let guest = keys::booking_info::get(self.store, booking).guest;
+
+        // The customer of a series gets its user's emails, which say nothing of a no-show.
+        let has_series_email = booking.recurring_event().is_some() && topic != Topic::NoShow;
         if guest.is_some_and(|guest| guest.emailed)
+            && !has_series_email
             && (topic != Topic::Changed || self.may_email_change(booking))
         {
             let kind = EventKind::GuestEmailDue { booking: booking.id, topic };

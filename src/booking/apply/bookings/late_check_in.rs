@@ -75,7 +75,7 @@ impl Applier<'_> {
     }
 
     /// Books the rest of a released booking with the rights of `actor`, and checks it in.
-    fn take_back_no_show(
+    pub(in crate::apply) fn take_back_no_show(
         &mut self,
         old: &Booking,
         actor: Actor,

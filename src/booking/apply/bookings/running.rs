@@ -152,7 +152,7 @@ impl Applier<'_> {
         };
         self.commit_new(&past, true);
         self.copy_booking_info(rest, &past);
-        self.record_customer(&past);
+        self.record_customer_of_part(rest, &past);
         past
     }
 

@@ -14,10 +14,10 @@ use super::{
     Applier,
     bookings::{Destination, Details, Patch},
 };
-use crate::model::{MeetingCommand, Outcome, Refusal};
+use crate::model::{DetailsChange, MeetingCommand, MoveTo, Outcome, Refusal};
 use crate::store::keys;
 use crate::store::keys::timer::Timer;
-use crate::values::{DAY_MS, Instant};
+use crate::values::{BookingId, DAY_MS, Instant};
 
 impl Applier<'_> {
     pub(super) fn decide_meeting(&mut self, command: MeetingCommand) -> Result<Outcome, Refusal> {
@@ -29,18 +29,7 @@ impl Applier<'_> {
                 self.decline(booking, expected_version, reason)
             }
             MeetingCommand::ChangeDetails { booking, change, expected_version, to } => {
-                let patch = Patch {
-                    expected_version,
-                    to: to.map(Destination::from),
-                    title: change.title,
-                    details: Some(Details {
-                        answers: change.answers,
-                        attendees: change.attendees,
-                        description: change.description.0,
-                        is_silent: change.is_silent.is_some(),
-                    }),
-                };
-                self.change_booking(booking, patch)
+                self.change_booking_details(booking, change, expected_version, to)
             }
             MeetingCommand::DeclineAttendance { booking } => self.decline_attendance(booking),
             MeetingCommand::CheckInAttendee { booking, number } => {
@@ -74,7 +63,40 @@ impl Applier<'_> {
             }
             MeetingCommand::CheckInRequest { token, .. } => self.check_in_request(token),
             MeetingCommand::SetRoomFeed { desk, token, .. } => self.set_room_feed(desk, token),
+            MeetingCommand::ActForCustomer { booking, version, action, .. } => {
+                self.act_for_customer(booking, version, action)
+            }
         }
+    }
+
+    fn change_booking_details(
+        &mut self,
+        id: BookingId,
+        change: DetailsChange,
+        expected_version: Option<u32>,
+        to: Option<MoveTo>,
+    ) -> Result<Outcome, Refusal> {
+        let patch = Patch {
+            expected_version,
+            to: to.map(Destination::from),
+            title: change.title,
+            details: Some(Details {
+                answers: change.answers,
+                attendees: change.attendees,
+                description: change.description.0,
+                is_silent: change.is_silent.is_some(),
+            }),
+        };
+        let Some(guest) = change.guest.into_inner() else {
+            return self.change_booking(id, patch);
+        };
+
+        // The guest comes last, since correcting it raises the version that the patch names.
+        self.atomically(|applier| {
+            applier.change_booking(id, patch)?;
+            applier.correct_guest(id, guest)?;
+            Ok(Outcome::Booking(applier.stored_booking(id)))
+        })
     }
 
     /// Whether the data of people whose visit was over at this time is to be erased now. If not,

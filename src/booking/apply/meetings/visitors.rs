@@ -5,6 +5,7 @@ use crate::model::{
     Actor, EventKind, Guest, Invalid, Limited, MAX_DAYS_AHEAD, MAX_VISITORS_PER_DAY,
     MAX_VISITORS_PER_HOST, Outcome, RecordKind, Refusal, User, Visitor,
 };
+use crate::rules::memberships::access::no_membership;
 use crate::store::keys;
 use crate::store::keys::timer::{Timer, TimerKind};
 use crate::store::lookups::is_stranger;
@@ -35,7 +36,7 @@ impl Applier<'_> {
                 && account.is_away_at(expected_at)
                 && !self.authority()?.manages(space)
             {
-                return Err(Refusal::NotInPlan);
+                return Err(no_membership(self.stamp.format));
             }
             if keys::VISITOR_OF_HOST.all_of(self.store, host).len() >= MAX_VISITORS_PER_HOST {
                 return Err(self.full(Limited::VisitorsOfHost, MAX_VISITORS_PER_HOST));

@@ -66,7 +66,7 @@ impl Applier<'_> {
     }
 
     /// Stores an extra, and lists it under its payer, its month and its booking.
-    fn list_extra(&mut self, extra: &Extra) {
+    pub(super) fn list_extra(&mut self, extra: &Extra) {
         let payer = extra.payer;
         let month = Month::of(extra.dates.first());
         keys::EXTRA_OF_PAYER.put(self.store, (extra.listed_in(), (payer, extra.id)), &payer);
@@ -82,7 +82,7 @@ impl Applier<'_> {
         }
     }
 
-    fn unlist_extra(&mut self, extra: &Extra) {
+    pub(super) fn unlist_extra(&mut self, extra: &Extra) {
         keys::EXTRA_OF_PAYER.delete(self.store, (extra.listed_in(), (extra.payer, extra.id)));
         if let Some(booking) = extra.booking.get() {
             keys::EXTRA_OF_BOOKING.remove(self.store, (booking, extra.id));

@@ -4,6 +4,7 @@ mod accounting;
 mod amendments;
 mod billing;
 mod closing;
+mod customer_changes;
 mod customers;
 mod exceptions;
 mod extras;
@@ -53,6 +54,7 @@ impl Applier<'_> {
                 self.require_system()?;
                 self.check_first_month(after)?;
                 self.begin_pricing(after);
+                self.index_former_customers();
                 Ok(Outcome::Done)
             }
             StatementCommand::RemovePrice { code, from, .. } => {
@@ -66,6 +68,15 @@ impl Applier<'_> {
             }
             StatementCommand::ChangeBilling { payer, change, .. } => {
                 self.change_billing(payer, change).map(|()| Outcome::Done)
+            }
+            StatementCommand::ChangeCustomer { customer, person, billing, .. } => self
+                .atomically(|applier| applier.change_customer(customer, person, billing))
+                .map(|()| Outcome::Done),
+            StatementCommand::MergeCustomers { customer, into, .. } => self
+                .atomically(|applier| applier.merge_customers(customer, into))
+                .map(|()| Outcome::Done),
+            StatementCommand::EraseCustomer { customer, .. } => {
+                self.atomically(|applier| applier.erase_customer(customer)).map(|()| Outcome::Done)
             }
             StatementCommand::RecordExtra { extra, .. } => {
                 self.record_extra(extra).map(Box::new).map(Outcome::Extra)

@@ -5,7 +5,6 @@
 use crate::apply::Applier;
 use crate::model::{Booking, ClosedMonths, Contact, Payer, UserStatus};
 use crate::rules::statements::closed::payer_month;
-use crate::rules::statements::customer::keys_of;
 use crate::rules::statements::extras;
 use crate::rules::statements::names::{are_kept, is_named};
 use crate::store::keys;
@@ -119,12 +118,8 @@ impl Applier<'_> {
         if self.months_to_invoice(Payer::Customer(id), customer.last_month).is_empty() {
             keys::CUSTOMER.delete(self.store, id);
             self.erase_billing(Payer::Customer(id), (customer.first_month, customer.last_month));
-            // The same person may be a newer customer by now.
-            for key in keys_of(&customer.person, self.view().format) {
-                if keys::CUSTOMER_BY_NAME.get(self.store, key) == Some(id) {
-                    keys::CUSTOMER_BY_NAME.delete(self.store, key);
-                }
-            }
+            self.unindex_customer(id, &customer.person);
+            self.take_merged(id);
         } else {
             self.arm_at_midnight(TimerKind::CustomerExpires, id.number());
         }

@@ -16,7 +16,7 @@ impl Applier<'_> {
     pub(in crate::apply) fn record_former_booking(&mut self, booking: &Booking) {
         if booking.has_no_host() {
             if self.customer_of(booking).is_none() {
-                self.record_customer(booking);
+                self.record_customer(booking, None);
             }
         } else if booking.is_anonymous() && booking.is_active() {
             let booked = CountedBooking::from(booking);

@@ -6,9 +6,9 @@ use super::account::Role;
 use crate::model::{Payer, Period};
 use crate::values::named::named;
 use crate::values::{
-    Added, Amount, ApiTokenId, Currency, DeskId, ExtraId, Interval, InviteId, KeyId, LocalDate,
-    MembershipPlanId, Month, PassId, ProviderId, SessionId, Since, TeamId, TeamInvitationId,
-    UserId,
+    Added, Amount, ApiTokenId, Currency, CustomerId, DeskId, ExtraId, Interval, InviteId, KeyId,
+    LocalDate, MembershipPlanId, Month, PassId, ProviderId, SessionId, Since, TeamId,
+    TeamInvitationId, UserId,
 };
 use serde::{Deserialize, Serialize};
 
@@ -296,6 +296,20 @@ pub enum AccountEvent {
         since: Since<12>,
         payer: Payer,
     },
+    /// An outside customer has another name or address.
+    CustomerChanged {
+        since: Since<12>,
+        customer: CustomerId,
+    },
+    CustomersMerged {
+        since: Since<12>,
+        customer: CustomerId,
+        into: CustomerId,
+    },
+    CustomerErased {
+        since: Since<12>,
+        customer: CustomerId,
+    },
 }
 
 /// A member's plan or team, or the lack of one, with its last day.
@@ -323,6 +337,9 @@ named! { AccountEvent:
     AccountEvent::PriceChanged { .. } => "price_changed",
     AccountEvent::InvoicingChanged { .. } => "invoicing_changed",
     AccountEvent::BillingChanged { .. } => "billing_changed",
+    AccountEvent::CustomerChanged { .. } => "customer_changed",
+    AccountEvent::CustomersMerged { .. } => "customers_merged",
+    AccountEvent::CustomerErased { .. } => "customer_erased",
     AccountEvent::ExtraSaved { .. } => "extra_saved",
     AccountEvent::ExtraRemoved { .. } => "extra_removed",
     AccountEvent::MembershipDatesChanged { .. } => "membership_dates_changed",
@@ -427,6 +444,9 @@ impl AccountEvent {
             | AccountEvent::PriceChanged { .. }
             | AccountEvent::InvoicingChanged { .. }
             | AccountEvent::BillingChanged { .. }
+            | AccountEvent::CustomerChanged { .. }
+            | AccountEvent::CustomersMerged { .. }
+            | AccountEvent::CustomerErased { .. }
             | AccountEvent::ExtraSaved { .. }
             | AccountEvent::ExtraRemoved { .. }
             | AccountEvent::InviteMade { .. }

@@ -3,7 +3,7 @@
 //! It is stored apart from the [`Booking`](super::booking::Booking), so that no stored reply and no
 //! ledger record holds it, and deleting one value erases it.
 
-use crate::model::{Answer, Language, Person};
+use crate::model::{Answer, CustomerChoice, Language, Person};
 use crate::values::{
     Added, AddedFlag, Description, DisplayName, Email, Instant, Notice, Title, TokenHash,
 };
@@ -51,6 +51,8 @@ pub struct NewInfo {
     pub answers: Added<8, Vec<Answer>>,
     pub attendees: Added<8, Vec<Person>>,
     pub description: Added<9, Description>,
+    /// For a guest without a host. Without it, the customer is found by address or name.
+    pub customer: Added<12, CustomerChoice>,
 }
 
 /// A visitor without an account.
@@ -70,6 +72,8 @@ pub struct StoredGuest {
     pub timer_due: Instant,
     /// Set if the host's daily limit kept the email about the last change from being sent.
     pub missed_change: AddedFlag<8>,
+    /// For an outside customer: the log index of the email that has the link to their page.
+    pub link_index: Added<12, u64>,
 }
 
 impl StoredGuest {

@@ -11,7 +11,7 @@
 
 use crate::model::Language;
 use crate::values::named::named;
-use crate::values::{Added, EmailId, HOUR_MS, Instant, Since, UserId, gate};
+use crate::values::{Added, AddedFlag, EmailId, HOUR_MS, Instant, Since, UserId, gate};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
@@ -127,6 +127,8 @@ pub struct MailOutbox {
     pub pushed_out: Added<7, u64>,
     /// The mail outage that the leader last reported.
     pub outage: Added<7, Outage>,
+    /// The cursor since which emails go to a mail server; `None` while they go to files.
+    pub sent_from: Added<12, u64>,
 }
 
 /// A time in which no email can be sent.
@@ -236,6 +238,7 @@ pub enum MailCommand {
         to: u64,
         /// The emails between the two that could not be handed over, at most [`MAX_REPORTED`].
         failed: Vec<SendAttempt>,
+        has_mail_server: AddedFlag<12>,
     },
     /// Records the results of retrying failed emails. System only.
     SettleEmails {

@@ -1,6 +1,7 @@
 //! The token in an invitation's link.
 //!
-//! With it, an attendee replies, checks in or opts out without signing in.
+//! With it, an attendee replies, checks in or opts out without signing in. An outside customer
+//! has one too, which opens their booking or series.
 //!
 //! It is derived from the meeting, the attendee's number and their address, so it needs no record,
 //! and every email has the same one. It ends when the attendee is erased, or when an operator
@@ -36,6 +37,9 @@ pub struct InvitationToken {
 }
 
 impl InvitationToken {
+    /// The number in the token of an outside customer's link. No attendee has it.
+    pub(crate) const OF_CUSTOMER: u16 = u16::MAX;
+
     pub(crate) fn new(secret: &KeySecret, meeting: Meeting, number: u16, address: &Email) -> Self {
         let mut token = Self { meeting, number, mac: [0; MAC_BYTES] };
         let key = blake3::derive_key("mesto 2026 token of an invitation", secret.expose());

@@ -10,7 +10,7 @@ pub mod question;
 pub(crate) mod recipients;
 pub mod visitor;
 
-use crate::model::{Guest, Language, MoveTo, Placement};
+use crate::model::{CustomerAction, Guest, GuestChange, Language, MoveTo, Placement};
 use crate::values::{
     Added, AddedChange, AddedFlag, BookingId, Change, Description, DeskId, DeviceId, Instant,
     LocalDate, Notice, SeriesId, Since, SpaceId, Title, TokenHash, UserId, VisitorId,
@@ -140,6 +140,14 @@ pub enum MeetingCommand {
         desk: DeskId,
         token: Option<TokenHash>,
     },
+    /// An action of an outside customer, whose link the proposer has checked against this version of
+    /// the booking. System only.
+    ActForCustomer {
+        since: Since<12>,
+        booking: BookingId,
+        version: u32,
+        action: CustomerAction,
+    },
 }
 
 /// Some bookings of a series.
@@ -167,4 +175,6 @@ pub struct DetailsChange {
     pub description: AddedChange<9, Description>,
     /// Set if the attendees are not to be emailed about the new description.
     pub is_silent: AddedFlag<11>,
+    /// For an outside customer's booking. In a series, it holds for all dates.
+    pub guest: Added<12, GuestChange>,
 }

@@ -32,11 +32,11 @@ use self::extras::NewExtra;
 use self::line::Payer;
 use self::prices::{InvoicingChange, Price};
 use self::rates::Rate;
-use crate::model::{NewInfo, Overrides, Placement};
+use crate::model::{NewInfo, Overrides, PersonChange, Placement};
 use crate::values::named::named;
 use crate::values::{
-    Added, BookingId, Code, DeskId, ExtraId, Interval, LocalDate, Month, Notice, PassId, Since,
-    UserId,
+    Added, BookingId, Code, CustomerId, DeskId, ExtraId, Interval, LocalDate, Month, Notice,
+    PassId, Since, UserId,
 };
 use serde::{Deserialize, Serialize};
 
@@ -97,6 +97,18 @@ pub enum StatementCommand {
     ChangeBilling { since: Since<12>, payer: Payer, change: BillingChange },
     /// Operator and admins.
     ChangeAccounting { since: Since<12>, change: AccountingChange },
+    /// Corrects an outside customer, also in their bookings. Staff of the spaces of those; for the
+    /// billing details, operator and admins.
+    ChangeCustomer {
+        since: Since<12>,
+        customer: CustomerId,
+        person: PersonChange,
+        billing: Option<BillingChange>,
+    },
+    /// Gives a customer's bookings and extras of the open months to another. Operator and admins.
+    MergeCustomers { since: Since<12>, customer: CustomerId, into: CustomerId },
+    /// Cancels a customer's upcoming bookings, and erases their texts. Operator and admins.
+    EraseCustomer { since: Since<12>, customer: CustomerId },
 }
 
 /// How a booking that is over really was.

@@ -14,6 +14,7 @@ use super::judge::{Admitted, Candidate, Case, Moving, ZoneContext, may_move, onl
 use super::origin::{Origin, Policy};
 use crate::model::{Actor, Booking, Desk, Overrides, Placement, RecordKind, Refusal, User};
 use crate::rules::authorization::{self, Authority, account_to_seat, host_booked_for, may_move_to};
+use crate::store::lookups::series_guest;
 use crate::store::{View, keys};
 use crate::values::{DeskId, Instant, Interval, SpaceId, UserId, gate};
 
@@ -53,7 +54,7 @@ pub(crate) struct Admission<'a> {
     moving: Option<Booking>,
     /// Since when the booking that moves really has its desk.
     moving_since: Instant,
-    /// The rules that staff have overridden earlier, for the place that a booking returns to.
+    /// The rules that staff have overridden earlier: for its series, or the place that it returns to.
     granted: Overrides,
 }
 
@@ -125,7 +126,12 @@ impl<'a> Admission<'a> {
 
         let authority = authorization::authority(view.store, actor)?;
         let admission = Self::by(view, authority, booking.user).for_guest(booking.is_guest());
-        Ok(Admission { moving: Some(booking), moving_since, ..admission })
+
+        // Staff have overridden rules once, for all dates of an outside customer's series.
+        let overrides_rules =
+            series_guest(view.store, &booking).is_some_and(|it| it.overrides_rules);
+        let granted = if overrides_rules { Overrides::of_series(true) } else { Overrides::NONE };
+        Ok(Admission { moving: Some(booking), moving_since, granted, ..admission })
     }
 
     /// Replaces the origin. The caller must be known to have the right to the new one.
@@ -148,7 +154,12 @@ impl<'a> Admission<'a> {
     /// Makes it the admission of a booking to a place that it has had. The rules that staff have
     /// overridden for that place stay overridden.
     pub(crate) fn returning_to(self, place: &Booking) -> Self {
-        Admission { granted: place.overrides(), ..self }
+        self.granting(place.overrides())
+    }
+
+    /// Lets the booking break rules that staff have overridden earlier.
+    pub(crate) fn granting(self, granted: Overrides) -> Self {
+        Admission { granted, ..self }
     }
 
     /// The booking that moves, or `None` for a new one.

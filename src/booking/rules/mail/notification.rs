@@ -104,13 +104,20 @@ pub fn notification_of_any_age(
     event: &Event,
     now: Instant,
 ) -> Option<Notification> {
-    let addressee = Thread::of(&event.kind)?.addressee;
+    let mut addressee = Thread::of(&event.kind)?.addressee;
     let (topic, subject) = subject(&event.kind)?;
 
     let recipient = match subject {
         Subject::Wait(_) => recipient_about_wait(store, event, topic)?,
         Subject::Booking(id) => {
             let booking = keys::BOOKING.get(store, id)?;
+
+            // An outside customer gets the emails that the user of a series would.
+            let is_of_series = matches!(event.kind, EventKind::SeriesEmailDue { .. });
+            if is_of_series && addressee == Addressee::User && booking.has_no_host() {
+                addressee = Addressee::Guest;
+            }
+
             let is_of_former_user = matches!(addressee, Addressee::FormerUser(_));
             match part_of(&event.kind) {
                 Some(part) if !is_of_former_user => {
@@ -284,6 +291,10 @@ fn recipient_about_part(
         return None;
     }
 
+    if addressee == Addressee::Guest {
+        let address = lookups::series_guest(store, booking)?.person.email?;
+        return Some(Recipient::outsider(booking, address));
+    }
     let Some(number) = number else {
         let account = account_to_tell(store, series.user, topic)?;
         return Some(Recipient::member(series.user, address_for(store, account, topic)?));

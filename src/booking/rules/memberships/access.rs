@@ -2,10 +2,10 @@
 
 use super::team::team_period;
 use super::terms::{default_plan, plan_in_force, team_grant};
-use crate::model::{Allowance, Desk, MembershipDates, MembershipPlan, Status, User};
+use crate::model::{Allowance, Desk, MembershipDates, MembershipPlan, Refusal, Status, User};
 use crate::store::keys::ASSIGNED_DESK;
 use crate::store::{Store, View, keys};
-use crate::values::{DeskId, Interval, LocalDate, LocalStart, Month, TeamId, UserId};
+use crate::values::{DeskId, Interval, LocalDate, LocalStart, Month, Since, TeamId, UserId, gate};
 
 impl MembershipDates {
     /// The team that pays on a date. The team's own dates limit those of its members.
@@ -102,4 +102,13 @@ pub(crate) fn is_own_desk(
 pub fn plan_access(view: View<'_>, user: UserId, date: LocalDate) -> PlanAccess {
     let user = keys::USER.get(view.store, user);
     user.map_or(PlanAccess::Everything, |user| PlanAccess::of(view.store, &user, date, view.format))
+}
+
+/// The refusal of a user who can book nothing at all, as a format stores it.
+pub(crate) fn no_membership(format: u32) -> Refusal {
+    if gate::JUDGES_WHO_COMES_IN.is_enabled(format) {
+        Refusal::NoMembership(Since)
+    } else {
+        Refusal::NotInPlan
+    }
 }

@@ -196,10 +196,14 @@ impl BookingCost {
         self.amount = self.amount.plus(sum.amount);
 
         let UseKey { unit, unit_amount, .. } = *key;
-        let same = self.paid.iter_mut().find(|it| (it.unit, it.unit_amount) == (unit, unit_amount));
-        match same {
-            Some(paid) => paid.quantity += sum.invoiced,
-            None => self.paid.push(PaidTime { unit, quantity: sum.invoiced, unit_amount }),
+        self.add_time(PaidTime { unit, quantity: sum.invoiced, unit_amount });
+    }
+
+    fn add_time(&mut self, time: PaidTime) {
+        let price = (time.unit, time.unit_amount);
+        match self.paid.iter_mut().find(|paid| (paid.unit, paid.unit_amount) == price) {
+            Some(paid) => paid.quantity += time.quantity,
+            None => self.paid.push(time),
         }
     }
 
@@ -314,6 +318,19 @@ pub struct Quote {
     pub cost: BookingCost,
     /// How much more is invoiced than before. It is negative if a change makes them cheaper.
     pub added: Amount,
+}
+
+impl Quote {
+    /// The quote for the bookings of both, if no allowance covers any of them.
+    #[must_use]
+    pub fn plus(mut self, other: Quote) -> Quote {
+        self.added = self.added.plus(other.added);
+        self.cost.amount = self.cost.amount.plus(other.cost.amount);
+        for paid in other.cost.paid {
+            self.cost.add_time(paid);
+        }
+        self
+    }
 }
 
 /// The quote for the bookings that a command has made or changed between two states.

@@ -1,6 +1,4 @@
-//! Outside customers: walk-ins, public requests and bookings at a display.
-//!
-//! Guests without a host who have the same name and address are one.
+//! The lines of outside customers: staff's guests without a host, public requests and displays.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -8,47 +6,15 @@ use super::itemised::{Rows, describe_lines, shared};
 use super::price_book::PriceBook;
 use crate::model::statements::uses::{PaidUses, UseKey, UseSum};
 use crate::model::{
-    Booking, ChargedPart, ClosedMonths, CountedBooking, DeskKind, DeskKinds, Guest, Item, Line,
-    Payer, PayerMonth, PricePeriod, Row, Unit, Used,
+    Booking, ChargedPart, ClosedMonths, CountedBooking, DeskKind, DeskKinds, Item, Line, Payer,
+    PayerMonth, PricePeriod, Row, Unit, Used,
 };
 use crate::rules::memberships::charged_time::parts;
 use crate::store::{Store, View, keys};
-use crate::values::{Added, CustomerId, MINUTE_MS, Month, codec, gate};
+use crate::values::{Added, CustomerId, MINUTE_MS, Month, gate};
 
 /// Stands for all guests who had no name when their bookings were recorded.
 pub const UNNAMED: CustomerId = CustomerId::from_number(0);
-
-/// The keys by which a format finds a customer from their name and address. It stores the first,
-/// and the others find the customers of older formats.
-pub(crate) fn keys_of(person: &Guest, format: u32) -> Vec<[u8; 32]> {
-    let folded_key = |name: &str| {
-        let name: String = name.chars().map(fold_case).collect();
-        blake3::derive_key("mesto 2027 outside customer", &codec::encode(&(name, &person.email)))
-    };
-
-    let name = person.name.as_str();
-    let mut keys = Vec::new();
-    if gate::IGNORES_SPACES_OF_CUSTOMERS.is_enabled(format) {
-        let words: Vec<_> = name.split([' ', '\u{a0}']).filter(|word| !word.is_empty()).collect();
-        keys.push(folded_key(&words.join(" ")));
-    }
-    if gate::IGNORES_CASE_OF_CUSTOMERS.is_enabled(format) {
-        keys.push(folded_key(name));
-    }
-    keys.push(blake3::derive_key("mesto 2026 outside customer", &codec::encode(person)));
-    keys
-}
-
-/// Every build must fold alike, so only the alphabets whose cases no Unicode version changes are:
-/// Latin, Greek and Cyrillic.
-fn fold_case(letter: char) -> char {
-    match letter {
-        ..='\u{17f}' | '\u{386}'..='\u{3ce}' | '\u{400}'..='\u{4ff}' => {
-            letter.to_lowercase().next().unwrap_or(letter)
-        }
-        _ => letter,
-    }
-}
 
 /// Whether a customer has a line for each code in a month. A month keeps the rules that it was
 /// closed under, or else its first correction would invoice the difference between the two.

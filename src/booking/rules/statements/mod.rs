@@ -8,6 +8,7 @@ pub mod customer;
 pub mod extras;
 mod fees;
 pub mod itemised;
+pub mod matching;
 pub mod member;
 pub mod names;
 pub mod price_book;

@@ -18,9 +18,10 @@ pub(crate) fn are_kept(view: View<'_>, month: Month) -> bool {
     in_utc(month).is_some_and(|utc| view.now < utc.ends().plus_ms(u64::from(days) * DAY_MS))
 }
 
-/// Whether one of a customer's bookings still names them.
+/// Whether one of a customer's bookings or series still names them.
 pub(crate) fn is_named(store: &dyn Store, id: CustomerId) -> bool {
     !keys::NAMED_BOOKING.newest_of(store, id, None, 1).is_empty()
+        || !keys::SERIES_OF_CUSTOMER.newest_of(store, id, None, 1).is_empty()
 }
 
 /// An outside customer whom a booking or an invoice still names.
@@ -76,7 +77,8 @@ pub fn team_contact(store: &dyn Store, month: Month, id: TeamId) -> Contact {
 /// An outside customer as their invoice of a month names them, until they are erased.
 pub(crate) fn customer_contact(store: &dyn Store, month: Month, id: CustomerId) -> Option<Contact> {
     let payer = Payer::Customer(id);
-    let person = keys::CUSTOMER.get(store, id)?.person;
+    let customer = keys::CUSTOMER.get(store, id).filter(|it| it.named_from.get() <= Some(month))?;
+    let person = customer.person;
     let is_open = !ClosedMonths::get(store).has(month);
 
     Some(keys::CLOSED_CONTACT.get(store, (month, payer)).unwrap_or_else(|| Contact {

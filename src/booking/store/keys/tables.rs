@@ -17,9 +17,9 @@ use crate::model::{
     Intent, Invite, InvoicingHistory, LastChange, LastMove, LedgerHead, Line, MailOutbox,
     MembershipPlan, NextRoll, OneTimeToken, Pass, Payer, PayerMonth, PlanDates, Preferences, Price,
     Pricing, PrivateKey, Provider, Purpose, Quantities, RateChange, RoomFeed, Row, SalesPeriod,
-    SavedChange, SavedDay, SecondFactor, Series, SeriesMove, Session, Settings, SettledMonth,
-    SigningKey, SoldPass, Space, SpaceMessages, StartCursor, Sums, Team, TeamInvitation, Timeline,
-    UndoableEntry, User, Visitor, Wait, Webhook, Wrappable,
+    SavedChange, SavedDay, SecondFactor, Series, SeriesGuest, SeriesMove, Session, Settings,
+    SettledMonth, SigningKey, SoldPass, Space, SpaceMessages, StartCursor, Sums, Team,
+    TeamInvitation, Timeline, UndoableEntry, User, Visitor, Wait, Webhook, Wrappable,
 };
 use crate::values::{
     ApiTokenId, BlockId, BookingId, Code, CustomerId, DeskId, DeviceId, Email, EmailId, ExtraId,
@@ -161,6 +161,15 @@ pub(crate) const CUSTOMER_OF_BOOKING: Table<BookingId, CustomerId> = Table::new(
 /// Every booking that is or was in the month.
 pub(crate) const BOOKING_OF_CUSTOMER: Table<(Month, (CustomerId, BookingId)), CustomerId> =
     Table::new(0xe6);
+/// The customers who are not retired, by the hash of their name, and by that of their address.
+pub(crate) const CUSTOMER_BY_KEY: Index<([u8; 32], CustomerId)> = Index::new(0x6f);
+/// The last customer up to whom all are in [`CUSTOMER_BY_KEY`]. Older formats lack that index.
+pub(crate) const LAST_INDEXED_CUSTOMER: Single<CustomerId> = Single::new(0x7e);
+/// The series that still name their customer.
+pub(crate) const SERIES_OF_CUSTOMER: Index<(CustomerId, SeriesId)> = Index::new(0x71);
+/// A customer, and one who was merged into them. Erasing the first erases both.
+pub(crate) const MERGED_CUSTOMER: Index<(CustomerId, CustomerId)> = Index::new(0x72);
+pub(crate) const SERIES_GUEST: Table<SeriesId, SeriesGuest> = Table::new(0x73);
 /// The bookings that still name their customer.
 pub(crate) const NAMED_BOOKING: Index<(CustomerId, BookingId)> = Index::new(0xe7);
 /// The last user whose sales from before format 9 were recorded; `None` once all are.

@@ -4,7 +4,7 @@ use super::bookings;
 use super::unproven::is_stranger;
 use crate::model::meetings::invitation::digest;
 use crate::model::{
-    Attendee, Booking, InvitedDate, Meeting, Person, Recipients, SeriesAttendee, User,
+    Attendee, Booking, InvitedDate, Meeting, Person, Recipients, SeriesAttendee, SeriesGuest, User,
 };
 use crate::store::keys::{RECIPIENTS, USER, series_details};
 use crate::store::{Store, keys, lookups};
@@ -105,4 +105,9 @@ pub fn has_opted_out(store: &dyn Store, address: &Email) -> bool {
 pub(crate) fn account_of(store: &dyn Store, person: &Person) -> Option<User> {
     let account = lookups::user_by_email(store, person.email.as_ref()?);
     account.filter(|user| user.is_active() && !is_stranger(store, user))
+}
+
+/// The outside customer of a booking's series, if it has one who is not erased.
+pub fn series_guest(store: &dyn Store, booking: &Booking) -> Option<SeriesGuest> {
+    keys::SERIES_GUEST.get(store, booking.series.filter(|_| booking.has_no_host())?)
 }

@@ -119,7 +119,8 @@ fn newest_abandoned_emails_are_kept() {
         });
         let to = EmailId::assigned(index + 1, 0).number();
         let failed = failed.collect();
-        let advance = MailCommand::AdvanceMail { from, to, failed };
+        let advance =
+            MailCommand::AdvanceMail { from, to, failed, has_mail_server: Default::default() };
         world.submit(Actor::System, advance.into()).result
     };
     assert_eq!(report(MAX_REPORTED + 1), Err(Refusal::BadCommand));
@@ -158,6 +159,7 @@ fn email_attempts_and_retry_queue_are_bounded() {
             from,
             to: EmailId::assigned(index + 1, 0).number(),
             failed: (0..number).map(|n| attempt(index, n)).collect(),
+            has_mail_server: Default::default(),
         };
         world.must(Actor::System, advance.into());
     }

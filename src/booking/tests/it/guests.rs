@@ -46,6 +46,7 @@ pub(crate) fn book(
             answers: Default::default(),
             attendees: Default::default(),
             description: Default::default(),
+            customer: Default::default(),
         },
     };
     match world.submit(Actor::Member(user), command).result? {

@@ -12,7 +12,7 @@ use mesto_api::problem::{Code, Problem};
 use mesto_booking::Instant;
 use mesto_booking::model::{Booking, Recurrence, Series};
 use mesto_booking::query::BookingDetails;
-use mesto_booking::values::{LocalDate, SeriesId, gate};
+use mesto_booking::values::{LocalDate, SeriesId, UserId, gate};
 use mesto_service::use_cases::bookings::series::recurrence::rule_message;
 use mesto_service::use_cases::{BookingWithPlace, Bound, ShownSeries};
 use mesto_service::{Failure, RefusedPart};
@@ -119,6 +119,9 @@ async fn page(ctx: &PageContext, id: SeriesId, refused: Option<&Refused<'_>>) ->
         @if let Some(next) = next {
             dl.facts { (super::title::facts(ctx, next)) (details::facts(ctx, next)) }
         }
+        @if let Some(first) = open.first() {
+            (crate::admin::customers::links_of(ctx, &first.shown.details))
+        }
         @if let Some(refused) = refused { (refusal(ctx, refused)) }
 
         (rolling::state(ctx, series))
@@ -130,7 +133,7 @@ async fn page(ctx: &PageContext, id: SeriesId, refused: Option<&Refused<'_>>) ->
                 }
                 (edit_form)
                 (holiday_form(ctx, id, refused))
-                @if service.is_enabled(gate::RETRIES_REFUSED_DATES) {
+                @if service.is_enabled(gate::RETRIES_REFUSED_DATES) && series.user != UserId::NOBODY {
                     (handover::form(ctx, id, sent))
                 }
             }

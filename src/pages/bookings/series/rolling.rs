@@ -7,7 +7,7 @@ use maud::{Markup, html};
 use mesto_api::problem::{Code, Problem};
 use mesto_booking::model::{Booking, Gap, Intent, Interruption, Series, SkipReason, StopReason};
 use mesto_booking::rules::statements::amounts::Quote;
-use mesto_booking::values::{Amount, LocalDate, SeriesId, gate};
+use mesto_booking::values::{Amount, LocalDate, SeriesId, UserId, gate};
 use mesto_service::shared::Costs;
 use mesto_service::{Caller, Failure};
 
@@ -44,7 +44,8 @@ pub(in crate::bookings) fn state(ctx: &PageContext, series: &Series) -> Markup {
             @let date = [("date", locale.short_date(intent.booked_until).into())];
             p #series-rolls { (locale.t_with("series-rolls-on", &date)) }
         }
-        (costs(ctx, series, intent))
+        // An outside customer agrees to nothing, and no date of theirs is skipped for its costs.
+        @if series.user != UserId::NOBODY { (costs(ctx, series, intent)) }
     }
 }
 

@@ -8,40 +8,82 @@ use std::collections::BTreeSet;
 use maud::{Markup, html};
 use mesto_booking::Instant;
 use mesto_booking::model::Desk;
+use mesto_service::Consistency;
 use mesto_service::shared::Schedule;
 use mesto_service::shared::schedule::at_clock;
-use mesto_service::use_cases::Day;
+use mesto_service::use_cases::{Day, DisplacedSeries, DryRunQuery};
 
+use super::submit::Order;
 use super::{Sheet, time::ClockTime, view::Shown, whom::Whom};
 use crate::bookings::overrides::{self, OVERRIDE_RULES};
+use crate::bookings::series::describe_rule;
+use crate::shared::context::PageContext;
 use crate::shared::links;
 
 /// The local minute from which a day without opening hours is offered.
 const USUAL_START_MINUTE: u16 = 9 * 60;
+/// The field with the series that the sheet has named as displaced.
+const DISPLACES: &str = "displaces";
 
 impl Sheet<'_> {
-    /// Whether the box is ticked. A series follows the rules, as its later dates must.
+    /// Whether the box is ticked.
     pub(super) fn overrides_rules(&self) -> bool {
-        self.is_one_booking() && self.form.optional(OVERRIDE_RULES).is_some()
+        self.can_override() && self.form.optional(OVERRIDE_RULES).is_some()
     }
 
-    fn is_one_booking(&self) -> bool {
-        self.every().is_none() && self.changed_series().is_none()
+    /// A member's series follows the rules, as its later dates must.
+    fn can_override(&self) -> bool {
+        (self.every().is_none() || self.whom() == Whom::Customer) && self.changed_series().is_none()
     }
 
-    /// The box, and the rules that it overrides at the chosen time.
+    /// Whether the lists have the times outside the opening hours. An outside customer's series that
+    /// was booked anyway can move without the box.
+    pub(super) fn offers_any_hour(&self) -> bool {
+        let is_series_outside_hours = self.old_booking().is_some_and(|old| {
+            old.has_no_host()
+                && old.series.is_some()
+                && !old.overrides().of_closed_time().is_empty()
+        });
+        self.overrides_rules() || is_series_outside_hours
+    }
+
+    /// The box, the rules that it overrides at the chosen time, and the series that it displaces.
     pub(super) fn override_box(&self, shown: &Shown) -> Markup {
         let ctx = self.ctx;
         let rules = overrides::sentence(&ctx.locale, "override-ahead", shown.preview.overrides);
-
         html! {
-            @if shown.rights.is_staff && self.is_one_booking() {
+            @if shown.rights.is_staff && self.can_override() {
                 div #sheet-anyway {
                     (overrides::checkbox(ctx, "override-book", self.overrides_rules()))
                     @if let Some(rules) = rules { p.sheet-note role="status" { (rules) } }
+                    @for series in &shown.preview.displaced { (displaced_note(ctx, series)) }
                 }
             }
         }
+    }
+
+    /// Whether the booking would displace a series that the sheet has not named.
+    pub(super) async fn has_unnamed_rival(&self, order: &Order<'_>) -> bool {
+        let is_single = self.overrides_rules() && self.every().is_none() && self.is_whole_sheet();
+        let Some(wanted) = order.wanted.filter(|_| is_single) else {
+            return false;
+        };
+
+        let query = DryRunQuery {
+            user: wanted.user,
+            for_guest: self.whom().is_guest(),
+            moving: self.old_booking().map(|old| old.id),
+            desk: Some(wanted.desk),
+            spans: vec![(wanted.starts_at, wanted.ends_at)],
+            overrides_rules: true,
+            overridable: None,
+        };
+        let service = self.ctx.service();
+        let checked = service.check(&self.ctx.context, &order.caller, Consistency::LOCAL, &query);
+
+        // A booking that the dry run refuses is refused when it is tried, too.
+        let displaced = checked.await.map(|checked| checked.value.displaced).unwrap_or_default();
+        displaced.iter().any(|series| !self.form.all(DISPLACES).contains(&series.id.to_string()))
     }
 
     /// The form that records a visit, with the person, the place and the time that were entered.
@@ -77,7 +119,7 @@ impl Sheet<'_> {
 
     /// The day's times that the box adds, in order. They include the end of the day.
     pub(super) fn times_at_any_hour(&self, day: &Day, desk: &Desk) -> BTreeSet<Instant> {
-        if !self.overrides_rules() {
+        if !self.offers_any_hour() {
             return BTreeSet::new();
         }
 
@@ -101,5 +143,19 @@ impl Sheet<'_> {
 
         let usual = at_clock(&day.space.details.time_zone, day.date, USUAL_START_MINUTE)?;
         starts.range(..=usual).next_back().or(starts.first()).copied()
+    }
+}
+
+fn displaced_note(ctx: &PageContext, series: &DisplacedSeries) -> Markup {
+    let locale = &ctx.locale;
+    let rule = describe_rule(locale, &series.rule);
+    let words = [("name", series.holder.as_str().into()), ("rule", rule.into())];
+
+    html! {
+        p.alert.user-text role="alert" {
+            (locale.t_with("override-displaces", &words)) " "
+            a href={ "/series/" (series.id) } { (locale.t("series")) }
+        }
+        input type="hidden" name=(DISPLACES) value=(series.id);
     }
 }

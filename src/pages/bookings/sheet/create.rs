@@ -18,6 +18,7 @@ use super::{
     submit::Order,
     whom::{Whom, info_of},
 };
+use crate::admin::customers;
 use crate::bookings::{done, series, undo, waitlist};
 use crate::meetings::details::Asked;
 use crate::memberships::team;
@@ -37,7 +38,9 @@ impl Sheet<'_> {
                 return self.wait(wanted, info).await;
             }
             if let Some(series) = self.wanted_series(wanted, &space.details.time_zone).await? {
-                return self.book_series(order, NewSeries { info, answers, ..series }).await;
+                let overrides_rules = self.overrides_rules();
+                let series = NewSeries { info, answers, overrides_rules, ..series };
+                return self.book_series(order, series).await;
             }
         }
 
@@ -82,10 +85,12 @@ impl Sheet<'_> {
             parse_info(form.optional("title").as_deref(), None)?
         };
 
+        let customer = customers::choice_in(form).filter(|_| self.whom() == Whom::Customer);
         let people = order.people.list.people()?;
         Ok(NewInfo {
             attendees: Added((!people.is_empty()).then_some(people)),
             description: Added(parse_description(form.optional("description").as_deref())?),
+            customer: Added(customer),
             ..named
         })
     }

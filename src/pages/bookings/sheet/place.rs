@@ -143,7 +143,7 @@ impl Sheet<'_> {
         // On a closed day no desk is free, but staff may book any of them anyway.
         let any_desk = || {
             let mut desks = day.desks.iter().map(|(desk, _)| desk);
-            desks.find(|desk| self.overrides_rules() && desk.kind() == kind && desk.active)
+            desks.find(|desk| self.offers_any_hour() && desk.kind() == kind && desk.active)
         };
         if let Some(desk) = choose_desk(day, kind, desk, time.start).or_else(any_desk) {
             lengths = self.lengths_at(day, desk).await;

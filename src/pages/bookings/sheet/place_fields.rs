@@ -117,7 +117,7 @@ impl Sheet<'_> {
                 @if let Some((desk, time)) = &place.chosen {
                     @let label = locale.t_of("desk-kind-name", desk.kind(), &[]);
                     @let prices = self.room_prices(shown, desk);
-                    @let options = if self.overrides_rules() {
+                    @let options = if self.offers_any_hour() {
                         all_desk_options(ctx, place.day(), desk, prices.as_ref())
                     } else {
                         desk_options(ctx, place.day(), desk, *time, prices.as_ref())

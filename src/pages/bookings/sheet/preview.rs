@@ -8,7 +8,7 @@ use mesto_booking::values::{BookingId, DeskId, LocalDate, TimeZoneName, UserId};
 use mesto_booking::{Interval, Refusal};
 use mesto_service::shared::Costs;
 use mesto_service::use_cases::bookings::series::recurrence::MAX_SPAN_DAYS;
-use mesto_service::use_cases::{Cell, Day, DryRunQuery, NewBooking};
+use mesto_service::use_cases::{Cell, Day, DisplacedSeries, DryRunQuery, NewBooking};
 use mesto_service::{Consistency, Failure, RefusedPart};
 
 use super::{Feedback, Sheet, time::ClockTime, whom::Whom};
@@ -35,6 +35,8 @@ pub(super) struct Preview {
     pub(super) costs: Costs,
     /// The rules that "Book anyway" would override.
     pub(super) overrides: Overrides,
+    /// The rolling series whose place it would take.
+    pub(super) displaced: Vec<DisplacedSeries>,
     /// Why nothing would be booked.
     pub(super) refusal: Option<Problem>,
 }
@@ -149,6 +151,8 @@ impl Sheet<'_> {
             desk: Some(desk.id),
             spans,
             overrides_rules: self.overrides_rules(),
+            overridable: is_series
+                .then(|| Overrides::of_series(self.last_day(day.date) != Some(LocalDate::LAST))),
         };
         let checked =
             self.ctx.service().check(&self.ctx.context, caller, Consistency::LOCAL, &query);
@@ -162,10 +166,11 @@ impl Sheet<'_> {
             Err(_) => return,
         };
         preview.costs = checked.costs;
+        preview.displaced = checked.displaced;
 
         let mut first_refusal = None;
         for (interval, results) in checked.intervals {
-            preview.overrides = overridden(&results);
+            preview.overrides = preview.overrides.union(overridden(&results));
             let too_far = Verdict::Broken(Refusal::TooFarAhead);
             let is_too_far = results.iter().any(|result| result.verdict == too_far);
             let Some(refusal) = first_broken(results) else {

@@ -8,6 +8,7 @@ use mesto_service::Failure;
 use mesto_service::use_cases::bookings::series::recurrence::MAX_SPAN_DAYS;
 use mesto_service::use_cases::{Day, NewBooking, NewSeries};
 
+use super::whom::Whom;
 use super::{OpenedFrom, Sheet, view::Shown};
 use crate::shared::{context::PageContext, dates, field::Field, links};
 
@@ -52,7 +53,8 @@ impl Sheet<'_> {
 
     /// The name of the form's repeat option; `None` for a single booking.
     pub(super) fn every(&self) -> Option<String> {
-        if !self.can_repeat() || self.whom().is_guest() {
+        let is_customer = self.whom() == Whom::Customer && self.knows_customers();
+        if !self.can_repeat() || (self.whom().is_guest() && !is_customer) {
             return None;
         }
         let usual = (self.opened_from == OpenedFrom::Repeat).then(|| "week".to_owned());
@@ -128,6 +130,7 @@ impl Sheet<'_> {
             uses.iter().any(|used| matches!(used.after.source, AllowanceSource::Pass(_)));
 
         let asks = self.ctx.service().is_enabled(gate::RETRIES_REFUSED_DATES);
+        let needs_consent = (has_overage || has_pass) && self.whom() != Whom::Customer;
         let is_ticked = self.form.has(ALLOW_OVERAGE);
         let consent = Field::checkbox(ALLOW_OVERAGE, locale.t("series-allow-costs"), is_ticked)
             .hint(Some(locale.t("series-costs-hint")));
@@ -144,7 +147,7 @@ impl Sheet<'_> {
                     (note)
                     @if has_overage && !asks { " " (locale.t("sheet-rolls-overage")) }
                 }
-                @if asks && (has_overage || has_pass) { (consent.show(self.ctx, None)) }
+                @if asks && needs_consent { (consent.show(self.ctx, None)) }
             } @else if self.can_roll() && self.every().is_some() {
                 p.exact.fine #sheet-rolls { (locale.t("sheet-no-end-hint")) }
             }

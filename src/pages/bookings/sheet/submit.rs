@@ -76,6 +76,10 @@ impl Sheet<'_> {
             return self.show(Feedback { has_news_of_people: true, ..Feedback::default() }).await;
         }
 
+        if self.has_unnamed_rival(&order).await {
+            return self.show(Feedback::default()).await;
+        }
+
         match self.carry_out(&order).await {
             Ok(response) => Ok(response),
             Err(failure) => self.refuse(failure, order.wanted).await,

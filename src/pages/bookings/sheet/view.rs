@@ -12,6 +12,7 @@ use mesto_booking::Refusal;
 use mesto_booking::values::{UserId, gate};
 use mesto_service::Failure;
 use mesto_service::shared::LocalTime;
+use mesto_service::use_cases::ListedCustomer;
 
 use super::{
     APPLY, BACK, Feedback, OpenedFrom, Sheet,
@@ -41,6 +42,8 @@ pub(super) struct Shown {
     pub(super) rights: Rights,
     /// The other member or the outside customer whom it books for.
     pub(super) user: Option<UserId>,
+    /// The known customer whom its guest matches.
+    pub(super) customer: Option<ListedCustomer>,
     pub(super) asked: Asked,
     pub(super) people: People,
     pub(super) preview: Preview,
@@ -170,6 +173,7 @@ impl Sheet<'_> {
             place,
             rights,
             user,
+            customer: self.known_customer().await,
             asked,
             people,
             preview,

@@ -3,13 +3,15 @@
 use maud::{Markup, html};
 use mesto_api::bookings::wire::info::{GuestRequest, parse_info};
 use mesto_booking::model::{NewInfo, Space, User};
-use mesto_booking::values::UserId;
+use mesto_booking::values::{UserId, gate};
+use mesto_service::use_cases::ListedCustomer;
 use mesto_service::{Failure, Staff};
 
 use super::{
     OpenedFrom, Sheet,
     view::{Shown, row},
 };
+use crate::admin::customers;
 use crate::{
     PageError,
     shared::{
@@ -171,20 +173,7 @@ impl Sheet<'_> {
             let options = [(String::new(), "–".to_owned())].into_iter().chain(members);
             Field::select("user", label, options, &typed).show(ctx, shown.problem())
         };
-        let filled =
-            |field: Field, name| field.value(self.form.text(name)).show(ctx, shown.problem());
-        let guest = html! {
-            (filled(Field::text("guest/name", ctx.locale.t("guest-name")), "guest/name"))
-            (filled(Field::email("guest/email", ctx.locale.t("guest-email")), "guest/email"))
-        };
-
-        // The guests of staff are emailed in any case.
-        let is_not_emailed =
-            self.whom() == Whom::Guest && shown.unverified.is_some() && !rights.is_staff;
-        let guest = html! {
-            div.sheet-pair { (guest) }
-            @if is_not_emailed { (self.verification_note(shown, "sheet-guest-unverified")) }
-        };
+        let guest = self.guest_fields(shown);
         let whom = self.whom();
 
         html! {
@@ -199,6 +188,46 @@ impl Sheet<'_> {
                 }
             }
         }
+    }
+
+    /// The name of an outside customer suggests the known ones.
+    fn guest_fields(&self, shown: &Shown) -> Markup {
+        let ctx = self.ctx;
+        let whom = self.whom();
+        let mut name = Field::text("guest/name", ctx.locale.t("guest-name"));
+        if whom == Whom::Customer {
+            name = customers::suggesting(ctx, name);
+        }
+        let name = name.value(self.form.text("guest/name"));
+        let email = Field::email("guest/email", ctx.locale.t("guest-email"))
+            .value(self.form.text("guest/email"));
+
+        // The guests of staff are emailed in any case.
+        let is_not_emailed =
+            whom == Whom::Guest && shown.unverified.is_some() && !shown.rights.is_staff;
+        html! {
+            div.sheet-pair {
+                div.picker { (name.show(ctx, shown.problem())) }
+                (email.show(ctx, shown.problem()))
+            }
+            @if is_not_emailed { (self.verification_note(shown, "sheet-guest-unverified")) }
+            @if whom == Whom::Customer && self.knows_customers() {
+                (customers::match_note(ctx, &self.form, shown.customer.as_ref()))
+            }
+        }
+    }
+
+    pub(super) fn knows_customers(&self) -> bool {
+        self.ctx.service().is_enabled(gate::KNOWS_CUSTOMERS)
+    }
+
+    /// The known customer whom the form's guest matches.
+    pub(super) async fn known_customer(&self) -> Option<ListedCustomer> {
+        if self.whom() != Whom::Customer {
+            return None;
+        }
+        let person = info_of(&self.form).ok()?.guest?;
+        self.ctx.service().matching_customer(&Staff::User(*self.ctx.caller()?), &person).await
     }
 }
 

@@ -6,7 +6,7 @@ use crate::use_cases::{SendError, Service};
 use mesto_booking::model::{
     FailedEmail, MailCommand, MailOutbox, Outage, OutageReason, SendAttempt, mail,
 };
-use mesto_booking::values::{EmailId, Since, gate};
+use mesto_booking::values::{Added, EmailId, Since, gate};
 use mesto_booking::{Instant, query};
 
 impl Service {
@@ -27,7 +27,9 @@ impl Service {
         to: u64,
         failed: Vec<SendAttempt>,
     ) -> Result<u64, Failure> {
-        let command = MailCommand::AdvanceMail { from, to, failed };
+        let has_mail_server = self.is_enabled(gate::KNOWS_CUSTOMERS) && self.has_mail_server();
+        let has_mail_server = Added(has_mail_server.then_some(()));
+        let command = MailCommand::AdvanceMail { from, to, failed, has_mail_server };
         let proposed = self.propose_mail(context, command).await?;
         Ok(outcome!(proposed, Cursor)?.value)
     }

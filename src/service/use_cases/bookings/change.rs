@@ -1,6 +1,6 @@
 //! Changing a booking: moving it to another desk or time, editing its details, or both.
 
-use mesto_booking::model::{Answer, Booking, DetailsChange, MoveTo, Person};
+use mesto_booking::model::{Answer, Booking, DetailsChange, GuestChange, MoveTo, Person};
 use mesto_booking::values::{
     Added, AddedChange, BookingId, Change, Description, DeskId, SpaceId, Title,
 };
@@ -63,6 +63,8 @@ pub struct DetailsEdit {
     pub description: Change<Description>,
     /// Whether the attendees get no email about the new description.
     pub is_silent: bool,
+    /// Corrects the guest of an outside customer's booking.
+    pub guest: Option<GuestChange>,
 }
 
 /// A request to change a booking.
@@ -185,6 +187,11 @@ impl ChangeRequest<'_> {
         booking: &Booking,
         to: Option<MoveTo>,
     ) -> Result<Command, Failure> {
+        if self.edit.guest.is_some() && !booking.has_no_host() {
+            let why = "only the guest of an outside customer's booking can be corrected";
+            return Err(Failure::field("/guest", "mismatch", why));
+        }
+
         let answers = match &self.edit.answers {
             Some(given) => Some(self.resolve_answers(view, booking, given)?),
             None => None,
@@ -200,6 +207,7 @@ impl ChangeRequest<'_> {
                 attendees: self.edit.attendees.clone(),
                 description: AddedChange(self.edit.description.clone()),
                 is_silent: Added(self.edit.is_silent.then_some(())),
+                guest: Added(self.edit.guest.clone()),
             },
         };
         Ok(stored_command::change(draft))

@@ -4,11 +4,12 @@
 //! nothing is changed or reserved. As for all reads, the time is the later of the replicated time
 //! and this node's clock.
 
-use mesto_booking::model::{Booking, Pricing, RecordKind};
+use mesto_booking::model::{Booking, Overrides, Pricing, RecordKind, Recurrence, Series};
 use mesto_booking::rules::bookings::dry_run::{DryRun, RuleResult, check, quote, uses};
-use mesto_booking::rules::bookings::judge::Rule;
+use mesto_booking::rules::bookings::judge::{Rule, Verdict};
+use mesto_booking::rules::bookings::series::rivals;
 use mesto_booking::rules::statements::amounts::Quote;
-use mesto_booking::values::{BookingId, DeskId, TimeZoneName, UserId};
+use mesto_booking::values::{BookingId, DeskId, SeriesId, TimeZoneName, UserId};
 use mesto_booking::{Actor, Instant, Interval, Refusal, query};
 
 use super::{
@@ -38,6 +39,17 @@ pub struct DryRunQuery {
     pub spans: Vec<(Instant, Option<Instant>)>,
     /// Whether staff would override the rules that they can.
     pub overrides_rules: bool,
+    /// Set for the dates of a series, which can override only these.
+    pub overridable: Option<Overrides>,
+}
+
+/// A rolling series that would skip a date, because a booking takes its place first.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct DisplacedSeries {
+    pub id: SeriesId,
+    /// Its user, or its outside customer.
+    pub holder: String,
+    pub rule: Recurrence,
 }
 
 /// The result of a dry run.
@@ -52,6 +64,8 @@ pub struct DryRunResult {
     pub costs: Costs,
     /// The same quote, but only for the booking's user and for staff.
     pub quote: Option<Quote>,
+    /// For staff who override rules.
+    pub displaced: Vec<DisplacedSeries>,
 }
 
 impl Service {
@@ -113,6 +127,7 @@ impl Service {
             desk: Some(desk),
             spans: vec![(time.starts(), Some(time.ends()))],
             overrides_rules: false,
+            overridable: None,
         };
 
         match self.read_local(|view| judge(view, caller.user, &wanted)).ok()?.value {
@@ -184,6 +199,9 @@ fn judge(
         // The schedule cannot be stale: the same state placed the interval and judges it.
         let mut results = check(view.judged(), &dry_run, &placement).map_err(refused)?;
         results.retain(|result| result.rule != Rule::Schedule);
+        if let Some(overridable) = wanted.overridable {
+            override_only(overridable, &mut results);
+        }
 
         if results.iter().all(|result| result.verdict.passes()) {
             passed.push(placement);
@@ -203,13 +221,44 @@ fn judge(
         quote_for_another(view, &dry_run, booking.as_ref(), &passed)
     });
 
+    // Only staff can ask for an outside customer, and they may know the amount.
+    let holder = booking.as_ref().map(|booking| booking.user).or(wanted.user);
+    let quote = if holder == Some(UserId::NOBODY) { quote_for_form.clone() } else { quote };
+
+    // The domain has refused anybody but staff who asks to override rules. The dates of a series
+    // give way to an earlier series instead.
+    let mut displaced = Vec::new();
+    if wanted.overrides_rules && wanted.overridable.is_none() {
+        let all = passed.iter().flat_map(|place| rivals::displaced_by(view.store, desk, place));
+        displaced.extend(all.map(|series| displaced_series(view, &series)));
+        displaced.sort_by_key(|series| series.id);
+        displaced.dedup();
+    }
+
     Ok(DryRunResult {
+        displaced,
         costs: Costs::new(view.store, uses, quote_for_form),
         quote,
         desk,
         time_zone: space.details.time_zone.clone(),
         intervals,
     })
+}
+
+fn override_only(overridable: Overrides, results: &mut [RuleResult]) {
+    for result in results.iter_mut().filter(|result| !overridable.contains(result.rule)) {
+        if let Verdict::Overridden(refusal) = &result.verdict {
+            result.verdict = Verdict::Broken(refusal.clone());
+        }
+    }
+}
+
+fn displaced_series(view: &ReadView<'_>, series: &Series) -> DisplacedSeries {
+    let holder = match query::customers::guest_of_series(view.store, series.id) {
+        Some(guest) => Some(guest.person.name.into()),
+        None => query::user(view.store, series.user).map(|user| user.name().to_owned()),
+    };
+    DisplacedSeries { id: series.id, holder: holder.unwrap_or_default(), rule: series.rule }
 }
 
 /// The start and end that a span would have: as a move of `moving` to `desk`, or else as a new

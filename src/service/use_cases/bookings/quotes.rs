@@ -98,7 +98,17 @@ pub(super) fn quote_for_another(
         return dry_run::quote(view.judged(), &as_operator, placements).ok()?;
     }
 
-    let placement = *placements.first()?;
+    // An outside customer has no allowance, so each date of a series has its own amount.
+    let quotes = placements.iter().map(|place| quote_for_customer(view, request, moving, *place));
+    quotes.flatten().reduce(Quote::plus)
+}
+
+fn quote_for_customer(
+    view: &ReadView<'_>,
+    request: &DryRun,
+    moving: Option<&Booking>,
+    placement: Placement,
+) -> Option<Quote> {
     let command = match moving {
         Some(booking) => move_command(booking, request.desk, placement),
         None => {
@@ -106,7 +116,7 @@ pub(super) fn quote_for_another(
             let guest = Guest { name: "Customer".parse().ok()?, email: None };
             Command::CreateBookingWithInfo {
                 since: Since,
-                for_user: Some(user),
+                for_user: Some(UserId::NOBODY),
                 desk: request.desk,
                 placement,
                 info: NewInfo { guest: Some(guest), ..NewInfo::default() },

@@ -88,6 +88,7 @@ pub(super) fn change(draft: ChangeDraft) -> Command {
                 attendees: None,
                 description: AddedChange(Change::Keep),
                 is_silent: Added(None),
+                guest: Added(None),
             },
             Some(MoveTo { desk, placement, placed_from }),
         ) => Command::MoveBooking {
@@ -104,6 +105,7 @@ pub(super) fn change(draft: ChangeDraft) -> Command {
                 attendees: None,
                 description: AddedChange(Change::Keep),
                 is_silent: Added(None),
+                guest: Added(None),
             },
             to,
         ) if !title.is_keep() => {

@@ -305,7 +305,7 @@ fn join_command(
 
 fn details_of(info: &NewInfo) -> Result<WaitDetails, Failure> {
     // No `..`, so that a new field cannot be dropped silently.
-    let NewInfo { title, guest, answers: _, attendees, description } = info.clone();
+    let NewInfo { title, guest, answers: _, attendees, description, customer: _ } = info.clone();
     if guest.is_some() {
         return Err(Failure::field("/guest", "mismatch", "a guest cannot be put on a waitlist"));
     }

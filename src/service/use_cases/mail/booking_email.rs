@@ -26,14 +26,14 @@ use super::{
 use crate::shared::ReadView;
 use crate::use_cases::bookings::ical;
 use crate::use_cases::bookings::series::intent_of;
-use crate::use_cases::meetings::invitation_link;
+use crate::use_cases::meetings::{customer_link, invitation_link};
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct BookingEmail {
     /// The `Message-ID` without its angle brackets.
     pub(super) id: String,
     pub(super) to: String,
-    /// The verified address of a meeting's host.
+    /// The verified address of a meeting's host, or an outside customer's contact.
     pub(super) reply_to: Option<String>,
     pub(super) has_account: bool,
     pub(super) language: Language,
@@ -99,6 +99,8 @@ pub(super) enum Wording {
     ByAnother,
     ToHost,
     ToGuest,
+    /// A guest without a host, who has a link.
+    ToCustomer,
     ToAttendee,
     /// A waitlist entry ended because the schedule no longer offers its desk or time.
     Displaced,
@@ -154,6 +156,8 @@ pub(super) enum EmailDetail {
     Pending,
     Unavailable(Unavailable),
     Organiser(Quoted),
+    /// The address that an outside customer can write to.
+    Contact(String),
     Desk,
     Hall,
     Time,
@@ -182,6 +186,7 @@ impl BookingEmail {
         let notification = notification_of_any_age(view.store, event, view.now)?;
         let to = Recipient::of(view, &notification);
         let mut language = language_of(view, Some(to.user));
+        let mut customer_name = None;
 
         let (about, link, reply_to) = match notification.subject {
             Subject::Booking(id) => {
@@ -192,6 +197,9 @@ impl BookingEmail {
                 };
                 let link = match part_of(&event.kind).zip(booking.series) {
                     _ if matches!(notification.addressee, Addressee::FormerUser(_)) => None,
+                    _ if notification.addressee == Addressee::Guest => {
+                        customer_link::link(view, &origin.public_url, &booking)
+                    }
                     Some(((_, news), series)) if news != PartNews::Dates && attendee.is_none() => {
                         Some(format!("{}/series/{series}", origin.public_url.trim_end_matches('/')))
                     }
@@ -231,7 +239,16 @@ impl BookingEmail {
 
                 // A request from the public has a language of its own.
                 language = date.details.language.unwrap_or(language);
-                (about_booking(&viewer, event, &notification, date)?, link, reply_to)
+                let guest = date.details.guest.clone();
+                let mut about = about_booking(&viewer, event, &notification, date)?;
+
+                if about.wording == Wording::ToCustomer {
+                    customer_name = guest.map(|guest| guest.person.name);
+                    reply_to = customer_link::contact_for(view, &booking).map(String::from);
+                    let contact = reply_to.clone().unwrap_or_else(|| origin.sender.clone());
+                    about.rows.push(EmailDetail::Contact(contact));
+                }
+                (about, link, reply_to)
             }
             Subject::Wait(wait) => (
                 about_wait(view, event, wait, notification.topic)?,
@@ -243,6 +260,7 @@ impl BookingEmail {
         // A person who registers another's address must not be able to send them text through the
         // name.
         let account = if to.is_verified { query::user(view.store, to.user) } else { None };
+        let name = account.and_then(|user| UserText::new(user.display_name?, true).quote(true));
 
         Some(Self {
             id: format!("{}.{}@{cluster}.mesto", notification.email, to.user),
@@ -251,7 +269,7 @@ impl BookingEmail {
             has_account: to.has_account,
             language,
             at: event.at,
-            name: account.and_then(|user| UserText::new(user.display_name?, true).quote(true)),
+            name: name.or_else(|| UserText::new(customer_name?, false).quote(false)),
             link,
             about,
         })
@@ -346,6 +364,12 @@ fn about_booking(
         Addressee::User if date.details.booking.is_guest() => Wording::ToHost,
         Addressee::User if event.actor != Actor::Member(notification.user) => Wording::ByAnother,
         Addressee::User | Addressee::HostOf(_) | Addressee::FormerUser(_) => Wording::Own,
+        Addressee::Guest
+            if date.details.booking.has_no_host()
+                && gate::KNOWS_CUSTOMERS.is_enabled(view.format) =>
+        {
+            Wording::ToCustomer
+        }
         Addressee::Guest => Wording::ToGuest,
         Addressee::Attendee(_) => Wording::ToAttendee,
     };
@@ -382,7 +406,7 @@ fn about_booking(
             } else {
                 series_rows.push(affected(&entry_events, &dates));
             }
-            if news == PartNews::Stopped && wording != Wording::ToAttendee {
+            if news == PartNews::Stopped && notification.addressee == Addressee::User {
                 series_rows.extend(intent.stop_reason().map(EmailDetail::Stopped));
             }
 
@@ -465,7 +489,7 @@ fn change_reason(
         return Some(reason);
     }
 
-    let is_own = wording != Wording::ToAttendee && wording != Wording::ToGuest;
+    let is_own = !matches!(wording, Wording::ToAttendee | Wording::ToGuest | Wording::ToCustomer);
     (is_own && entry_events.contains(&EventKind::PlaceChanged { booking: booking.id }))
         .then_some(ChangeReason::Place)
 }

@@ -51,6 +51,8 @@ impl EventRecipient<'_> {
             Addressee::Attendee(_) => {
                 query::may_send_own_text(self.view.store, booking.user, self.is_verified)
             }
+            // Staff have written the texts of an outside customer's booking.
+            Addressee::Guest => booking.has_no_host(),
             _ => self.is_verified,
         };
         UserText::new(text, has_proven_authors(self.view, booking)).quote(takes_any_text)

@@ -30,8 +30,9 @@ impl BookingEmail {
         let summary = of_kind(&format!("{topic}{variant}"));
         let greeting = texts.greeting(self.name.as_ref().map(Quoted::as_str));
 
-        // A recipient without an account opts out with the token of their link.
-        let link = if self.has_account { None } else { self.link.as_deref() };
+        // An attendee without an account opts out with the token of their link.
+        let can_opt_out = !self.has_account && *wording == Wording::ToAttendee;
+        let link = self.link.as_deref().filter(|_| can_opt_out);
         let unsubscribe = link.map(invitation_link::as_unsubscribe_link);
         let footer =
             texts.format(self.footer_id(unsubscribe.is_some()), [("brand", brand.name().into())]);
@@ -180,6 +181,7 @@ impl BookingEmail {
                 ("row-note", texts.get("note-closed"))
             }
             EmailDetail::Organiser(text) => ("row-organiser", text.as_str().to_owned()),
+            EmailDetail::Contact(address) => ("row-contact", address.clone()),
             EmailDetail::Desk => ("row-desk", desk.to_owned()),
             EmailDetail::Hall => ("row-hall", place.hall.clone()),
             EmailDetail::Time => ("row-time", when.to_owned()),
@@ -204,6 +206,7 @@ impl BookingEmail {
             Wording::ToAttendee => "footer-to-attendee",
             Wording::ToGuest if self.about.approval.is_some() => "footer-to-requester",
             Wording::ToGuest => "footer-to-guest",
+            Wording::ToCustomer => "footer-to-customer",
             _ => "footer",
         }
     }
@@ -212,7 +215,8 @@ impl BookingEmail {
     fn fluent_id(&self) -> (&'static str, &'static str) {
         let About { wording, approval, cause, .. } = self.about;
         let actor = match wording {
-            Wording::ToGuest => "-to-guest",
+            Wording::ToCustomer if self.about.topic == Topic::Booked => "",
+            Wording::ToGuest | Wording::ToCustomer => "-to-guest",
             Wording::ToHost => "-to-host",
             Wording::ByAnother => "-by-another",
             Wording::Own | Wording::ToAttendee | Wording::Displaced => "",
@@ -224,7 +228,8 @@ impl BookingEmail {
         let is_unavailable =
             self.about.rows.iter().any(|row| matches!(row, EmailDetail::Unavailable(_)));
         let is_closed = is_unavailable && cause == Some(ChangeReason::Place);
-        let reader = if wording == Wording::ToAttendee { "-to-attendee" } else { "" };
+        let has_no_series_page = matches!(wording, Wording::ToAttendee | Wording::ToCustomer);
+        let reader = if has_no_series_page { "-to-attendee" } else { "" };
         let has_begun = self.about.place.interval.starts() <= self.at;
 
         match self.about.topic {

@@ -29,8 +29,12 @@ pub(crate) fn rate_limiter() -> RateLimiter {
 }
 
 pub(crate) fn link(public_url: &str, token: InvitationToken) -> String {
+    link_to(public_url, PATH, token)
+}
+
+pub(super) fn link_to(public_url: &str, path: &str, token: InvitationToken) -> String {
     format!(
-        "{}{PATH}?token={}",
+        "{}{path}?token={}",
         public_url.trim_end_matches('/'),
         BASE64_URL_SAFE_NO_PAD.encode(token.to_bytes())
     )
@@ -41,7 +45,7 @@ pub(crate) fn as_unsubscribe_link(link: &str) -> String {
     link.replace(&format!("{PATH}?token="), &format!("{UNSUBSCRIBE_PATH}?token="))
 }
 
-fn parse(token: &str) -> Result<InvitationToken, Failure> {
+pub(super) fn parse(token: &str) -> Result<InvitationToken, Failure> {
     let bytes = BASE64_URL_SAFE_NO_PAD.decode(text::token(token)).unwrap_or_default();
     InvitationToken::from_bytes(&bytes).ok_or_else(invalid)
 }

@@ -2,6 +2,7 @@
 
 mod approval;
 pub mod attendees;
+pub mod customer_link;
 pub mod devices;
 pub mod display;
 mod door;

@@ -10,11 +10,12 @@ use mesto_booking::model::{Desk, Guest, Language, MeetingCommand, Question, Rule
 use mesto_booking::query::DetailsReader;
 use mesto_booking::rules::bookings::origin::Origin;
 use mesto_booking::values::{
-    Added, DeskId, DisplayName, Email, HOUR_MS, LocalDate, MINUTE_MS, Name, Since, TimeZoneName,
+    Added, DeskId, DisplayName, Email, HOUR_MS, LocalDate, MINUTE_MS, Name, TimeZoneName,
     TokenHash, gate,
 };
 use mesto_booking::{Actor, Command, Instant, Interval, Refusal, query};
 
+use super::customer_link::CustomerPage;
 use super::questions::{Asking, resolve, to_json};
 use super::request_token::{self, SealedRequest};
 use crate::shared::collation::sort_by_name;
@@ -104,7 +105,7 @@ pub struct PublicRoom {
 #[derive(Debug, Clone)]
 pub enum RequestState {
     Unconfirmed { room: Box<Desk>, interval: Interval, time_zone: TimeZoneName },
-    Confirmed(Box<ShownBooking>),
+    Confirmed(Box<CustomerPage>),
 }
 
 impl Service {
@@ -222,8 +223,8 @@ impl Service {
         token: &str,
     ) -> Result<Indexed<ShownBooking>, Failure> {
         let hash = request_token::hash(token);
-        if let Some(booking) = self.booking_of_request(token).await? {
-            return Ok(booking);
+        if let Some(page) = self.customer_page(token).await? {
+            return Ok(page.map(|page| page.next.shown));
         }
 
         let request = self.unseal_request(token).await?.ok_or_else(invalid_token)?;
@@ -238,51 +239,11 @@ impl Service {
         self.show_to(DetailsReader::Guest, decided.map_err(discreet)?).await
     }
 
-    /// Cancels the booking of a link.
-    #[boxed]
-    pub async fn withdraw_request(
-        &self,
-        context: &Context,
-        token: &str,
-    ) -> Result<Indexed<ShownBooking>, Failure> {
-        let booking = self.booking_of_request(token).await?.ok_or_else(invalid_token)?;
-        if booking.value.details.booking.cancelled_at.is_some() {
-            return Ok(booking);
-        }
-
-        let command = MeetingCommand::WithdrawRequest { token: request_token::hash(token) };
-        let proposed =
-            self.propose(Actor::System, &Write::unkeyed(context), command.into()).await?;
-        self.show_to(DetailsReader::Guest, proposed).await
-    }
-
-    /// Checks in to the booking of a link.
-    #[boxed]
-    pub async fn check_in_request(
-        &self,
-        context: &Context,
-        token: &str,
-    ) -> Result<Indexed<ShownBooking>, Failure> {
-        let booking = self.booking_of_request(token).await?.ok_or_else(invalid_token)?;
-
-        // Every check-in counts towards the rate limit of links, whether or not it succeeds.
-        let key = booking.value.details.booking.id.to_string();
-        let now_ms = self.now_ms();
-        self.invitation_links.check(&key, now_ms).map_err(too_many)?;
-        self.invitation_links.failed(&key, now_ms);
-
-        let command =
-            MeetingCommand::CheckInRequest { since: Since, token: request_token::hash(token) };
-        let proposed =
-            self.propose(Actor::System, &Write::unkeyed(context), command.into()).await?;
-        self.show_to(DetailsReader::Guest, proposed).await
-    }
-
     /// The state of the request of a link. It changes nothing, because mail scanners follow links.
     #[boxed]
     pub async fn request_state(&self, token: &str) -> Result<RequestState, Failure> {
-        if let Some(booking) = self.booking_of_request(token).await? {
-            return Ok(RequestState::Confirmed(Box::new(booking.value)));
+        if let Some(page) = self.customer_page(token).await? {
+            return Ok(RequestState::Confirmed(Box::new(page.value)));
         }
 
         let SealedRequest { desk, interval, .. } =
@@ -293,18 +254,6 @@ impl Service {
             Some(RequestState::Unconfirmed { room: Box::new(room), interval, time_zone })
         });
         state?.value.ok_or_else(invalid_token)
-    }
-
-    async fn booking_of_request(
-        &self,
-        token: &str,
-    ) -> Result<Option<Indexed<ShownBooking>>, Failure> {
-        let read = self.read(Viewer::System, Consistency::Linearizable, |view| {
-            query::booking_of_request(view.store, request_token::hash(token))
-                .map(|booking| view.show(&booking, DetailsReader::Guest))
-        });
-        let Indexed { value, index } = read.await?;
-        Ok(value.map(|value| Indexed { value, index }))
     }
 }
 
@@ -399,12 +348,12 @@ fn confirmation(
     .into())
 }
 
-fn invalid_token() -> Failure {
+pub(super) fn invalid_token() -> Failure {
     Failure::refused(Refusal::TokenInvalid, 0)
 }
 
 /// Leaves out the reason of a block, which is for members.
-fn discreet(mut failure: Failure) -> Failure {
+pub(super) fn discreet(mut failure: Failure) -> Failure {
     if let Failure::Refused(refused) = &mut failure
         && let Refusal::DeskBlocked { reason, .. } = &mut refused.refusal
     {

@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, BTreeSet, btree_map::Entry};
 
 use mesto_booking::model::{Desk, DeskKind, Hall, Rules, Space, ZoneRules};
 use mesto_booking::query::Blocked;
+use mesto_booking::rules::memberships::access::PlanAccess;
 use mesto_booking::rules::memberships::team::is_reserved_for_other_teams;
 use mesto_booking::values::{
     BlockId, BookingId, DeskId, LocalDate, MINUTE_MS, Reason, SpaceId, UserId, ZoneId, gate,
@@ -83,6 +84,8 @@ pub struct Day {
     /// The desks that the viewer's membership plan does not include, or that are kept for other
     /// teams.
     pub desks_outside_plan: BTreeSet<DeskId>,
+    /// Whether the reason is that the viewer has no membership on this date.
+    pub lacks_membership: bool,
     /// The time that is left of the viewing member's allowances on that date, for each kind that
     /// has a limit.
     pub allowance_ms: BTreeMap<DeskKind, u64>,
@@ -229,7 +232,7 @@ fn day(
     let closure =
         closures.iter().find(|closure| closure.date == date).map(|closure| closure.reason.clone());
 
-    let DayContents { slots, grids, desks, opens, blocks, desks_outside_plan } =
+    let DayContents { slots, grids, desks, opens, blocks, desks_outside_plan, lacks_membership } =
         contents(view, whole, (date, nights), moving)?;
     let is_of_date = |slot: &Slot| schedule.date_of(slot.interval.starts()) <= Some(date);
 
@@ -252,6 +255,7 @@ fn day(
         bookable,
         books_running,
         desks_outside_plan,
+        lacks_membership,
         closure,
         opens: opens.filter(|from| *from > view.now),
         blocks,
@@ -305,6 +309,7 @@ struct DayContents {
     opens: Option<Instant>,
     blocks: Vec<(DeskId, Interval, Reason)>,
     desks_outside_plan: BTreeSet<DeskId>,
+    lacks_membership: bool,
 }
 
 /// The slots of one zone, on a date and in the nights that were asked for.
@@ -380,6 +385,7 @@ fn contents(
             opens,
             blocks: Vec::new(),
             desks_outside_plan: BTreeSet::new(),
+            lacks_membership: false,
         });
     };
 
@@ -410,6 +416,7 @@ fn contents(
     };
     let desks_outside_plan =
         desks.iter().filter(|desk| !is_in_plan(desk)).map(|desk| desk.id).collect();
+    let lacks_membership = matches!(access, Some((_, PlanAccess::Nothing)));
 
     let with_cells = |desk: Desk| {
         let zone = &by_rules[&desk.rules_key()].zone;
@@ -431,7 +438,7 @@ fn contents(
         Some(_) => block_reasons(view, space.id, span, &occupancy.blocked),
         None => Vec::new(),
     };
-    Ok(DayContents { slots, grids, desks, opens, blocks, desks_outside_plan })
+    Ok(DayContents { slots, grids, desks, opens, blocks, desks_outside_plan, lacks_membership })
 }
 
 /// Everything that decides the cells of one desk, for one viewer.

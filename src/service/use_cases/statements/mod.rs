@@ -2,6 +2,7 @@
 
 mod billing;
 mod closing;
+pub mod customers;
 pub mod drafts;
 pub mod extras;
 pub mod invoices;

@@ -1,16 +1,26 @@
 //! The lines of outside customers, and the codes of corrections.
 
 use mesto_booking::values::UserId;
+use mesto_service::shared::MailRoute;
 use serde_json::json;
 
 use super::cells;
 use crate::api::club::{Club, email, hours, succeeded, with_overage};
 use crate::api::fixture::post;
+use crate::pages::mail::configure;
 
 async fn rent(club: &Club, name: &str, desk: &str, date: &str, hours: (i64, i64)) -> String {
     let body = json!({"user": UserId::NOBODY.to_string(), "guest": {"name": name}});
     let booking = succeeded(club.staff_books(desk, date, hours, body).await);
     booking["id"].as_str().expect("an id").to_owned()
+}
+
+/// Books the room for a customer who is sent a link, and can thus be released.
+async fn rent_with_link(club: &Club, date: &str, hours: (i64, i64)) -> String {
+    configure(&club.app, "", |report| report.mail = MailRoute::Smtp);
+    let booking = club.walk_in("quokka", date, hours).await;
+    club.emails().await;
+    booking
 }
 
 async fn lines(club: &Club, month: &str) -> Vec<String> {
@@ -134,7 +144,7 @@ async fn a_no_show_is_invoiced_where_a_members_is_and_can_be_waived() {
         let club = Club::with_front_desk(&[]).await;
         let check_in = json!({"opens_minutes_before": 10, "release_minutes_after": 10});
         club.rules(json!({"charge_no_shows": is_charged, "check_in": check_in})).await;
-        let booking = rent(&club, "Quokka", &club.room, "03-03", (9, 11)).await;
+        let booking = rent_with_link(&club, "03-03", (9, 11)).await;
 
         super::exceptions::be_late(&club, "03-03", 9).await;
         assert_eq!(lines(&club, "03").await, wanted);
@@ -149,7 +159,7 @@ async fn a_customer_who_comes_late_pays_for_the_whole_booking_once() {
     let check_in = json!({"opens_minutes_before": 10, "release_minutes_after": 10});
     let rules = json!({"charge_no_shows": true, "book_running_slot": true, "check_in": check_in});
     club.rules(rules).await;
-    let booking = rent(&club, "Quokka", &club.room, "03-03", (9, 12)).await;
+    let booking = rent_with_link(&club, "03-03", (9, 12)).await;
 
     super::exceptions::be_late(&club, "03-03", 10).await;
     let arrival = post(&format!("/api/v1/bookings/{booking}/arrival"));

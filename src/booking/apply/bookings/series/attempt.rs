@@ -14,7 +14,7 @@ use crate::rules::memberships::balance;
 use crate::rules::statements::amounts;
 use crate::store::keys::{self, series_details};
 use crate::values::ids::index_of;
-use crate::values::{Month, Since, gate};
+use crate::values::{DeskId, Month, Since, gate};
 
 /// Why a date was not booked.
 pub(super) enum Obstacle {
@@ -33,8 +33,10 @@ impl Obstacle {
         let reason = SkipReason::of(&refusal);
         match refusal {
             _ if refusal.is_transient() || refusal == Refusal::BadCommand => Self::Stale(refusal),
-            Refusal::NotInPlan if is_paused => Self::OfDate(reason),
-            Refusal::NotInPlan | Refusal::TeamsOnly => Self::Lasting(StopReason::NotInPlan),
+            Refusal::NotInPlan | Refusal::NoMembership(_) if is_paused => Self::OfDate(reason),
+            Refusal::NotInPlan | Refusal::NoMembership(_) | Refusal::TeamsOnly => {
+                Self::Lasting(StopReason::NotInPlan)
+            }
             Refusal::DeskInactive | Refusal::SpaceClosed | Refusal::EmailUnverified => {
                 Self::Lasting(StopReason::Refused(Since, reason))
             }
@@ -72,15 +74,14 @@ impl Applier<'_> {
         intent: &Intent,
         new: &NewDate,
     ) -> Result<Booking, Obstacle> {
+        if self.guest_of(series).is_some() {
+            return self.attempt_for_customer((series, attendees), intent, new);
+        }
+
         let user = keys::USER.get(self.store, series.user).filter(User::is_active);
         let user = user.ok_or(Obstacle::Lasting(StopReason::Suspended))?;
 
-        let cancelled = intent.booking_on(new.date).map(|id| self.stored_booking(id));
-        let template = &intent.part_on(new.date).template;
-        let desk = cancelled.as_ref().map_or(template.desk, |booking| booking.desk);
-        if keys::DESK.get(self.store, desk).is_none_or(|desk| desk.is_archived()) {
-            return Err(Obstacle::Lasting(StopReason::DeskRemoved));
-        }
+        let (desk, cancelled) = self.place_of_date(intent, new)?;
 
         let mut days = new.placement.local.days(new.placement.interval);
         let is_paused = days.any(|(date, _)| user.is_paused_on(date));
@@ -90,11 +91,8 @@ impl Applier<'_> {
         let authority = Authority::of(&user);
         let booker = Booker { series, authority, attendees, before: None };
         let attempt = |applier: &mut Applier<'_>, allowed_costs: u64| {
-            let booked = applier.without_series_emails(|applier| match &cancelled {
-                Some(old) => applier.restore_by(authority, old, &new.placement),
-                None => applier.book_with_attendees(booker, intent, new),
-            });
-            let booking = booked.map_err(obstacle)?;
+            let booking = applier.book_or_restore(booker, intent, new, cancelled.as_ref());
+            let booking = booking.map_err(obstacle)?;
 
             // These are checked last, because most attempts have failed by now.
             if has_earlier_claim(applier.store, series, intent, new.date) {
@@ -122,6 +120,58 @@ impl Applier<'_> {
             return self.atomically(|applier| attempt(applier, costs_before));
         }
         result
+    }
+
+    /// As [`Self::attempt_date`]. An outside customer has no account, and is booked for as by staff.
+    fn attempt_for_customer(
+        &mut self,
+        (series, attendees): (&Series, &[SeriesAttendee]),
+        intent: &Intent,
+        new: &NewDate,
+    ) -> Result<Booking, Obstacle> {
+        let (_, cancelled) = self.place_of_date(intent, new)?;
+        let obstacle = |refusal| Obstacle::of(refusal, false);
+
+        // Staff could book a date that has begun, and its guest would count as having walked in.
+        if new.placement.interval.starts() <= self.now() {
+            return Err(obstacle(Refusal::InThePast));
+        }
+        if has_earlier_claim(self.store, series, intent, new.date) {
+            return Err(Obstacle::OfDate(SkipReason::TAKEN));
+        }
+
+        let booker = Booker { series, authority: Authority::All, attendees, before: None };
+        self.atomically(|applier| applier.book_or_restore(booker, intent, new, cancelled.as_ref()))
+            .map_err(obstacle)
+    }
+
+    /// The desk of a date, and its cancelled booking if it has one.
+    fn place_of_date(
+        &self,
+        intent: &Intent,
+        new: &NewDate,
+    ) -> Result<(DeskId, Option<Booking>), Obstacle> {
+        let cancelled = intent.booking_on(new.date).map(|id| self.stored_booking(id));
+        let template = &intent.part_on(new.date).template;
+        let desk = cancelled.as_ref().map_or(template.desk, |booking| booking.desk);
+
+        if keys::DESK.get(self.store, desk).is_none_or(|desk| desk.is_archived()) {
+            return Err(Obstacle::Lasting(StopReason::DeskRemoved));
+        }
+        Ok((desk, cancelled))
+    }
+
+    fn book_or_restore(
+        &mut self,
+        booker: Booker<'_>,
+        intent: &Intent,
+        new: &NewDate,
+        cancelled: Option<&Booking>,
+    ) -> Result<Booking, Refusal> {
+        self.without_series_emails(|applier| match cancelled {
+            Some(old) => applier.restore_by(booker.authority, old, &new.placement),
+            None => applier.book_with_attendees(booker, intent, new),
+        })
     }
 
     pub(super) fn book_with_attendees(

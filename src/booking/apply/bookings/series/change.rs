@@ -9,7 +9,7 @@ use crate::model::{
     Actor, Booking, Conflict, FormerReply, Intent, IntentChange, MAX_OCCURRENCES, Part, PartNews,
     RecordKind, Refusal, Series, SeriesChange, SeriesMove, SkipReason,
 };
-use crate::rules::authorization::account_to_seat;
+use crate::rules::authorization::{account_to_seat, host_booked_for};
 use crate::rules::bookings::series::rivals::first_contested;
 use crate::rules::memberships::balance;
 use crate::store::keys::series_details;
@@ -123,7 +123,11 @@ impl Applier<'_> {
         let desks = new.parts.iter().filter(|part| is_edited(new, part, wanted));
         for desk in desks.map(|part| part.template.desk) {
             keys::DESK.get(self.store, desk).ok_or(Refusal::NotFound(RecordKind::Desk))?;
-            account_to_seat(self.store, self.actor, Some(series.user), desk)?;
+            if self.guest_of(series).is_some() {
+                host_booked_for(self.view(), self.actor, Some(series.user), desk)?;
+            } else {
+                account_to_seat(self.store, self.actor, Some(series.user), desk)?;
+            }
         }
         Ok(())
     }

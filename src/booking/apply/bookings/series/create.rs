@@ -10,11 +10,11 @@ use crate::model::{
     Actor, Answer, Booking, Intent, Invalid, MAX_GAPS, MAX_OCCURRENCES, MoveTo, NewDate, NewIntent,
     Outcome, PartNews, PartText, Placement, RecordKind, Refusal, Series, SeriesDate, SeriesDetails,
 };
-use crate::rules::authorization::{account_to_seat, own_booking};
+use crate::rules::authorization::{account_to_seat, host_booked_for, own_booking};
 use crate::rules::bookings::judge::guests::check_capacity;
 use crate::rules::bookings::judge::may_change;
 use crate::store::keys;
-use crate::values::{Added, BookingId, Change, SeriesId, UserId};
+use crate::values::{Added, BookingId, Change, Month, SeriesId, UserId};
 
 impl Applier<'_> {
     /// Makes a series, and books its dates within the booking window. It writes even if it refuses,
@@ -28,7 +28,11 @@ impl Applier<'_> {
         new: &NewIntent,
     ) -> Result<Outcome, Refusal> {
         let desk = new.template.desk;
-        let user = account_to_seat(self.store, self.actor, for_user, desk)?.id;
+        let user = if details.guest.is_some() {
+            host_booked_for(self.view(), self.actor, Some(UserId::NOBODY), desk)?
+        } else {
+            account_to_seat(self.store, self.actor, for_user, desk)?.id
+        };
         check_size(occurrences, new)?;
         let space =
             keys::DESK.get(self.store, desk).ok_or(Refusal::NotFound(RecordKind::Desk))?.space;
@@ -58,6 +62,10 @@ impl Applier<'_> {
         }
         keys::series_details::put_text(self.store, id, 0, text);
         keys::SERIES_OF_USER.insert(self.store, (user, id));
+        if let Some(guest) = details.guest.as_deref() {
+            self.record_series_guest(id, Month::of(details.first), guest.clone())?;
+            self.watch_series_retention(id);
+        }
 
         // Book the dates.
         let mut attendees = self.first_series_attendees(adopted.as_ref(), details);

@@ -3,8 +3,8 @@
 use crate::apply::Applier;
 use crate::apply::bookings::Draft;
 use crate::model::{
-    Booking, Conflict, Intent, NewDate, NewInfo, Quota, Refusal, Series, SeriesAttendee,
-    SeriesDate, SkipReason,
+    Actor, Booking, Conflict, Intent, NewDate, NewInfo, Overrides, Quota, Refusal, Series,
+    SeriesAttendee, SeriesDate, SeriesGuest, SkipReason,
 };
 use crate::rules::authorization::Authority;
 use crate::rules::bookings::admission::Admission;
@@ -13,7 +13,8 @@ use crate::rules::bookings::judge::guests::check_capacity;
 use crate::rules::bookings::series::rivals::has_earlier_claim;
 use crate::rules::memberships::balance;
 use crate::store::keys;
-use crate::values::{Added, BookingId, DAY_MS, LocalDate, gate};
+use crate::values::ids::index_of;
+use crate::values::{Added, BookingId, DAY_MS, LocalDate, UserId, gate};
 
 /// A date that starts this soon may take its user's last open booking.
 const URGENT_MS: u64 = 2 * DAY_MS;
@@ -48,7 +49,10 @@ impl Applier<'_> {
         let part = intent.part_on(new.date);
         let desk = part.template.desk;
 
-        let admission = Admission::by(self.view(), authority, series.user);
+        let guest = self.guest_of(series);
+        let admission = Admission::by(self.view(), authority, series.user)
+            .for_guest(guest.is_some())
+            .granting(self.overrides_of(guest.as_ref(), intent));
         let case = admission.case(desk, &new.placement)?;
         if self.can_wait(intent, new)
             && let Some(quota) = case.fills_open_bookings()
@@ -63,8 +67,10 @@ impl Applier<'_> {
         check_capacity(self.view(), desk, series.user, coming.map(|one| &one.attendee.person))?;
 
         let text = keys::series_details::text(self.store, series.id, part.number);
+        let earlier_price_index = self.quoted_price_index(series, intent);
         let info = NewInfo {
             title: text.title,
+            guest: guest.map(|guest| guest.person),
             answers: Added(Some(text.answers).filter(|answers| !answers.is_empty())),
             description: Added(text.description),
             ..NewInfo::default()
@@ -76,9 +82,36 @@ impl Applier<'_> {
             series: Some(series.id),
             is_recurring: series.first.is_some(),
             is_approved: Some(new.date) <= part.template.approved_until && !needs_decision,
+            earlier_price_index,
             ..with_text
         };
         Ok(self.create(&admitted, draft))
+    }
+
+    /// The outside customer of a series, unless they are erased.
+    pub(super) fn guest_of(&self, series: &Series) -> Option<SeriesGuest> {
+        if series.user == UserId::NOBODY {
+            keys::SERIES_GUEST.get(self.store, series.id)
+        } else {
+            None
+        }
+    }
+
+    fn overrides_of(&self, guest: Option<&SeriesGuest>, intent: &Intent) -> Overrides {
+        match guest.filter(|guest| guest.overrides_rules) {
+            Some(_) if self.actor == Actor::System => Overrides::of_later_dates(),
+            Some(_) => Overrides::of_series(intent.until != LocalDate::LAST),
+            None => Overrides::NONE,
+        }
+    }
+
+    /// An outside customer cannot agree to a new price, so their series skips no date for one. If it
+    /// has an end, the dates that it books by itself keep the prices that were quoted.
+    fn quoted_price_index(&self, series: &Series, intent: &Intent) -> Option<u64> {
+        let is_quoted = series.user == UserId::NOBODY
+            && self.actor == Actor::System
+            && intent.until != LocalDate::LAST;
+        is_quoted.then(|| intent.agreed_index.unwrap_or(index_of(series.id.number())))
     }
 
     /// Whether a date can be booked later, so that its user keeps an open booking for other things.

@@ -22,7 +22,8 @@ impl Applier<'_> {
         self.arm(Timer { due, kind: TimerKind::SeriesExpires, id: id.number() });
     }
 
-    /// Erases the attendees and the parts whose last dates are older than the retention period.
+    /// Erases the attendees, the outside customer and the parts whose last dates are older than the
+    /// retention period.
     pub(in crate::apply) fn expire_series_details(&mut self, id: SeriesId) {
         let mut series = self.stored_series(id);
         let Some(mut intent) = series.intent.as_deref().cloned() else {
@@ -56,7 +57,12 @@ impl Applier<'_> {
             series_details::put_text(self.store, id, part.number, PartText::default());
         }
 
-        if has_attendees || intent.parts.len() > 1 || intent.interruption.is_some() {
+        if is_over {
+            self.erase_series_guest(&series);
+        }
+
+        let has_people = has_attendees || keys::SERIES_GUEST.get(self.store, id).is_some();
+        if has_people || intent.parts.len() > 1 || intent.interruption.is_some() {
             self.watch_series_retention(id);
         }
         if !ended.is_empty() || expired.is_some() {
@@ -87,15 +93,7 @@ impl Applier<'_> {
 
         let own = keys::SERIES_OF_USER.newest_of(self.store, user, None, MAX_OWN_SERIES + 1);
         for id in own.iter().take(MAX_OWN_SERIES) {
-            let mut series = self.stored_series(*id);
-            let mut intent = self.intent_of(&series);
-            if intent.has_undecided_days() {
-                self.stop_rolling(&series, &mut intent, StopReason::Suspended);
-            }
-            if self.is_enabled(gate::RETRIES_REFUSED_DATES) {
-                intent.leave_out_refused((intent.parts[0].from, LocalDate::LAST));
-            }
-            self.save_intent(&mut series, intent);
+            let series = self.end_series(*id);
             self.erase_series_texts(&series);
         }
 
@@ -104,6 +102,39 @@ impl Applier<'_> {
             series_details::delete_attendee(self.store, *key);
         }
         own.len() > MAX_OWN_SERIES || listed.len() > MAX_ERASED
+    }
+
+    /// Keeps a series from booking any further date.
+    fn end_series(&mut self, id: SeriesId) -> Series {
+        let mut series = self.stored_series(id);
+        let mut intent = self.intent_of(&series);
+        if intent.has_undecided_days() {
+            self.stop_rolling(&series, &mut intent, StopReason::Suspended);
+        }
+        if self.is_enabled(gate::RETRIES_REFUSED_DATES) {
+            intent.leave_out_refused((intent.parts[0].from, LocalDate::LAST));
+        }
+
+        self.save_intent(&mut series, intent);
+        series
+    }
+
+    /// Ends the series of an outside customer, and erases them from it. Its booked dates stay.
+    pub(in crate::apply) fn erase_series_of_customer(&mut self, id: SeriesId) {
+        if keys::SERIES_GUEST.get(self.store, id).is_some() {
+            let series = self.end_series(id);
+            self.erase_series_guest(&series);
+        }
+    }
+
+    /// The texts go too, since they may name the customer.
+    fn erase_series_guest(&mut self, series: &Series) {
+        if let Some(guest) = keys::SERIES_GUEST.get(self.store, series.id) {
+            keys::SERIES_GUEST.delete(self.store, series.id);
+            keys::SERIES_OF_CUSTOMER.remove(self.store, (guest.customer, series.id));
+            self.erase_series_texts(series);
+            self.expire_customer(guest.customer);
+        }
     }
 
     /// Takes an address off the series that list it without an account, and are newer than `after`.

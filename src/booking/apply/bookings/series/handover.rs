@@ -23,6 +23,10 @@ impl Applier<'_> {
     /// atomically.
     pub(super) fn hand_over_series(&mut self, handover: &Handover) -> Result<Outcome, Refusal> {
         let mut series = self.own_series(handover.series)?;
+        // An outside customer's bookings are those of a guest, which no member can take over.
+        if series.bookings().next().is_some_and(|id| self.stored_booking(id).has_no_host()) {
+            return Err(Refusal::Forbidden);
+        }
         if handover.user == series.user {
             return Ok(self.series_outcome(series));
         }

@@ -262,6 +262,7 @@ impl Applier<'_> {
             answers: stored.answers,
             attendees: Added(if people.is_empty() { None } else { Some(people) }),
             description: Added(stored.description),
+            customer: Added(None),
         };
         Ok(Draft {
             series: Some(series.id),

@@ -6,7 +6,7 @@
 use super::recurrence::Recurrence;
 use super::{Intent, IntentChange, NewIntent};
 use crate::model::bookings::batch::ids_after;
-use crate::model::{Answer, Booking, MoveTo, Person, Placement};
+use crate::model::{Answer, Booking, MoveTo, NewSeriesGuest, Person, Placement};
 use crate::values::{
     Added, AddedChange, BookingId, Change, Description, DeskId, Instant, LocalDate, SeriesId,
     SpaceId, Title, UserId, gate,
@@ -56,6 +56,8 @@ pub struct SeriesDetails {
     pub description: Option<Description>,
     pub attendees: Vec<Person>,
     pub intent: Added<10, Box<NewIntent>>,
+    /// Set if it is for an outside customer. The series then has no user.
+    pub guest: Added<12, Box<NewSeriesGuest>>,
 }
 
 /// New weekdays, or a new end, of a series without an intent.

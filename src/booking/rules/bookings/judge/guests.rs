@@ -50,7 +50,12 @@ impl Hosting {
         // A guest may sit only where the host's own plan and team allow.
         let access = access::plan_access(view, self.host, date);
         if !access.allows(desk, desk.is_assigned_to(self.host, date)) {
-            return Err(Refusal::NotInPlan);
+            let is_away = access == access::PlanAccess::Nothing;
+            return Err(if is_away {
+                access::no_membership(view.format)
+            } else {
+                Refusal::NotInPlan
+            });
         }
         if is_reserved_for_other_teams(store, self.host, desk, date) {
             return Err(Refusal::TeamsOnly);

@@ -9,7 +9,7 @@ use crate::model::{
     AllowanceKey, CountedBooking, Cover, MembershipPlan, Pricing, Quota, Refusal, User,
 };
 use crate::rules::bookings::origin::Applies;
-use crate::rules::memberships::access::{PlanAccess, is_own_desk};
+use crate::rules::memberships::access::{PlanAccess, is_own_desk, no_membership};
 use crate::rules::memberships::balance::{PROPOSED, Proposal};
 use crate::rules::memberships::month::booked_ms;
 use crate::rules::memberships::team::is_reserved_for_other_teams;
@@ -126,7 +126,14 @@ impl Case<'_> {
             _ => self.is_in_plans_of_months(),
         };
         if !is_in_plan {
-            return require(self.only_shrinks(), || Refusal::NotInPlan);
+            let lacks_access = |date| {
+                dated.is_some_and(|account| {
+                    PlanAccess::of(self.store, account, date, self.format) == PlanAccess::Nothing
+                })
+            };
+            let is_away = lacks_access(local.date) || lacks_access(last_date);
+            let refusal = if is_away { no_membership(self.format) } else { Refusal::NotInPlan };
+            return require(self.only_shrinks(), || refusal);
         }
 
         let is_kept_on = |date| is_reserved_for_other_teams(self.store, user, &self.desk, date);

@@ -42,6 +42,20 @@ impl Overrides {
         Self(self.0 & Self::of(Rule::OpeningHours).union(Self::of(Rule::Closures)).0)
     }
 
+    /// Those of the dates that a series books by itself: it never books a holiday, and waits for the
+    /// booking window.
+    pub(crate) fn of_later_dates() -> Self {
+        let rules = [Rule::OpeningHours, Rule::LongestBooking, Rule::ShortestBooking];
+        rules.into_iter().map(Self::of).fold(Self::NONE, Self::union)
+    }
+
+    /// Those of the dates of a series that staff book or move themselves. They can book all dates of
+    /// one that has an end.
+    pub fn of_series(has_end: bool) -> Self {
+        let window = if has_end { Self::of(Rule::DaysAhead) } else { Self::NONE };
+        Self::of_later_dates().union(Self::of(Rule::MinimumNotice)).union(window)
+    }
+
     /// Without those that were granted to one person.
     pub(crate) fn without_quotas(self) -> Self {
         let of_place = self.rules().filter(|rule| !Rule::OF_PEOPLE.contains(rule));

@@ -3,10 +3,11 @@
 //! An undecided date holds no desk, so the booking rules cannot tell them apart. The series that
 //! has wanted the place first gets it.
 
-use crate::model::{Intent, Series, Template};
+use crate::model::{Intent, Placement, Series, Template};
+use crate::rules::bookings::judge::MAX_DAYS_TOUCHED;
 use crate::store::{Store, keys};
 use crate::values::ids::index_of;
-use crate::values::{DeskId, LocalDate};
+use crate::values::{DAY_MINUTES, DeskId, LocalDate, MINUTE_MS};
 
 /// For how many days after its booked dates a series is compared with the others.
 pub(crate) const COMPARED_DAYS: u32 = 366;
@@ -57,6 +58,35 @@ pub fn first_contested(
         !had_place(old, *date, place)
             && others.iter().any(|(_, other)| will_book(other, *date, place))
     })
+}
+
+/// The rolling series that would have to skip a date, if a single booking took this place.
+pub fn displaced_by(store: &dyn Store, desk: DeskId, placement: &Placement) -> Vec<Series> {
+    // Local minutes since the epoch make times on different dates comparable.
+    let minute_of = |date: LocalDate, minute: u16| {
+        u64::from(date.days_since_epoch()) * u64::from(DAY_MINUTES) + u64::from(minute)
+    };
+    let local = placement.local;
+    let starts = minute_of(local.date, local.minute);
+    let ends = starts + placement.interval.length_ms() / MINUTE_MS;
+
+    let is_displaced = |intent: &Intent, date: LocalDate| {
+        let place = &intent.part_on(date).template;
+        let own_start = minute_of(date, place.start_minute);
+        let overlaps = own_start < ends && starts < own_start + u64::from(place.minutes);
+        place.desk == desk && overlaps && will_book(intent, date, place)
+    };
+    // A date of the day before may last into this one.
+    let days = local.days(placement.interval).take(MAX_DAYS_TOUCHED).map(|(date, _)| date);
+    let dates: Vec<_> = local.date.previous().into_iter().chain(days).collect();
+
+    let ids = keys::ROLLING_AT_DESK.newest_of(store, desk, None, MAX_RIVALS);
+    let mut all: Vec<_> = ids.into_iter().filter_map(|id| keys::SERIES.get(store, id)).collect();
+    all.retain(|series| {
+        let intent = series.intent.as_deref();
+        intent.is_some_and(|intent| dates.iter().any(|date| is_displaced(intent, *date)))
+    });
+    all
 }
 
 /// Whether a series has wanted all of a place on a date.

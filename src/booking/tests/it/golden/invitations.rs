@@ -31,6 +31,7 @@ fn the_new_commands_keep_their_bytes() {
         description: "D".parse().ok(),
         attendees: attendees.clone(),
         intent: Added(None),
+        guest: Default::default(),
     };
     golden.pin(
         "create_series",

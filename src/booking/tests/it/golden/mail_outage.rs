@@ -19,6 +19,7 @@ fn an_outage_keeps_its_bytes() {
         dead: 3,
         pushed_out: Added(Some(4)),
         outage: Added(Some(Outage { since, reason })),
+        sent_from: Default::default(),
     };
     golden.pin("report_outage", command);
     golden.pin("outbox", outbox);

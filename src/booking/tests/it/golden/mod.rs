@@ -15,6 +15,7 @@ mod begun_day;
 mod branding;
 mod check_in_and_waitlist;
 mod copied_links;
+mod customers;
 mod date_events;
 mod dates;
 mod file;
@@ -361,7 +362,7 @@ fn advance_mail() -> Command {
     let failed = vec![SendAttempt { email, trouble, retry_in_ms }];
     let from = 0;
     let to = 0x7_0000;
-    MailCommand::AdvanceMail { from, to, failed }.into()
+    MailCommand::AdvanceMail { from, to, failed, has_mail_server: Default::default() }.into()
 }
 
 fn account_commands(user: UserId) -> Vec<(&'static str, Actor, Command)> {

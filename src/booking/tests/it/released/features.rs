@@ -23,7 +23,7 @@ use crate::{
     world::{World, desk_draft, hour, import_row, moment},
 };
 
-pub(super) fn worlds() -> [(String, World); 24] {
+pub(super) fn worlds() -> [(String, World); 25] {
     [
         ("keys", keys()),
         ("guests and titles", guests()),
@@ -47,6 +47,7 @@ pub(super) fn worlds() -> [(String, World); 24] {
         ("rates and amounts", super::rates::world()),
         ("fees in advance, credits and numbers", super::invoices::world()),
         ("a link to join", super::join_links::world()),
+        ("outside customers", super::customers::world()),
         ("set, keep and clear", super::edits::world()),
         ("timelines and exceptions by staff", super::timelines::world()),
     ]

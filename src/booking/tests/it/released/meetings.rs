@@ -188,6 +188,7 @@ fn recurring_event(world: &mut World, room: DeskId, (anna, boris): (UserId, User
             is_picked: Default::default(),
         }],
         intent: Added(None),
+        guest: Default::default(),
     };
     let rule = daily(&occurrences);
     let answers = Added(None);
@@ -258,6 +259,7 @@ fn rolling_series(world: &mut World, user: UserId, desk: DeskId) {
         description: None,
         attendees: Vec::new(),
         intent: Added(Some(Box::new(intent))),
+        guest: Default::default(),
     };
     let create = Command::CreateSeries {
         for_user: None,

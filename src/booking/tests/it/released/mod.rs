@@ -9,6 +9,7 @@
 
 mod allowances;
 mod coverage;
+pub(crate) mod customers;
 pub(crate) mod dates;
 mod edge_cases;
 mod edits;

@@ -85,7 +85,7 @@ fn intent_of(world: &World, series: SeriesId) -> Intent {
 }
 
 /// A daily series without an end, of which two dates are decided.
-fn create(world: &World, desk: DeskId, first_day: u64) -> Command {
+pub(super) fn create(world: &World, desk: DeskId, first_day: u64) -> Command {
     let occurrences = [first_day, first_day + 1].map(|day| world.place(desk, hour(day, 9)));
     let rule = daily(&occurrences);
     let template = Template {
@@ -111,6 +111,7 @@ fn create(world: &World, desk: DeskId, first_day: u64) -> Command {
         description: "Agenda".parse().ok(),
         attendees: attendees(),
         intent: Added(Some(Box::new(intent))),
+        guest: Default::default(),
     };
 
     Command::CreateSeries {

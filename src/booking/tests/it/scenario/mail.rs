@@ -29,7 +29,15 @@ impl Story {
                 let failed = attempt.filter(|attempt| attempt.trouble.is_some()).collect();
                 let ahead = line.number("ahead").unwrap_or(0);
                 let to = EmailId::assigned(self.world.index + 1 + ahead, 0).number();
-                (system, MailCommand::AdvanceMail { from, to, failed })
+                (
+                    system,
+                    MailCommand::AdvanceMail {
+                        from,
+                        to,
+                        failed,
+                        has_mail_server: Default::default(),
+                    },
+                )
             }
             ["try", "again"] => {
                 let due = self

@@ -124,6 +124,9 @@ problem-quota-exceeded-of-guest-why = { $kind ->
        *[other] Jedes Mitglied kann an diesem Standort bis zu { $max } anstehende Buchungen haben.
     }
 }
+problem-no-membership = Keine Mitgliedschaft an diesem Tag
+problem-no-membership-why = Ihre Mitgliedschaft ist an diesem Tag pausiert oder beendet. Wenden Sie sich an den Empfang.
+problem-no-membership-of-guest-why = Die Mitgliedschaft dieser Person ist an diesem Tag pausiert oder beendet.
 problem-not-in-plan = Nicht in Ihrem Tarif enthalten
 problem-not-in-plan-why = Ihr Tarif umfasst diesen Tag, diesen Standort, diese Zone oder diese Art von Platz nicht.
 problem-not-in-plan-of-guest = Nicht im Tarif dieses Mitglieds enthalten

@@ -127,6 +127,9 @@ problem-quota-exceeded-of-guest-why = { $kind ->
        *[other] Each member can have up to { $max } upcoming bookings in this space.
     }
 }
+problem-no-membership = No membership on this day
+problem-no-membership-why = Your membership is paused or has ended on this day. Ask the front desk.
+problem-no-membership-of-guest-why = Their membership is paused or has ended on this day.
 problem-not-in-plan = Not included in your plan
 problem-not-in-plan-why = Your membership doesn't include this day, space, zone or type of desk.
 problem-not-in-plan-of-guest = Not included in this member's plan

@@ -127,6 +127,9 @@ problem-quota-exceeded-of-guest-why = { $kind ->
        *[other] Cada miembro puede tener hasta { $max } reservas pendientes en este espacio.
     }
 }
+problem-no-membership = Sin membresía ese día
+problem-no-membership-why = Su membresía está en pausa o ha terminado ese día. Consulte en recepción.
+problem-no-membership-of-guest-why = La membresía de esta persona está en pausa o ha terminado ese día.
 problem-not-in-plan = No incluido en su plan
 problem-not-in-plan-why = Su plan no incluye este día, espacio, zona o tipo de puesto.
 problem-not-in-plan-of-guest = No incluido en el plan de este miembro

@@ -127,6 +127,9 @@ problem-quota-exceeded-of-guest-why = { $kind ->
        *[other] Chaque membre peut avoir jusqu’à { $max } réservations à venir dans cet espace.
     }
 }
+problem-no-membership = Pas d’adhésion ce jour-là
+problem-no-membership-why = Votre adhésion est en pause ou terminée ce jour-là. Adressez-vous à l’accueil.
+problem-no-membership-of-guest-why = L’adhésion de cette personne est en pause ou terminée ce jour-là.
 problem-not-in-plan = Non compris dans votre formule
 problem-not-in-plan-why = Votre formule ne comprend pas ce jour, cet espace, cette zone ou ce type de poste.
 problem-not-in-plan-of-guest = Non compris dans la formule de ce membre

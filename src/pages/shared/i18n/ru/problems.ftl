@@ -129,6 +129,9 @@ problem-quota-exceeded-of-guest-why = { $kind ->
        *[many] Здесь у каждого может быть не больше { $max } действующих броней.
     }
 }
+problem-no-membership = В этот день членства нет
+problem-no-membership-why = В этот день ваше членство приостановлено или закончилось. Обратитесь на ресепшен.
+problem-no-membership-of-guest-why = В этот день членство этого человека приостановлено или закончилось.
 problem-not-in-plan = Не входит в ваш тариф
 problem-not-in-plan-why = Ваш тариф не включает этот день, пространство, зону или тип места.
 problem-not-in-plan-of-guest = Не входит в тариф участника

@@ -45,6 +45,7 @@ use recurrence::Pattern;
 
 /// A series to be made.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[expect(clippy::struct_excessive_bools, reason = "they are independent choices")]
 pub struct NewSeries {
     /// The user to act for, if not the caller.
     pub user: Option<UserId>,
@@ -60,7 +61,7 @@ pub struct NewSeries {
     pub end_field: &'static str,
     /// The answers of every booking.
     pub answers: GivenAnswers,
-    /// The title, description and attendees of every booking.
+    /// The title, description, attendees and outside customer of every booking.
     pub info: NewInfo,
     /// Whether dates beyond the booking window are booked as the window reaches them.
     pub is_rolling: bool,
@@ -69,6 +70,8 @@ pub struct NewSeries {
     pub adopts: Option<Adoption>,
     /// Whether the dates that it books later may cost overage and use passes.
     pub accepts_costs: bool,
+    /// For an outside customer's series: whether it may break [some rules](mesto_booking::model::Overrides::of_series).
+    pub overrides_rules: bool,
 }
 
 /// A single booking that becomes the first date of a new series.

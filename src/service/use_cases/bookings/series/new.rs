@@ -1,10 +1,10 @@
 //! Builds the command for a new series: its dates, their placements, and its intent.
 
 use mesto_booking::model::bookings::series::record::max_occurrences;
-use mesto_booking::model::{MoveTo, NewInfo, NewIntent, SeriesDetails, Template};
+use mesto_booking::model::{MoveTo, NewInfo, NewIntent, NewSeriesGuest, SeriesDetails, Template};
 use mesto_booking::query::BookingDetails;
 use mesto_booking::values::{
-    Added, BookingId, DAY_MINUTES, DAY_MS, LocalDate, MINUTE_MS, TimeZoneName, gate,
+    Added, BookingId, DAY_MINUTES, DAY_MS, LocalDate, MINUTE_MS, TimeZoneName, UserId, gate,
 };
 use mesto_booking::{Command, Instant, Interval, Placement, Refusal, query};
 
@@ -58,6 +58,7 @@ pub(crate) fn prepare_series(
         }
     };
     let mut details = details_of(first, &wanted.info, kept);
+    details.guest = Added(guest_of(wanted)?.map(Box::new));
 
     // An older format refuses what it lacks, and says that it must be upgraded.
     let needs_intent = wanted.is_rolling || wanted.skips_conflicts || adopted.is_some();
@@ -156,9 +157,11 @@ fn times(
         return Err(Failure::field(wanted.end_field, "out_of_range", why));
     }
 
+    let ignores_window = wanted.overrides_rules && last != LocalDate::LAST;
     let mut times = Vec::new();
     for (date, starts_at) in dates {
-        let is_open = schedule.bookable_from(date).is_some_and(|opens| opens <= view.now);
+        let is_open =
+            ignores_window || schedule.bookable_from(date).is_some_and(|opens| opens <= view.now);
         let has_first = is_adopting || !times.is_empty();
         if wanted.is_rolling && has_first && (!is_open || times.len() == max) {
             break;
@@ -213,7 +216,24 @@ fn details_of(first: LocalDate, info: &NewInfo, kept: Option<&BookingDetails>) -
         description: info.description.cloned().or_else(|| kept?.description.clone()),
         attendees: info.attendees.cloned().unwrap_or_else(kept_people),
         intent: Added(None),
+        guest: Added(None),
     }
+}
+
+/// A member's guest can have no series, and a member's own follows the rules.
+fn guest_of(wanted: &NewSeries) -> Result<Option<NewSeriesGuest>, Failure> {
+    let Some(person) = wanted.info.guest.clone() else {
+        let why = "only the series of an outside customer can override rules";
+        let refusal = Failure::field("/override_rules", "mismatch", why);
+        return if wanted.overrides_rules { Err(refusal) } else { Ok(None) };
+    };
+    if wanted.user != Some(UserId::NOBODY) || wanted.adopts.is_some() {
+        let why = "a guest can have a series only as an outside customer, with `without_host`";
+        return Err(Failure::field("/guest", "mismatch", why));
+    }
+
+    let customer = wanted.info.customer.get();
+    Ok(Some(NewSeriesGuest { person, customer, overrides_rules: wanted.overrides_rules }))
 }
 
 fn intent_of(

@@ -74,3 +74,5 @@ series-declined-action = Sehen, wer kommt
 series-declined = { $name } hat für alle Termine Ihrer Besprechung ab diesem abgesagt: { $when }.
 
     { $link }
+row-contact = Fragen
+footer-to-customer = Sie erhalten diese E-Mail wegen Ihrer Buchung bei { $brand }. Behalten Sie den Link für sich: Er zeigt, wie Sie hineinkommen, und Sie können damit einchecken oder stornieren.

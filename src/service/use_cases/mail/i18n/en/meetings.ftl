@@ -74,3 +74,5 @@ series-declined-action = See who comes
 series-declined = { $name } has declined your meeting on all dates from this one on: { $when }.
 
     { $link }
+row-contact = Questions
+footer-to-customer = You get this email because of your booking at { $brand }. Keep the link to yourself: it shows how to get in, and lets you check in or cancel.

@@ -74,3 +74,5 @@ series-declined-action = Ver quién asiste
 series-declined = { $name } ha rechazado su reunión en todas las fechas a partir de esta: { $when }.
 
     { $link }
+row-contact = Preguntas
+footer-to-customer = Recibe este correo por su reserva en { $brand }. No comparta el enlace: muestra cómo entrar y permite registrar su llegada o cancelar.

@@ -74,3 +74,5 @@ series-declined-action = Voir qui vient
 series-declined = { $name } a décliné votre réunion pour toutes les dates à partir de celle-ci : { $when }.
 
     { $link }
+row-contact = Questions
+footer-to-customer = Vous recevez cet e-mail pour votre réservation chez { $brand }. Gardez le lien pour vous : il indique comment entrer et permet de signaler votre arrivée ou d’annuler.

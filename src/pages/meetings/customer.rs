@@ -1,0 +1,220 @@
+//! The page that an outside customer opens from an email says where, when, and how to get in.
+//!
+//! A public request is confirmed here first.
+
+use axum::extract::RawQuery;
+use axum::response::Response;
+use maud::{Markup, html};
+use mesto_booking::values::{BookingId, TimeZoneName};
+use mesto_booking::{Instant, Interval};
+use mesto_service::use_cases::{CustomerDate, CustomerPage, RequestState};
+
+use super::{details, public};
+use crate::PageResult;
+use crate::bookings::{amount, arrival, series::describe_rule};
+use crate::shared::{
+    context::PageContext,
+    dates,
+    form::Form,
+    layout::{NavItem, Page, redirect},
+    links,
+};
+
+const PATH: &str = "/requests/confirm";
+
+/// The page of one link.
+struct LinkView<'a> {
+    ctx: &'a PageContext,
+    token: &'a str,
+}
+
+pub(crate) async fn state(ctx: PageContext, RawQuery(query): RawQuery) -> PageResult {
+    let locale = &ctx.locale;
+    let token = links::parameter(&query.unwrap_or_default(), "token").unwrap_or_default();
+    let view = LinkView { ctx: &ctx, token: &token };
+
+    // No form may name a page whose address has the token.
+    ctx.set_return_page("/");
+
+    let (title, body) = match ctx.service().request_state(&token).await? {
+        RequestState::Unconfirmed { room, interval, time_zone } => {
+            let date = dates::local_date(interval.starts(), &time_zone);
+            let body = html! {
+                h1 { (room.label) }
+                dl.facts { (view.when(interval, &time_zone)) }
+                (public::price(&ctx, &room, date))
+                (view.form(PATH, None, &html! { button.main { (locale.t("request-confirm")) } }))
+            };
+            ("request-confirm", body)
+        }
+        RequestState::Confirmed(page) => {
+            let shown = &page.next.shown;
+            let status = public::status_id(shown.details.booking.approval.get(), shown.status);
+            (status, view.booking(&page))
+        }
+    };
+
+    let main =
+        html! { section.narrow.ticket { p.eyebrow role="status" { (locale.t(title)) } (body) } };
+    Ok(Page::new(locale.t(title), NavItem::Elsewhere, main).once(true).show(&ctx))
+}
+
+impl LinkView<'_> {
+    fn booking(&self, page: &CustomerPage) -> Markup {
+        let locale = &self.ctx.locale;
+        let all = &page.next.shown.details;
+        let cancel = match page.rule {
+            Some(_) => "customer-cancel-date",
+            None if all.booking.is_pending() => "request-withdraw",
+            None => "customer-cancel",
+        };
+
+        html! {
+            h1 { (all.desk_label) }
+            (self.facts(page))
+            @if all.booking.is_pending() { p { (locale.t("pending-why")) } }
+            @if let Some(notice) = &all.notice { p.alert.user-text { (notice) } }
+            (self.check_in(page))
+            @if let Some(address) = &page.contact {
+                p #contact {
+                    (locale.t("customer-questions")) " " a href={ "mailto:" (address) } { (address) }
+                }
+            }
+            (self.cancel(&page.next, cancel))
+            (self.later_dates(page))
+        }
+    }
+
+    fn facts(&self, page: &CustomerPage) -> Markup {
+        let ctx = self.ctx;
+        let locale = &ctx.locale;
+        let shown = &page.next.shown;
+        let all = &shown.details;
+
+        html! {
+            dl.facts {
+                @if let Some(title) = &all.title { dt { (locale.t("title")) } dd.user-text { (title) } }
+                @if let Some(guest) = &all.guest {
+                    dt { (locale.t("who")) }
+                    dd.user-text { (guest.person.name) }
+                }
+                (self.when(all.booking.interval, &all.time_zone))
+                dt { (locale.t("where")) }
+                dd.user-text {
+                    (page.space.name) ", " (page.hall)
+                    @if let Some(address) = page.space.address.as_ref() { br; (address) }
+                }
+                (arrival::facts(ctx, ctx.service().instructions_for_guest(&all.booking)))
+                (details::facts(ctx, all))
+                (amount::facts(ctx, shown.cost.as_ref(), &[]))
+            }
+        }
+    }
+
+    fn when(&self, interval: Interval, zone: &TimeZoneName) -> Markup {
+        let locale = &self.ctx.locale;
+        html! {
+            dt { (locale.t("when")) }
+            dd { strong { (locale.interval(interval, zone, None)) } " (" (locale.city(zone)) ")" }
+        }
+    }
+
+    fn check_in(&self, page: &CustomerPage) -> Markup {
+        let locale = &self.ctx.locale;
+        let all = &page.next.shown.details;
+        let booking = &all.booking;
+        let now = Instant::from_ms(self.ctx.service().now_ms());
+        let is_awaited = booking.is_active() && !booking.is_pending();
+        let window = booking.check_in.filter(|window| is_awaited && now < window.ends());
+        let with_time =
+            |id, at| locale.t_with(id, &[("time", locale.time(at, &all.time_zone).into())]);
+
+        html! {
+            @if booking.checked_in_at.is_some() {
+                p.banner.done role="status" { (locale.t("attendance-arrived")) }
+            } @else {
+                @if booking.released_at.is_some() {
+                    p.alert { (locale.t_of("released", booking.kind(), &[])) }
+                }
+                @if page.can_check_in() {
+                    (self.form("/requests/check-in", None, &html! { button.main { (locale.t("check-in")) } }))
+                }
+                @if let Some(window) = window {
+                    p.fine {
+                        @if now < window.starts() { (with_time("check-in-opens", window.starts())) " " }
+                        (with_time("check-in-by", window.ends()))
+                    }
+                }
+            }
+        }
+    }
+
+    /// A cancellation by link has no Undo, so its button is in a fold.
+    fn cancel(&self, date: &CustomerDate, label: &str) -> Markup {
+        let locale = &self.ctx.locale;
+        let button = html! { button.danger { (locale.t("customer-cancel-confirm")) } };
+        html! {
+            @if date.can_cancel {
+                details {
+                    summary { (locale.t(label)) }
+                    (self.form("/requests/withdraw", Some(date.shown.details.booking.id), &button))
+                }
+            }
+        }
+    }
+
+    fn later_dates(&self, page: &CustomerPage) -> Markup {
+        let locale = &self.ctx.locale;
+        html! {
+            @if let Some(rule) = &page.rule {
+                h2 { (describe_rule(locale, rule)) }
+                ol.stack #later-dates {
+                    @for date in &page.later {
+                        @let all = &date.shown.details;
+                        li {
+                            (locale.interval(all.booking.interval, &all.time_zone, None)) " · " (all.desk_label)
+                            @if all.booking.cancelled_at.is_some() {
+                                " " span.tag { (locale.t("status-cancelled")) }
+                            }
+                            (self.cancel(date, "customer-cancel-date"))
+                        }
+                    }
+                }
+            }
+        }
+    }
+
+    fn form(&self, action: &str, date: Option<BookingId>, button: &Markup) -> Markup {
+        html! {
+            form method="post" action=(action) data-send {
+                (self.ctx.hidden_fields())
+                input type="hidden" name="token" value=(self.token);
+                @if let Some(date) = date { input type="hidden" name="booking" value=(date); }
+                (button)
+            }
+        }
+    }
+}
+
+pub(crate) async fn confirm(ctx: PageContext, form: Form) -> PageResult {
+    let token = form.text("token");
+    form.submit(&ctx, || ctx.service().confirm_request(&ctx.context, &token)).await?;
+    Ok(back_to_state(&token))
+}
+
+pub(crate) async fn withdraw(ctx: PageContext, form: Form) -> PageResult {
+    let token = form.text("token");
+    let date = form.text("booking").parse().ok();
+    form.submit(&ctx, || ctx.service().withdraw_request(&ctx.context, &token, date)).await?;
+    Ok(back_to_state(&token))
+}
+
+pub(crate) async fn check_in(ctx: PageContext, form: Form) -> PageResult {
+    let token = form.text("token");
+    form.submit(&ctx, || ctx.service().check_in_request(&ctx.context, &token)).await?;
+    Ok(back_to_state(&token))
+}
+
+fn back_to_state(token: &str) -> Response {
+    redirect(&links::with_query(PATH, [("token", token.to_owned())]), Vec::new())
+}
