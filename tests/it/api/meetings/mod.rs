@@ -3,6 +3,8 @@
 mod approval;
 mod arrival;
 mod attendees;
+mod customer_links;
+mod customer_series;
 mod devices;
 mod far_dates;
 mod handover;

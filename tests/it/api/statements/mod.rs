@@ -16,6 +16,7 @@ mod extras;
 mod former_members;
 mod invited_plans;
 mod invoicing;
+mod known_customers;
 mod last_day;
 mod late_changes;
 mod late_prices;
