@@ -10,6 +10,7 @@ mod begun_day;
 mod bookings;
 pub(crate) mod check_in;
 mod config;
+mod customers;
 mod groups;
 mod guests;
 mod identity;

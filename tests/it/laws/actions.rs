@@ -3,8 +3,8 @@
 use futures_util::future::LocalBoxFuture;
 
 use super::{
-    Checked, administration, bookings, changes, dates, devices, emails, exceptions, files,
-    front_desk, invitations, managers, meetings, memberships, offers, page_offers, rights,
+    Checked, administration, bookings, changes, customers, dates, devices, emails, exceptions,
+    files, front_desk, invitations, managers, meetings, memberships, offers, page_offers, rights,
     time_zone_rules, totals, undo, webhooks, world::World,
 };
 
@@ -74,6 +74,9 @@ pub(super) const ACTIONS: &[(u64, Action)] = actions![
     4 exceptions::book_as_staff,
     6 exceptions::book_anyway,
     3 exceptions::close_month,
+    4 customers::book_series,
+    5 customers::correct_or_merge,
+    1 customers::erase,
     14 managers::invite,
     2 managers::remove_member,
     6 managers::book_for_member,

@@ -64,6 +64,8 @@ const UNRELATED: &[&str] = &[
     "Membership DeletePlan",
     // It makes the same accounts as an invitation does.
     "Access CreateJoinLink",
+    // It checks in or cancels as a public request's link does. The law of the door opens that link.
+    "Meeting ActForCustomer",
     // Only older builds send it.
     "SetUserDisabled",
 ];

@@ -4,6 +4,7 @@
 //! the person can read or is sent, and tries the door and the check-in.
 
 use mesto_service::shared::MailRoute;
+use mesto_service::use_cases::Email;
 use serde_json::{Value, json};
 
 use crate::api::club::{Club, email, local, succeeded};
@@ -141,11 +142,24 @@ async fn give_state(club: &Club, person: Person) {
 }
 
 /// The emails to Pat, and all that Pat can read of the booking.
-async fn all_that_pat_learns(club: &Club, person: Person, booking: &Value) -> String {
+async fn all_that_pat_learns(
+    club: &Club,
+    person: Person,
+    booking: &Value,
+    earlier: &[Email],
+) -> String {
     club.app.clock.advance_ms(61_000);
     let emails = club.emails().await;
     let own = emails.iter().filter(|sent| sent.to.contains(&email("pat")));
     let mut texts: Vec<String> = own.map(|sent| sent.text.clone()).collect();
+
+    // A link shows the present state, however old its email is.
+    let all = earlier.iter().chain(&emails).filter(|sent| sent.to.contains(&email("pat")));
+    let words = all.flat_map(|sent| sent.text.split_whitespace());
+    for link in words.filter(|word| word.contains("token=")) {
+        let after_host = link.splitn(4, '/').nth(3).expect("a path");
+        texts.push(Browser::new(&club.app).open(&format!("/{after_host}")).await.text);
+    }
 
     if person.can_sign_in() {
         for path in [path(booking, ""), "/api/v1/bookings".into(), "/api/v1/me/export".into()] {
@@ -175,18 +189,19 @@ async fn live(person: Person, state: State) -> (bool, bool) {
     club.rules(json!({"guests_per_member": 2, "approval": approval, "check_in": check_in})).await;
 
     let booking = book(&club, person).await;
+    let mut earlier = club.emails().await;
     give_state(&club, person).await;
     if state == State::Cancelled {
         club.call("desk", post(&path(&booking, "/cancel"))).await;
     }
     club.go_to(DAY, if state == State::Over { 11 } else { 7 }).await;
     club.fire_all_timers().await;
-    club.emails().await;
+    earlier.extend(club.emails().await);
 
     // Everybody is emailed about a shorter booking, whatever their state.
     club.change("spaces/berlin/messages", json!({"arrival_instructions": NEW_CODE})).await;
     club.call("desk", patch(&path(&booking, "")).json(&json!({"ends_at": local(DAY, 10)}))).await;
-    let has_code = all_that_pat_learns(&club, person, &booking).await.contains(NEW_CODE);
+    let has_code = all_that_pat_learns(&club, person, &booking, &earlier).await.contains(NEW_CODE);
 
     if state != State::Over {
         club.go_to(DAY, 9).await;

@@ -73,7 +73,10 @@ pub(super) async fn book_anyway(world: &mut World) -> Checked {
         _ => !overridable.contains(&code) && code != "too_short",
     };
     Law::GivingBack.require(is_right, "a rule does not give way to staff", &response.text)?;
+    require_no_overlap(world)
+}
 
+pub(super) fn require_no_overlap(world: &World) -> Checked {
     let active: Vec<_> = world.bookings().into_iter().filter(Booking::is_active).collect();
     for one in active.iter().filter(|one| !one.overrides().is_empty()) {
         let mut others = active.iter().filter(|other| other.desk == one.desk && other.id != one.id);

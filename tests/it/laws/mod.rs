@@ -12,6 +12,7 @@ mod bookings;
 mod changes;
 mod charges;
 mod coverage;
+mod customers;
 mod dates;
 mod devices;
 mod emails;

@@ -364,7 +364,7 @@ impl Client {
     }
 
     /// The address and token of a new user at the front desk of a space.
-    async fn front_desk(&mut self, slug: &str) -> Option<(String, String)> {
+    pub(super) async fn front_desk(&mut self, slug: &str) -> Option<(String, String)> {
         let (staff, as_staff) = self.somebody("reception").await?;
         let role = json!({"role": "front_desk", "space": slug});
         self.order(call("PUT", &format!("admin/users/{staff}/role")).body(role)).await?;
@@ -422,7 +422,7 @@ impl Client {
     }
 
     /// Whether to take an optional step. A tour takes them all.
-    fn takes_step(&mut self) -> bool {
+    pub(super) fn takes_step(&mut self) -> bool {
         self.clients.plan.is_tour || self.rng.chance(0.5)
     }
 }

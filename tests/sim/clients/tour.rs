@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use super::{Client, accounts, maintenance};
 
-const STORIES: u64 = 31;
+const STORIES: u64 = 32;
 /// The longest pause between two stories, in milliseconds.
 const PAUSE_MS: u64 = 200;
 
@@ -71,6 +71,7 @@ impl Client {
             27 => self.sell_extras().await,
             28 => self.book_at_a_rate().await,
             29 => self.invoice_in_sequence().await,
+            30 => self.teach_a_class().await,
             _ => self.suspend_by_old_command().await,
         }
     }
