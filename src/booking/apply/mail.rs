@@ -112,7 +112,7 @@ impl Applier<'_> {
         self.require_admin()?;
         let failed = self.failed_email(email)?;
         let mut outbox = keys::MAIL_OUTBOX.get_or_default(self.store);
-        self.forget_failed(&mut outbox, &failed);
+        self.give_up(&mut outbox, &failed);
         keys::MAIL_OUTBOX.put(self.store, &outbox);
         Ok(Outcome::Done)
     }
@@ -171,6 +171,14 @@ impl Applier<'_> {
         *counter_of(outbox, email) -= 1;
     }
 
+    /// Forgets an email that was never sent. Only later ones are then known to have been.
+    fn give_up(&mut self, outbox: &mut MailOutbox, email: &FailedEmail) {
+        self.forget_failed(outbox, email);
+        if let Some(sent_from) = outbox.sent_from.as_mut() {
+            *sent_from = (*sent_from).max(email.email.number() + 1);
+        }
+    }
+
     /// Removes the oldest dead emails beyond the limit.
     fn prune_dead_emails(&mut self, outbox: &mut MailOutbox) {
         let limit = max_failed_emails(self.stamp.format);
@@ -186,7 +194,7 @@ impl Applier<'_> {
         }
 
         for email in dead.take(usize::from(too_many)) {
-            self.forget_failed(outbox, email);
+            self.give_up(outbox, email);
         }
     }
 }

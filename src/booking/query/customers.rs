@@ -1,7 +1,9 @@
 //! Queries about outside customers: the list of them, their bookings, and their links.
 
 use super::Page;
-use crate::model::{Booking, Guest, InvitationToken, MAX_CUSTOMER_BOOKINGS, Meeting, SeriesGuest};
+use crate::model::{
+    Booking, Guest, InvitationToken, MAX_CUSTOMER_BOOKINGS, Meeting, Role, SeriesGuest,
+};
 use crate::store::lookups::{dates_of, series_guest};
 use crate::store::{Store, keys};
 use crate::values::{CustomerId, Email, SeriesId};
@@ -43,6 +45,18 @@ pub fn list(
 pub fn bookings(store: &dyn Store, id: CustomerId) -> impl Iterator<Item = Booking> {
     let ids = keys::NAMED_BOOKING.newest_of(store, id, None, MAX_CUSTOMER_BOOKINGS);
     ids.into_iter().filter_map(|booking| keys::BOOKING.get(store, booking))
+}
+
+/// Whether somebody with this role may find a customer, and choose them for a booking.
+pub fn is_seen_by(store: &dyn Store, id: CustomerId, role: Role) -> bool {
+    match role {
+        Role::Admin => true,
+        Role::Member => false,
+        Role::FrontDesk(space) => {
+            super::settings(store).front_desk_sees_members.is_some()
+                || bookings(store, id).any(|booking| booking.space == space)
+        }
+    }
 }
 
 pub fn guest_of_series(store: &dyn Store, series: SeriesId) -> Option<SeriesGuest> {

@@ -109,6 +109,7 @@ pub fn part_details(
         timer_due: booking.interval.ends(),
         missed_change: Added(None),
         link_index: Added(guest.link_index),
+        reads_texts: Added(Some(())),
     });
     let info = BookingInfo {
         guest,
@@ -217,16 +218,16 @@ fn details_of(
     // Staff expect these texts to be hidden from somebody who has made a public request, which has a
     // language, and from a customer from before there were links.
     let is_requested = request_token.is_some() || language.is_some();
-    let has_link = is(Guest)
+    let reads_texts = is(Guest)
         && !is_requested
-        && guest.as_ref().is_some_and(|guest| guest.link_index.is_some());
-    let sees_description = is(Holder) || (is(Attendee) && !is_display) || has_link;
+        && guest.as_ref().is_some_and(|guest| guest.reads_texts.is_some());
+    let sees_description = is(Holder) || (is(Attendee) && !is_display) || reads_texts;
     let sees_customer = is(Holder) && booking.has_no_host();
     let customer = sees_customer.then(|| keys::CUSTOMER_OF_BOOKING.get(store, booking.id));
     let sees_answers = is(Holder) || (is(Guest) && request_token.is_some());
     Some(BookingDetails {
         customer: customer.flatten().filter(|id| *id != UNNAMED),
-        title: if is(Holder) || is(Attendee) || has_link { title } else { None },
+        title: if is(Holder) || is(Attendee) || reads_texts { title } else { None },
         guest: if is(Holder) || is(Guest) { guest } else { None },
         notice,
         waiver_reason: if is(Holder) { waiver_reason } else { None },

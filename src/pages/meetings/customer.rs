@@ -95,7 +95,7 @@ impl LinkView<'_> {
             dl.facts {
                 @if let Some(title) = &all.title { dt { (locale.t("title")) } dd.user-text { (title) } }
                 @if let Some(guest) = &all.guest {
-                    dt { (locale.t("who")) }
+                    dt { (locale.t("name")) }
                     dd.user-text { (guest.person.name) }
                 }
                 (self.when(all.booking.interval, &all.time_zone))

@@ -153,7 +153,10 @@ pub(super) async fn change_desk(world: &mut World) -> Checked {
     let response = change(world, who, &booking, merged(body, span(booking.interval))).await?;
     let code = text(&response.body["code"]);
     let is_about_time = ["quota_exceeded", "too_short_notice", "too_far_ahead"].contains(&code);
-    let adds_time = booking.is_running(world.now()) && world.has(Feature::WholeDaySlots);
+    // Time at one's own desk counts towards no allowance, so at another desk it is new.
+    let leaves_own_desk = booking.is_at_own_desk.is_some() && code == "quota_exceeded";
+    let adds_time =
+        leaves_own_desk || (booking.is_running(world.now()) && world.has(Feature::WholeDaySlots));
     let holds = !is_about_time || adds_time || response.body["quota"]["kind"] == "guests";
     Law::GivingBack.require(
         holds,

@@ -49,7 +49,7 @@ async fn ten_entries_lead_to_every_section() {
     let mut root = admin(&app).await;
     assert_eq!(links_of(&root.open("/admin/today").await, MENU).len(), 10);
 
-    let sections = "today bookings requests users teams invites statement usage audit plans prices \
+    let sections = "today bookings requests customers users teams invites statement usage audit plans prices \
         invoicing settings identity-providers branding letters devices imports cluster webhooks \
         spaces/nevsky spaces/nevsky/statistics spaces/nevsky/places spaces/nevsky/blocks \
         spaces/nevsky/assignments spaces/nevsky/places?tab=room spaces/nevsky/places?tab=desk \

@@ -122,7 +122,7 @@ pub struct BookingChange {
     #[serde(default)]
     #[schema(max_items = 50)]
     pub attendees: Option<Vec<AttendeeRequest>>,
-    /// For staff: corrects an outside customer's name or address, in a series for all dates. The customer is then found anew.
+    /// For staff: corrects an outside customer's name or address, in a series for all dates. Those of another customer move it to them.
     #[serde(default)]
     pub guest: Option<GuestPatch>,
     /// For staff: the id of the outside customer who is invoiced for it from now on, or `new`.

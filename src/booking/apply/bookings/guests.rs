@@ -31,6 +31,8 @@ impl Applier<'_> {
         let timer_due = over_at(booking).max(self.now()).plus_ms(DAY_MS);
         self.arm(erasure_timer(booking, timer_due));
 
+        let is_customer = booking.has_no_host() && self.is_enabled(gate::KNOWS_CUSTOMERS);
+
         // The dates of a series share the emails and the link of its customer.
         let (emailed, link_index) = match query::series_guest(self.store, booking) {
             Some(of_series) => (person.email.is_some(), of_series.link_index),
@@ -40,9 +42,7 @@ impl Applier<'_> {
                         self.admit_recipient(booking, email, RecipientKind::Outsider)
                     });
                 let emailed = emails.holds(is_within_limit);
-                let has_link =
-                    emailed && booking.has_no_host() && self.is_enabled(gate::KNOWS_CUSTOMERS);
-                (emailed, has_link.then_some(self.stamp.index))
+                (emailed, (emailed && is_customer).then_some(self.stamp.index))
             }
         };
         StoredGuest {
@@ -51,6 +51,7 @@ impl Applier<'_> {
             timer_due,
             missed_change: Added(None),
             link_index: Added(link_index),
+            reads_texts: Added(is_customer.then_some(())),
         }
     }
 

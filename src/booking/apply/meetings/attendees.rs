@@ -12,7 +12,7 @@ use crate::query;
 use crate::rules::bookings::judge::guests::check_room_for_listed;
 use crate::store::keys;
 use crate::store::lookups::{account_of, is_stranger};
-use crate::values::{Added, gate};
+use crate::values::{Added, UserId, gate};
 
 impl Applier<'_> {
     /// Removes each of a booking's `listed` attendees who is not among these people.
@@ -263,6 +263,7 @@ impl Applier<'_> {
         }
 
         let tells_outsiders = self.is_enabled(gate::HAS_ATTENDEE_REPLIES)
+            && (booking.user != UserId::NOBODY || self.is_enabled(gate::KNOWS_CUSTOMERS))
             && query::is_trusted_host(self.store, booking.user);
         for attendee in attendees.iter().filter(|attendee| attendee.is_invited()) {
             if attendee

@@ -11,6 +11,7 @@ use crate::model::{
     Guest, GuestChange, Limited, MAX_CUSTOMER_BOOKINGS, Payer, PersonChange, Refusal, SeriesGuest,
     Topic,
 };
+use crate::query;
 use crate::rules::authorization::own_booking;
 use crate::rules::statements::{extras, matching};
 use crate::store::keys;
@@ -152,14 +153,9 @@ impl Applier<'_> {
             self.require_staff_of(date.space)?;
         }
 
-        // A slip in a new customer's first booking is one in their record too. They keep their id,
-        // and with it their billing details and charges.
         self.index_former_customers();
-        let is_other = matching::find(self.view(), &new, true).is_some_and(|it| it != customer);
-        let keeps_a_part = new.name == old.name || new.email == old.email;
-        let is_slip = change.customer.is_none() && !is_other && keeps_a_part;
-        let payer = if is_slip && self.has_only(customer, &dates) {
-            self.rename_customer(customer, new.clone());
+        let payer = if change.customer.is_none() && self.stays_with(customer, &old, &new, &dates) {
+            self.correct_record(customer, &old, &new, &dates);
             customer
         } else {
             let unused_id = CustomerId::assigned(self.stamp.index, self.ordinal());
@@ -176,12 +172,75 @@ impl Applier<'_> {
         if let Some(series) = booking.series {
             self.give_series(series, payer, |_| new.clone());
         }
+
+        // A date that stays on the former customer's closed invoice does not name the new one, whose
+        // erasure would miss it.
+        dates.retain(|date| payer == customer || self.closed_month_of(date).is_none());
         for date in &dates {
             self.give_booking(date, payer, |_| new.clone());
         }
 
         self.expire_customer(customer);
         Ok(())
+    }
+
+    /// Whether bookings stay on their customer's invoice when their guest is corrected.
+    fn stays_with(
+        &self,
+        customer: CustomerId,
+        old: &Guest,
+        new: &Guest,
+        dates: &[Booking],
+    ) -> bool {
+        let Some(record) = matching::present(self.store, customer) else {
+            return false;
+        };
+        let keeps_name = new.name == old.name;
+        let keeps_address = new.email == old.email;
+
+        // No match has led here: staff have chosen this customer, as a school for its teacher.
+        let shares_address = old.email.is_some() && old.email == record.email;
+        if !shares_address && !matching::has_name_of(old, &record, self.view().format) {
+            return true;
+        }
+        // Several customers may share an address, so only the whole name leads to another of them.
+        if keeps_address && new.email.is_some() {
+            return matching::find_exact(self.view(), new).is_none_or(|other| other == customer);
+        }
+
+        let is_other = matching::find(self.view(), new, true).is_some_and(|it| it != customer);
+        !is_other && (keeps_name || (keeps_address && self.has_only(customer, dates)))
+    }
+
+    /// Corrects in a customer's record what only these bookings have put there. They keep their id,
+    /// and with it their billing details and charges.
+    fn correct_record(&mut self, id: CustomerId, old: &Guest, new: &Guest, dates: &[Booking]) {
+        let Some(mut record) = matching::present(self.store, id) else {
+            return;
+        };
+
+        if record.name == old.name && self.has_only(id, dates) {
+            record.name = new.name.clone();
+        }
+
+        // A teacher's first address is not that of the school.
+        let is_same_person =
+            old.email.is_some() || matching::has_name_of(new, &record, self.view().format);
+        if is_same_person
+            && record.email == old.email
+            && !self.has_address_elsewhere(id, old, dates)
+        {
+            record.email.clone_from(&new.email);
+        }
+        self.rename_customer(id, record);
+    }
+
+    /// Whether another booking of a customer than these has the address of this guest.
+    fn has_address_elsewhere(&self, id: CustomerId, guest: &Guest, dates: &[Booking]) -> bool {
+        let own: BTreeSet<_> = dates.iter().map(|date| date.id).collect();
+        let others = query::customers::bookings(self.store, id).filter(|it| !own.contains(&it.id));
+        let mut guests = others.filter_map(|it| keys::booking_info::get(self.store, &it).guest);
+        guest.email.is_some() && guests.any(|other| other.person.email == guest.email)
     }
 
     /// The customer and the guest of a booking, or of its series. `None` if that guest is erased.

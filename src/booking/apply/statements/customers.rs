@@ -2,9 +2,10 @@
 
 use crate::apply::Applier;
 use crate::model::{
-    Booking, CountedBooking, Customer, CustomerChoice, Guest, NewSeriesGuest, Payer, RecordKind,
-    Refusal, SeriesGuest,
+    Actor, Booking, CountedBooking, Customer, CustomerChoice, Guest, NewSeriesGuest, Payer,
+    RecordKind, Refusal, SeriesGuest,
 };
+use crate::query;
 use crate::rules::statements::customer::UNNAMED;
 use crate::rules::statements::matching::{self, index_keys, keys_of};
 use crate::rules::statements::names::{are_kept, is_named};
@@ -78,9 +79,20 @@ impl Applier<'_> {
         choice: Option<CustomerChoice>,
     ) -> Result<(), Refusal> {
         match choice {
-            Some(CustomerChoice::Known(id)) => self.present_customer(id).map(drop),
+            Some(CustomerChoice::Known(id)) if self.may_see(id) => {
+                self.present_customer(id).map(drop)
+            }
+            Some(CustomerChoice::Known(_)) => Err(Refusal::NotFound(RecordKind::Customer)),
             Some(CustomerChoice::New) | None => Ok(()),
         }
+    }
+
+    fn may_see(&self, id: CustomerId) -> bool {
+        let Actor::Member(user) = self.actor else {
+            return true;
+        };
+        let user = keys::USER.get(self.store, user);
+        user.is_some_and(|user| query::customers::is_seen_by(self.store, id, user.role))
     }
 
     pub(super) fn present_customer(&self, id: CustomerId) -> Result<Guest, Refusal> {
@@ -124,7 +136,11 @@ impl Applier<'_> {
     /// changes.
     fn match_customer(&mut self, person: &Guest, trusts_name: bool) -> Option<CustomerId> {
         self.index_former_customers();
-        let id = matching::find(self.view(), person, trusts_name)?;
+
+        // A name alone does not lead a front desk to the customer of another space.
+        let by_name = || matching::find(self.view(), person, trusts_name);
+        let id = matching::find(self.view(), person, false)
+            .or_else(|| by_name().filter(|id| self.may_see(*id)))?;
 
         let known = matching::present(self.store, id)?;
         if known.email.is_none() && person.email.is_some() {

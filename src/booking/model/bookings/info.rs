@@ -74,6 +74,8 @@ pub struct StoredGuest {
     pub missed_change: AddedFlag<8>,
     /// For an outside customer: the log index of the email that has the link to their page.
     pub link_index: Added<12, u64>,
+    /// Set if staff wrote the title and the description knowing that the guest would read them.
+    pub reads_texts: AddedFlag<12>,
 }
 
 impl StoredGuest {

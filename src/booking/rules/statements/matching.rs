@@ -15,9 +15,7 @@ pub fn find(view: View<'_>, person: &Guest, trusts_name: bool) -> Option<Custome
     let store = view.store;
 
     // Of several customers at one address, the one with this name comes first.
-    let mut same = keys_of(person, view.format).into_iter();
-    let same = same.find_map(|key| keys::CUSTOMER_BY_NAME.get(store, key));
-    if let Some(id) = same.filter(|id| present(store, *id).is_some()) {
+    if let Some(id) = find_exact(view, person) {
         return Some(id);
     }
     let at_address = person.email.as_ref().map(|address| with_key(store, address_key(address)));
@@ -34,6 +32,18 @@ pub fn find(view: View<'_>, person: &Guest, trusts_name: bool) -> Option<Custome
         [only] if trusts_name => Some(only),
         _ => None,
     }
+}
+
+/// The customer who has both this name and this address.
+pub(crate) fn find_exact(view: View<'_>, person: &Guest) -> Option<CustomerId> {
+    let mut keys = keys_of(person, view.format).into_iter();
+    let id = keys.find_map(|key| keys::CUSTOMER_BY_NAME.get(view.store, key));
+    id.filter(|id| present(view.store, *id).is_some())
+}
+
+/// Whether two names differ only in letter case and spaces.
+pub(crate) fn has_name_of(one: &Guest, other: &Guest, format: u32) -> bool {
+    name_key(one, format) == name_key(other, format)
 }
 
 /// A customer who is neither erased nor merged into another.

@@ -9,6 +9,7 @@ use mesto_booking::Interval;
 use mesto_booking::model::Desk;
 use mesto_booking::values::gate;
 
+use super::whom::Whom;
 use super::{Sheet, view::Shown};
 use crate::{
     bookings::deadlines,
@@ -62,7 +63,8 @@ impl Sheet<'_> {
                     @if has_new_amount { p.alert role="alert" { (ctx.locale.t(amount_alert)) } }
                     (amounts::summary(&ctx.locale, costs, ctx.caller().map(|caller| caller.user)))
                     (consent::fields(costs))
-                    @if has_terms {
+                    // The note under an outside customer's name says whether they must check in.
+                    @if has_terms && self.whom() != Whom::Customer {
                         (deadlines::before_booking(ctx, day.space.id, &[desk.id], Some(time.from)))
                     }
                     @if is_request { (shown.asked.approval_note(ctx, approval)) }

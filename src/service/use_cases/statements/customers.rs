@@ -5,7 +5,7 @@
 use mesto_booking::model::{
     Billing, BillingChange, Guest, Payer, PersonChange, Role, StatementCommand,
 };
-use mesto_booking::query::{self, Page, customers};
+use mesto_booking::query::{Page, customers};
 use mesto_booking::rules::statements::{matching, names};
 use mesto_booking::values::{CustomerId, LocalDate, Since};
 
@@ -155,14 +155,7 @@ fn visible(view: &ReadView<'_>, id: CustomerId) -> Option<ListedCustomer> {
 
 /// A view without a caller is the operator's.
 fn may_see(view: &ReadView<'_>, id: CustomerId) -> bool {
-    match view.caller.map(|caller| caller.role) {
-        None | Some(Role::Admin) => true,
-        Some(Role::Member) => false,
-        Some(Role::FrontDesk(space)) => {
-            query::settings(view.store).front_desk_sees_members.is_some()
-                || customers::bookings(view.store, id).any(|booking| booking.space == space)
-        }
-    }
+    view.caller.is_none_or(|caller| customers::is_seen_by(view.store, id, caller.role))
 }
 
 fn listed(view: &ReadView<'_>, id: CustomerId, person: Guest) -> ListedCustomer {

@@ -39,7 +39,7 @@ use crate::pages::admin::admin;
 #[derive(Debug, Default)]
 pub(crate) struct MockTransport {
     pub(crate) taken: Mutex<Vec<Email>>,
-    responses: Mutex<VecDeque<SendError>>,
+    pub(crate) responses: Mutex<VecDeque<SendError>>,
     /// How many emails are taken before one is taken and no answer is ever given.
     hang_after: Mutex<Option<usize>>,
 }

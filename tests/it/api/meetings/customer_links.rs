@@ -1,11 +1,16 @@
 //! The link in an outside customer's email opens their booking, and nothing else.
 
+use std::sync::Arc;
+
+use mesto_booking::model::MailFailure;
 use mesto_service::shared::MailRoute;
+use mesto_service::use_cases::SendError;
 use serde_json::{Value, json};
 
 use super::{path, people, to, token_of};
 use crate::api::club::{Club, email, succeeded};
-use crate::api::fixture::{Response, get, patch, post};
+use crate::api::fixture::{OPERATOR, Response, delete, get, patch, post};
+use crate::api::mail::{Leader, MockTransport, settled};
 use crate::pages::browser::Browser;
 use crate::pages::mail::configure;
 
@@ -184,4 +189,52 @@ async fn a_cancelled_booking_shows_no_code() {
     assert!(after.text.contains("Yoga") && !after.text.contains("Quokka"));
     assert_eq!(now(&club, &booking).await["status"], "cancelled");
     assert!(club.invoices("03").await.is_empty());
+}
+
+#[tokio::test]
+async fn a_title_from_before_the_upgrade_stays_hidden_from_a_corrected_address() {
+    let club = Club::in_format(11, &[]).await;
+    club.app.front_desk(&email("desk"), "berlin").await;
+    let booking = rent(&club, "03-10", "karni").await;
+
+    club.app.replica.set_format(12);
+    let correction = json!({"guest": {"email": email("karin")}});
+    succeeded(club.call("desk", patch(&path(&booking, "")).json(&correction)).await);
+
+    let text = page(&club, &new_token(&club, "karin").await).await.text;
+    assert!(text.contains("Karin Vogt") && !text.contains("Yoga"));
+}
+
+#[tokio::test]
+async fn her_attendees_hear_of_a_new_title_from_format_12() {
+    for (format, emails) in [(11, 0), (12, 1)] {
+        let club = Club::in_format(format, &[]).await;
+        club.app.front_desk(&email("desk"), "berlin").await;
+        let guest = json!({"name": "Karin Vogt"});
+        let body = json!({"guest": guest, "without_host": true, "attendees": people(&["out1"])});
+        let booking = club.meeting("desk", ("03-10", 9, 11), body).await;
+        assert_eq!(club.deliver(&mut Vec::new()).await, 1);
+
+        let title = json!({"title": "Yoga"});
+        succeeded(club.call("desk", patch(&path(&booking, "")).json(&title)).await);
+        assert_eq!(club.deliver(&mut Vec::new()).await, emails, "format {format}");
+    }
+}
+
+#[tokio::test]
+async fn a_link_that_was_refused_and_dropped_does_not_count_as_sent() {
+    let club = club().await;
+    club.emails().await;
+    let booking = rent(&club, "03-10", "karin").await;
+
+    let transport = Arc::new(MockTransport::default());
+    transport.responses.lock().push_back(SendError::Rejected(MailFailure::Refused { code: 550 }));
+    let leader = Leader::begin(&club.app, transport);
+    let outbox = settled(&club.app, 0, 1).await;
+    leader.end().await;
+    let failed = format!("/api/v1/admin/outbox/{}", outbox["items"][0]["id"].as_str().unwrap());
+    club.app.succeeds(delete(&failed).token(OPERATOR)).await;
+
+    pass_check_in_window(&club).await;
+    assert!(now(&club, &booking).await["released_at"].is_null());
 }

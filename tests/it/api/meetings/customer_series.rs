@@ -6,7 +6,7 @@ use super::customer_links::{club, new_token, page, press, set_code};
 use super::weekly::{series_path, starts};
 use super::{calendar_of, path, to, token_of};
 use crate::api::club::{Club, email, local, succeeded};
-use crate::api::fixture::{OPERATOR, Response, delete, patch, post};
+use crate::api::fixture::{OPERATOR, Response, delete, get, patch, post};
 
 /// Thursdays from 5 March, 19:00 to 21:00, for a school.
 async fn try_class(club: &Club, by: &str, mut body: Value) -> Response {
@@ -157,4 +157,36 @@ async fn booking_anyway_names_the_standing_series_that_it_would_displace() {
             succeeded(club.call("desk", post("/api/v1/bookings/check").json(&body)).await);
         assert_eq!(checked["displaced_series"], displaced, "{checked}");
     }
+}
+
+#[tokio::test]
+async fn an_endless_series_that_gets_an_end_keeps_todays_price() {
+    let club = daytime_club().await;
+    club.two_weeks_ahead(json!({})).await;
+    let body = json!({"rolling": true, "override_rules": true});
+    let series = succeeded(try_class(&club, "desk", body).await);
+    club.price("ROOM", "50").await;
+
+    let end = json!({"until": "2026-05-28"});
+    succeeded(club.call("desk", patch(&series_path(&series, "")).json(&end)).await);
+    club.roll_to("03-20").await;
+    club.roll_to("03-27").await;
+
+    assert_eq!(club.invoices("04").await, ["Lingua School ROOM 4 50.00"]);
+}
+
+#[tokio::test]
+async fn closed_dates_do_not_name_the_customer_who_takes_the_series_over() {
+    let club = daytime_club().await;
+    let series = eight_evenings(&club).await;
+    club.go_to("04-01", 9).await;
+    succeeded(club.close("03").await);
+
+    let correction = json!({"guest": {"name": "Quokka Choir", "email": email("choir")}});
+    let date = path(&series["bookings"][5], "");
+    succeeded(club.call("desk", patch(&date).json(&correction)).await);
+
+    assert_eq!(club.invoices("04").await, ["Quokka Choir ROOM 8 20.00"]);
+    let march = club.call("desk", get(&path(&series["bookings"][3], ""))).await;
+    assert!(!march.text.contains("Choir"));
 }

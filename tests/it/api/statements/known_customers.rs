@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use crate::api::club::{Club, email, local, succeeded};
-use crate::api::fixture::{OPERATOR, Response, delete, get, patch, post};
+use crate::api::fixture::{OPERATOR, Response, delete, get, patch, post, put};
 use crate::api::meetings::path;
 use crate::pages::browser::Browser;
 
@@ -226,4 +226,65 @@ async fn a_paused_member_is_told_that_and_not_that_the_plan_lacks_the_desk() {
     let mut anna = Browser::signed_in_as(&club.app, &email("anna")).await;
     let plan = anna.open("/spaces/berlin?date=2026-03-10").await;
     assert!(plan.text.contains("Your membership is paused or has ended"));
+}
+
+async fn correct(club: &Club, booking: &Value, guest: Value) -> Value {
+    succeeded(club.call("desk", patch(&path(booking, "")).json(&json!({"guest": guest}))).await)
+}
+
+#[tokio::test]
+async fn a_corrected_typo_keeps_the_customer_whom_staff_chose() {
+    let club = Club::with_price_list(&[]).await;
+    let school = rent(&club, "03-03", "Lingua School", Some("school")).await;
+
+    for (date, typed, address, customer, right) in [
+        ("03-04", "Tom Techer", "tom", school["customer"].clone(), "Tom Teacher"),
+        ("03-05", "Parents Clb", "school", json!("new"), "Parents Club"),
+    ] {
+        let guest = json!({"name": typed, "email": email(address)});
+        let body = json!({"guest": guest, "without_host": true, "customer": customer});
+        let booking = club.meeting("desk", (date, 9, 11), body).await;
+        correct(&club, &booking, json!({"name": right})).await;
+    }
+
+    let wanted = ["Lingua School ROOM 4 20.00", "Parents Club ROOM 2 20.00"];
+    assert_eq!(club.invoices("03").await, wanted);
+}
+
+#[tokio::test]
+async fn a_mistyped_first_address_is_corrected_in_her_record_too() {
+    let club = Club::with_price_list(&[]).await;
+    rent(&club, "03-03", "Karin Vogt", None).await;
+    let second = rent(&club, "03-04", "Karin Vogt", Some("karni")).await;
+
+    correct(&club, &second, json!({"email": email("karin")})).await;
+
+    assert_eq!(club.invoices("03").await, ["Karin Vogt ROOM 4 20.00"]);
+    assert_eq!(club.read(&customer_path(&second)).await["email"], email("karin"));
+}
+
+#[tokio::test]
+async fn a_front_desk_does_not_reach_the_customer_of_another_space() {
+    let club = Club::with_price_list(&[]).await;
+    let known = rent(&club, "03-03", "Zed Corp", None).await;
+    let mut space = club.read("spaces/berlin/export").await;
+    space["slug"] = "potsdam".into();
+    let room = json!({"label": "R", "kind": "room", "x": 300, "y": 300});
+    space["halls"] =
+        json!([{"name": "Hall", "plan": {"width": 600, "height": 600}, "desks": [room]}]);
+    let call = put("/api/v1/admin/spaces/potsdam").token(OPERATOR).json(&space);
+    let space = club.app.succeeds(call).await;
+    club.app.front_desk(&email("other"), "potsdam").await;
+
+    let mut body = json!({
+        "desk": space["halls"][0]["desks"][0]["id"], "starts_at": local("03-04", 9),
+        "guest": {"name": "Zed Corp", "email": email("zed")}, "without_host": true,
+        "customer": known["customer"],
+    });
+    club.call("other", post("/api/v1/bookings").json(&body)).await.is_problem(404, "not_found");
+
+    body["customer"] = Value::Null;
+    let namesake = succeeded(club.call("other", post("/api/v1/bookings").json(&body)).await);
+    assert_ne!(namesake["customer"], known["customer"]);
+    assert!(club.read(&customer_path(&known)).await["email"].is_null());
 }

@@ -9,6 +9,7 @@ use crate::model::{
     Actor, Booking, Conflict, FormerReply, Intent, IntentChange, MAX_OCCURRENCES, Part, PartNews,
     RecordKind, Refusal, Series, SeriesChange, SeriesMove, SkipReason,
 };
+use crate::query;
 use crate::rules::authorization::{account_to_seat, host_booked_for};
 use crate::rules::bookings::series::rivals::first_contested;
 use crate::rules::memberships::balance;
@@ -35,6 +36,12 @@ impl Applier<'_> {
         let mut intent = wanted.intent.clone();
         self.leave_out_dates_of_format_10(series, &mut intent);
         if intent.until != old.until {
+            // An outside customer's quote ends with its dates. A new end is quoted at today's prices.
+            let has_quote = old.until != LocalDate::LAST && old.has_undecided_days();
+            if !has_quote && query::customers::guest_of_series(self.store, series.id).is_some() {
+                intent.agreed_index = Added(Some(self.stamp.index));
+            }
+
             intent.last_cancellation = None;
             if intent.stopped.take().is_some() {
                 intent.resumed_at = Some(self.now());

@@ -18,6 +18,7 @@ fn a_bookings_text_and_the_retention_keep_their_bytes() {
             timer_due: Instant::from_ms(9),
             missed_change: Added(None),
             link_index: Default::default(),
+            reads_texts: Default::default(),
         }),
         reason: Some("R".parse().unwrap()),
         answers: Default::default(),
