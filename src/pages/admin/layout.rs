@@ -58,6 +58,7 @@ const DAILY_WORK: [Entry; 5] = [
         tabs: &[
             (Section::Bookings, "/admin/bookings", "admin-bookings"),
             (Section::Requests, "/admin/requests", "requests"),
+            (Section::Customers, "/admin/customers", "customers"),
         ],
     },
     Entry {
@@ -66,7 +67,6 @@ const DAILY_WORK: [Entry; 5] = [
         tabs: &[
             (Section::Users, "/admin/users", "admin-users"),
             (Section::Teams, "/admin/teams", "teams"),
-            (Section::Customers, "/admin/customers", "customers"),
             (Section::Invites, "/admin/invites", "invites"),
         ],
     },
@@ -136,7 +136,7 @@ fn may_open(ctx: &PageContext, section: Section) -> bool {
     match section {
         Section::Today | Section::Requests | Section::Bookings => true,
         Section::Users => sees_members(ctx),
-        Section::Customers => sees_members(ctx) && ctx.service().is_enabled(gate::KNOWS_CUSTOMERS),
+        Section::Customers => ctx.service().is_enabled(gate::KNOWS_CUSTOMERS),
         Section::Prices | Section::Invoicing if !ctx.service().is_enabled(gate::HAS_PRICES) => {
             false
         }

@@ -62,7 +62,7 @@ pub struct CustomerBody {
     pub name: String,
     /// Their email address.
     pub email: Option<String>,
-    /// The local date of their newest booking, while that still names them.
+    /// The local date of their latest booking, while that still names them.
     #[schema(format = Date)]
     pub last_booking: Option<String>,
     /// For administrators; left out without any.

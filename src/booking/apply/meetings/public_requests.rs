@@ -11,7 +11,7 @@ use crate::model::{
 use crate::query;
 use crate::rules::bookings::judge::{check_coherent, may_change, may_give_up};
 use crate::store::keys;
-use crate::values::{Added, BookingId, DeskId, TokenHash};
+use crate::values::{Added, BookingId, DeskId, TokenHash, gate};
 
 impl Applier<'_> {
     /// Makes the booking for a request whose address is confirmed. A token that has made one
@@ -82,6 +82,11 @@ impl Applier<'_> {
     fn cancel_for_customer(&mut self, booking: Booking) -> Result<Outcome, Refusal> {
         if booking.cancelled_at.is_some() {
             return Ok(Outcome::Booking(booking));
+        }
+
+        // Somebody who has come early is in the room already.
+        if booking.checked_in_at.is_some() && self.is_enabled(gate::KNOWS_CUSTOMERS) {
+            return Err(Refusal::AlreadyStarted);
         }
 
         may_change(&booking, self.now())?;

@@ -18,6 +18,9 @@ use crate::store::keys;
 use crate::store::lookups::series_guest;
 use crate::values::{Added, BookingId, CustomerId, Month, SeriesId, Since};
 
+/// The most addresses of merged customers that still lead to the one who stays.
+const MAX_MERGED_ADDRESSES: usize = 20;
+
 impl Applier<'_> {
     /// It writes even if it refuses, so it must run atomically, as must the other commands here.
     pub(super) fn change_customer(
@@ -75,8 +78,11 @@ impl Applier<'_> {
 
         // The customer who stays gets what only the other one has.
         kept.email = kept.email.or_else(|| old.email.clone());
+        let mut addresses = self.take_merged_addresses(id);
+        addresses.extend(old.email.as_ref().map(matching::address_key));
         self.retire_customer(id);
         self.store_customer(into, kept.clone());
+        self.add_merged_addresses(into, &kept, addresses);
         self.keep_earlier_months_nameless(into);
         if keys::BILLING.get(self.store, Payer::Customer(into)).is_none()
             && let Some(billing) = keys::BILLING.get(self.store, Payer::Customer(id))
@@ -91,7 +97,9 @@ impl Applier<'_> {
             ids.extend(keys::BOOKING_OF_CUSTOMER.last_parts_of(self.store, *month, id));
         }
         let bookings = self.within_limit(ids.into_iter().collect())?;
-        self.give_all(id, into, &bookings, |own| following(own, &old, &kept));
+
+        // Each booking keeps its guest, so no link ends, and none goes to another address.
+        self.give_all(id, into, &bookings, Guest::clone);
         for month in open_months {
             self.give_extras(extras::sold_in(self.store, Payer::Customer(id), month), into);
         }
@@ -395,12 +403,39 @@ impl Applier<'_> {
     pub(in crate::apply) fn retire_customer(&mut self, id: CustomerId) {
         if let Some(customer) = keys::CUSTOMER.get(self.store, id) {
             self.unindex_customer(id, &customer.person);
+            self.take_merged_addresses(id);
             keys::CUSTOMER.put(
                 self.store,
                 id,
                 &Customer { is_retired: Added(Some(())), ..customer },
             );
         }
+    }
+
+    /// Lets these addresses find a customer, so that the next booking does not undo a merge.
+    fn add_merged_addresses(&mut self, id: CustomerId, person: &Guest, mut new: Vec<[u8; 32]>) {
+        let own = person.email.as_ref().map(matching::address_key);
+        new.extend(self.take_merged_addresses(id));
+        new.retain(|key| Some(*key) != own);
+        new.truncate(MAX_MERGED_ADDRESSES);
+
+        for key in &new {
+            keys::CUSTOMER_BY_KEY.insert(self.store, (*key, id));
+        }
+        keys::MERGED_ADDRESSES.put_unless_default(self.store, id, &new);
+    }
+
+    /// Returns the addresses that a customer has from merges, which then find them no more.
+    pub(super) fn take_merged_addresses(&mut self, id: CustomerId) -> Vec<[u8; 32]> {
+        let Some(all) = keys::MERGED_ADDRESSES.get(self.store, id) else {
+            return Vec::new();
+        };
+
+        for key in &all {
+            keys::CUSTOMER_BY_KEY.remove(self.store, (*key, id));
+        }
+        keys::MERGED_ADDRESSES.delete(self.store, id);
+        all
     }
 
     /// Returns the customers who were merged into this one, and forgets that they were.

@@ -120,6 +120,7 @@ impl Applier<'_> {
             self.erase_billing(Payer::Customer(id), (customer.first_month, customer.last_month));
             self.unindex_customer(id, &customer.person);
             self.take_merged(id);
+            self.take_merged_addresses(id);
         } else {
             self.arm_at_midnight(TimerKind::CustomerExpires, id.number());
         }

@@ -62,7 +62,7 @@ pub(crate) fn index_keys(person: &Guest, format: u32) -> impl Iterator<Item = [u
     person.email.as_ref().map(address_key).into_iter().chain([name_key(person, format)])
 }
 
-fn address_key(address: &Email) -> [u8; 32] {
+pub(crate) fn address_key(address: &Email) -> [u8; 32] {
     blake3::derive_key("mesto 2027 address of a customer", address.as_str().as_bytes())
 }
 

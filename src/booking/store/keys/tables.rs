@@ -169,6 +169,8 @@ pub(crate) const LAST_INDEXED_CUSTOMER: Single<CustomerId> = Single::new(0x7e);
 pub(crate) const SERIES_OF_CUSTOMER: Index<(CustomerId, SeriesId)> = Index::new(0x71);
 /// A customer, and one who was merged into them. Erasing the first erases both.
 pub(crate) const MERGED_CUSTOMER: Index<(CustomerId, CustomerId)> = Index::new(0x72);
+/// The further keys of a customer in [`CUSTOMER_BY_KEY`]: the addresses of those merged into them.
+pub(crate) const MERGED_ADDRESSES: Table<CustomerId, Vec<[u8; 32]>> = Table::new(0x76);
 pub(crate) const SERIES_GUEST: Table<SeriesId, SeriesGuest> = Table::new(0x73);
 /// The bookings that still name their customer.
 pub(crate) const NAMED_BOOKING: Index<(CustomerId, BookingId)> = Index::new(0xe7);

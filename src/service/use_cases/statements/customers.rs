@@ -159,7 +159,8 @@ fn may_see(view: &ReadView<'_>, id: CustomerId) -> bool {
 }
 
 fn listed(view: &ReadView<'_>, id: CustomerId, person: Guest) -> ListedCustomer {
-    let last = customers::bookings(view.store, id).find(|booking| {
+    let newest = customers::bookings(view.store, id).take(MAX_LISTED_BOOKINGS);
+    let shown = newest.filter(|booking| {
         booking.is_active() && view.caller.is_none_or(|caller| caller.manages(booking.space))
     });
     let is_admin = view.caller.is_none_or(|caller| caller.role == Role::Admin);
@@ -167,7 +168,7 @@ fn listed(view: &ReadView<'_>, id: CustomerId, person: Guest) -> ListedCustomer 
     ListedCustomer {
         id,
         person,
-        last_booking: last.map(|booking| booking.local.date),
+        last_booking: shown.map(|booking| booking.local.date).max(),
         billing: names::billing(view.store, Payer::Customer(id)).filter(|_| is_admin),
     }
 }

@@ -238,3 +238,17 @@ async fn a_link_that_was_refused_and_dropped_does_not_count_as_sent() {
     pass_check_in_window(&club).await;
     assert!(now(&club, &booking).await["released_at"].is_null());
 }
+
+#[tokio::test]
+async fn she_cannot_cancel_once_she_has_checked_in() {
+    let club = club().await;
+    rent(&club, "03-10", "karin").await;
+    let token = new_token(&club, "karin").await;
+    club.go_to("03-10", 8).await;
+    club.app.clock.advance_ms(50 * 60_000);
+
+    let after = press(&club, &token, "/requests/check-in").await;
+    assert!(after.forms("/requests/withdraw").is_empty());
+    let withdraw = post("/api/v1/requests/withdraw").json(&json!({"token": token}));
+    club.app.send(withdraw).await.is_problem(409, "already_started");
+}

@@ -119,6 +119,9 @@ async fn a_merge_joins_the_open_months_and_leaves_a_closed_one() {
     assert_eq!(club.file("invoices?month=2026-03").await, closed);
     assert_eq!(club.invoices("04").await, ["Karin Vogt ROOM 4 20.00"]);
     assert_eq!(found(&club, "vogt").await, ["Karin Vogt"]);
+    let next = rent(&club, "04-09", "Vogt Yoga", Some("yoga")).await;
+    assert_eq!(next["customer"], kept["customer"]);
+
     merge(&club, &kept, &other).await.is_problem(404, "not_found");
     assert!(merge(&club, &kept, &kept).await.status.is_client_error());
 }
@@ -287,4 +290,26 @@ async fn a_front_desk_does_not_reach_the_customer_of_another_space() {
     let namesake = succeeded(club.call("other", post("/api/v1/bookings").json(&body)).await);
     assert_ne!(namesake["customer"], known["customer"]);
     assert!(club.read(&customer_path(&known)).await["email"].is_null());
+}
+
+#[tokio::test]
+async fn the_latest_booking_is_not_the_one_that_was_entered_last() {
+    let club = Club::with_price_list(&[]).await;
+    rent(&club, "03-20", "Karin Vogt", Some("karin")).await;
+    let earlier = rent(&club, "03-04", "Karin Vogt", Some("karin")).await;
+    assert_eq!(club.read(&customer_path(&earlier)).await["last_booking"], "2026-03-20");
+}
+
+#[tokio::test]
+async fn no_address_of_a_merged_customer_finds_her_after_erasure() {
+    let club = Club::with_price_list(&[]).await;
+    let kept = rent(&club, "03-03", "Karin Vogt", Some("karin")).await;
+    let other = rent(&club, "03-04", "Vogt Yoga", Some("yoga")).await;
+    succeeded(merge(&club, &other, &kept).await);
+
+    let address = format!("/api/v1/admin/{}", customer_path(&kept));
+    club.app.succeeds(delete(&address).token(OPERATOR)).await;
+
+    let returned = rent(&club, "03-05", "Vogt Yoga", Some("yoga")).await;
+    assert!(![&kept, &other].map(|old| &old["customer"]).contains(&&returned["customer"]));
 }

@@ -2,7 +2,7 @@
 
 use super::Golden;
 
-const NEW_KINDS: [u8; 5] = [0x6f, 0x71, 0x72, 0x73, 0x7e];
+const NEW_KINDS: [u8; 6] = [0x6f, 0x71, 0x72, 0x73, 0x76, 0x7e];
 
 #[test]
 fn outside_customers_keep_their_bytes() {

@@ -213,7 +213,7 @@ together-book = { $count ->
     [one] { $count } Platz buchen
    *[other] { $count } Plätze buchen
 }
-conflict-of-another = Diese Person hat zu dieser Zeit eine andere Buchung oder ein Buchungslimit erreicht.
+conflict-of-another = Diese Person hat zu dieser Zeit eine andere Buchung, hat ein Buchungslimit erreicht oder müsste zahlen.
 group = Gruppenbuchung
 group-size = { $count ->
     [one] { $count } Platz

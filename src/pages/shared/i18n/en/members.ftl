@@ -213,7 +213,7 @@ together-book = { $count ->
     [one] Book 1 desk
    *[other] Book { $count } desks
 }
-conflict-of-another = This person has another booking at this time or has reached a booking limit.
+conflict-of-another = This person has another booking at this time, has reached a booking limit, or would have to pay.
 group = Group booking
 group-size = { $count ->
     [one] 1 desk

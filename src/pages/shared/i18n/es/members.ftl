@@ -213,7 +213,7 @@ together-book = { $count ->
     [one] Reservar { $count } puesto
    *[other] Reservar { $count } puestos
 }
-conflict-of-another = Esta persona tiene otra reserva a esta hora o ha alcanzado un límite de reservas.
+conflict-of-another = Esta persona tiene otra reserva a esta hora, ha alcanzado un límite de reservas o tendría que pagar.
 group = Reserva de grupo
 group-size = { $count ->
     [one] { $count } puesto

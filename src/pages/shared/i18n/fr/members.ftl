@@ -213,7 +213,7 @@ together-book = { $count ->
     [one] Réserver { $count } poste
    *[other] Réserver { $count } postes
 }
-conflict-of-another = Cette personne a une autre réservation à cet horaire ou a atteint une limite de réservation.
+conflict-of-another = Cette personne a une autre réservation à cet horaire, a atteint une limite de réservation ou devrait payer.
 group = Réservation de groupe
 group-size = { $count ->
     [one] { $count } poste
