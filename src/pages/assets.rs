@@ -83,6 +83,7 @@ const SOURCES: &[(&str, &str, &[u8])] = &[
     ("furniture.js", SCRIPT, include_bytes!("assets/furniture.js")),
     ("morph.js", SCRIPT, include_bytes!("assets/morph.js")),
     ("parts.js", SCRIPT, include_bytes!("assets/parts.js")),
+    ("edits.js", SCRIPT, include_bytes!("assets/edits.js")),
     ("send.js", SCRIPT, include_bytes!("assets/send.js")),
     ("picker.js", SCRIPT, include_bytes!("assets/picker.js")),
     ("chips.js", SCRIPT, include_bytes!("assets/chips.js")),

@@ -1,6 +1,7 @@
 // What every page has: forms that are sent again when an answer is lost, a word when the network goes and comes back, and
 // the page for the time between.
 import "./fresh.js";
+import { restoreEdits } from "./edits.js";
 import { followStart } from "./parts.js";
 import { expireUndo, say, takeOver, words } from "./send.js";
 
@@ -39,6 +40,7 @@ document.addEventListener("change", ({ target }) => {
 });
 
 expireUndo(document);
+restoreEdits();
 
 // A message that is there when the page loads is read out only with the focus, and `autofocus` yields to an anchor in the URL.
 document.querySelector(".toast")?.focus({ preventScroll: true });

@@ -1,5 +1,6 @@
 // Sends forms so that a lost answer loses nothing: the form goes again, under the key that it was rendered with, until
 // there is an answer. Whoever sends it learns what is going on.
+import { restoreEdits } from "./edits.js";
 import { replaceParts } from "./parts.js";
 import { fetchWithin } from "./request.js";
 
@@ -108,6 +109,7 @@ function restorePage(questions) {
 
   document.title = before.title;
   document.querySelector("#main").replaceWith(before.main);
+  restoreEdits();
   before.main.querySelector("form button.main")?.focus();
 }
 
@@ -130,6 +132,7 @@ export function showPage(page) {
   document.title = page.title;
   for (const part of ["#main", ".foot"]) document.querySelector(part).replaceWith(document.adoptNode(page.querySelector(part)));
   document.querySelector("#main h1")?.setAttribute("tabindex", "-1");
+  restoreEdits();
 }
 
 /** Shows a page that has the booking sheet as a dialog, and says whether it did. */

@@ -1,5 +1,4 @@
 // The staff pages: an action keeps its place, a table follows its search while one types, and rows can be selected.
-import { words } from "./send.js";
 
 const PLACE = "mesto-place";
 const PAUSE_MS = 150;
@@ -10,74 +9,16 @@ const scrollers = () => [...document.querySelectorAll("[data-keep-scroll]")];
 /** Where the page's content begins. A message above it may push it down. */
 const contentTop = () => scrollY + (document.querySelector("#main > :not(.toast)")?.getBoundingClientRect().top ?? 0);
 
-/** The fields whose edits outlast the sending of another form, each with a key that the next page has too. */
-function keptFields() {
-  const selector = "main form[method=post] :is(textarea, select, input:not([type=hidden], [type=password], [type=file], [type=checkbox], [type=radio], [readonly], [name*=secret], [name*=code])), main form.settings [type=checkbox]";
-  const fields = /** @type {(HTMLInputElement | HTMLSelectElement)[]} */ ([...document.querySelectorAll(selector)]);
-  const keys = fields.map(({ form, name }) => `${form?.getAttribute("action")} ${form?.dataset.part ?? ""} ${name}`);
-  return fields.map((field, number) => ({ field, key: keys[number] })).filter(({ key }) => keys.indexOf(key) === keys.lastIndexOf(key));
-}
-
-/**
- * @param {HTMLInputElement | HTMLSelectElement} field
- * @returns {field is HTMLInputElement & { type: "checkbox" }}
- */
-const isCheckbox = (field) => field.type === "checkbox";
-
-/** @param {HTMLInputElement | HTMLSelectElement} field */
-function isEdited(field) {
-  if (isCheckbox(field)) return field.checked !== field.defaultChecked;
-  return field.value !== (field instanceof HTMLSelectElement ? ([...field.options].find((it) => it.defaultSelected) ?? field.options[0])?.value : field.defaultValue);
-}
-
-/** The edits outlast a question that replaces the page for a moment. @type {Map<string, string>} */
-const edits = new Map();
-
 document.addEventListener("submit", ({ target }) => {
   if (!(target instanceof HTMLFormElement) || target.method !== "post") return;
   const inner = scrollers().map(({ id, scrollLeft, scrollTop }) => [id, scrollLeft, scrollTop]);
-  for (const { field, key } of keptFields()) {
-    if (field.form !== target && isEdited(field)) edits.set(key, isCheckbox(field) ? String(field.checked) : field.value);
-    else edits.delete(key);
-    // Back from a question brings this very page back.
-    if (edits.has(key) && field.form?.matches(".settings")) markUnsaved(field);
-  }
-  sessionStorage.setItem(PLACE, JSON.stringify({ path: location.pathname, top: scrollY, content: contentTop(), inner, typed: [...edits] }));
+  sessionStorage.setItem(PLACE, JSON.stringify({ path: location.pathname, top: scrollY, content: contentTop(), inner }));
 });
-
-// A button that goes on to another page would drop the edits. It then only saves, which leads back to them.
-document.addEventListener("click", ({ target }) => {
-  if (edits.size && target instanceof Element) target.closest("[data-leads-away]")?.removeAttribute("name");
-});
-
-/**
- * The page says "Saved" of another form, so a kept edit must say that it is not.
- * @param {HTMLElement} field
- */
-function markUnsaved(field) {
-  const holder = field.closest(".field") ?? field.parentElement;
-  if (holder?.querySelector(":scope > .unsaved")) return;
-
-  const remark = document.createElement("p");
-  remark.className = "wrong unsaved";
-  remark.textContent = words.unsaved;
-  holder?.append(remark);
-}
 
 function restorePlace() {
-  /** @type {{ path: string, top: number, content: number, inner: [string, number, number][], typed: [string, string][] } | null} */
+  /** @type {{ path: string, top: number, content: number, inner: [string, number, number][] } | null} */
   const place = JSON.parse(sessionStorage.getItem(PLACE) ?? "null");
   sessionStorage.removeItem(PLACE);
-  const typed = new Map(place?.path === location.pathname ? place.typed : []);
-  for (const { field, key } of keptFields()) {
-    const value = typed.get(key);
-    if (value === undefined || (field instanceof HTMLSelectElement && [...field.options].every((it) => it.value !== value))) continue;
-    if (isCheckbox(field)) field.checked = value === "true";
-    else field.value = value;
-    if (!isEdited(field)) continue;
-    markUnsaved(field);
-    field.closest("details")?.setAttribute("open", "");
-  }
   const message = document.querySelector(".toast");
   if (!message) return;
   // A message that is there when the page loads is not read out, and Undo should be the next stop of the keyboard.

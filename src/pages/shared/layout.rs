@@ -200,13 +200,14 @@ pub(crate) fn document(
     let branding = ctx.map_or_else(Branding::default, |ctx| ctx.service().local_branding());
     let logo = branding.logo.map(logo_url);
     let footer_ctx = if page.once { None } else { ctx };
+    let user = ctx.and_then(PageContext::caller).map(|caller| caller.user);
     let rendered_at = ctx.and_then(|ctx| super::freshness::rendered_at_ms(ctx, page));
 
     html! {
         (DOCTYPE)
         html lang=(locale.language.tag()) data-theme=[theme] {
             (head(locale, page, &branding, logo.as_deref()))
-            body data-words=(script_messages(locale)) {
+            body data-words=(script_messages(locale)) data-user=[user] {
                 a.skip href="#main" { (locale.t("skip")) }
                 (top_bar(locale, ctx, page.place, &branding))
                 @if page.stale {
