@@ -6,7 +6,7 @@ use axum::extract::RawQuery;
 use maud::{Markup, html};
 use mesto_api::{bookings::wire::booking::parse_status, wire::Cursor};
 use mesto_booking::Instant;
-use mesto_booking::model::{BookingStatus, Role, Space};
+use mesto_booking::model::{Role, Space};
 use mesto_booking::query::StartCursor;
 use mesto_booking::values::{LocalDate, TimeZoneName};
 use mesto_service::Failure;
@@ -24,7 +24,7 @@ use super::{
 };
 use crate::{
     PageResult,
-    bookings::title::guest_name,
+    bookings::{Status, title::guest_name},
     shared::{
         context::PageContext,
         dates, empty,
@@ -379,12 +379,7 @@ fn row(
     let booking = &details.booking;
     let zone = &details.time_zone;
 
-    let status = match listed.shown.status {
-        BookingStatus::Active if booking.interval.starts() <= now => "now",
-        BookingStatus::Active => "active",
-        BookingStatus::Past => "past",
-        BookingStatus::Cancelled => "cancelled",
-    };
+    let status = Status::of(booking, now);
     let space_name = |spaces: &[Space]| {
         let space = spaces.iter().find(|space| space.id == booking.space);
         space.map(|space| space.details.name.to_string())
@@ -396,13 +391,9 @@ fn row(
             @if let Some(spaces) = spaces { td { (space_name(spaces).unwrap_or_default()) } }
             td { (locale.short_interval(booking.interval, zone)) }
             td { (who(ctx, listed)) }
+            td { (status.tag(locale)) }
             td {
-                span.tag.free[matches!(status, "active" | "now")] {
-                    (locale.t(&format!("status-{status}")))
-                }
-            }
-            td {
-                @if status == "active" {
+                @if booking.is_active() && booking.interval.starts() > now {
                     (cancel::link(ctx, listed, &locale.here))
                 }
             }

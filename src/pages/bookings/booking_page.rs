@@ -7,8 +7,8 @@ use mesto_service::use_cases::{BookingWithPlace, Day, WhichDay};
 use mesto_service::{Caller, Consistency, Failure};
 
 use super::{
-    actions, amount, arrival, deadlines, is_anothers, late_check_in, overrides, picture, running,
-    series, sheet, status_label, title, unavailable_id, undo, waitlist, whose,
+    Status, actions, amount, arrival, deadlines, is_anothers, late_check_in, overrides, picture,
+    running, series, sheet, title, unavailable_id, undo, waitlist, whose,
 };
 use crate::{
     PageResult,
@@ -134,7 +134,7 @@ impl BookingView<'_> {
         html! {
             div.confirm {
                 section.ticket {
-                    p.eyebrow { (status_label(ctx, placed, day.now)) }
+                    p.eyebrow { (Status::of(booking, day.now).label(&ctx.locale)) }
                     h1 {
                         @if self.asked.is_room && self.is_place_visible() {
                             a href=(crate::rooms::path(booking.desk)) { (placed.desk.label) }

@@ -15,7 +15,7 @@ use mesto_service::{Caller, Consistency, Failure, Indexed};
 use super::groups::page;
 use super::series::rolling;
 use super::waitlist::held_until;
-use super::{actions, running, status_label};
+use super::{Status, actions, running};
 use crate::{
     PageResult,
     shared::{
@@ -320,11 +320,11 @@ pub(crate) fn row(ctx: &PageContext, placed: &BookingWithPlace, now: Instant) ->
     let open = placed.shown.status == BookingStatus::Active
         && (booking.interval.starts() > now || booking.hold.is_some());
     let started = placed.shown.status == BookingStatus::Active && !open;
-    let is_waiting = booking.is_active() && (booking.is_pending() || booking.hold.is_some());
+    let status = Status::of(booking, now);
 
     html! {
         li.booking.now[started].gone[placed.shown.status == BookingStatus::Cancelled]
-            .waiting[is_waiting].anothers[super::is_anothers(ctx, placed)]
+            .waiting[status.is_waiting()].anothers[super::is_anothers(ctx, placed)]
         {
             div.booking-date aria-hidden="true" {
                 b { (date.day()) }
@@ -343,12 +343,12 @@ pub(crate) fn row(ctx: &PageContext, placed: &BookingWithPlace, now: Instant) ->
                 @if open && let Some(hold) = booking.hold {
                     p { (held_until(ctx, placed, hold.until)) }
                 }
-                @if booking.is_pending() { p { span.tag.waiting { (locale.t("status-pending")) } } }
+                @if open && let Some(tag) = status.unusual_tag(locale) { p { (tag) } }
                 @if booking.unavailable.is_some() { p { (super::unavailable_tag(ctx, booking)) } }
                 @if open && super::deadlines::is_past_deadline(ctx, placed) {
                     (super::deadlines::deadline(ctx, placed))
                 }
-                @if !open { p.fine { (status_label(ctx, placed, now)) } }
+                @if !open { p.fine { (status.label(locale)) } }
             }
 
             @if open {

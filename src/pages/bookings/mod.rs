@@ -17,27 +17,26 @@ mod picture;
 pub(crate) mod running;
 pub(crate) mod series;
 pub(crate) mod sheet;
+mod status;
 pub(crate) mod title;
 pub(crate) mod undo;
 pub(crate) mod waitlist;
 
 use maud::{Markup, html};
-use mesto_booking::Instant;
 use mesto_booking::model::{Booking, DeskKind, Unavailable, User};
 use mesto_booking::values::BookingId;
 use mesto_service::Failure;
 use mesto_service::use_cases::BookingWithPlace;
 
-pub(crate) use self::messages::done;
 pub(super) use self::{
     booking_page::show,
     list::{list, row, tabs, upcoming},
     picture::picture,
     sheet::conflict_page,
 };
+pub(crate) use self::{messages::done, status::Status};
 use crate::{
     PageError, PageResult,
-    meetings::public::status_id,
     shared::{
         calls::{read, with_timed_retries},
         context::PageContext,
@@ -119,18 +118,6 @@ pub(crate) fn unavailable_tag(ctx: &PageContext, booking: &Booking) -> Markup {
             " " span.tag.bad { (ctx.locale.t(unavailable_id(why))) }
         }
     }
-}
-
-pub(super) fn status_label(ctx: &PageContext, placed: &BookingWithPlace, now: Instant) -> String {
-    let booking = &placed.shown.details.booking;
-    let is_now = booking.is_running(now) && !booking.is_pending() && booking.hold.is_none();
-    ctx.locale.t(if is_now {
-        "status-now"
-    } else if booking.released_at.is_some() {
-        "kind-no-show"
-    } else {
-        status_id(booking.approval.get(), placed.shown.status)
-    })
 }
 
 pub(super) async fn cancel(ctx: PageContext, id: PathId<BookingId>, form: Form) -> PageResult {

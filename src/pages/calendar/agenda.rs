@@ -7,6 +7,7 @@ use mesto_booking::values::LocalDate;
 use mesto_service::use_cases::{Calendar, CalendarItem, What};
 
 use super::{CalendarMode, RequestedCalendar, days::Unbookable};
+use crate::bookings::Status;
 use crate::shared::{context::PageContext, dates};
 
 /// The most bookings that a day of a month names.
@@ -40,12 +41,13 @@ pub(super) fn label(
         }
         What::Booking(booking) => {
             parts.extend(booking.title.iter().map(ToString::to_string).chain(booking.name.clone()));
-            if parts.is_empty() {
+            // "Booked" would contradict the status of a request.
+            if parts.is_empty() && (booking.is_mine || !booking.is_pending) {
                 let id = if booking.is_mine { "calendar-key-mine" } else { "calendar-key-taken" };
                 parts.push(locale.t(id));
             }
             if booking.is_pending {
-                parts.push(locale.t("status-pending"));
+                parts.push(Status::Pending.label(locale));
             }
             if booking.is_reserved {
                 parts.push(locale.t("approved-as"));

@@ -23,6 +23,7 @@ use mesto_service::use_cases::{Calendar, CalendarFilter, CalendarPeriod, Calenda
 use self::days::{Days, Unbookable};
 use crate::{
     PageError, PageResult,
+    bookings::Status,
     bookings::sheet::BACK,
     shared::{
         calls::{Read, all_spaces, read},
@@ -303,7 +304,7 @@ impl<'a> RequestedCalendar<'a> {
                     @for (class, id) in [
                         ("mine", "calendar-key-mine"),
                         ("taken", "calendar-key-taken"),
-                        ("pending", "status-pending"),
+                        ("pending", Status::Pending.message()),
                         ("unbookable", "calendar-key-unbookable"),
                     ] {
                         span class=(class) { (locale.t(id)) }

@@ -13,7 +13,7 @@ use super::{
     seats::{NoSeat, Seats},
 };
 use crate::{
-    bookings::{self, late_check_in, running, waitlist},
+    bookings::{self, Status, late_check_in, running, waitlist},
     memberships,
     shared::{context::PageContext, dates, links},
     spaces::{DayParams, TimeRange},
@@ -75,7 +75,7 @@ fn booking(home: &Home<'_>, placed: &BookingWithPlace) -> Markup {
                     p.user-text { (place.join(" · ")) }
                     (bookings::title::lines(ctx, details))
                     @if let Some(notice) = &details.notice { p.user-text { (notice) } }
-                    @if booking.is_pending() { span.tag.waiting { (locale.t("status-pending")) } }
+                    @if let Some(tag) = Status::of(booking, now).unusual_tag(locale) { (tag) }
                     @if booking.checked_in_at.is_some() {
                         span.tag.free { (locale.t("home-checked-in")) }
                     }

@@ -14,6 +14,7 @@ use mesto_service::use_cases::{Ending, ShownInvitation};
 
 use crate::{
     PageError, PageResult,
+    bookings::Status,
     shared::{
         calls::with_retries,
         context::PageContext,
@@ -175,7 +176,7 @@ impl InvitationPage<'_> {
             }
 
             @if next.booking.is_pending() {
-                p { span.tag.waiting { (locale.t("status-pending")) } }
+                p { (Status::Pending.tag(locale)) }
             }
             (self.check_in())
             (self.form(None, &html! {

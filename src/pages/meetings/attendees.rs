@@ -11,6 +11,7 @@ use mesto_service::use_cases::{Invitation, Listing};
 use super::people_list::Chip;
 use crate::{
     PageResult,
+    bookings::Status,
     shared::{calls::read, context::PageContext, flash::Flash, form::Form, path::PathId},
 };
 
@@ -101,7 +102,7 @@ fn invitation_row(
             div.user-text {
                 a href={ "/bookings/" (booking.id) } { strong { (when) } }
                 " · " (details.desk_label)
-                @if booking.is_pending() { " " span.tag.waiting { (locale.t("status-pending")) } }
+                @if booking.is_pending() { " " (Status::Pending.tag(locale)) }
                 (crate::bookings::unavailable_tag(ctx, booking))
 
                 div.fine { (title_and_organiser) }

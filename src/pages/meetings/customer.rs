@@ -11,7 +11,7 @@ use mesto_service::use_cases::{CustomerDate, CustomerPage, RequestState};
 
 use super::{details, public};
 use crate::PageResult;
-use crate::bookings::{amount, arrival, series::describe_rule};
+use crate::bookings::{Status, amount, arrival, series::describe_rule};
 use crate::shared::{
     context::PageContext,
     dates,
@@ -48,9 +48,9 @@ pub(crate) async fn state(ctx: PageContext, RawQuery(query): RawQuery) -> PageRe
             ("request-confirm", body)
         }
         RequestState::Confirmed(page) => {
-            let shown = &page.next.shown;
-            let status = public::status_id(shown.details.booking.approval.get(), shown.status);
-            (status, view.booking(&page))
+            let now = Instant::from_ms(ctx.service().now_ms());
+            let status = Status::of(&page.next.shown.details.booking, now);
+            (status.message(), view.booking(&page))
         }
     };
 
@@ -165,6 +165,7 @@ impl LinkView<'_> {
 
     fn later_dates(&self, page: &CustomerPage) -> Markup {
         let locale = &self.ctx.locale;
+        let now = Instant::from_ms(self.ctx.service().now_ms());
         html! {
             @if let Some(rule) = &page.rule {
                 h2 { (describe_rule(locale, rule)) }
@@ -173,8 +174,8 @@ impl LinkView<'_> {
                         @let all = &date.shown.details;
                         li {
                             (locale.interval(all.booking.interval, &all.time_zone, None)) " · " (all.desk_label)
-                            @if all.booking.cancelled_at.is_some() {
-                                " " span.tag { (locale.t("status-cancelled")) }
+                            @if let Some(tag) = Status::of(&all.booking, now).unusual_tag(locale) {
+                                " " (tag)
                             }
                             (self.cancel(date, "customer-cancel-date"))
                         }

@@ -8,7 +8,7 @@ use mesto_service::use_cases::{Invitation, MeetingOfAttendee};
 use super::{attendees::reply_button, details};
 use crate::PageResult;
 use crate::bookings::series::describe_rule;
-use crate::bookings::{late_check_in, unavailable_tag};
+use crate::bookings::{Status, late_check_in, unavailable_tag};
 use crate::shared::calls::read;
 use crate::shared::context::PageContext;
 use crate::shared::layout::{NavItem, Page, icon};
@@ -36,7 +36,7 @@ pub(crate) async fn show(ctx: &PageContext, id: BookingId) -> PageResult {
             }
             (facts(ctx, meeting))
 
-            @if booking.is_pending() { p { span.tag.waiting { (locale.t("status-pending")) } } }
+            @if booking.is_pending() { p { (Status::Pending.tag(locale)) } }
             @if booking.unavailable.is_some() { p { (unavailable_tag(ctx, booking)) } }
             div.actions {
                 (replies(ctx, own))

@@ -7,7 +7,7 @@ use mesto_api::{
     meetings::wire::request::RoomRequest,
     problem::{Code, Problem},
 };
-use mesto_booking::model::{Approval, BookingStatus, Desk, Space};
+use mesto_booking::model::{Desk, Space};
 use mesto_booking::values::{DeskId, HOUR_MS, LocalDate, TimeZoneName, UserId};
 use mesto_booking::{Instant, Interval};
 use mesto_service::Failure;
@@ -334,16 +334,4 @@ pub(crate) async fn sent(ctx: PageContext) -> PageResult {
     let title = ctx.locale.t(title);
     let main = html! { section.narrow { h1 { (title) } p.lead { (ctx.locale.t(why)) } } };
     Ok(Page::new(title, NavItem::Elsewhere, main).show(&ctx))
-}
-
-/// The message for the status of a booking that has not started.
-pub(crate) fn status_id(approval: Option<Approval>, status: BookingStatus) -> &'static str {
-    match (approval, status) {
-        (Some(Approval::Pending | Approval::PendingAgain), _) => "status-pending",
-        (Some(Approval::Declined), _) => "status-declined",
-        (Some(Approval::Expired), _) => "status-expired",
-        (_, BookingStatus::Active) => "status-active",
-        (_, BookingStatus::Past) => "status-past",
-        (_, BookingStatus::Cancelled) => "status-cancelled",
-    }
 }

@@ -60,6 +60,7 @@ mod space_times;
 pub(crate) mod sso;
 mod staff_waitlist;
 mod statements;
+mod status;
 mod terms;
 mod times_and_places;
 mod today;

@@ -4,6 +4,7 @@ use maud::{Markup, html};
 use mesto_api::problem::Problem;
 use mesto_api::statements::wire::customer::GuestPatch;
 use mesto_api::wire::Fields;
+use mesto_booking::Instant;
 use mesto_booking::model::{Payer, PersonChange};
 use mesto_booking::values::CustomerId;
 use mesto_service::Failure;
@@ -15,6 +16,7 @@ use crate::PageResult;
 use crate::admin::context::{AdminContext, StaffContext};
 use crate::admin::layout::{Section, page};
 use crate::admin::{done, inputs::edited, statements::billing};
+use crate::bookings::Status;
 use crate::shared::{
     alert::alert,
     calls::{read, with_retries},
@@ -66,6 +68,7 @@ async fn customer_page(
 }
 
 fn bookings_card(ctx: &PageContext, bookings: &[ShownBooking]) -> Markup {
+    let now = Instant::from_ms(ctx.service().now_ms());
     html! {
         @if !bookings.is_empty() {
             section.card #customer-bookings {
@@ -79,7 +82,9 @@ fn bookings_card(ctx: &PageContext, bookings: &[ShownBooking]) -> Markup {
                             }
                             span.fine.user-text {
                                 (details.desk_label)
-                                @if booking.cancelled_at.is_some() { " · " (ctx.locale.t("status-cancelled")) }
+                                @if let Some(tag) = Status::of(booking, now).unusual_tag(&ctx.locale) {
+                                    " · " (tag)
+                                }
                             }
                         }
                     }

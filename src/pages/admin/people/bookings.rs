@@ -1,6 +1,7 @@
 //! The bookings on a member's page.
 
 use maud::{Markup, html};
+use mesto_booking::Instant;
 use mesto_booking::model::{BookingStatus, Role, User};
 use mesto_service::Failure;
 use mesto_service::shared::ListedBooking;
@@ -8,6 +9,7 @@ use mesto_service::use_cases::{BookingList, ListOrder};
 
 use super::user_param;
 use crate::admin::{cancel, context::StaffContext};
+use crate::bookings::Status;
 use crate::shared::{calls::read, context::PageContext, links};
 
 /// The most upcoming bookings that are read.
@@ -98,7 +100,7 @@ async fn read_list(
 
 fn booking_table(ctx: &PageContext, bookings: &[ListedBooking]) -> Markup {
     let locale = &ctx.locale;
-    let now_ms = ctx.service().now_ms();
+    let now = Instant::from_ms(ctx.service().now_ms());
 
     html! {
         table.dense {
@@ -113,14 +115,13 @@ fn booking_table(ctx: &PageContext, bookings: &[ListedBooking]) -> Markup {
                         td {
                             (ctx.interval(booking.interval, &details.time_zone))
                             @if booking.is_guest() { " " span.tag { (locale.t("guest")) } }
-                            @if booking.released_at.is_some() {
-                                " "
-                                span.tag.bad { (locale.t("kind-no-show")) }
+                            @if let Some(tag) = Status::of(booking, now).unusual_tag(locale) {
+                                " " (tag)
                             }
                             (crate::bookings::unavailable_tag(ctx, booking))
                         }
                         td.do {
-                            @if booking.interval.starts().as_ms() > now_ms {
+                            @if booking.interval.starts() > now {
                                 (cancel::link(ctx, listed, ctx.back()))
                             }
                         }

@@ -9,7 +9,7 @@ use mesto_service::use_cases::{BookingWithPlace, ShownGroup};
 use mesto_service::{Caller, Failure};
 
 use crate::bookings::messages::done_to_several;
-use crate::bookings::{deadlines, status_label};
+use crate::bookings::{Status, deadlines};
 use crate::shared::calls::read;
 use crate::shared::context::PageContext;
 use crate::shared::flash::Flash;
@@ -117,6 +117,7 @@ fn seat_row(
     let locale = &ctx.locale;
     let booking = &placed.shown.details.booking;
     let is_own = ctx.caller().is_some_and(|caller| caller.user == booking.user);
+    let status = Status::of(booking, now);
 
     html! {
         li.booking.gone[placed.shown.status == BookingStatus::Cancelled] {
@@ -124,7 +125,7 @@ fn seat_row(
                 h2 { (placed.desk.label) }
                 p {
                     (placed.hall.name) " · " (whose)
-                    @if !is_open(placed, now) { " · " (status_label(ctx, placed, now)) }
+                    @if status != Status::Booked { " · " (status.label(locale)) }
                     @if let Some(why) = booking.unavailable.get() {
                         " · "
                         strong { (locale.t(bookings::unavailable_id(why))) }

@@ -175,6 +175,7 @@ done-back = Buchung wiederhergestellt
 done-back-of-guest = Buchung des Mitglieds wiederhergestellt
 done-waited = Entschuldigen Sie die Wartezeit.
 status-active = Gebucht
+status-held = Wartet auf Bestätigung
 status-now = Jetzt
 status-past = Vergangen
 status-cancelled = Storniert

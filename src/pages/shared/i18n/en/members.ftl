@@ -175,6 +175,7 @@ done-back = Booking restored
 done-back-of-guest = Member's booking restored
 done-waited = Sorry for the wait.
 status-active = Booked
+status-held = Awaiting confirmation
 status-now = Now
 status-past = Past
 status-cancelled = Cancelled

@@ -175,6 +175,7 @@ done-back = Reserva restablecida
 done-back-of-guest = Reserva del miembro restablecida
 done-waited = Disculpe la espera.
 status-active = Confirmada
+status-held = Pendiente de confirmar
 status-now = Ahora
 status-past = Pasada
 status-cancelled = Cancelada

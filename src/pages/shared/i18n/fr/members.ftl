@@ -175,6 +175,7 @@ done-back = Réservation rétablie
 done-back-of-guest = Réservation du membre rétablie
 done-waited = Merci d’avoir patienté.
 status-active = Confirmée
+status-held = En attente de confirmation
 status-now = En cours
 status-past = Passée
 status-cancelled = Annulée

@@ -177,6 +177,7 @@ done-back = Бронь восстановлена
 done-back-of-guest = Бронь участника восстановлена
 done-waited = Извините за ожидание.
 status-active = Забронировано
+status-held = Ждёт подтверждения участника
 status-now = Сейчас
 status-past = Прошло
 status-cancelled = Отменено
