@@ -24,7 +24,7 @@ pub(super) fn form(ctx: &PageContext, typed: &str, problem: Option<&Problem>) ->
         .value(typed)
         .attribute("autocomplete", "email")
         .required(true)
-        .hint(locale.t("email-new-hint"));
+        .hint(ctx.email_text("email-new-hint", &[]));
 
     html! {
         form.stack method="post" action="/profile/email" data-send {
@@ -43,12 +43,7 @@ pub(crate) async fn request(ctx: PageContext, form: Form) -> PageResult {
 
     let failure = match request_change(&ctx, &caller, &form, &typed).await {
         Ok(email) => {
-            let id = if ctx.service().has_mail_server() {
-                "email-change-sent"
-            } else {
-                "email-not-sent"
-            };
-            let text = locale.t_with(id, &[("email", email.to_string().into())]);
+            let text = ctx.email_text("email-change-sent", &[("email", email.to_string().into())]);
             return Ok(Flash::new(text).at(&ctx, "/profile", ""));
         }
         Err(failure) => failure,

@@ -217,8 +217,14 @@ pub(crate) fn verification_notice(ctx: &PageContext) -> Markup {
         @if let Some((email, is_sent)) = state {
             form.card.stack #verify-to-see method="post" action="/profile/verify-email" {
                 (ctx.hidden_fields())
-                @let id = if is_sent { "verify-link-sent" } else { "verify-link-needed" };
-                p.lead.user-text { (ctx.locale.t_with(id, &[("email", email.to_string().into())])) }
+                @let with = [("email", email.to_string().into())];
+                p.lead.user-text {
+                    @if is_sent {
+                        (ctx.email_text("verify-link-sent", &with))
+                    } @else {
+                        (ctx.locale.t_with("verify-link-needed", &with))
+                    }
+                }
                 p {
                     button.main[!is_sent] {
                         (ctx.locale.t(if is_sent { "letter-again" } else { "email-verify-ask" }))
@@ -345,7 +351,7 @@ fn forgotten_form(ctx: &PageContext, email: &str, problem: Option<&Problem>) -> 
         section.narrow {
             h1 { (locale.t("password-forgotten")) }
             (alert(ctx, problem))
-            p { (locale.t("password-forgotten-why")) }
+            p { (ctx.email_text("password-forgotten-why", &[])) }
             form.stack method="post" action=(PASSWORD_RESET_PATH) {
                 (ctx.hidden_fields())
                 (field.show(ctx, problem))

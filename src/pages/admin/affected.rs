@@ -24,7 +24,6 @@ pub(crate) fn warning(
     affected: &AffectedBookings,
 ) -> Response<Body> {
     let locale = &ctx.locale;
-    let save = if ctx.service().has_mail_server() { "affected-save" } else { "save" };
     let main = html! {
         section.narrow #affected {
             h1 { (locale.t("affected-title")) }
@@ -36,7 +35,7 @@ pub(crate) fn warning(
                     input type="hidden" name=(name) value=(value);
                 }
                 input type="hidden" name=(EDIT_CONFIRMED) value="yes";
-                button.main { (locale.t(save)) }
+                button.main { (ctx.email_text("affected-save", &[])) }
                 (holidays::cancel_button(ctx, form))
                 a.button data-back hidden href=(ctx.back()) { (locale.t("back")) }
             }
@@ -49,8 +48,7 @@ pub(crate) fn warning(
 
 /// Says what saving does to the bookings, and whether their holders hear of it.
 pub(super) fn explanation(ctx: &PageContext) -> String {
-    let has_mail = ctx.service().has_mail_server();
-    ctx.locale.t(if has_mail { "affected-why" } else { "affected-why-no-mail" })
+    ctx.email_text("affected-why", &[])
 }
 
 /// Describes each affected booking and why it is affected, and says if there are more.

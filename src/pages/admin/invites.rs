@@ -261,15 +261,13 @@ fn new_form(
     let typed = sent.map(|(form, _)| addresses::addresses(form)).unwrap_or_default();
     let malformed = addresses::first_malformed(&typed)
         .map(|text| locale.t_with("invite-malformed", &[("text", text.clone().into())]));
-    let hint =
-        if ctx.service().has_mail_server() { "invite-emails-hint" } else { "invite-codes-hint" };
     let email = Field::textarea("email", locale.t("invite-emails"), 2)
         .attribute("inputmode", "email")
         .attribute("autocapitalize", "none")
         .attribute("spellcheck", "false")
         .value(text("email", ""))
         .error(too_many(locale, typed.len(), addresses::MAX_PEOPLE).or(malformed))
-        .hint(locale.t(hint));
+        .hint(ctx.email_text("invite-emails-hint", &[]));
     let role = Field::select("role", locale.t("user-role"), roles, &text("role", "member"))
         .errors_at("/space");
     let days = Field::input("number", "expires_in_days", locale.t("invite-days"))

@@ -222,7 +222,7 @@ impl BookingView<'_> {
         html! {
             @if booking.is_pending() {
                 p {
-                    (locale.t("pending-why"))
+                    (ctx.email_text("pending-why", &[]))
                     @if is_anothers(ctx, placed) {
                         " " a href="/admin/requests" { (locale.t("requests")) }
                     }

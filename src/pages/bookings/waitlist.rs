@@ -335,7 +335,7 @@ fn row(ctx: &PageContext, placed: &WaitWithPlace) -> Markup {
                         " · "
                         @match placed.fallback {
                             Some(Fallback::Moves) => (locale.t("wait-will-move")),
-                            Some(Fallback::Stays) => (locale.t("wait-will-tell")),
+                            Some(Fallback::Stays) => (ctx.email_text("wait-will-tell", &[])),
                             None if will_hold => (locale.t("wait-will-hold")),
                             None => (locale.t("wait-will-book")),
                         }

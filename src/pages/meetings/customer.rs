@@ -72,7 +72,7 @@ impl LinkView<'_> {
         html! {
             h1 { (all.desk_label) }
             (self.facts(page))
-            @if all.booking.is_pending() { p { (locale.t("pending-why")) } }
+            @if all.booking.is_pending() { p { (self.ctx.email_text("pending-why", &[])) } }
             @if let Some(notice) = &all.notice { p.alert.user-text { (notice) } }
             (self.check_in(page))
             @if let Some(address) = &page.contact {

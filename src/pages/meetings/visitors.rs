@@ -64,7 +64,7 @@ async fn page(ctx: &PageContext, space: &Space, sent: Option<(&Form, &Problem)>)
         section.narrow {
             p.eyebrow { (space.details.name) }
             h1 { (locale.t("visitor-expect")) }
-            p.lead { (locale.t("visitor-why")) }
+            p.lead { (ctx.email_text("visitor-why", &[])) }
             (alert(ctx, problem))
 
             form.stack method="post" action=(path(space)) data-send {

@@ -10,6 +10,7 @@ pub(crate) mod date_bar;
 pub mod dates;
 pub(crate) mod day_bar;
 pub(crate) mod draft;
+mod email_text;
 pub(crate) mod empty;
 pub mod errors;
 pub(crate) mod field;

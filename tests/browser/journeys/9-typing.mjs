@@ -93,13 +93,13 @@ export const journeys = {
   "a new member asks for the verification email, and their guest stays": () =>
     inSpace("new-host", async () => {
       const page = await person();
-      const [email] = await register(page);
+      await register(page);
       await page.goto(`/spaces/new-host/guest?date=${day(2)}`);
       await sheetSettled(page);
       await page.fill('#sheet [name="guest/name"]', "Gleb");
       await page.getByRole("button", { name: "Send verification email" }).press("Enter");
 
-      await page.locator("#sheet [role=alert]:focus", { hasText: `We have sent a link to ${email}` }).waitFor();
+      await page.locator("#sheet [role=alert]:focus", { hasText: "no link will arrive" }).waitFor();
       await looked(page, { language: "en", phone: false }, "sheet-verify");
       await page.click("#sheet-book");
       await page.waitForURL(/done=/);

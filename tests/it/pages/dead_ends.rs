@@ -1,8 +1,9 @@
 //! Links and forms that no longer work say why, offer the next step, and keep typed input.
 
+use mesto_service::shared::MailRoute;
 use serde_json::json;
 
-use super::browser::Browser;
+use super::{browser::Browser, mail::configure};
 use crate::api::{
     club::{Club, email, local, succeeded},
     fixture::{PASSWORD, Response, delete, post},
@@ -62,8 +63,12 @@ async fn a_new_member_of_a_private_space_is_told_to_verify_their_address() {
     let registered =
         browser.submit(&form.fill("email", &email("anna")).fill("password", PASSWORD)).await;
     let home = browser.follow(&registered).await;
-    says(&home, "We have sent a link to anna@example.com");
+    says(&home, "no link will arrive");
+    assert!(!home.text.contains("We have sent"));
     assert!(!home.text.contains("No spaces yet") && club.app.take_email().is_some());
+
+    configure(&club.app, "", |report| report.mail = MailRoute::Smtp);
+    says(&browser.open("/").await, "We have sent a link to anna@example.com");
 }
 
 #[tokio::test]

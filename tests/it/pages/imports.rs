@@ -108,7 +108,7 @@ async fn a_file_with_nothing_new_leads_to_the_invitations() {
     let mut root = admin(&club.app).await;
     let page = preview(&mut root, file).await;
     assert_eq!(page.links(INVITATIONS), [INVITATIONS]);
-    assert!(invite_all(&mut root).await.contains("Invitations sent: 1."));
+    assert!(invite_all(&mut root).await.contains("Invitations made: 1. Email is not set up"));
 }
 
 #[tokio::test]

@@ -1,9 +1,10 @@
 //! Sending invitations to the members that are selected in the directory.
 
 use mesto_booking::values::DAY_MS;
+use mesto_service::shared::MailRoute;
 use serde_json::json;
 
-use super::{admin::admin, browser::Browser};
+use super::{admin::admin, browser::Browser, mail::configure};
 use crate::api::{
     club::{Club, email},
     fixture::OPERATOR,
@@ -37,6 +38,7 @@ async fn invite(club: &Club, names: &[&str]) -> (String, Vec<String>) {
 #[tokio::test]
 async fn an_expired_invitation_is_sent_again_with_a_link_that_works() {
     let club = club_with_vera(10).await;
+    configure(&club.app, "", |report| report.mail = MailRoute::Smtp);
     let (page, emails) = invite(&club, &["vera", "anna"]).await;
     assert!(page.contains("Invitations sent: 1. Can sign in already: 1."), "{page}");
     assert_eq!(emails.len(), 1);

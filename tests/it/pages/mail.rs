@@ -9,7 +9,7 @@ use futures_util::{FutureExt, future::BoxFuture};
 use mesto::{config::Config, node::LiveSettings};
 use mesto_booking::model::ConfigSecret;
 use mesto_service::FieldError;
-use mesto_service::shared::{BackupReport, DataKeys, IpNetwork, NodeReport};
+use mesto_service::shared::{BackupReport, DataKeys, IpNetwork, MailRoute, NodeReport};
 use mesto_service::use_cases::{
     Configurator, Email, Setting, SettingChanges, SmtpProblem, StatedOrigin, StoredConfig,
 };
@@ -347,4 +347,24 @@ async fn cluster_page_shows_findings_tolerance_and_the_age_of_the_backup() {
     ];
     says(&page, StatusCode::OK, &problems);
     assert!(!page.text.contains("Cluster is healthy"));
+}
+
+#[tokio::test]
+async fn a_form_promises_an_email_only_with_a_mail_server() {
+    let app = Fixture::with_space().await;
+    let mut root = admin(&app).await;
+    let promises = [
+        ("/password-reset", "email you a link"),
+        ("/profile", "send a link there"),
+        ("/admin/invites", "is emailed an invitation"),
+    ];
+
+    for (path, promise) in promises {
+        assert!(!root.open(path).await.text.contains(promise), "{path}");
+    }
+
+    configure(&app, "", |report| report.mail = MailRoute::Smtp);
+    for (path, promise) in promises {
+        says(&root.open(path).await, StatusCode::OK, &[promise]);
+    }
 }

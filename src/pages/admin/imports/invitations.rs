@@ -49,7 +49,7 @@ pub(crate) async fn send(AdminContext { ctx, admin, .. }: AdminContext, form: Fo
     let call = || ctx.service().invite_all(&admin, &ctx.context, None);
     let report = form.submit(&ctx, call).await?.value;
 
-    let mut text = locale.t_with("invited-sent", &[("count", report.sent.into())]);
+    let mut text = ctx.email_text("invited-sent", &[("count", report.sent.into())]);
     if report.still_invited > 0 {
         let with = [("count", report.still_invited.into()), ("days", INVITATION_DAYS.into())];
         text = format!("{text} {}", locale.t_with("invited-already", &with));

@@ -287,12 +287,14 @@ fn invitation_flash(ctx: &PageContext, report: InvitationReport) -> Flash {
     }
 
     let counts = [
-        ("invited-sent", report.sent),
         ("invited-already", report.still_invited),
         ("invited-can-sign-in", report.can_sign_in),
         ("invited-inactive", report.inactive),
     ];
     let mut sentences = Vec::new();
+    if report.sent > 0 {
+        sentences.push(ctx.email_text("invited-sent", &[("count", report.sent.into())]));
+    }
     for (id, count) in counts {
         if count > 0 {
             let with = [("count", count.into()), ("days", INVITATION_DAYS.into())];

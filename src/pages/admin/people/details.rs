@@ -79,12 +79,15 @@ fn details_form(ctx: &PageContext, member: &MemberDetails, sent: RefusedForm<'_>
     let field =
         |field: Field, stored: Option<String>| draft.field(field, &stored.unwrap_or_default());
 
-    let email_hint =
-        if user.email_verified_at.is_some() { "person-email-hint" } else { "user-unproven" };
+    let email_hint = if user.email_verified_at.is_some() {
+        ctx.email_text("person-email-hint", &[])
+    } else {
+        locale.t("user-unproven")
+    };
 
     let name = Field::text("display_name", locale.t("name"));
     let phone = Field::input("tel", "phone", locale.t("phone"));
-    let email = Field::email("email", locale.t("email")).required(true).hint(locale.t(email_hint));
+    let email = Field::email("email", locale.t("email")).required(true).hint(email_hint);
     let revokes = draft.ticked("revoke_access", "yes", false);
     let revoke = Field::checkbox("revoke_access", locale.t("person-revoke"), revokes);
     let note =

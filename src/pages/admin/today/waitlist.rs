@@ -219,7 +219,7 @@ fn form_page(
     let main = html! {
         section.narrow {
             h1 { (title) }
-            p { (locale.t("today-wait-why")) }
+            p { (ctx.email_text("today-wait-why", &[])) }
             form.stack method="post" action=(action) data-send {
                 (ctx.hidden_fields())
                 (alert(ctx, problem))

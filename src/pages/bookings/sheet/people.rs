@@ -98,7 +98,14 @@ impl Sheet<'_> {
             title: &self.form.text("title"),
             description: &self.form.text("description"),
         };
-        let previews = self.ctx.service().preview_invitations(caller, &draft)?;
+        let mut previews = self.ctx.service().preview_invitations(caller, &draft)?;
+
+        // An invitation that is only written to a folder reaches nobody.
+        if !self.ctx.service().has_mail_server() {
+            for one in previews.people.iter_mut().filter(|one| one.delivery == Delivery::Emailed) {
+                one.delivery = Delivery::MailIsOff;
+            }
+        }
         Ok(People { list, previews: previews.people, withheld_because: previews.withheld_because })
     }
 

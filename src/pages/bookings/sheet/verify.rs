@@ -67,7 +67,7 @@ impl Sheet<'_> {
         let text = match outcome {
             Some(Err(problem)) => Some(errors::explanation(locale, problem)),
             _ if *has_link => {
-                Some(locale.t_with("sheet-verify-sent", &[("email", email.clone().into())]))
+                Some(self.ctx.email_text("sheet-verify-sent", &[("email", email.clone().into())]))
             }
             _ => None,
         };

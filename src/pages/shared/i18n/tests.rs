@@ -70,6 +70,7 @@ const ENDINGS: &[&str] = &[
     "-to-host",
     "-to-attendee",
     "-displaced",
+    "-no-mail",
 ];
 
 fn english() -> BTreeSet<&'static str> {
@@ -113,7 +114,7 @@ fn used_ids() -> BTreeSet<String> {
     let mut found = BTreeSet::new();
     for path in sources(folder).iter().filter(|path| !path.ends_with("tests.rs")) {
         let text = fs::read_to_string(path).expect("a source");
-        for call in [".t(", ".t_with(", ".t_for("] {
+        for call in [".t(", ".t_with(", ".t_for(", ".email_text("] {
             for (at, _) in text.match_indices(call) {
                 let rest = text[at + call.len()..].trim_start();
                 if let Some(id) = rest.strip_prefix('"').and_then(|rest| rest.split('"').next()) {

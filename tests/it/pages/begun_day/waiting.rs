@@ -153,7 +153,7 @@ async fn a_member_whose_fallback_cannot_move_is_told_once() {
         let id = club.book("anna", &club.desk, DAY, (9, 12)).await;
         club.wait_for_desk("boris", (9, 12), options).await;
         let fallback = club.book("boris", &other, DAY, hours).await;
-        says(&browser(&club, "boris").await.open("/waitlist").await, "only get an email");
+        says(&browser(&club, "boris").await.open("/waitlist").await, "not be booked for you");
         club.emails().await;
 
         club.cancel("anna", &id).await;

@@ -1,5 +1,6 @@
 //! The sheet's chips: who is invited, and what their invitation lacks, is shown before booking.
 
+use mesto_service::shared::MailRoute;
 use serde_json::json;
 
 use super::{BOOK, browser, error_at, new_sheet, only_booking, sheet};
@@ -8,7 +9,7 @@ use crate::{
         club::{Club, email, hours, succeeded},
         fixture::{Response, patch},
     },
-    pages::later_dates::weekly_meeting,
+    pages::{later_dates::weekly_meeting, mail::configure},
 };
 
 /// The text of each chip.
@@ -25,6 +26,7 @@ fn chips(page: &Response) -> Vec<String> {
 /// Anna, who has verified her address, and members who can be found under these names.
 async fn club_with(names: &[&str]) -> Club {
     let club = Club::new(&["anna"]).await;
+    configure(&club.app, "", |report| report.mail = MailRoute::Smtp);
     club.verify("anna").await;
     for (number, name) in names.iter().enumerate() {
         let member = format!("member{number}");
@@ -33,6 +35,17 @@ async fn club_with(names: &[&str]) -> Club {
         succeeded(club.call(&member, patch("/api/v1/me").json(&body)).await);
     }
     club
+}
+
+#[tokio::test]
+async fn nobody_is_promised_an_invitation_without_a_mail_server() {
+    let club = Club::new(&["anna"]).await;
+    club.verify("anna").await;
+    let mut anna = browser(&club, "anna").await;
+    let form = new_sheet(&club, &mut anna).await.fill("attendees", "kim@example.org");
+
+    let shown = anna.submit(&form.fill("apply", "yes")).await;
+    assert_eq!(chips(&shown), ["kim@example.org no email: not set up here"]);
 }
 
 #[tokio::test]

@@ -1,17 +1,22 @@
 //! A new member verifies their address from the sheet, and loses nothing that they have typed.
 
+use mesto_service::shared::MailRoute;
 use serde_json::json;
 
 use super::{browser, new_sheet, only_booking};
 use crate::{
     api::{club::Club, fixture::post},
-    pages::browser::{Browser, Form},
+    pages::{
+        browser::{Browser, Form},
+        mail::configure,
+    },
 };
 
 const BUTTON: &str = "name=\"verify\"";
 
 /// Presses the button, opens the emailed link, and returns the form as it came back.
 async fn verify_from(club: &Club, member: &mut Browser<'_>, form: Form) -> Form {
+    configure(&club.app, "", |report| report.mail = MailRoute::Smtp);
     let action = form.action.clone();
     let shown = member.submit(&form.fill("apply", "yes")).await;
     assert_eq!(shown.text.matches(BUTTON).count(), 1, "{}", shown.words());

@@ -84,6 +84,7 @@ export = Meine Daten exportieren
 erase-why = Name, E-Mail-Adresse, Passwort und Sitzungen werden gelöscht und Ihre anstehenden Buchungen storniert. Vergangene Buchungen bleiben ohne Ihren Namen erhalten. Das lässt sich nicht rückgängig machen.
 erase-sure = Ja, mein Konto endgültig löschen
 verify-link-sent = Bestätigen Sie Ihre E-Mail-Adresse, um zu buchen. Wir haben einen Link an { $email } gesendet.
+verify-link-sent-no-mail = Bestätigen Sie Ihre E-Mail-Adresse, um zu buchen. E-Mail ist hier nicht eingerichtet, daher kommt kein Link an. Wenden Sie sich an einen Administrator.
 verify-link-needed = Ihre E-Mail-Adresse { $email } ist noch nicht bestätigt.
 email-verified-already = Ihre E-Mail-Adresse ist bereits bestätigt. Um sie zu ändern, fordern Sie im Profil einen neuen Link an.
 email-verify-sign-in = Wenn Sie ihn schon benutzt haben, ist nichts weiter zu tun. Melden Sie sich sonst an und fordern Sie einen neuen Link an.

@@ -657,6 +657,7 @@ affected-title = Diese Änderung betrifft Buchungen
 affected-why = Noch ist nichts gespeichert. Wenn Sie speichern, bleiben diese Buchungen bestehen, und die Betroffenen erhalten eine E-Mail. Wer seine Buchung nicht nutzen kann, darf sie auch nach der Frist verschieben oder stornieren.
 affected-why-no-mail = Noch ist nichts gespeichert. Wenn Sie speichern, bleiben diese Buchungen bestehen, bis sie storniert werden. E-Mail ist nicht eingerichtet, informieren Sie die Betroffenen also selbst. Wer seine Buchung nicht nutzen kann, darf sie auch nach der Frist verschieben oder stornieren.
 affected-save = Speichern und benachrichtigen
+affected-save-no-mail = Speichern
 affected-renamed = Erhält einen anderen Namen oder Typ
 affected-more = … und möglicherweise weitere
 clear-block = Diese Zeit gesperrt lassen, damit sie niemand neu bucht, auch nicht über die Warteliste

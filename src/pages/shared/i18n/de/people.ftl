@@ -55,6 +55,7 @@ person-desk = Fester Arbeitsplatz
 person-note = Interne Notiz
 person-note-hint = Nur das Team sieht sie. Bis zu 500 Zeichen.
 person-email-hint = Eine neue Adresse muss erneut bestätigt werden; die alte wird benachrichtigt.
+person-email-hint-no-mail = Eine neue Adresse muss erneut bestätigt werden.
 person-email-admin = Administratoren ändern ihre Adresse im eigenen Profil.
 person-access = Zugang
 person-suspend-why = Die Person wird überall abgemeldet und kann nicht buchen. Ihre API-Tokens, Wartelisteneinträge und Gästebuchungen enden.
@@ -108,6 +109,7 @@ field-has-account = Zu dieser Adresse gibt es schon ein Konto. Sie finden es unt
 
 # The result of sending invitations to the selected members
 invited-sent = Gesendete Einladungen: { $count }.
+invited-sent-no-mail = Erstellte Einladungen: { $count }. E-Mail ist nicht eingerichtet, daher kommt keine an.
 invited-none = Es wurde keine Einladung gesendet.
 invited-nobody-selected = Wählen Sie zuerst die Mitglieder aus, die Sie einladen möchten.
 invited-already = Bereits eingeladen: { $count }. Eine Einladung lässt sich erneut senden, wenn sie { $days } Tage nach dem Versand abläuft. Bis dahin können Sie den Link auf der Seite des Mitglieds kopieren.

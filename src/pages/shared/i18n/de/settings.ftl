@@ -44,7 +44,7 @@ plan-cap-none = Für alle Stunden zusammen gibt es keine Obergrenze.
 
 invite-emails = E-Mail-Adressen
 invite-emails-hint = Eine oder mehrere; jede erhält eine Einladung per E-Mail. Ohne Adresse entsteht ein Link, den viele Personen nutzen können.
-invite-codes-hint = Eine oder mehrere; für jede entsteht ein Link zum Weitergeben. Ohne Adresse entsteht ein Link, den viele Personen nutzen können.
+invite-emails-hint-no-mail = Eine oder mehrere; für jede entsteht ein Link zum Weitergeben. Ohne Adresse entsteht ein Link, den viele Personen nutzen können.
 invite-malformed = „{ $text }“ ist keine E-Mail-Adresse. Niemand wurde eingeladen.
 holiday-then-cancel = Speichern, dann stornieren…
 

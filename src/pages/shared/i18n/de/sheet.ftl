@@ -157,6 +157,7 @@ sheet-save-dates = { $count ->
 wait-move = Falls ich bis dahin einen anderen Platz gebucht habe, diese Buchung hierher verschieben
 wait-will-move = Ihre andere Buchung wird hierher verschoben
 wait-will-tell = Sie haben dann eine andere Buchung und bekommen daher nur eine E-Mail
+wait-will-tell-no-mail = Sie haben dann eine andere Buchung, daher wird nicht für Sie gebucht
 wait-over = Sie stehen nicht mehr auf dieser Warteliste.
 wait-closed = Zu dieser Zeit geschlossen. Der Eintrag bleibt auf der Liste, falls wieder geöffnet wird.
 sheet-rolls-on = Spätere Termine werden gebucht, sobald sie buchbar sind, ohne Ende.

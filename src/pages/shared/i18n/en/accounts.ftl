@@ -84,6 +84,7 @@ export = Export my data
 erase-why = Your name, email, password and sessions will be deleted, and your upcoming bookings cancelled. Past bookings are kept without your name. This can't be undone.
 erase-sure = Yes, permanently delete my account
 verify-link-sent = Verify your email to book. We have sent a link to { $email }.
+verify-link-sent-no-mail = Verify your email to book. Email is not set up here, so no link will arrive. Ask an administrator for help.
 verify-link-needed = Your email { $email } is not verified yet.
 email-verified-already = Your email is already verified. To change it, ask for a new link in your profile.
 email-verify-sign-in = If you have used it, there is nothing more to do. Otherwise sign in and ask for a new link.

@@ -658,6 +658,7 @@ affected-title = This change affects bookings
 affected-why = Nothing is saved yet. If you save, these bookings stay and their holders are emailed. Those who cannot use theirs may move or cancel it past the deadline.
 affected-why-no-mail = Nothing is saved yet. If you save, these bookings stay until they are cancelled. Email is not set up, so tell their holders yourself. Those who cannot use theirs may move or cancel it past the deadline.
 affected-save = Save and tell them
+affected-save-no-mail = Save
 affected-renamed = Gets another name or kind
 affected-more = … and possibly more
 clear-block = Keep this time closed, so that nobody books it again, not even from the waitlist

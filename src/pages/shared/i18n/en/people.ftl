@@ -55,6 +55,7 @@ person-desk = Assigned desk
 person-note = Staff note
 person-note-hint = Only staff see it. Up to 500 characters.
 person-email-hint = A new address must be verified again, and the old one is told.
+person-email-hint-no-mail = A new address must be verified again.
 person-email-admin = Administrators change their address in their own profile.
 person-access = Access
 person-suspend-why = They are signed out everywhere and can't book. Their API tokens, waitlist requests and guests' bookings end.
@@ -108,6 +109,7 @@ field-has-account = This address already has an account. Find it under People.
 
 # The result of sending invitations to the selected members
 invited-sent = Invitations sent: { $count }.
+invited-sent-no-mail = Invitations made: { $count }. Email is not set up, so none will arrive.
 invited-none = No invitation was sent.
 invited-nobody-selected = Select the members to invite first.
 invited-already = Already invited: { $count }. An invitation can be sent again when it expires, { $days } days after it was sent. Until then, copy its link on the member’s page.

@@ -157,6 +157,7 @@ sheet-save-dates = { $count ->
 wait-move = If I have booked another place by then, move that booking here
 wait-will-move = your other booking will be moved here
 wait-will-tell = you have another booking then, so you will only get an email
+wait-will-tell-no-mail = you have another booking then, so it will not be booked for you
 wait-over = You are no longer on this waitlist.
 wait-closed = Closed at this time. You stay on the list in case it opens again.
 sheet-rolls-on = Later dates are booked as they open, with no end.

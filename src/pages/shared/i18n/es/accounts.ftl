@@ -84,6 +84,7 @@ export = Exportar mis datos
 erase-why = Se eliminarán su nombre, correo, contraseña y sesiones, y se cancelarán sus próximas reservas. Las reservas pasadas se conservan sin su nombre. No se puede deshacer.
 erase-sure = Sí, eliminar mi cuenta definitivamente
 verify-link-sent = Verifique su correo para reservar. Hemos enviado un enlace a { $email }.
+verify-link-sent-no-mail = Verifique su correo para reservar. El correo no está configurado, así que no llegará ningún enlace. Pida ayuda a un administrador.
 verify-link-needed = Su correo { $email } aún no está verificado.
 email-verified-already = Su correo ya está verificado. Para cambiarlo, pida un enlace nuevo en su perfil.
 email-verify-sign-in = Si ya lo usó, no hay nada más que hacer. Si no, inicie sesión y pida un enlace nuevo.

@@ -657,6 +657,7 @@ affected-title = Este cambio afecta a reservas
 affected-why = Aún no se ha guardado nada. Si guarda, estas reservas se mantienen y sus titulares reciben un correo. Quien no pueda usar la suya podrá moverla o cancelarla fuera de plazo.
 affected-why-no-mail = Aún no se ha guardado nada. Si guarda, estas reservas se mantienen hasta que se cancelen. El correo no está configurado, así que avise usted a sus titulares. Quien no pueda usar la suya podrá moverla o cancelarla fuera de plazo.
 affected-save = Guardar y avisar
+affected-save-no-mail = Guardar
 affected-renamed = Cambia de nombre o de tipo
 affected-more = … y quizá más
 clear-block = Mantener cerrado este periodo para que nadie vuelva a reservarlo, tampoco desde la lista de espera

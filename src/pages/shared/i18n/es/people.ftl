@@ -55,6 +55,7 @@ person-desk = Puesto asignado
 person-note = Nota del personal
 person-note-hint = Solo la ve el personal. Hasta 500 caracteres.
 person-email-hint = Una dirección nueva debe verificarse de nuevo, y se avisa a la anterior.
+person-email-hint-no-mail = Una dirección nueva debe verificarse de nuevo.
 person-email-admin = Los administradores cambian su dirección en su propio perfil.
 person-access = Acceso
 person-suspend-why = Se cierran todas sus sesiones y no puede reservar. Terminan sus tokens de API, sus listas de espera y las reservas de sus invitados.
@@ -108,6 +109,7 @@ field-has-account = Esta dirección ya tiene una cuenta. Búsquela en Personas.
 
 # The result of sending invitations to the selected members
 invited-sent = Invitaciones enviadas: { $count }.
+invited-sent-no-mail = Invitaciones creadas: { $count }. El correo no está configurado, así que no llegará ninguna.
 invited-none = No se ha enviado ninguna invitación.
 invited-nobody-selected = Seleccione primero a los miembros que quiere invitar.
 invited-already = Ya invitados: { $count }. Una invitación se puede reenviar cuando caduca, { $days } días después de su envío. Hasta entonces, copie su enlace en la página del miembro.

@@ -157,6 +157,7 @@ sheet-save-dates = { $count ->
 wait-move = Si para entonces he reservado otro lugar, cambiar esa reserva aquí
 wait-will-move = su otra reserva se cambiará aquí
 wait-will-tell = tiene otra reserva a esa hora, así que solo recibirá un correo
+wait-will-tell-no-mail = tiene otra reserva a esa hora, así que no se le reservará
 wait-over = Ya no está en esta lista de espera.
 wait-closed = Cerrado a esta hora. La solicitud sigue en la lista por si vuelve a abrir.
 sheet-rolls-on = Las fechas posteriores se reservan en cuanto se abren, sin fecha de fin.

@@ -84,6 +84,7 @@ export = Exporter mes données
 erase-why = Vos nom, e-mail, mot de passe et sessions seront supprimés, et vos réservations à venir annulées. Les réservations passées sont conservées sans votre nom. Cette action est irréversible.
 erase-sure = Oui, supprimer définitivement mon compte
 verify-link-sent = Vérifiez votre adresse e-mail pour réserver. Nous avons envoyé un lien à { $email }.
+verify-link-sent-no-mail = Vérifiez votre adresse e-mail pour réserver. L’e-mail n’est pas configuré ici : aucun lien n’arrivera. Demandez de l’aide à un administrateur.
 verify-link-needed = Votre adresse e-mail { $email } n’est pas encore vérifiée.
 email-verified-already = Votre adresse e-mail est déjà vérifiée. Pour la changer, demandez un nouveau lien dans votre profil.
 email-verify-sign-in = Si vous l’avez déjà utilisé, il n’y a rien d’autre à faire. Sinon, connectez-vous et demandez un nouveau lien.

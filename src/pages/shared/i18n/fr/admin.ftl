@@ -657,6 +657,7 @@ affected-title = Cette modification touche des réservations
 affected-why = Rien n’est encore enregistré. Si vous enregistrez, ces réservations restent et leurs titulaires reçoivent un e-mail. Qui ne peut pas utiliser la sienne pourra la déplacer ou l’annuler hors délai.
 affected-why-no-mail = Rien n’est encore enregistré. Si vous enregistrez, ces réservations restent jusqu’à leur annulation. L’envoi d’e-mails n’est pas configuré, prévenez donc vous-même leurs titulaires. Qui ne peut pas utiliser la sienne pourra la déplacer ou l’annuler hors délai.
 affected-save = Enregistrer et prévenir
+affected-save-no-mail = Enregistrer
 affected-renamed = Change de nom ou de type
 affected-more = … et peut-être d’autres
 clear-block = Garder cette période fermée, pour que personne ne la réserve, même depuis la liste d’attente

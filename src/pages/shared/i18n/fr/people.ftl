@@ -55,6 +55,7 @@ person-desk = Poste attribué
 person-note = Note interne
 person-note-hint = Seule l’équipe la voit. 500 caractères au plus.
 person-email-hint = Une nouvelle adresse doit être vérifiée, et l’ancienne est prévenue.
+person-email-hint-no-mail = Une nouvelle adresse doit être vérifiée.
 person-email-admin = Les administrateurs changent leur adresse dans leur propre profil.
 person-access = Accès
 person-suspend-why = La personne est déconnectée partout et ne peut plus réserver. Ses jetons d’API, ses listes d’attente et les réservations de ses invités prennent fin.
@@ -108,6 +109,7 @@ field-has-account = Cette adresse a déjà un compte. Retrouvez-le dans Personne
 
 # The result of sending invitations to the selected members
 invited-sent = Invitations envoyées : { $count }.
+invited-sent-no-mail = Invitations créées : { $count }. L’e-mail n’est pas configuré : aucune n’arrivera.
 invited-none = Aucune invitation n’a été envoyée.
 invited-nobody-selected = Sélectionnez d’abord les membres à inviter.
 invited-already = Déjà invités : { $count }. Une invitation peut être renvoyée à son expiration, { $days } jours après l’envoi. D’ici là, copiez son lien sur la page du membre.

@@ -157,6 +157,7 @@ sheet-save-dates = { $count ->
 wait-move = Si j’ai réservé une autre place entre-temps, déplacer cette réservation ici
 wait-will-move = votre autre réservation sera déplacée ici
 wait-will-tell = vous avez alors une autre réservation et recevrez donc seulement un e-mail
+wait-will-tell-no-mail = vous avez alors une autre réservation, la place ne sera donc pas réservée pour vous
 wait-over = Vous n’êtes plus sur cette liste d’attente.
 wait-closed = Fermé à ce moment. Vous restez sur la liste en cas de réouverture.
 sheet-rolls-on = Les dates suivantes sont réservées dès leur ouverture, sans fin.
