@@ -37,6 +37,35 @@ async fn statements(club: &Club) -> [Vec<String>; 3] {
 }
 
 #[tokio::test]
+async fn a_member_whose_membership_has_expired_is_not_invoiced() {
+    let club = after_upgrade().await;
+    let file = "Email,Membership Type,Start date,Expiry Date\n\
+        carl@example.com,Flex,2024-01-01,2025-06-30\n\
+        dora@example.com,Flex,2024-01-01,\n";
+    succeeded(send(&club.app, OPERATOR, "members", file.as_bytes()).await);
+
+    let april = club.lines("04").await.join("\n");
+    assert!(april.contains("dora") && !april.contains("carl"), "{april}");
+}
+
+#[tokio::test]
+async fn the_preview_asks_about_a_column_of_dates_until_it_is_answered() {
+    const QUESTION: &str = "The column “Paid up” has dates";
+    let club = after_upgrade().await;
+    let mut root = admin(&club.app).await;
+
+    let asked = preview(&mut root, "Email,Plan,Paid up\ncarl@example.com,Flex,2025-06-30\n").await;
+    assert!(asked.words().contains(QUESTION), "{}", asked.words());
+    assert!(!asked.text.contains("name=\"confirm\""));
+
+    for answer in ["membership_until", ""] {
+        let answered = upload(&mut root, &asked.form(PATH).fill("column/2", answer), None).await;
+        assert!(!answered.words().contains(QUESTION), "{answer}");
+        assert!(answered.text.contains("name=\"confirm\""), "{answer}");
+    }
+}
+
+#[tokio::test]
 async fn an_import_is_reviewed_saved_and_undone() {
     let club = after_upgrade().await;
     club.change("settings", json!({"default_plan": "Lite"})).await;

@@ -81,6 +81,7 @@ impl PreviewPage<'_> {
                 section.card.stack {
                     h2 { (locale.t("import-preview")) }
                     (self.sheet(ctx))
+                    (self.unread_dates(ctx))
                     @match &self.result {
                         Ok(outcome) => (self.confirmation(ctx, outcome)),
                         Err(failure) => (self.obstacle(ctx, failure)),
@@ -104,6 +105,19 @@ impl PreviewPage<'_> {
         html! {
             input type="hidden" name="previewed_sheet" value=(sheet);
             (Field::select("sheet", ctx.locale.t("import-sheet"), names, sheet).show(ctx, None))
+        }
+    }
+
+    /// Asks what each column of dates that is not read holds.
+    fn unread_dates(&self, ctx: &PageContext) -> Markup {
+        html! {
+            @for index in self.table.unread_dates() {
+                @let header = shortened(&self.table.columns()[index].header);
+                p.alert.user-text {
+                    (ctx.locale.t_with("import-unread-dates", &[("header", header.into())])) " "
+                    a href="#import-columns" { (ctx.locale.t("import-columns")) }
+                }
+            }
         }
     }
 
@@ -221,7 +235,7 @@ impl PreviewPage<'_> {
         let options: Vec<_> = [unassigned, ignore].into_iter().chain(fields).collect();
 
         html! {
-            section.card.stack {
+            section.card.stack #import-columns {
                 h2 { (locale.t("import-columns")) }
                 p.hint { (locale.t("import-columns-hint")) }
                 div.columns.assigned {

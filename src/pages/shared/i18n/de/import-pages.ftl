@@ -39,6 +39,7 @@ import-columns = Spalten
 import-columns-hint = Prüfen Sie, was jede Spalte Ihrer Datei enthält.
 import-column-number = Spalte { $number }
 import-ignore = Nicht importieren
+import-unread-dates = Die Spalte „{ $header }“ enthält Datumsangaben, wird aber nicht importiert. Was bedeuten sie? Wählen Sie ein Feld dafür oder „Nicht importieren“.
 import-unassigned = Nicht erkannt
 import-sheet = Tabellenblatt
 import-sheet-read = Aus dem Tabellenblatt „{ $sheet }“.

@@ -39,6 +39,7 @@ import-columns = Columns
 import-columns-hint = Check what each column of your file contains.
 import-column-number = Column { $number }
 import-ignore = Don't import
+import-unread-dates = The column “{ $header }” has dates, but is not imported. What are they? Choose a field for it, or “Don't import”.
 import-unassigned = Not recognised
 import-sheet = Sheet
 import-sheet-read = From the sheet “{ $sheet }”.

@@ -39,6 +39,7 @@ import-columns = Columnas
 import-columns-hint = Compruebe qué contiene cada columna de su archivo.
 import-column-number = Columna { $number }
 import-ignore = No importar
+import-unread-dates = La columna «{ $header }» tiene fechas, pero no se importa. ¿Qué significan? Elija un campo para ella, o «No importar».
 import-unassigned = No reconocida
 import-sheet = Hoja
 import-sheet-read = De la hoja «{ $sheet }».

@@ -39,6 +39,7 @@ import-columns = Colonnes
 import-columns-hint = Vérifiez ce que contient chaque colonne de votre fichier.
 import-column-number = Colonne { $number }
 import-ignore = Ne pas importer
+import-unread-dates = La colonne « { $header } » contient des dates, mais n’est pas importée. Que signifient-elles ? Choisissez un champ, ou « Ne pas importer ».
 import-unassigned = Non reconnue
 import-sheet = Feuille
 import-sheet-read = Depuis la feuille « { $sheet } ».

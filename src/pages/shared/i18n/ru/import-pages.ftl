@@ -39,6 +39,7 @@ import-columns = Столбцы
 import-columns-hint = Проверьте, что содержит каждый столбец файла.
 import-column-number = Столбец { $number }
 import-ignore = Не импортировать
+import-unread-dates = В столбце «{ $header }» есть даты, но он не импортируется. Что они означают? Выберите для него поле или «Не импортировать».
 import-unassigned = Не распознано
 import-sheet = Лист
 import-sheet-read = Из листа «{ $sheet }».

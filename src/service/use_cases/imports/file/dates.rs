@@ -88,6 +88,16 @@ enum DateToken {
     Mark(char),
 }
 
+/// Whether a cell is a date, even if the order of its parts is unclear.
+pub(super) fn is_date(cell: &str) -> bool {
+    match parse(cell) {
+        Ok(written) => [DateOrder::DayFirst, DateOrder::MonthFirst]
+            .into_iter()
+            .any(|order| written.day.is_some_and(|day| day.date(order).is_some())),
+        Err(why) => why == SHORT_YEAR,
+    }
+}
+
 /// Parses a date, a time or both. The error completes a sentence that begins with the cell.
 pub(super) fn parse(cell: &str) -> Result<Written, &'static str> {
     // A zone's name after an offset, as in `+01:00[Europe/Berlin]`, says nothing new.

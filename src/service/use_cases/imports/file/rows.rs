@@ -260,12 +260,17 @@ impl Values<'_> {
         let is_dated_end =
             !is_staff && dates.membership_until.is_some() && statuses::is_only_ended(self);
 
+        let is_inactive = self.is_active()? == Some(false) && !is_dated_end;
+        if !is_inactive {
+            unread::check_dates(self)?;
+        }
+
         Ok(MemberValues {
             dates,
             customer_ref: self.text(Field::CustomerRef),
             phone,
             team: self.text(Field::Team),
-            is_inactive: self.is_active()? == Some(false) && !is_dated_end,
+            is_inactive,
             email: self.required(Field::Email)?,
             name: self.name(),
             role,

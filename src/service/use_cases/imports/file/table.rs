@@ -8,7 +8,7 @@ use super::{
     cells::{Cells, HEAD_ROWS},
     delimited, excerpt, headers,
     remarks::Remark,
-    times,
+    times, unread,
     workbook::{self, Worksheets},
 };
 use crate::shared::text;
@@ -143,6 +143,16 @@ impl FileTable {
         let columns = self.columns().iter().enumerate();
         let ignored = columns.filter(|(index, column)| column.field.is_none() && is_used(*index));
         ignored.map(|(_, column)| column.header.clone()).collect()
+    }
+
+    /// The indexes of the columns that hold dates, and are neither read nor set to be ignored.
+    pub fn unread_dates(&self) -> Vec<usize> {
+        let Contents { cells, data, columns, .. } = &*self.0;
+        let holds_dates = |index: &usize| {
+            let column = &columns[*index];
+            data.iter().any(|row| unread::is_unread_date(column, cells.cell(*row, *index)))
+        };
+        (0..columns.len()).filter(holds_dates).collect()
     }
 
     /// The header of a field's column, if the file has one.

@@ -20,6 +20,11 @@ const STATUS: &str = "status state статус estado statut etat";
 const TIME: &str = "time hour minute duration length from until start время часы длительн начал zeit stunde dauer beginn hora duracion heure duree";
 /// Parts of the headers of the moment at which a row was written.
 const STAMP: &str = "creat updat modif chang stamp export созда измен erstellt geandert cread cree";
+/// Parts of the headers of the dates in a member's row that say nothing about a membership.
+const NOT_OF_MEMBERSHIP: &str = "created updated modified timestamp созда erstellt geandert creado creele \
+    birth рожд geburt nacimiento naissance lastlogin lastlogon lastsignin lastseen";
+/// Words in the header of a date, under which any cell with a digit is one.
+const DATE: &str = "date until till since expiry expires expiration renewal дата datum fecha";
 /// Parts of the headers of a column that is filled only in cancelled rows.
 const CANCELLED: &str = "cancelled canceled отмен storniert cancelad annule";
 const REPEATS: &str = "recur repeat повтор wiederhol repet";
@@ -37,6 +42,11 @@ fn mentions(column: &Column, parts: &str) -> bool {
     parts.split_ascii_whitespace().any(|part| header.contains(part))
 }
 
+/// Whether a column is left out although nobody has chosen that.
+fn is_unread(column: &Column) -> bool {
+    column.field.is_none() && !column.is_assigned && !column.is_secret
+}
+
 /// Refuses the row if `matters` holds for a filled cell in a column that is not read. `what` names
 /// what the cell looks like.
 fn refuse(
@@ -44,9 +54,7 @@ fn refuse(
     what: &str,
     matters: impl Fn(&Column, &str) -> bool,
 ) -> Result<(), RowProblem> {
-    let mut unread = values
-        .filled()
-        .filter(|(column, _)| column.field.is_none() && !column.is_assigned && !column.is_secret);
+    let mut unread = values.filled().filter(|(column, _)| is_unread(column));
     let Some((column, cell)) = unread.find(|(column, cell)| matters(column, cell)) else {
         return Ok(());
     };
@@ -75,6 +83,27 @@ pub(super) fn check_status(values: &Values<'_>) -> Result<(), RowProblem> {
         is_word && (is_inactive(cell) || is_phrase())
             || mentions(column, CANCELLED) && statuses::yes_or_no(cell) != Some(false)
     })
+}
+
+/// Looks for a date in a member's row. It may be their last day, after which they pay no fee.
+pub(super) fn check_dates(values: &Values<'_>) -> Result<(), RowProblem> {
+    refuse(values, "a date", is_date)
+}
+
+/// Whether a cell is a date that could matter, in a column that is not read.
+pub(super) fn is_unread_date(column: &Column, cell: &str) -> bool {
+    is_unread(column) && is_date(column, cell)
+}
+
+/// A header that names a date also covers spellings that cannot be read, such as `03/2027`.
+fn is_date(column: &Column, cell: &str) -> bool {
+    let has_digits = cell.contains(|character: char| character.is_ascii_digit());
+    let is_named_so = || {
+        let mut words = column.header.split(|character: char| !character.is_alphabetic());
+        words.any(|word| has(DATE, &key(word)))
+    };
+
+    has_digits && (dates::is_date(cell) || is_named_so()) && !mentions(column, NOT_OF_MEMBERSHIP)
 }
 
 pub(super) fn check_recurrence(values: &Values<'_>) -> Result<(), RowProblem> {

@@ -37,7 +37,9 @@ fn names(kind: FileKind, field: Field) -> (&'static str, &'static str) {
         Field::Role => ("role роль rolle rol", ""),
         Field::Plan => (
             "plan membershipplan тариф тарифныйплан tarif formule",
-            "membership planname membershipname tariffname tariff план абонемент mitgliedschaft membresia tarifa abonnement forfait",
+            "membership planname membershipname tariffname tariff план абонемент mitgliedschaft membresia tarifa abonnement forfait \
+             membershiptype membershiplevel membershiptier plantype currentplan subscription subscriptionplan subscriptiontype \
+             типабонемента типчленства mitgliedschaftsart mitgliedschaftstyp tipodemembresia typedabonnement typedadhesion",
         ),
         Field::Team => (
             "team teamname команда equipo equipe",
@@ -83,7 +85,11 @@ fn names(kind: FileKind, field: Field) -> (&'static str, &'static str) {
              canceledto cancelledto subscriptionend subscriptionenddate \
              enddate endsat endson ends end lastday leavingdate lefton exitdate \
              датаокончания окончание enddatum ende gekundigtzum \
-             fechadefin fechafin fechadefinalizacion fechadebaja datedefin datefin fin",
+             fechadefin fechafin fechadefinalizacion fechadebaja datedefin datefin fin \
+             membershipexpiry membershipexpirydate membershipexpiration membershipexpirationdate membershipexpires \
+             expirydate expirationdate expiry expiration expires expireson expiresat validuntil validto validthrough \
+             действуетдо действителендо ablaufdatum gultigbis fechadevencimiento fechadecaducidad validohasta \
+             datedexpiration valablejusquau",
         ),
         Field::CancellationDate => (
             "cancellationdate датарасторжения kundigungsdatum fechadecancelacion datederesiliation",

@@ -64,6 +64,40 @@ fn a_column_that_looks_like_times_is_never_ignored() {
 }
 
 #[test]
+fn a_members_date_is_never_ignored_unless_that_is_chosen() {
+    for (column, cell) in [
+        ("Voimassa", "2025-06-30"),
+        ("Paid up", "30/06/2025"),
+        ("Term", "June 30, 2025"),
+        ("Term", "25-06-30"),
+        ("Renewal date", "06/2025"),
+        ("Due date", "45838"),
+    ] {
+        let file = format!("email;{column}\na@b.c;\nd@e.f;{cell}");
+        let refused = format!("3: unread_column|{column}");
+        assert_eq!(lines(&file, FileKind::Members), ["2: a@b.c", &refused]);
+
+        let options =
+            Options { named_columns: vec![(column.to_owned(), None)], ..Options::default() };
+        let ignored = lines_with(file.as_bytes(), FileKind::Members, &options).unwrap();
+        assert_eq!(ignored, ["2: a@b.c", "3: d@e.f"]);
+    }
+}
+
+#[test]
+fn the_date_that_loses_to_a_better_header_is_asked_about() {
+    let file = "email;End date;Expiry date\na@b.c;;2025-06-30";
+    assert_eq!(lines(file, FileKind::Members), ["2: unread_column|Expiry date"]);
+}
+
+#[test]
+fn numbers_birthdays_and_stamps_are_no_dates_of_a_membership() {
+    let file = "email;ZIP;Fee;Mandate;Date of birth;Created at\n\
+        a@b.c;10115;120.50;M-17;1990-05-17;2024-01-05 10:00";
+    assert_eq!(lines(file, FileKind::Members), ["2: a@b.c"]);
+}
+
+#[test]
 fn a_zone_in_a_header_or_a_column_converts_the_times() {
     for (columns, row) in [
         ("Start (UTC);End (UTC)", "2027-03-15 09:00;10:00"),
