@@ -23,6 +23,7 @@ use crate::{
         layout::{icon, redirect},
         links,
     },
+    spaces::TimeRange,
 };
 
 /// The length of the meeting that is offered.
@@ -152,7 +153,7 @@ fn search_form(ctx: &PageContext, day: &Day) -> Markup {
 }
 
 /// The time from the slot of `at` on that a room is free, up to the usual length or the shortest
-/// that its rules allow.
+/// that its rules allow. `None` also if that time is nearly over.
 fn free_from(day: &Day, room: &(Desk, Vec<Cell>), at: Instant) -> Option<Interval> {
     let is_allowed = |time: Interval| day.allows_length(&room.0, time.length_ms());
 
@@ -170,7 +171,7 @@ fn free_from(day: &Day, room: &(Desk, Vec<Cell>), at: Instant) -> Option<Interva
         free = Some(longer);
     }
 
-    free.filter(|time| is_allowed(*time))
+    free.filter(|time| is_allowed(*time) && TimeRange::from(*time).is_worth_suggesting(day))
 }
 
 /// Leads to the confirmation of the smallest room that is large enough and free, or to the calendar
@@ -199,7 +200,7 @@ pub(crate) async fn find(
     let large_enough =
         rooms(&day).filter(|(desk, _)| desk.capacity.is_none_or(|capacity| capacity >= people));
 
-    // A room that needs approval cannot be had at once, so "now" also means its next slot.
+    // A room may need approval, or its slot be nearly over, so "now" also means its next slot.
     let soon = |room| {
         let next = slots(&day, room).map(|(slot, _)| slot.starts()).find(|start| *start > at)?;
         if at == day.now && next.ms_since(at) <= USUAL_MS {

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use mesto_booking::model::{Desk, DeskKind};
+use mesto_booking::values::MINUTE_MS;
 use mesto_booking::{Instant, Interval};
 use mesto_service::shared::Slot;
 use mesto_service::use_cases::{Cell, Day};
@@ -12,6 +13,8 @@ use crate::shared::locale::Locale;
 
 /// The default number of slots to offer: half a day at a desk.
 const SLOTS_OFFERED: usize = 4;
+/// A time that has begun is suggested only while this much of it is left.
+const MIN_USABLE_MS: u64 = 30 * MINUTE_MS;
 
 /// The state of a desk during a time range.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -126,8 +129,15 @@ impl TimeRange {
             let later = booked.iter().filter(|own| own.ends() > from);
             let to = later.map(|own| own.starts()).fold(offered_end(day, from), Ord::min);
             let is_enough = to > from && to.ms_since(from) >= first.length_ms() * least;
-            is_enough.then_some(Self { from, to })
+            let time = Self { from, to };
+            (is_enough && time.is_worth_suggesting(day)).then_some(time)
         })
+    }
+
+    /// Whether this time is still ahead, or enough of it is left to be of use. At 14:58, nobody
+    /// wants a room from 14:00 to 15:00.
+    pub(crate) fn is_worth_suggesting(self, day: &Day) -> bool {
+        self.from >= day.now || self.to.ms_since(day.now) >= MIN_USABLE_MS
     }
 
     /// This time from its first slot that has not started, if it has one.

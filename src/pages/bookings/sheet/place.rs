@@ -150,7 +150,7 @@ impl Sheet<'_> {
             // Links name whole slots, and a refused form keeps what it was refused for.
             let is_exact =
                 is_named && cells.is_none() && !self.form.has("local_start") && !self.is_refresh();
-            let range = choose_time(day, desk, time, lengths).or_else(|| {
+            let range = choose_usable_time(day, desk, time, lengths).or_else(|| {
                 let start = Some(self.start_in_closed_time(day, desk)?);
                 choose_time(day, desk, NamedTime { start, ..time }, lengths)
             });
@@ -266,6 +266,24 @@ fn choose_desk(
 /// The free time around `start`, or else the first of the day.
 fn free_run(day: &Day, cells: &[Cell], start: Option<Instant>) -> Option<Interval> {
     free_runs(day, cells).into_iter().find(|run| start.is_none_or(|at| run.contains(at)))
+}
+
+/// As [`choose_time`], but from the next free slot if no start is named and that time is nearly over.
+fn choose_usable_time(
+    day: &Day,
+    desk: &Desk,
+    named: NamedTime,
+    lengths: Lengths,
+) -> Option<TimeRange> {
+    let first = choose_time(day, desk, named, lengths)?;
+    if named.start.is_some() || first.is_worth_suggesting(day) {
+        return Some(first);
+    }
+
+    let slots = day.slots.iter().zip(cells_of(day, desk));
+    let free = slots.filter(|(_, cell)| **cell == Cell::Free);
+    let next = free.map(|(slot, _)| slot.interval.starts()).find(|starts| *starts > day.now);
+    choose_time(day, desk, NamedTime { start: next, ..named }, lengths)
 }
 
 /// Completes a time: from when the desk is free, and for the usual length within its limits.

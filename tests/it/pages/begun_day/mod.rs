@@ -3,6 +3,7 @@
 mod being_there;
 mod closing;
 mod ending;
+mod suggestions;
 mod waiting;
 
 use mesto_booking::{Instant, query, values::MINUTE_MS};
