@@ -154,13 +154,12 @@ impl<'a> Home<'a> {
             @if caller.is_stranger { (verification_notice(ctx)) }
 
             div.home {
-                div #today { (today) }
+                div #today { (today) (self.rooms(shows_rooms)) }
                 div.home-plan { (planner) }
                 div.home-more {
                     (self.later_bookings())
                     (invitations)
                     (groups)
-                    (self.rooms(shows_rooms))
                     (membership)
                     (self.links())
                 }

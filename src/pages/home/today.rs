@@ -178,16 +178,20 @@ fn offered(home: &Home<'_>, seats: &Seats<'_>, seat: Seat) -> Markup {
     ];
     let plan = DayParams::at(seat.time.into(), seats.time_zone()).link(&path);
     let free = seats.free_on(day, Hours::of(seat.time, seats.time_zone())).len().max(1);
+    let suggestion = [
+        ("desk", title(ctx, desk).into()),
+        ("time", locale.span(seat.time, seats.time_zone()).into()),
+    ];
 
     html! {
-        section.card.stub {
+        section.card.stub.idle {
             div.stub-what {
                 div {
-                    p.eyebrow { (ctx.interval(seat.time, seats.time_zone())) }
-                    h2 { (title(ctx, desk)) }
+                    p.eyebrow { (locale.t("date-today")) }
+                    h2 { (locale.t("home-nothing-today")) }
+                    p.user-text { (locale.t_with("home-suggestion", &suggestion)) }
                     p.user-text { (place.join(" · ")) }
                 }
-                (surroundings(home, desk))
             }
 
             div.stub-do {

@@ -1,6 +1,6 @@
 // Daily work in a space of a real size, with every click counted. It adds a space to the shared cluster, so it comes last.
 import assert from "node:assert/strict";
-import { ADMIN, MEMBER, addLargeExample, api, clean, cluster, day, kill, leader, looked, node, person, pictured, report, signIn, token } from "../lib.mjs";
+import { ADMIN, MEMBER, addLargeExample, api, clean, cluster, day, kill, leader, looked, node, person, pictured, register, report, signIn, token } from "../lib.mjs";
 
 const SCREEN = { width: 1366, height: 800 };
 const PHONE = { width: 390, height: 844 };
@@ -72,7 +72,7 @@ export const alone = {
     await busy(await person());
     const page = await open(MEMBER);
     await page.goto("/");
-    await page.locator("#today .stub:not(.idle)").first().waitFor();
+    await page.locator("#today .stub:is(.mine, :has-text('You could take'))").first().waitFor();
     assert.equal(await page.innerText("#planner [name=desk] :checked"), "G-09 · your usual");
     await page.goto("/bookings");
     await page.locator("main", { hasText: "Weekly review" }).waitFor();
@@ -82,6 +82,17 @@ export const alone = {
       const starts = items.filter(({ desk_label }) => desk_label === label).map(({ starts_at }) => Date.parse(starts_at));
       assert.ok(Math.min(...starts) < Date.now() && Math.max(...starts) > Date.now(), `${label} is booked in the past and in the future`);
     }
+    clean(page);
+  },
+
+  async "Book a room is on a phone's first screen"() {
+    const page = await person({ phone: true });
+    await page.setViewportSize(PHONE);
+    await register(page);
+    await page.goto("/");
+    const { y, height } = await page.locator("#offers > summary").boundingBox();
+    report(`Book a room is ${Math.round(y)} px down`);
+    assert.ok(y + height <= PHONE.height, `${y} px down`);
     clean(page);
   },
 

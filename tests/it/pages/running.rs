@@ -45,6 +45,19 @@ async fn newest(app: &Fixture) -> Value {
 }
 
 #[tokio::test]
+async fn a_suggested_desk_does_not_look_like_a_booking() {
+    let app = walk_in_space().await;
+    let mut anna = Browser::signed_in(&app, ANNA).await;
+    let home = anna.open("/").await;
+    assert!(home.text.contains("<h2>Nothing booked</h2>"), "{}", home.words());
+    assert!(home.text.contains("You could take"), "{}", home.words());
+
+    let confirm = click(&mut anna, &home, "Book for today").await;
+    press(&mut anna, &confirm, "/bookings").await;
+    assert!(!anna.open("/").await.text.contains("Nothing booked"));
+}
+
+#[tokio::test]
 async fn a_desk_now_takes_two_clicks_and_each_change_one() {
     let app = walk_in_space().await;
     let mut anna = Browser::signed_in(&app, ANNA).await;

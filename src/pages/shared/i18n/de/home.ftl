@@ -19,6 +19,7 @@ done-erased = Ihr Konto wurde gelöscht.
 
 home-book-today = Für heute buchen
 home-nothing-today = Nichts gebucht
+home-suggestion = Noch frei: { $desk }, { $time }.
 home-assigned = Ihnen zugewiesen
 home-checked-in = Eingecheckt
 home-rooms = Raum buchen

@@ -19,6 +19,7 @@ done-erased = Your account has been deleted.
 
 home-book-today = Book for today
 home-nothing-today = Nothing booked
+home-suggestion = You could take { $desk }, { $time }.
 home-assigned = Assigned to you
 home-checked-in = Checked in
 home-rooms = Book a room

@@ -19,6 +19,7 @@ done-erased = Su cuenta se ha eliminado.
 
 home-book-today = Reservar para hoy
 home-nothing-today = Nada reservado
+home-suggestion = Podría reservar: { $desk }, { $time }.
 home-assigned = Asignado a usted
 home-checked-in = Llegada registrada
 home-rooms = Reservar una sala

@@ -19,6 +19,7 @@ done-erased = Votre compte a été supprimé.
 
 home-book-today = Réserver aujourd’hui
 home-nothing-today = Aucune réservation
+home-suggestion = Vous pourriez prendre : { $desk }, { $time }.
 home-assigned = Votre poste attribué
 home-checked-in = Arrivée confirmée
 home-rooms = Réserver une salle

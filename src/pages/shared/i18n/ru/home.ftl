@@ -24,6 +24,7 @@ done-erased = Ваш аккаунт удалён.
 
 home-book-today = Занять на сегодня
 home-nothing-today = Броней нет
+home-suggestion = Можно забронировать: { $desk }, { $time }.
 home-assigned = Закреплён за вами
 home-checked-in = Вы отметились
 home-rooms = Забронировать переговорную
