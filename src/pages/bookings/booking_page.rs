@@ -280,9 +280,18 @@ impl BookingView<'_> {
         self.asked.is_missing(&self.placed.shown.details)
     }
 
+    /// Whether "Change booking" opens the sheet, as for an upcoming meeting. A desk's opens the plan.
+    fn is_changed_on_sheet(&self) -> bool {
+        let booking = self.booking();
+        let is_upcoming = booking.interval.starts() > self.day.now && booking.hold.is_none();
+        self.asked.is_room && is_upcoming && self.is_place_visible() && !self.lacks_answers()
+    }
+
     fn edit_link(&self) -> Markup {
         let id = if self.lacks_answers() {
             "details-answer"
+        } else if self.is_changed_on_sheet() {
+            "move"
         } else if self.asked.is_room {
             "sheet-edit-meeting"
         } else {
@@ -298,7 +307,7 @@ impl BookingView<'_> {
         }
     }
 
-    /// The usual actions until the booking starts: edit it, move it, or cancel it.
+    /// The usual actions until the booking starts: change it, or cancel it.
     fn upcoming_actions(&self) -> Markup {
         let Self { ctx, placed, .. } = *self;
         html! {
@@ -306,7 +315,14 @@ impl BookingView<'_> {
                 p { (waitlist::held_until(ctx, placed, hold.until)) }
             }
             (deadlines::deadline(ctx, placed))
-            div.actions { (self.edit_link()) (actions(ctx, placed)) }
+            div.actions {
+                @if self.is_changed_on_sheet() {
+                    (self.edit_link()) (super::cancel_action(ctx, placed))
+                } @else {
+                    @if self.lacks_answers() { (self.edit_link()) }
+                    (actions(ctx, placed))
+                }
+            }
         }
     }
 
@@ -321,7 +337,7 @@ impl BookingView<'_> {
         html! {
             details #booking-more {
                 summary { (locale.t("booking-more")) }
-                @if !is_upcoming && !self.lacks_answers() { p { (self.edit_link()) } }
+                @if !self.is_changed_on_sheet() && !self.lacks_answers() { p { (self.edit_link()) } }
                 p {
                     a href={ "/bookings/" (booking.id) "/calendar.ics" } download {
                         (locale.t("add-to-calendar"))

@@ -64,10 +64,9 @@ pub(super) fn whose(user: Option<&User>) -> Markup {
 
 /// Renders the actions for an upcoming booking. A held booking can only be confirmed or declined.
 fn actions(ctx: &PageContext, placed: &BookingWithPlace) -> Markup {
-    let locale = &ctx.locale;
     let booking = &placed.shown.details.booking;
     let is_past_deadline = deadlines::is_past_deadline(ctx, placed);
-    let change = locale.t(if is_past_deadline { "extend" } else { "move" });
+    let change = ctx.locale.t(if is_past_deadline { "extend" } else { "move" });
 
     html! {
         @if let Some(hold) = booking.hold {
@@ -78,15 +77,23 @@ fn actions(ctx: &PageContext, placed: &BookingWithPlace) -> Markup {
                 aria-label={ (change) " " (placed.desk.label) } {
                 (icon("clock")) (change)
             }
-            @if is_anothers(ctx, placed) {
-                a.button.quiet
-                    href={ "/admin/bookings/" (booking.id) "/cancel?back=/bookings/" (booking.id) }
-                {
-                    (locale.t("cancel"))
-                }
-            } @else if !is_past_deadline || placed.is_declinable {
-                (cancel_form(ctx, booking.id, booking.version))
+            (cancel_action(ctx, placed))
+        }
+    }
+}
+
+/// Renders the way to cancel an upcoming booking, if the visitor has one.
+fn cancel_action(ctx: &PageContext, placed: &BookingWithPlace) -> Markup {
+    let booking = &placed.shown.details.booking;
+    html! {
+        @if is_anothers(ctx, placed) {
+            a.button.quiet
+                href={ "/admin/bookings/" (booking.id) "/cancel?back=/bookings/" (booking.id) }
+            {
+                (ctx.locale.t("cancel"))
             }
+        } @else if !deadlines::is_past_deadline(ctx, placed) || placed.is_declinable {
+            (cancel_form(ctx, booking.id, booking.version))
         }
     }
 }

@@ -11,7 +11,7 @@ use crate::{
 };
 
 #[tokio::test]
-async fn a_date_of_a_weekly_meeting_has_three_actions_and_the_rest_under_more() {
+async fn a_date_of_a_weekly_meeting_has_two_actions_and_the_rest_under_more() {
     let club = Club::new(&["anna"]).await;
     club.rules(json!({"guests_per_member": 1})).await;
     let body = json!({
@@ -24,7 +24,8 @@ async fn a_date_of_a_weekly_meeting_has_three_actions_and_the_rest_under_more() 
 
     let (_, actions) = page.split_once("<div class=\"actions\">").expect("the actions");
     let (shown, rest) = actions.split_once("<details id=\"booking-more\">").expect("More");
-    assert_eq!(shown.matches("<a ").count() + shown.matches("<button").count(), 3, "{shown}");
+    assert_eq!(shown.matches("<a ").count() + shown.matches("<button").count(), 2, "{shown}");
+    assert!(shown.contains("/edit\">Change booking<"), "{shown}");
     let (folded, _) = rest.split_once("</details>").expect("its end");
     for action in ["Add to calendar", "Subscribe to", "Book for a guest", "action=\"/series/"] {
         assert!(folded.contains(action), "{action}: {folded}");
