@@ -25,6 +25,7 @@ pub(crate) fn routes() -> Router<Arc<App>> {
         .post("/admin/setup/space", setup::space::create)
         .get("/admin/setup/halls", setup::halls::show)
         .post("/admin/setup/halls", setup::halls::save)
+        .get("/admin/setup/plans", setup::plans::show)
         .get("/admin/setup/members", setup::members)
         .get("/admin/setup/bookings", setup::bookings)
         .get("/admin/setup/access", setup::access::show)

@@ -180,6 +180,9 @@ async function setUp(page, link, bookings) {
   // This adds the second hall too.
   await hand.press("Continue");
 
+  await check(page, "plans");
+  await hand.press("Skip this step");
+
   await hand.choose("[name=file]", members());
   await check(page, "members");
   await hand.press("Preview");

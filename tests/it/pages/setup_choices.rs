@@ -83,3 +83,31 @@ async fn rooms_are_booked_by_the_hour_where_desks_are_booked_by_whole_days() {
         assert_eq!(booked.status == 201, desk["kind"] == "room", "{desk} {booked:?}");
     }
 }
+
+#[tokio::test]
+async fn the_guide_takes_the_currency_and_a_plan() {
+    const STEP: &str = "/admin/setup/plans";
+    let app = Fixture::with_space().await;
+    let mut root = admin(&app).await;
+
+    let currency = root.open(STEP).await.form("/admin/invoicing").fill("currency", "GBP");
+    let saved = root.submit(&currency).await;
+    assert!(saved.header("location").starts_with(STEP), "{saved:?}");
+
+    let plan = root.follow(&saved).await.form("/admin/plans");
+    let saved = root.submit(&plan.fill("name", "Flex").fill("price", "120")).await;
+    assert!(saved.header("location").starts_with(STEP), "{saved:?}");
+    assert!(root.open("/admin/plans").await.words().contains("£120"));
+}
+
+#[tokio::test]
+async fn today_leads_back_to_the_guide_until_its_last_step_is_done() {
+    const ACCESS: &str = "/admin/setup/access";
+    let app = Fixture::with_space().await;
+    let mut root = admin(&app).await;
+    assert_eq!(root.open("/admin/today").await.links("/admin/setup"), ["/admin/setup"]);
+
+    let access = root.open(ACCESS).await.form(ACCESS).fill("policy", "invitation");
+    assert_eq!(root.submit(&access).await.status, 303);
+    assert!(root.open("/admin/today").await.links("/admin/setup").is_empty());
+}

@@ -8,7 +8,7 @@ use mesto_api::{memberships::wire::plan::MembershipPlanChange, problem::Problem}
 use mesto_booking::model::{DeskKind, MAX_HOURS_PER_MONTH, MembershipPlan};
 use mesto_booking::values::Change;
 use mesto_service::shared::collation::sort_by_name;
-use mesto_service::use_cases::{Owner, PlanRequest, Reviewed};
+use mesto_service::use_cases::{Owner, PlanRequest, Prices, Reviewed};
 use mesto_service::{Consistency, Failure, Service};
 
 use super::plan_fields::{GUESTS, PART, PlanFields, WHERE};
@@ -156,6 +156,16 @@ fn item(fields: &PlanFields<'_>, plan: &MembershipPlan, is_open: bool, is_defaul
     }
 }
 
+/// The form of a new plan, for the setup guide.
+pub(in crate::admin) async fn form_of_new_plan(
+    AdminContext { ctx, caller, .. }: &AdminContext,
+    prices: &Prices,
+    is_first: bool,
+) -> Result<Markup, Failure> {
+    let places = ctx.service().plan_places(caller, Consistency::LOCAL).await?.value;
+    Ok(new_form(&PlanFields { ctx, plan: None, places: &places, prices, sent: None }, is_first))
+}
+
 fn new_form(fields: &PlanFields<'_>, is_first: bool) -> Markup {
     let ctx = fields.ctx;
     let form = html! {
@@ -232,7 +242,9 @@ async fn save(
             review::page(admin_ctx, form, Heading::new(Section::Plans, title), &review).await
         }
         // The Undo of a new plan would only take its prices away.
-        Reviewed::Saved { .. } if plan.is_none() => Ok(done(ctx, "saved").at(ctx, PATH, "")),
+        Reviewed::Saved { .. } if plan.is_none() => {
+            Ok(way_back::or_at(done(ctx, "saved"), ctx, PATH))
+        }
         Reviewed::Saved { value, undo } => {
             let own_page = format!("{PATH}/{}", value.value.id);
             Ok(way_back::or_at(review::with_undo(done(ctx, "saved"), undo), ctx, &own_page))

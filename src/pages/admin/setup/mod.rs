@@ -7,13 +7,14 @@ pub(crate) mod access;
 pub(crate) mod brand;
 pub(crate) mod halls;
 pub(super) mod language;
+pub(crate) mod plans;
 pub(crate) mod space;
 
 use axum::extract::RawQuery;
 use maud::{Markup, html};
 use mesto_booking::model::{Branding, Space, Totals};
-use mesto_service::Failure;
 use mesto_service::use_cases::FileKind;
+use mesto_service::{Admin, Consistency, Failure, shared::Indexed};
 
 use super::{
     context::AdminContext,
@@ -30,13 +31,12 @@ use crate::{
     },
 };
 
-const PATH: &str = "/admin/setup";
+pub(super) const PATH: &str = "/admin/setup";
 
 /// Suggestions for after the setup steps: a path, its title and its explanation.
-const FURTHER: [(&str, &str, &str); 3] = [
+const FURTHER: [(&str, &str, &str); 2] = [
     ("/admin/settings", "setup-settings", "setup-settings-why"),
     ("/admin/identity-providers", "sso", "setup-sso-why"),
-    ("/admin/plans", "membership-plans", "setup-plans-why"),
 ];
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -44,14 +44,22 @@ pub(super) enum SetupStep {
     Brand,
     Space,
     Halls,
+    Plans,
     Members,
     Bookings,
     Access,
 }
 
 impl SetupStep {
-    const ALL: [Self; 6] =
-        [Self::Brand, Self::Space, Self::Halls, Self::Members, Self::Bookings, Self::Access];
+    const ALL: [Self; 7] = [
+        Self::Brand,
+        Self::Space,
+        Self::Halls,
+        Self::Plans,
+        Self::Members,
+        Self::Bookings,
+        Self::Access,
+    ];
 
     /// The last segment of the step's path, and the messages of its title and its summary.
     const fn names(self) -> (&'static str, &'static str, &'static str) {
@@ -59,6 +67,7 @@ impl SetupStep {
             Self::Brand => ("brand", "setup-brand", "setup-brand-summary"),
             Self::Space => ("space", "setup-space", "setup-space-summary"),
             Self::Halls => ("halls", "setup-halls", "setup-halls-summary"),
+            Self::Plans => ("plans", "menu-plans", "setup-prices-summary"),
             Self::Members => ("members", "files-members", "setup-members-summary"),
             Self::Bookings => ("bookings", "files-bookings", "setup-bookings-summary"),
             Self::Access => ("access", "setup-access", "setup-access-summary"),
@@ -95,19 +104,35 @@ struct SetupProgress {
     branding: Branding,
     totals: Totals,
     has_settings: bool,
+    has_plans_or_currency: bool,
 }
 
 impl SetupProgress {
-    async fn read(admin_ctx: &AdminContext) -> Result<Self, Failure> {
-        let service = admin_ctx.ctx.service();
-        let admin = &admin_ctx.admin;
-        let totals = read(|consistency| service.setup_totals(admin, consistency)).await?;
-        let settings = read(|consistency| service.settings(admin, consistency)).await?;
-        Ok(Self {
-            has_settings: language::has_chosen_settings(&settings.indexed.value),
-            totals: totals.indexed.value,
+    async fn read(AdminContext { ctx, admin, .. }: &AdminContext) -> Result<Self, Failure> {
+        let read = read(|consistency| Self::at(ctx, admin, consistency)).await?;
+        Ok(read.indexed.value)
+    }
+
+    async fn at(
+        ctx: &PageContext,
+        admin: &Admin,
+        consistency: Consistency,
+    ) -> Result<Indexed<Self>, Failure> {
+        let service = ctx.service();
+        let totals = service.setup_totals(admin, consistency).await?;
+
+        // The first read has brought this node up to date.
+        let settings = service.settings(admin, Consistency::LOCAL).await?.value;
+        let plans = service.plans(admin, Consistency::LOCAL).await?.value;
+        let prices = service.prices(admin, Consistency::LOCAL).await?.value;
+        let has_currency = prices.list.currency(prices.current).code().is_some();
+
+        Ok(totals.map(|totals| Self {
+            has_plans_or_currency: has_currency || !plans.is_empty(),
+            has_settings: language::has_chosen_settings(&settings),
+            totals,
             branding: service.local_branding(),
-        })
+        }))
     }
 
     fn is_done(&self, step: SetupStep) -> bool {
@@ -115,6 +140,7 @@ impl SetupProgress {
             SetupStep::Brand => self.branding.name.is_some() || self.branding.logo.is_some(),
             SetupStep::Space => self.totals.spaces > 0,
             SetupStep::Halls => self.totals.desks > 0,
+            SetupStep::Plans => self.has_plans_or_currency,
             // One account is the administrator's own.
             SetupStep::Members => self.totals.users > 1,
             SetupStep::Bookings => self.totals.bookings > 0,
@@ -136,6 +162,11 @@ impl SetupProgress {
             [SetupStep::Space, SetupStep::Halls].into_iter().find(|step| !self.is_done(*step));
         needed.or(after_last_done)
     }
+}
+
+/// Whether the guide has a step left to suggest, as this node knows.
+pub(super) async fn is_unfinished(ctx: &PageContext, admin: &Admin) -> Result<bool, Failure> {
+    Ok(SetupProgress::at(ctx, admin, Consistency::LOCAL).await?.value.next().is_some())
 }
 
 /// A step's number, or a tick if it is done.

@@ -4,7 +4,7 @@ use axum::response::Response;
 use maud::{Markup, html};
 
 use super::PATH;
-use crate::admin::rows;
+use crate::admin::{rows, setup};
 use crate::shared::{context::PageContext, flash::Flash, layout::icon, links};
 
 /// The query parameter with the address of Month's end.
@@ -41,9 +41,11 @@ pub(in crate::admin) fn link(ctx: &PageContext) -> Option<Markup> {
     )
 }
 
-/// Shows a message at Month's end if the form is there or was opened from there, and else on `page`.
+/// Shows a message at Month's end if the form is there or was opened from there, in the setup guide
+/// if the form is there, and else on `page`.
 pub(in crate::admin) fn or_at(flash: Flash, ctx: &PageContext, page: &str) -> Response {
-    let own_page = Some(ctx.back().to_owned()).filter(|page| is_month_page(page));
+    let own_page = Some(ctx.back().to_owned())
+        .filter(|page| is_month_page(page) || page.starts_with(setup::PATH));
     match month_page(ctx).or(own_page) {
         Some(page) => flash.at(ctx, &page, &rows::opened_in(&page).unwrap_or_default()),
         None => flash.at(ctx, page, ""),

@@ -6,7 +6,7 @@ use mesto_service::use_cases::{DirectoryRange, Severity, UserSearch};
 use mesto_service::{Admin, Consistency, Failure};
 
 use crate::{
-    admin::{context::StaffContext, mail},
+    admin::{context::StaffContext, mail, setup},
     memberships::month_name,
     shared::{context::PageContext, i18n, layout::icon},
 };
@@ -66,6 +66,9 @@ async fn items(ctx: &PageContext, admin: &Admin) -> Result<Vec<Item>, Failure> {
     let problems = findings.iter().filter(|finding| finding.severity == Severity::Problem);
     let mut items: Vec<_> = problems.map(|finding| finding_item(ctx, &finding.kind)).collect();
 
+    if setup::is_unfinished(ctx, admin).await? {
+        items.push(Item::new(locale.t("attention-setup"), setup::PATH));
+    }
     if let Some(month) = service.month_to_close(admin).await? {
         let text = locale.t_with("statement-waits", &[("month", month_name(locale, month).into())]);
         items.push(Item::new(text, format!("/admin/statement?month={month}")));

@@ -19,7 +19,7 @@ use crate::admin::{
 };
 use crate::shared::{alert::alert, calls::read, context::PageContext, draft::Draft, form::Form};
 
-pub(super) const PATH: &str = "/admin/invoicing";
+pub(in crate::admin) const PATH: &str = "/admin/invoicing";
 
 type Sent<'a> = Option<(&'a Form, &'a Problem)>;
 

@@ -53,6 +53,7 @@ holiday-then-cancel = Speichern, dann stornieren…
 attention = Zu erledigen
 attention-more = { $count } weitere
 attention-failed-emails = Einige E-Mails konnten nicht gesendet werden
+attention-setup = Einrichtung abschließen
 attention-failed-webhooks = Ein Webhook schlägt fehl
 attention-without-plan = { $count ->
         [one] { $count } Person hat

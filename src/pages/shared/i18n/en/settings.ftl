@@ -53,6 +53,7 @@ holiday-then-cancel = Save, then cancel them…
 attention = Needs attention
 attention-more = { $count } more
 attention-failed-emails = Some emails could not be sent
+attention-setup = Finish the setup guide
 attention-failed-webhooks = A webhook is failing
 attention-without-plan = { $count ->
         [one] { $count } person has no plan, and no monthly limit

@@ -53,6 +53,7 @@ holiday-then-cancel = Guardar y cancelarlas…
 attention = Requiere atención
 attention-more = { $count } más
 attention-failed-emails = No se han podido enviar algunos correos
+attention-setup = Termine la configuración
 attention-failed-webhooks = Un webhook está fallando
 attention-without-plan = { $count ->
         [one] { $count } persona no tiene

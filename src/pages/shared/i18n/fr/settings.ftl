@@ -53,6 +53,7 @@ holiday-then-cancel = Enregistrer, puis les annuler…
 attention = À traiter
 attention-more = { $count } de plus
 attention-failed-emails = Certains e-mails n’ont pas pu être envoyés
+attention-setup = Terminer la configuration
 attention-failed-webhooks = Un webhook échoue
 attention-without-plan = { $count ->
         [one] { $count } personne n’a

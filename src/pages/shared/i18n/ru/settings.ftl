@@ -58,6 +58,7 @@ holiday-then-cancel = Сохранить и отменить их…
 attention = Требует внимания
 attention-more = ещё { $count }
 attention-failed-emails = Некоторые письма не удалось отправить
+attention-setup = Завершите настройку
 attention-failed-webhooks = Вебхук не доставляется
 attention-without-plan = Участников без тарифа и месячного лимита: { $count }
 recent-days = Забронировано столов и переговорных по дням

@@ -1,0 +1,75 @@
+//! The step of the setup guide that asks for the currency and the membership plans.
+//!
+//! Its forms are those of "Invoicing" and "Plans and prices", which lead back here.
+
+use axum::extract::RawQuery;
+use maud::{Markup, html};
+use mesto_service::Consistency;
+
+use super::{SetupStep, page, space_in};
+use crate::{
+    PageResult,
+    admin::{
+        context::AdminContext,
+        memberships::plans,
+        statements::{invoicing, price_fields},
+    },
+    shared::{calls::read, context::PageContext, field::Field},
+};
+
+pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
+    let AdminContext { ctx, admin, .. } = &admin_ctx;
+    let service = ctx.service();
+    let saved = read(|consistency| service.plans(admin, consistency)).await?.indexed.value;
+    let prices = service.prices(admin, Consistency::LOCAL).await?.value;
+    let currency = prices.list.currency(prices.current);
+
+    let locale = &ctx.locale;
+    let space = space_in(query.as_deref());
+    let main = html! {
+        p.lead { (locale.t("setup-prices-why")) }
+        @if let Some(code) = currency.code() {
+            p { (locale.t("currency")) ": " a href=(invoicing::PATH) { (code) } }
+        } @else if price_fields::are_offered(ctx) {
+            (currency_form(ctx))
+        }
+
+        h2 { (locale.t("membership-plans")) }
+        @if !saved.is_empty() {
+            p.links {
+                @for plan in &saved {
+                    a.user-text href={ (plans::PATH) "/" (plan.id) } { (plan.name) }
+                }
+            }
+        }
+        (plans::form_of_new_plan(&admin_ctx, &prices, saved.is_empty()).await?)
+        p.hint { a href=(plans::PATH) { (locale.t("setup-rates-hint")) } }
+
+        // A main button beside a form that is still empty would seem to save it.
+        @if saved.is_empty() {
+            (SetupStep::Plans.skip_link(ctx, &space))
+        } @else {
+            p.actions {
+                a.button.main href=(SetupStep::Plans.next_link(&space)) {
+                    (locale.t("setup-continue"))
+                }
+            }
+        }
+    };
+
+    Ok(page(&admin_ctx, SetupStep::Plans, &space, locale.t("menu-plans"), &main).await?.show(ctx))
+}
+
+fn currency_form(ctx: &PageContext) -> Markup {
+    let field = Field::text("currency", ctx.locale.t("currency"))
+        .attribute("placeholder", "EUR")
+        .required(true);
+
+    html! {
+        form.card.stack method="post" action=(invoicing::PATH) data-send {
+            (ctx.hidden_fields())
+            (field.show(ctx, None))
+            button { (ctx.locale.t("save")) }
+        }
+    }
+}
