@@ -7,6 +7,7 @@ pub(super) mod floor;
 pub(super) mod form;
 pub(super) mod outage;
 mod period;
+mod undo;
 
 use axum::{
     extract::{Path, RawQuery},
@@ -32,7 +33,7 @@ use super::{
     },
 };
 use crate::{
-    PageResult,
+    PageError, PageResult,
     shared::{
         calls::{read, with_retries},
         context::PageContext,
@@ -100,7 +101,7 @@ async fn list_page(
 
     let status = match input {
         Input::Query(_) => StatusCode::OK,
-        Input::Refused(_, problem) => problem.code().status(),
+        Input::Refused(_, problem, _) => problem.code().status(),
         Input::InTheWay(..) => StatusCode::CONFLICT,
     };
     Ok(page(ctx, section, title, &main)
@@ -141,24 +142,26 @@ pub(crate) async fn create(
 ) -> PageResult {
     let ctx = &staff_ctx.ctx;
     match block(&staff_ctx, &space, &form).await {
-        Ok(Outcome::Blocked(cancelled)) => {
-            Ok(blocked_flash(ctx, cancelled).at(ctx, &list_path(&space), ""))
+        Ok(Outcome::Blocked(blocks, cancelled)) => {
+            let flash = undo::offer(blocked_flash(ctx, cancelled), &space, &blocks, cancelled);
+            Ok(flash.at(ctx, &list_path(&space), ""))
         }
         Ok(Outcome::InTheWay(bookings)) => {
             list_page(&staff_ctx, &space, None, Input::InTheWay(&form, &bookings)).await
         }
         Err(failure) => {
             let problem = form.problem(ctx, failure)?;
-            list_page(&staff_ctx, &space, None, Input::Refused(&form, &problem)).await
+            let bookings = conflicts::list(&staff_ctx, &problem).await?;
+            list_page(&staff_ctx, &space, None, Input::Refused(&form, &problem, &bookings)).await
         }
     }
 }
 
 /// It counts the cancelled bookings, since one may have been made after they were listed.
-fn blocked_flash(ctx: &PageContext, cancelled: Option<u32>) -> Flash {
-    let Some(count) = cancelled.filter(|count| *count > 0) else {
+fn blocked_flash(ctx: &PageContext, count: u32) -> Flash {
+    if count == 0 {
         return done(ctx, "blocked");
-    };
+    }
 
     let locale = &ctx.locale;
     let cancelled = locale.t_with("cleared", &[("count", count.into())]);
@@ -186,8 +189,9 @@ async fn block(staff_ctx: &StaffContext, space: &str, form: &Form) -> Result<Out
     };
     let wanted = request.parse()?;
 
-    with_retries(|| service.create_block(staff, form.write(), space, wanted.clone())).await?;
-    Ok(Outcome::Blocked(None))
+    let call = || service.create_block(staff, form.write(), space, wanted.clone());
+    let (shown, cancelled) = with_retries(call).await?.value;
+    Ok(Outcome::Blocked(vec![shown.block.id], cancelled))
 }
 
 /// Removes a block, and the other parts of its outage.
@@ -199,14 +203,20 @@ pub(crate) async fn remove(
     let StaffContext { ctx, staff, .. } = &staff_ctx;
     let parts = form.all(outage::OTHER_PARTS).iter().chain([&block]);
     let parts: Result<Vec<BlockId>, _> = parts.map(|id| id.parse()).collect();
+    let parts = parts.map_err(|_| Failure::NotFound("block"))?;
 
-    for part in parts.map_err(|_| Failure::NotFound("block"))? {
+    for &part in &parts {
         let write = form.write().step(part);
         form.submit(ctx, || ctx.service().delete_block(staff, &write, &space, part)).await?;
     }
 
-    let flash = Flash::new(ctx.locale.t("block-lifted")).named("removed");
-    Ok(flash.back(ctx, &list_path(&space)))
+    let flash = if form.has(undo::RESTORE) {
+        let restored = undo::restore_bookings(&staff_ctx, &form, &parts).await;
+        restored.map_err(|failure| PageError::of_form(failure, ctx, &form))?
+    } else {
+        Flash::new(ctx.locale.t("block-lifted"))
+    };
+    Ok(flash.named("removed").back(ctx, &list_path(&space)))
 }
 
 fn list_path(space: &str) -> String {

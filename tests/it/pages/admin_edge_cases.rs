@@ -190,7 +190,7 @@ async fn blocking_a_desk_in_use_names_its_user_and_the_earliest_start() {
     let form = form.fill("desks", &desks[0]).fill("cancel", "yes");
     let refused = root.submit(&form).await;
     assert_eq!(refused.status, StatusCode::CONFLICT, "{}", refused.text);
-    let said = format!("<a href=\"/bookings/{id}\">A-1, Tue, 3\u{a0}Mar, 10:00–\u{2060}12:00</a>");
+    let said = format!("<a href=\"/bookings/{id}\">anna@example.com · A-1 · Today, 10:00");
     assert!(refused.text.contains(&said), "{}", refused.text);
     let from = "The block can start at 12:00";
     assert!(refused.text.contains(from), "{}", refused.text);

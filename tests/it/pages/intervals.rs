@@ -96,7 +96,7 @@ async fn every_page_names_the_last_day() {
     let form = root.open(blocks).await.form(blocks).fill("desks", &desk);
     let form = form.fill("starts_at", "2026-03-12");
     let form = form.fill("ends_at", "2026-03-14");
-    says(&root.submit(&form).await, WEEK_SHORT);
+    says(&root.submit(&form).await, WEEK_SHOWN);
     let form = form.fill("cancel", "yes").fill("key", "another");
     let blocked = root.submit(&form).await;
     let shown = "Thu, 12\u{a0}Mar, 00:00 – Sat, 14\u{a0}Mar, 24:00";

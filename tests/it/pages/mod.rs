@@ -6,6 +6,7 @@ mod admin_fields;
 mod amounts;
 mod arrival;
 mod begun_day;
+mod blocks;
 mod bookings;
 mod branding;
 pub(crate) mod browser;

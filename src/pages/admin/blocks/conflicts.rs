@@ -1,48 +1,52 @@
 //! The bookings for which a block was refused.
 
 use maud::{Markup, html};
-use mesto_api::{problem::Problem, wire::parse_instant};
-use mesto_booking::{Instant, Interval};
-use mesto_service::use_cases::WholeSpace;
+use mesto_api::problem::Problem;
+use mesto_booking::Instant;
+use mesto_service::shared::ListedBooking;
+use mesto_service::{Consistency, Failure};
 use serde_json::Value;
 
 use super::moment;
-use crate::shared::{context::PageContext, dates};
+use crate::{
+    admin::{affected, context::StaffContext},
+    shared::{context::PageContext, dates},
+};
 
-/// Renders the bookings that conflict with a block. A running booking is never cancelled, so the
-/// block must begin later.
-pub(super) fn list(ctx: &PageContext, whole: &WholeSpace, problem: Option<&Problem>) -> Markup {
-    let now = Instant::from_ms(ctx.service().now_ms());
-    let bookings = problem.and_then(|problem| problem.member("bookings")?.as_array());
-    let has_more = problem.and_then(|problem| problem.member("more")) == Some(&Value::Bool(true));
+/// Renders the bookings that a problem names, each with its holder.
+pub(super) async fn list(staff_ctx: &StaffContext, problem: &Problem) -> Result<Markup, Failure> {
+    let StaffContext { ctx, caller, .. } = staff_ctx;
+    let Some(named) = problem.member("bookings").and_then(Value::as_array) else {
+        return Ok(html! {});
+    };
 
-    html! {
-        @if let Some(bookings) = bookings {
-            ul {
-                @for booking in bookings {
-                    @if let Some(item) = conflict(ctx, whole, booking, now) { (item) }
-                }
-                @if has_more { li { "…" } }
-            }
-        }
+    let service = ctx.service();
+    let mut lines = Vec::new();
+    let mut consistency = Consistency::Linearizable;
+    for id in named.iter().filter_map(|booking| booking["booking"].as_str()?.parse().ok()) {
+        let shown = service.booking(caller, consistency, id).await?.value;
+        let user = service.user_of_booking(caller, &shown.details.booking)?;
+        lines.push(line(ctx, &ListedBooking { shown, user }));
+
+        // The first read has brought this node up to date.
+        consistency = Consistency::LOCAL;
     }
+
+    if problem.member("more") == Some(&Value::Bool(true)) {
+        lines.push(html! { (ctx.locale.t("affected-more")) });
+    }
+    Ok(affected::list(&lines))
 }
 
-/// Renders one of a problem's `bookings` as a list item, or nothing if its times cannot be read.
-fn conflict(
-    ctx: &PageContext,
-    whole: &WholeSpace,
-    booking: &Value,
-    now: Instant,
-) -> Option<Markup> {
+/// A running booking is never cancelled, so its line says from when the block can begin.
+fn line(ctx: &PageContext, listed: &ListedBooking) -> Markup {
     let locale = &ctx.locale;
-    let zone = &whole.space.details.time_zone;
-    let text = |name: &str| booking[name].as_str().unwrap_or_default().to_owned();
-    let at = |name| parse_instant(&text(name)).ok();
-    let interval = Interval::new(at("starts_at")?, at("ends_at")?).ok()?;
+    let now = Instant::from_ms(ctx.service().now_ms());
+    let booking = &listed.shown.details.booking;
+    let zone = &listed.shown.details.time_zone;
 
-    let ends = interval.ends();
-    let free_from = (interval.starts() <= now).then(|| {
+    let ends = booking.interval.ends();
+    let free_from = (booking.interval.starts() <= now).then(|| {
         if dates::local_date(ends, zone) == dates::local_date(now, zone) {
             locale.time(ends, zone)
         } else {
@@ -50,19 +54,10 @@ fn conflict(
         }
     });
 
-    let label = |id: &str| {
-        let mut desks = whole.halls.iter().flat_map(|(_, desks)| desks);
-        let desk = desks.find(|desk| desk.id.to_string() == id);
-        desk.map_or_else(|| id.to_owned(), |desk| desk.label.to_string())
-    };
-    Some(html! {
-        li {
-            a href={ "/bookings/" (text("booking")) } {
-                (label(&text("desk"))) ", " (locale.short_interval(interval, zone))
-            }
-            @if let Some(free_from) = free_from {
-                ". " (locale.t_with("block-from", &[("at", free_from.into())]))
-            }
+    html! {
+        a href={ "/bookings/" (booking.id) } { (affected::line(ctx, listed)) }
+        @if let Some(free_from) = free_from {
+            ". " (locale.t_with("block-from", &[("at", free_from.into())]))
         }
-    })
+    }
 }

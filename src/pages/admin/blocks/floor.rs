@@ -5,7 +5,7 @@
 
 use maud::Markup;
 use mesto_api::bookings::wire::admin::BulkCancelRequest;
-use mesto_booking::values::{TimeZoneName, gate};
+use mesto_booking::values::{BlockId, TimeZoneName, gate};
 use mesto_service::Failure;
 
 use super::{form::may_cancel, period_of};
@@ -15,8 +15,8 @@ use crate::{
 };
 
 pub(super) enum Outcome {
-    /// With the number of cancelled bookings, if that is known.
-    Blocked(Option<u32>),
+    /// The new blocks, and the number of bookings that they have cancelled.
+    Blocked(Vec<BlockId>, u32),
     /// Nothing is saved, because staff have not seen these bookings yet.
     InTheWay(Vec<Markup>),
 }
@@ -54,5 +54,5 @@ pub(super) async fn close(
 
     let write = form.write();
     let closed = with_retries(|| ctx.service().bulk_cancel(staff, write, wanted.clone())).await?;
-    Ok(Outcome::Blocked(Some(closed.value.cancelled)))
+    Ok(Outcome::Blocked(closed.value.blocks, closed.value.cancelled))
 }

@@ -8,7 +8,7 @@ use mesto_booking::Instant;
 use mesto_booking::model::{Desk, Hall};
 use mesto_service::use_cases::WholeSpace;
 
-use super::{conflicts, floor, list_path, period};
+use super::{floor, list_path, period};
 use crate::{
     admin::affected,
     shared::{
@@ -32,7 +32,8 @@ const MAX_CHECKBOXES: usize = 500;
 pub(super) enum Input<'a> {
     /// The query of the page, which may name places or a hall.
     Query(&'a Form),
-    Refused(&'a Form, &'a Problem),
+    /// With the list of the bookings in its way, if those are the reason.
+    Refused(&'a Form, &'a Problem, &'a Markup),
     /// The form of a floor, and the bookings in its way.
     InTheWay(&'a Form, &'a [Markup]),
 }
@@ -40,7 +41,7 @@ pub(super) enum Input<'a> {
 impl<'a> Input<'a> {
     const fn form(self) -> &'a Form {
         match self {
-            Self::Query(form) | Self::Refused(form, _) | Self::InTheWay(form, _) => form,
+            Self::Query(form) | Self::Refused(form, ..) | Self::InTheWay(form, _) => form,
         }
     }
 
@@ -53,7 +54,7 @@ impl<'a> Input<'a> {
 
     const fn problem(self) -> Option<&'a Problem> {
         match self {
-            Self::Refused(_, problem) => Some(problem),
+            Self::Refused(_, problem, _) => Some(problem),
             _ => None,
         }
     }
@@ -131,7 +132,7 @@ fn frame(
                 @let title = locale.t("problem-bookings-in-the-way");
                 (worded_alert(ctx, &title, &affected::list(bookings), &[]))
             }
-            (alert_with(ctx, problem, &conflicts::list(ctx, whole, problem)))
+            @if let Input::Refused(_, _, bookings) = input { (alert_with(ctx, problem, bookings)) }
 
             (places)
             (period(ctx, &today, input.sent(), problem))

@@ -4,7 +4,9 @@ use std::collections::BTreeSet;
 
 use mesto_booking::model::{Approval, Booking, BookingStatus, BulkCancel, Role, User};
 use mesto_booking::query::{BookingFilter, StartCursor};
-use mesto_booking::values::{BookingId, DeskId, HallId, Notice, TimeZoneName, UserId, ZoneId};
+use mesto_booking::values::{
+    BlockId, BookingId, DeskId, HallId, Notice, TimeZoneName, UserId, ZoneId,
+};
 use mesto_booking::{Actor, Command, Instant, Interval, query};
 
 use crate::shared::failure::unexpected;
@@ -100,6 +102,8 @@ pub struct NewBulkCancel {
 pub struct BulkCancelled {
     /// How many bookings were cancelled.
     pub cancelled: u32,
+    /// The blocks that keep the time closed.
+    pub blocks: Vec<BlockId>,
     /// The time to resume from, if there is more to cancel.
     pub resume_at: Option<Instant>,
     /// The space's time zone, or UTC if a retry names a space that no longer exists under that
@@ -164,8 +168,9 @@ impl Service {
         let (proposed, time_zone) = match self.space_of(staff, &wanted.space).await {
             Ok(space) if wanted.block => {
                 let cancelled = self.cancel_and_block(staff, write, space.id, &wanted).await?;
-                return Ok(cancelled.map(|cancelled| BulkCancelled {
+                return Ok(cancelled.map(|(blocks, cancelled)| BulkCancelled {
                     cancelled,
+                    blocks,
                     resume_at: None,
                     time_zone: space.details.time_zone,
                 }));
@@ -191,7 +196,7 @@ impl Service {
             }
         };
         outcome!(proposed, BulkCancelled { cancelled, resume_at } => {
-            BulkCancelled { cancelled, resume_at, time_zone }
+            BulkCancelled { cancelled, blocks: Vec::new(), resume_at, time_zone }
         })
     }
 }

@@ -9,7 +9,7 @@ use mesto_booking::model::{
     BlockDraft, ClosedArea, InTheWay, Invalid, Limited, MAX_BLOCKED_DESK_DAYS, MAX_BLOCKS_PER_DESK,
     MAX_BULK_CANCEL_DAYS, MAX_DESKS_PER_BLOCK,
 };
-use mesto_booking::values::{Added, DAY_MS, DeskId, SpaceId, codec, gate};
+use mesto_booking::values::{Added, BlockId, DAY_MS, DeskId, SpaceId, codec, gate};
 use mesto_booking::{Command, Instant, Interval, Refusal, Store, query};
 
 use super::booking_list::NewBulkCancel;
@@ -24,15 +24,15 @@ struct BlockExtent {
 }
 
 impl Service {
-    /// Blocks the selected desks and cancels their bookings, one part at a time. Returns how many
-    /// bookings were cancelled.
+    /// Blocks the selected desks and cancels their bookings, one part at a time. Returns the blocks,
+    /// and how many bookings were cancelled.
     pub(super) async fn cancel_and_block(
         &self,
         staff: &Staff,
         write: &Write,
         space: SpaceId,
         wanted: &NewBulkCancel,
-    ) -> Result<Indexed<u32>, Failure> {
+    ) -> Result<Indexed<(Vec<BlockId>, u32)>, Failure> {
         let found = self.read_local(|view| first_parts(view.store, view.now, space, wanted))?;
         let mut parts = found.value?;
 
@@ -43,6 +43,7 @@ impl Service {
         let actor = staff.actor();
         let request_key = write.dedup(self, actor);
         let mut cancelled: Option<Indexed<u32>> = None;
+        let mut blocks = Vec::new();
         let mut is_first = true;
         while let Some(part) = parts.pop() {
             let command = Command::CreateBlock {
@@ -68,9 +69,9 @@ impl Service {
             match self.propose_as(&write.context, actor, key, write.fingerprint, command).await {
                 Ok(proposed) => {
                     let before = cancelled.map_or(0, |so_far| so_far.value);
-                    let in_part =
-                        outcome!(proposed, Blocked { bookings_cancelled: count, .. } => count)?;
-                    cancelled = Some(in_part.map(|count| before + count));
+                    let in_part = outcome!(proposed, Blocked { block, bookings_cancelled: count } => (block.id, count))?;
+                    blocks.push(in_part.value.0);
+                    cancelled = Some(in_part.map(|(_, count)| before + count));
                 }
                 Err(failure) => match failure.refusal() {
                     Some(Refusal::BookingsInTheWay { bookings, .. }) => {
@@ -85,7 +86,8 @@ impl Service {
             is_first = false;
         }
 
-        Ok(cancelled.unwrap_or(Indexed { value: 0, index: found.index }))
+        let cancelled = cancelled.unwrap_or(Indexed { value: 0, index: found.index });
+        Ok(cancelled.map(|count| (blocks, count)))
     }
 }
 

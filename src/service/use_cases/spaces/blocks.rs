@@ -1,11 +1,11 @@
 //! Desk blocks: creating, listing and removing them, for administrators and the front desk.
 
-use mesto_booking::model::{Block, BlockDraft, Space};
+use mesto_booking::model::{Block, BlockDraft, EventKind, Space};
 use mesto_booking::query::{BlockCursor, Page};
-use mesto_booking::values::{BlockId, TimeZoneName};
+use mesto_booking::values::{BlockId, BookingId, TimeZoneName, ids::index_of};
 use mesto_booking::{Command, query};
 
-use crate::shared::{Consistency, Failure, Indexed, Proposed, Staff, Write, boxed};
+use crate::shared::{Caller, Consistency, Failure, Indexed, Proposed, Staff, Write, boxed};
 use crate::use_cases::Service;
 use crate::use_cases::write::outcome;
 
@@ -84,6 +84,28 @@ impl Service {
         let space = self.space_of(staff, space).await.map(|space| space.id);
         let command = space.map(|space| Command::DeleteBlock { space, block });
         Ok(self.propose_or_replay(staff.actor(), write, command).await?.index)
+    }
+
+    /// The bookings that a block has cancelled, and that have not changed since. The caller sees
+    /// only those of the spaces that they manage.
+    #[boxed]
+    pub async fn cancelled_by_block(
+        &self,
+        caller: &Caller,
+        block: BlockId,
+    ) -> Result<Vec<BookingId>, Failure> {
+        let index = index_of(block.number());
+        let read = self.read_own(caller, Consistency::Linearizable, |view| {
+            let cancelled =
+                query::events_of_entry(view.store, index).filter_map(|event| match event.kind {
+                    EventKind::Cancelled { booking, .. } => query::booking(view.store, booking),
+                    _ => None,
+                });
+            let unchanged =
+                cancelled.filter(|booking| booking.index == index && caller.manages(booking.space));
+            unchanged.map(|booking| booking.id).collect()
+        });
+        Ok(read.await?.value)
     }
 
     /// Lists a space's blocks, oldest first and including recently ended ones, with the cursor of
