@@ -78,6 +78,7 @@ const SOURCES: &[(&str, &str, &[u8])] = &[
     ("request.js", SCRIPT, include_bytes!("assets/request.js")),
     ("clock.js", SCRIPT, include_bytes!("assets/clock.js")),
     ("fresh.js", SCRIPT, include_bytes!("assets/fresh.js")),
+    ("focus.js", SCRIPT, include_bytes!("assets/focus.js")),
     ("changes.js", SCRIPT, include_bytes!("assets/changes.js")),
     ("floor.js", SCRIPT, include_bytes!("assets/floor.js")),
     ("furniture.js", SCRIPT, include_bytes!("assets/furniture.js")),

@@ -1,6 +1,7 @@
 // What every page has: forms that are sent again when an answer is lost, a word when the network goes and comes back, and
 // the page for the time between.
 import "./fresh.js";
+import "./focus.js";
 import { restoreEdits } from "./edits.js";
 import { followStart } from "./parts.js";
 import { expireUndo, say, takeOver, words } from "./send.js";

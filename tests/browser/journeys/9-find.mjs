@@ -100,6 +100,30 @@ export const journeys = {
     clean(page);
   },
 
+  async "the focus stays on the floor and the date that were chosen"() {
+    const page = await person();
+    await register(page);
+    await page.goto(`/spaces/nevsky?date=${day(1)}`);
+    const choose = (link) => Promise.all([page.waitForEvent("load"), page.locator(link).first().press("Enter")]);
+
+    await page.press("#hall-fold summary", "Enter");
+    await choose("#hall-fold a:not([aria-current])");
+    await page.locator("#hall-fold summary:focus").waitFor();
+
+    await choose(`.day-strip a[href*="${day(2)}"]`);
+    await page.locator(`.day-strip a[href*="${day(2)}"]:focus`).waitFor();
+
+    await page.press("#other-date summary", "Enter");
+    await page.fill("#date-form [name=date]", day(20));
+    await page.waitForURL(new RegExp(day(20)));
+    await page.locator("#other-date summary:focus").waitFor();
+
+    await page.goto("/spaces/nevsky/calendar");
+    await choose("a.step >> nth=1");
+    await page.locator("a.step + a.step:focus").waitFor();
+    clean(page);
+  },
+
   async "a rest that is too short is no longer offered"() {
     const { page, idOf } = await arrive("find-short", { shortest_slots: 3 }, `date=${day(3)}&from=10:00&to=14:00`);
     await page.click(`#${idOf(1)}`);
