@@ -35,7 +35,7 @@ use crate::{
     },
 };
 
-const PAGE: usize = 50;
+const PAGE: usize = 25;
 
 /// The filters and cursor in the query string.
 #[derive(Default)]
@@ -351,7 +351,7 @@ fn table(
     let locale = &ctx.locale;
     html! {
         div.scroll {
-            table.list.dense {
+            table.list.dense #booking-list {
                 thead {
                     tr {
                         th scope="col" { (locale.t("desk")) }
@@ -388,10 +388,10 @@ fn row(
     html! {
         tr {
             th scope="row" { a href={ "/bookings/" (booking.id) } { (details.desk_label) } }
-            @if let Some(spaces) = spaces { td { (space_name(spaces).unwrap_or_default()) } }
-            td { (locale.short_interval(booking.interval, zone)) }
-            td { (who(ctx, listed)) }
-            td { (status.tag(locale)) }
+            @if let Some(spaces) = spaces { td.space { (space_name(spaces).unwrap_or_default()) } }
+            td.when { (locale.short_interval(booking.interval, zone)) }
+            td.holder { (who(ctx, listed)) }
+            td.status { (status.tag(locale)) }
             td {
                 @if booking.is_active() && booking.interval.starts() > now {
                     (cancel::link(ctx, listed, &locale.here))

@@ -120,6 +120,16 @@ export const alone = {
     clean(page);
   },
 
+  async "staff's Bookings is at most four screens long on a phone"() {
+    const page = await open(ADMIN, { phone: true });
+    await page.goto("/admin/bookings?space=foundry");
+    assert.equal(await page.locator("#booking-list tbody tr").count(), 25);
+    const height = await page.evaluate(() => document.documentElement.scrollHeight);
+    report(`Bookings is ${height} px long`);
+    assert.ok(height <= 4 * PHONE.height, `${height} px`);
+    clean(page);
+  },
+
   async "people are found, changed and booked for in a few clicks"() {
     // How much of his hours is left depends on the date.
     await api("PATCH", "/admin/users/farid.fischer@foundry.example", { token: await token(ADMIN), body: { plan: "Unlimited" } });
