@@ -14,11 +14,12 @@ use crate::{
     response::JsonResponse,
 };
 
-/// Undo a new booking or a move
+/// Undo a new booking, a move or an end
 ///
 /// For the caller who made or moved it, within two minutes. A new booking is cancelled free of charge, with the rest of its series or
 /// group. A booking that has moved returns to its place with the approval, the replies and the charges that it had, and so do the dates
-/// that a change of its series moved with it. Replies that were given since stay. Undoing again changes nothing.
+/// that a change of its series moved with it. Replies that were given since stay. A booking that the caller has ended with `at_once` goes
+/// on until its former end, if that time is still free. Undoing again changes nothing.
 #[utoipa::path(
     post,
     path = "/api/v1/bookings/{id}/undo",

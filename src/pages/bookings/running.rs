@@ -7,7 +7,7 @@ use mesto_booking::values::{Amount, BookingId, DeskId, gate};
 use mesto_booking::{Instant, Refusal};
 use mesto_service::use_cases::{BookingWithPlace, EarlyEnd};
 
-use super::{is_anothers, messages::with_promotions};
+use super::{is_anothers, messages::with_promotions, undo};
 use crate::{
     PageError, PageResult,
     memberships::{amounts, consent},
@@ -98,8 +98,8 @@ pub(crate) fn actions(ctx: &PageContext, placed: &BookingWithPlace, now: Instant
     }
 }
 
-/// The button that ends a running booking. That cannot be undone, so a first press only shows the
-/// charge.
+/// The button that ends a running booking. The waitlist may take the place at once, so a first
+/// press only shows the charge.
 pub(crate) fn end_form(ctx: &PageContext, details: &BookingDetails, end: EarlyEnd) -> Markup {
     let locale = &ctx.locale;
     let booking = &details.booking;
@@ -215,6 +215,7 @@ pub(crate) async fn end(ctx: PageContext, id: PathId<BookingId>, form: Form) -> 
             let booking = &details.booking;
             let text = with_charge(&ctx, "done-ended", details, booking.paid_for().ends());
             let flash = Flash::new(text).named("ended").about(booking).waited(waited);
+            let flash = undo::offer_moving_back(&ctx, flash, booking);
             return Ok(with_promotions(&ctx, flash, booking).at(&ctx, &page, ""));
         }
         (Err(failure), _) => failure,

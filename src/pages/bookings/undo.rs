@@ -1,4 +1,4 @@
-//! The Undo of a booking that the visitor has just made, moved or cancelled.
+//! The Undo of a booking that the visitor has just made, moved, ended or cancelled.
 
 use maud::{Markup, html};
 use mesto_booking::model::Booking;
@@ -71,7 +71,8 @@ pub(super) fn offer_for_new<'a>(
     }
 }
 
-/// Adds Undo to the message which says that this booking was moved, if the visitor can undo that.
+/// Adds Undo to the message which says that this booking was moved or ended, if the visitor can
+/// undo that.
 pub(super) fn offer_moving_back(ctx: &PageContext, flash: Flash, booking: &Booking) -> Flash {
     match move_deadline(ctx, booking) {
         Some(deadline) => flash.undo_until(format!("/bookings/{}/undo-move", booking.id), deadline),
@@ -87,11 +88,19 @@ pub(crate) async fn move_back(ctx: PageContext, id: PathId<BookingId>, form: For
     let caller = ctx.member()?.caller;
     let id = id.parse()?;
 
+    // Of a booking that has begun, only the end can be undone.
+    let has_begun = |booking: Booking| booking.interval.starts().as_ms() <= ctx.service().now_ms();
+    let (done, refused) = if ctx.service().local_booking(&caller, id).is_some_and(has_begun) {
+        ("undo-end-done", "undo-end-refused")
+    } else {
+        ("undo-move-done", "undo-move-refused")
+    };
+
     let flash = match with_retries(|| ctx.service().undo_move(&caller, form.write(), id)).await {
-        Ok(_) => Flash::new(ctx.locale.t("undo-move-done")),
+        Ok(_) => Flash::new(ctx.locale.t(done)),
         Err(failure @ Failure::Refused(_)) => {
             let why = errors::title(&ctx.locale, &failure.into());
-            Flash::refusal(ctx.locale.t_with("undo-move-refused", &[("why", why.into())]))
+            Flash::refusal(ctx.locale.t_with(refused, &[("why", why.into())]))
         }
         Err(failure) => return Err(PageError::of_form(failure, &ctx, &form)),
     };

@@ -206,7 +206,27 @@ pub(super) async fn leave_early(world: &mut World) -> Checked {
     let is_free = !ended.is_active() || ended.interval.ends() <= world.now().plus_ms(1_000);
     Law::GivingBack.require(is_free, "a booking that was ended keeps its desk", &ended)?;
     let holds = booking.charged().covers(ended.charged()) && ended.charged().covers(ended.interval);
-    Law::Totals.require(holds, "ending a booking charges other time", &ended)
+    Law::Totals.require(holds, "ending a booking charges other time", &ended)?;
+
+    let has_ended = ended.is_active() && ended.interval != booking.interval;
+    if has_ended && world.rng.chance(0.3) {
+        undo_leaving(world, who, &booking).await?;
+    }
+    Ok(())
+}
+
+/// The Undo of an end gives the booking its time back. It may be refused, as when the waitlist has
+/// taken that time.
+async fn undo_leaving(world: &mut World, who: Name, before: &Booking) -> Checked {
+    let undo = format!("POST /bookings/{}/undo", before.id);
+    if !world.call(who, undo, Value::Null).await?.status.is_success() {
+        return Ok(());
+    }
+
+    let resumed = world.app.look(|store| query::booking(store, before.id)).expect("it goes on");
+    let holds = resumed.is_active()
+        && (resumed.interval, resumed.charged()) == (before.interval, before.charged());
+    Law::GivingBack.require(holds, "the Undo of an end gives other time back", &resumed)
 }
 
 /// A latecomer who is offered the booking back gets it, checked in. Only the pages offer it, so this

@@ -357,15 +357,19 @@ impl Applier<'_> {
         }
     }
 
-    /// Whether the people of a series' running date end it early. They know that, and it is of no
-    /// use in a calendar.
+    /// Whether the people of a series' running date end it early, or undo that. They know it, and it
+    /// is of no use in a calendar.
     fn ends_date_early(&self, old: &Booking, new: &Booking) -> bool {
+        let now = self.now();
+        let ends = old.is_running(now) && old.interval.covers(new.interval);
+        let resumes =
+            self.is_enabled(gate::UNDOES_ENDS) && old.interval.ends() <= now && new.is_running(now);
+
         old.recurring_event().is_some()
             && self.is_enabled(gate::KEEPS_DATES_IN_THEIR_EVENT)
             && [Actor::Member(old.user), Actor::System].contains(&self.actor)
-            && old.is_running(self.now())
             && old.desk == new.desk
-            && old.interval.covers(new.interval)
+            && (ends || resumes)
     }
 
     fn record_move(&mut self, old: &Booking, new: &Booking) {

@@ -79,6 +79,7 @@ impl Applier<'_> {
             new.check_in = None;
         }
         self.charge_late_leaving(old, &mut new);
+        self.save_end(old, &new);
         self.commit(&mut new);
         Ok(new)
     }

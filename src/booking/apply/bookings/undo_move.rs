@@ -1,18 +1,19 @@
 //! The Undo of a move: the booking gets back its place, approval, replies and charges.
 //!
 //! A reply that was given after the move stays. The place is judged again, so nobody who has taken
-//! it meanwhile loses it.
+//! it meanwhile loses it. Ending a running booking at once counts as a move.
 
 use crate::apply::Applier;
 use crate::apply::bookings::batch::refuse_all;
 use crate::model::{
-    Attendance, Booking, Conflict, CountedBooking, EventKind, FormerReply, Intent, LastMove,
-    MAKER_UNDO_WITHIN_MS, MoveTo, Outcome, PartNews, Refusal, Response, SavedAction, Topic,
+    Actor, Attendance, Booking, Conflict, CountedBooking, EventKind, FormerReply, Intent, LastMove,
+    MAKER_UNDO_WITHIN_MS, MoveTo, Outcome, PartNews, Placement, Refusal, Response, SavedAction,
+    Topic,
 };
 use crate::query;
 use crate::rules::authorization::own_booking;
 use crate::rules::bookings::admission::Admission;
-use crate::rules::bookings::judge::{Admitted, check_coherent};
+use crate::rules::bookings::judge::{Admitted, Rule, check_coherent};
 use crate::rules::bookings::origin::Origin;
 use crate::rules::bookings::undo;
 use crate::store::keys;
@@ -43,17 +44,41 @@ impl Applier<'_> {
             answers: if has_new_desk { answers() } else { None },
             is_undone: false,
         };
-        keys::LAST_MOVE.put(self.store, old.id, &last);
+        self.save_last_move(&last, &admitted.place(old));
+    }
 
-        let action = SavedAction::moved(self.stamp.index);
-        let new = admitted.place(old);
-        let months = |booking| Vec::from_iter(CountedBooking::from(booking).months());
-        self.save_for_undo(old, action);
-        if months(&new) != months(old) {
-            self.save_for_undo(&new, action);
+    /// Saves what the Undo of an early end needs. A display offers none.
+    pub(in crate::apply) fn save_end(&mut self, old: &Booking, ended: &Booking) {
+        if !self.is_enabled(gate::UNDOES_ENDS) || self.actor == Actor::System {
+            return;
         }
 
-        let due = now.plus_ms(MAKER_UNDO_WITHIN_MS + 1);
+        let last = LastMove {
+            index: self.stamp.index,
+            at: self.now(),
+            actor: self.actor,
+            before: old.clone(),
+            to: (ended.desk, ended.interval),
+            replies: Vec::new(),
+            answers: None,
+            is_undone: false,
+        };
+        self.save_last_move(&last, ended);
+    }
+
+    /// Stores a move with the charges before it, until its Undo is over.
+    fn save_last_move(&mut self, last: &LastMove, new: &Booking) {
+        let old = &last.before;
+        keys::LAST_MOVE.put(self.store, old.id, last);
+
+        let action = SavedAction::moved(self.stamp.index);
+        let months = |booking| Vec::from_iter(CountedBooking::from(booking).months());
+        self.save_for_undo(old, action);
+        if months(new) != months(old) {
+            self.save_for_undo(new, action);
+        }
+
+        let due = self.now().plus_ms(MAKER_UNDO_WITHIN_MS + 1);
         self.arm(Timer { due, kind: TimerKind::MoveExpires, id: old.id.number() });
     }
 
@@ -123,8 +148,65 @@ impl Applier<'_> {
             return Err(Refusal::BadCommand);
         }
 
+        let mut back = if last.is_end() {
+            self.resumed(&last.before, &moved, &to.placement)?
+        } else {
+            self.moved_back(&mut last, &moved, to)?
+        };
+        self.commit_keeping_replies(&moved, &mut back);
+        for placed in [&moved, &back] {
+            self.restore_saved_charges(placed, &[SavedAction::moved(last.index)]);
+        }
+        self.settle_marked();
+
+        last.is_undone = true;
+        keys::LAST_MOVE.put(self.store, back.id, &last);
+        Ok(())
+    }
+
+    /// The next version of an ended booking, which runs on as before if its time is still free.
+    fn resumed(
+        &self,
+        before: &Booking,
+        ended: &Booking,
+        placement: &Placement,
+    ) -> Result<Booking, Refusal> {
+        let admission = Admission::of_move(
+            self.view(),
+            self.actor,
+            ended.clone(),
+            before.desk,
+            placement.interval,
+        )?;
+        let admission = admission.with_origin(Origin::Undo).returning_to(before);
+
+        // It keeps its start, however long ago that was.
+        let rules = Origin::Undo.policy().rules.iter().copied();
+        let rules: Vec<Rule> = rules.filter(|rule| *rule != Rule::NotStarted).collect();
+        admission.check_people(before.desk, placement)?;
+        admission.case(before.desk, placement)?.admit_by(&rules)?;
+
+        let mut resumed = Booking {
+            slots: before.slots,
+            check_in: before.check_in,
+            charged_until: before.charged_until,
+            ..ended.clone()
+        };
+        resumed.set_time(before.interval, before.charged());
+        Ok(resumed)
+    }
+
+    /// The next version of a moved booking, at its former place. Its replies and answers are stored.
+    fn moved_back(
+        &mut self,
+        last: &mut LastMove,
+        moved: &Booking,
+        to: &MoveTo,
+    ) -> Result<Booking, Refusal> {
+        let before = &last.before;
+
         // The replies come first, since the former room holds only those who came then.
-        self.restore_replies(&moved, &last.replies);
+        self.restore_replies(moved, &last.replies);
         let interval = to.placement.interval;
         let admission =
             Admission::of_move(self.view(), self.actor, moved.clone(), before.desk, interval)?;
@@ -132,7 +214,7 @@ impl Applier<'_> {
         let admitted = admission.admit(before.desk, &to.placement)?;
 
         let keeps_kind = moved.kind() == before.kind();
-        let mut back = Booking {
+        let back = Booking {
             space: before.space,
             hall: before.hall,
             desk: before.desk,
@@ -143,27 +225,19 @@ impl Applier<'_> {
             approved_as: before.approved_as.clone(),
             overrides: before.overrides,
             waived_minutes: if keeps_kind { moved.waived_minutes } else { before.waived_minutes },
-            ..admitted.place(&moved)
+            ..admitted.place(moved)
         };
-        if moved.desk != back.desk && self.keeps_info(&moved) && moved.info.is_some() {
-            let mut info = keys::booking_info::get(self.store, &moved);
+        if moved.desk != back.desk && self.keeps_info(moved) && moved.info.is_some() {
+            let mut info = keys::booking_info::get(self.store, moved);
             info.answers = Added(last.answers.take());
             info.approved_answers.take_if(|approved| Some(&*approved) == info.answers.as_ref());
-            keys::booking_info::put(self.store, &moved, &info);
+            keys::booking_info::put(self.store, moved, &info);
         }
 
         if moved.is_pending() && !back.is_pending() {
             self.record(moved.space, EventKind::Approved { booking: moved.id });
         }
-        self.commit_keeping_replies(&moved, &mut back);
-        for placed in [&moved, &back] {
-            self.restore_saved_charges(placed, &[SavedAction::moved(last.index)]);
-        }
-        self.settle_marked();
-
-        last.is_undone = true;
-        keys::LAST_MOVE.put(self.store, back.id, &last);
-        Ok(())
+        Ok(back)
     }
 
     /// Gives the attendees who have not replied since the move their former replies.

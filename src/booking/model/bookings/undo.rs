@@ -25,6 +25,11 @@ pub struct LastMove {
 }
 
 impl LastMove {
+    /// Whether the move was the early end of a running booking. No other move of one is saved.
+    pub(crate) fn is_end(&self) -> bool {
+        self.before.interval.starts() <= self.at
+    }
+
     /// The last moment of its Undo.
     pub fn deadline(&self) -> Instant {
         self.at.plus_ms(MAKER_UNDO_WITHIN_MS)

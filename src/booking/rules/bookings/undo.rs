@@ -105,11 +105,17 @@ impl LastMove {
         let has_reservation =
             self.before.approved_as.is_none() || self.before.approved_as == booking.approved_as;
 
+        let is_in_time = if self.is_end() {
+            booking.index == self.index && self.before.interval.ends() > view.now
+        } else {
+            booking.interval.starts().min(self.before.interval.starts()) > view.now
+        };
+
         self.actor == actor
             && view.now <= self.deadline()
             && booking.is_active()
             && (booking.desk, booking.interval) == self.to
-            && booking.interval.starts().min(self.before.interval.starts()) > view.now
+            && is_in_time
             && has_reservation
     }
 }

@@ -39,6 +39,54 @@ async fn a_whole_day_desk_is_given_back_and_booked_again() {
 }
 
 #[tokio::test]
+async fn undo_gives_an_ended_booking_its_time_and_its_charge_back() {
+    let club = club_with(60).await;
+    club.rules(json!({"cancel_notice_minutes": 60, "check_in": rules()["check_in"]})).await;
+    let id = club.sit("anna", &club.desk, (9, 17)).await;
+    club.pass_until(10, 20).await;
+    let before = club.booking("anna", &id).await;
+
+    let mut anna = browser(&club, "anna").await;
+    let end = anna.open("/").await.form(&format!("/bookings/{id}/end"));
+    let ended = anna.submit(&end).await;
+    let undo = anna.follow(&ended).await.form(&format!("/bookings/{id}/undo-move"));
+    club.pass_until(10, 21).await;
+    let undone = anna.submit(&undo).await;
+    says(&anna.follow(&undone).await, "The booking goes on");
+
+    let mut after = club.booking("anna", &id).await;
+    for field in ["version", "index"] {
+        after[field] = before[field].clone();
+    }
+    assert_eq!(after, before);
+    assert_eq!(club.balances("anna", "03").await, "plan 8/100");
+    club.try_book("boris", &club.desk, DAY, (12, 13)).await.is_problem(409, "slot_taken");
+}
+
+#[tokio::test]
+async fn an_end_stays_once_its_time_is_taken_or_two_minutes_have_passed() {
+    for (taker, code) in [
+        (Some("boris"), "slot_taken"),
+        (Some("anna"), "user_already_booked"),
+        (None, "too_late_to_undo"),
+    ] {
+        let club = club_with(60).await;
+        let other = club.add_desks(1).await.remove(0);
+        let id = club.sit("anna", &club.desk, (9, 17)).await;
+        club.pass_until(10, 20).await;
+        succeeded(club.end_at_once("anna", &id).await);
+
+        match taker {
+            Some("anna") => drop(club.book("anna", &other, DAY, (15, 16)).await),
+            Some(name) => drop(club.book(name, &club.desk, DAY, (15, 16)).await),
+            None => club.pass_until(10, 23).await,
+        }
+        club.call("anna", post(&format!("/api/v1/bookings/{id}/undo"))).await.is_problem(409, code);
+        assert_eq!(span(&club.booking("anna", &id).await), "09:00-10:20");
+    }
+}
+
+#[tokio::test]
 async fn a_member_who_comes_back_pays_for_the_shared_slot_once() {
     let club = club_with(60).await;
     let id = club.sit("anna", &club.desk, (9, 17)).await;
