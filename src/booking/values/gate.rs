@@ -369,6 +369,8 @@ pub const KEEPS_BILLING_DETAILS: Gate = Gate(12);
 pub const JUDGES_WHO_COMES_IN: Gate = Gate(12);
 /// Whether a handover drops the former user's private texts, and tells attendees of moved dates.
 pub const HANDS_OVER_ONLY_THE_MEETING: Gate = Gate(12);
+/// Whether somebody who is invited to single dates of a series is told only of those.
+pub const TELLS_ONLY_OF_OWN_DATES: Gate = Gate(12);
 /// Whether ending a booking at once can be undone, as a move can.
 pub const UNDOES_ENDS: Gate = Gate(12);
 /// Whether erasing an account remembers that its address was verified.

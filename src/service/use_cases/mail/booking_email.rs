@@ -412,6 +412,15 @@ fn about_booking(
 
             series_rows.extend(part.repeats);
             series_rows.extend(viewer.series_rows(intent, &dates));
+
+            // The rule and its gaps say nothing to somebody who is invited to single dates.
+            let is_regular = date.attendee.as_ref().is_none_or(|attendee| {
+                query::series_attendee(view.store, series.id, attendee.number).is_some()
+            });
+            if !is_regular {
+                series_rows
+                    .retain(|row| !matches!(row, EmailDetail::Repeats(..) | EmailDetail::Gap(..)));
+            }
             vec![stamped(part.event, view)]
         }
         (Some(series), None) if is_of_series => {

@@ -94,6 +94,34 @@ async fn a_date_that_is_booked_again_is_not_listed_as_cancelled() {
 }
 
 #[tokio::test]
+async fn a_guest_of_one_date_is_emailed_only_about_that_date() {
+    let club = club().await;
+    let mut inbox = Vec::new();
+    let body = json!({"attendees": people(&["regular"]), "except": ["2026-03-17"]});
+    let series = club.weekly("2026-04-14", body).await;
+    let invite = json!({"attendees": people(&["regular", "once"])});
+    succeeded(club.call("anna", patch(&path(&series["bookings"][1], "")).json(&invite)).await);
+    club.deliver(&mut inbox).await;
+    let invitation = &to(&inbox, "once")[0].text;
+    assert!(!invitation.contains("Repeats") && !invitation.contains("17 Mar"), "{invitation}");
+
+    for (change, is_told, date) in [
+        (json!({"until": "2026-04-21"}), false, "03-10 09:00"),
+        (json!({"from": "2026-04-07", "start_time": "12:00"}), false, "03-10 09:00"),
+        (json!({"from": "2026-03-31", "title": "Later"}), false, "03-10 09:00"),
+        (json!({"title": "All"}), true, "03-10 09:00"),
+        (json!({"start_time": "13:00"}), true, "03-10 13:00"),
+        (json!({"from": "2026-03-10", "start_time": "14:00"}), true, "03-10 14:00"),
+    ] {
+        let before = to(&inbox, "once").len();
+        succeeded(club.change_series(&series, change.clone()).await);
+        club.deliver(&mut inbox).await;
+        assert_eq!(to(&inbox, "once").len() > before, is_told, "{change}");
+        assert_eq!(calendar_of(&inbox, "once"), [date], "{change}");
+    }
+}
+
+#[tokio::test]
 async fn an_attendee_who_was_invited_late_is_told_of_every_date() {
     let (club, mut inbox) = (club().await, Vec::new());
     let names = Vec::from_iter((0..21).map(|it| format!("guest{it}")));

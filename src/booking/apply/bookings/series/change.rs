@@ -60,8 +60,15 @@ impl Applier<'_> {
 
         // Those who have an event now are told of its change, even if they lose it.
         if intent.dates != old.dates || intent.until != old.until || !only_moves(change, wanted) {
+            let regrouped = dates_in_other_parts(&old, &intent);
             for number in &changed_parts {
-                self.tell_part(series, &old, *number, PartNews::Updated);
+                self.tell_regulars_and_those_of(
+                    &regrouped,
+                    series,
+                    &old,
+                    *number,
+                    PartNews::Updated,
+                );
             }
         }
         let former_replies = self.ask_series_again(series, &old, &intent);
@@ -82,8 +89,20 @@ impl Applier<'_> {
         }
 
         self.keep_approved_templates(&old, &mut intent);
+        let mut changed_dates = dates_in_other_parts(&old, &intent);
+        let edited = change
+            .moves
+            .iter()
+            .filter(|(id, to)| self.stored_booking(*id).version != to.placed_from);
+        changed_dates.extend(edited.map(|(id, _)| *id));
         for number in &changed_parts {
-            self.tell_part(series, &intent, *number, PartNews::Updated);
+            self.tell_regulars_and_those_of(
+                &changed_dates,
+                series,
+                &intent,
+                *number,
+                PartNews::Updated,
+            );
             self.check_dates_of_part(series.id, &intent, *number);
         }
         self.save_changed_intent(series, intent)?;
@@ -345,6 +364,15 @@ fn end_approval_before_returning_dates(old: &Intent, new: &mut Intent) {
             part.template.approved_until = part.template.approved_until.min(first.previous());
         }
     }
+}
+
+/// The dates that a change puts into another part, and so into another calendar event.
+fn dates_in_other_parts(old: &Intent, new: &Intent) -> Vec<BookingId> {
+    let regrouped = old
+        .dates
+        .iter()
+        .filter(|date| new.date_of(date.booking).is_none_or(|now| now.part != date.part));
+    regrouped.map(|date| date.booking).collect()
 }
 
 /// Whether a change gives its dates other places, and does nothing that an Undo of moves would

@@ -178,14 +178,51 @@ impl Applier<'_> {
         }
     }
 
-    /// As [`Self::tell_part`], for each part that has undecided dates.
-    pub(super) fn tell_rolling_parts(&mut self, series: &Series, intent: &Intent, news: PartNews) {
-        for part in intent.parts.iter().filter(|part| intent.undecided_days(part).is_some()) {
-            self.tell_part(series, intent, part.number, news);
+    /// As [`Self::tell_part`], for news that leave the booked dates as they are. Those who are
+    /// invited to single dates are not told: a change of such a date has its own email.
+    pub(super) fn tell_of_other_dates(
+        &mut self,
+        series: &Series,
+        intent: &Intent,
+        part: u16,
+        news: PartNews,
+    ) {
+        self.tell_regulars_and_those_of(&[], series, intent, part, news);
+    }
+
+    /// As [`Self::tell_of_other_dates`], but everybody who is invited to one of `dates` is told too.
+    pub(super) fn tell_regulars_and_those_of(
+        &mut self,
+        dates: &[BookingId],
+        series: &Series,
+        intent: &Intent,
+        part: u16,
+        news: PartNews,
+    ) {
+        let mut recipients = self.recipients_of_part(series, intent, part);
+        if self.is_enabled(gate::TELLS_ONLY_OF_OWN_DATES) {
+            let is_concerned = |number: u16| {
+                series_details::attendee(self.store, (series.id, number)).is_some()
+                    || dates
+                        .iter()
+                        .any(|date| keys::ATTENDEE.get(self.store, (*date, number)).is_some())
+            };
+            recipients.retain(|number, _| number.is_none_or(is_concerned));
+        }
+
+        for recipient in recipients {
+            self.note_part_email(series, recipient, part, news, Topic::Changed);
         }
     }
 
-    /// As [`Self::tell_part`], for each part that has dates from a day on.
+    /// As [`Self::tell_of_other_dates`], for each part that has undecided dates.
+    pub(super) fn tell_rolling_parts(&mut self, series: &Series, intent: &Intent, news: PartNews) {
+        for part in intent.parts.iter().filter(|part| intent.undecided_days(part).is_some()) {
+            self.tell_of_other_dates(series, intent, part.number, news);
+        }
+    }
+
+    /// As [`Self::tell_of_other_dates`], for each part that has dates from a day on.
     pub(super) fn tell_parts_from(
         &mut self,
         series: &Series,
@@ -194,7 +231,7 @@ impl Applier<'_> {
         news: PartNews,
     ) {
         for part in intent.parts.iter().filter(|part| intent.end_of(part) >= Some(day)) {
-            self.tell_part(series, intent, part.number, news);
+            self.tell_of_other_dates(series, intent, part.number, news);
         }
     }
 

@@ -40,7 +40,7 @@ impl Applier<'_> {
         let parts: BTreeSet<_> = returned.iter().map(|date| intent.part_on(*date).number).collect();
         let news = PartNews::RETURNED;
         for part in parts {
-            self.tell_part(&series, &intent, part, news);
+            self.tell_of_other_dates(&series, &intent, part, news);
         }
         if let Some(ended) = interruption.get()
             && intent.interruption.is_none()

@@ -141,7 +141,7 @@ impl Applier<'_> {
             return Progress::Interrupted(StopReason::Refused(Since, reason));
         }
 
-        self.tell_part(series, intent, intent.part_on(date).number, PartNews::Skipped);
+        self.tell_of_other_dates(series, intent, intent.part_on(date).number, PartNews::Skipped);
         intent.set_gap(date, Some(reason));
         Progress::Decided
     }
