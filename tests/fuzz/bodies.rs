@@ -6,7 +6,7 @@ use mesto_api::bookings::series::wire::{SeriesCancelRequest, SeriesRequest};
 use mesto_api::bookings::wire::{admin, booking, check_in, dry_run, suggestion, waitlist};
 use mesto_api::spaces::wire::{self, block};
 use mesto_api::webhooks::wire as webhook;
-use mesto_booking::values::BookingId;
+use mesto_booking::values::{BookingId, LocalDate};
 
 /// Whether these bytes are such a body, and a valid one.
 type Takes = fn(&[u8]) -> bool;
@@ -44,10 +44,10 @@ bodies! {
     SeriesRequest [] r#"{"desk":DESK,WHEN,"rrule":"FREQ=WEEKLY;BYDAY=MO,WE;COUNT=9"}"#,
     settings::NewInviteBody [] r#"{"email":"anna@example.com","role":"admin","expires_in_days":3,"plan":"Flex","plan_from":"2027-03-01"}"#,
     settings::SettingsPatch [Some(1)] r#"{"registration":{"policy":"domains","domains":["example.com"]},"language":"en"}"#,
-    wire::FloorDocument [] r#"{"name":"H","plan":{"width":10,"height":10},"zones":[{"name":"Q","kind":"quiet"}],
+    wire::FloorDocument [LocalDate::LAST] r#"{"name":"H","plan":{"width":10,"height":10},"zones":[{"name":"Q","kind":"quiet"}],
         "desks":[{"id":DESK,"label":"A-1","x":1,"y":2,"zone":"Q"}]}"#,
-    wire::SpaceChange [] r#"{"name":"N","slot_minutes":30,"opening_hours":{"sat":"9am-1pm, 22-6","sun":[["09:00","24:00"]]},"rules":{"days_ahead":9}}"#,
-    wire::SpaceDocument [] r#"{"slug":"nevsky","name":"N","time_zone":"Europe/Moscow","slot_minutes":60,"open":true,
+    wire::SpaceChange [LocalDate::LAST] r#"{"name":"N","slot_minutes":30,"opening_hours":{"sat":"9am-1pm, 22-6","sun":[["09:00","24:00"]]},"rules":{"days_ahead":9}}"#,
+    wire::SpaceDocument [LocalDate::LAST] r#"{"slug":"nevsky","name":"N","time_zone":"Europe/Moscow","slot_minutes":60,"open":true,
         "opening_hours":{"mon":[["08:00","12:00"],["13:00","24:00"]]},
         "closures":[{"date":"2026-01-01","reason":"New Year"}],
         "rules":{"minimum_notice_minutes":0,"days_ahead":30,"longest_slots":4,"open_bookings_per_user":2,"hours_per_week":9},

@@ -6,11 +6,12 @@ use axum::extract::State;
 use axum::response::Response;
 use mesto_booking::model::RoomChange;
 use mesto_booking::values::{Change, SpaceId};
+use mesto_service::Failure;
 use mesto_service::use_cases::Channel;
 
 use super::wire::{
     AdminSpaceBody, DeskBody, DeskSwitch, FloorDocument, HallBody, SpaceBody, SpaceChange,
-    SpaceDocument, show_toml,
+    SpaceDocument, earliest_today, show_toml,
 };
 use crate::memberships::review::ReviewQuery;
 use crate::{
@@ -69,7 +70,7 @@ pub(crate) async fn change(
     if_match: IfMatch,
     request: Json<SpaceChange>,
 ) -> Result<JsonResponse<SpaceBody>, Problem> {
-    let change = request.value.parse()?;
+    let change = request.value.parse(earliest_today(&app.service))?;
     let expected = if_match.version()?;
 
     let result = app
@@ -134,7 +135,7 @@ pub(crate) async fn export(
 ) -> Result<Download, Problem> {
     let result = app.service.exported_space(&admin, query.consistency, &space).await?;
 
-    let document = SpaceDocument::show(&result.value);
+    let document = SpaceDocument::show(&result.value, matches!(query.value, Format::Toml));
     let slug = &document.slug;
     let (text, kind, name) = match query.value {
         Format::Json => (
@@ -168,17 +169,15 @@ pub(crate) async fn create_hall(
     InPath(space): InPath<path::Slug>,
     LargeJson(request): LargeJson<FloorDocument>,
 ) -> Result<JsonResponse<HallBody>, Problem> {
-    let floor = request.value.parse()?;
+    let floor = request.value.parse(earliest_today(&app.service))?;
     let result = app
         .service
         .put_floor(&admin, &request.write, Channel::Api, (&space, None), floor, None)
         .await?;
 
-    Ok(JsonResponse::created(result, |floor| {
-        HallBody::show(&floor.hall, &floor.desks, &floor.zone_rules)
-    })
-    .at(|hall| format!("/api/v1/admin/spaces/{space}/halls/{}", hall.id))
-    .version(|hall| hall.version))
+    Ok(JsonResponse::created(result, |floor| HallBody::show(&floor))
+        .at(|hall| format!("/api/v1/admin/spaces/{space}/halls/{}", hall.id))
+        .version(|hall| hall.version))
 }
 
 /// A hall
@@ -202,9 +201,7 @@ pub(crate) async fn show_hall(
     query: Query<NoParameters>,
 ) -> Result<JsonResponse<HallBody>, Problem> {
     let result = app.service.floor(&admin, query.consistency, &space, &hall).await?;
-    let response = JsonResponse::ok(result, |floor| {
-        HallBody::show(&floor.hall, &floor.desks, &floor.zone_rules)
-    });
+    let response = JsonResponse::ok(result, |floor| HallBody::show(&floor));
     Ok(response.version(|hall| hall.version))
 }
 
@@ -237,16 +234,14 @@ pub(crate) async fn put_hall(
     if_match: IfMatch,
     LargeJson(request): LargeJson<FloorDocument>,
 ) -> Result<JsonResponse<HallBody>, Problem> {
-    let floor = request.value.parse()?;
+    let floor = request.value.parse(earliest_today(&app.service))?;
     let version = if_match.version()?;
 
     let place = (space.as_str(), Some(hall.as_str()));
     let result =
         app.service.put_floor(&admin, &request.write, Channel::Api, place, floor, version).await?;
 
-    let response = JsonResponse::ok(result, |floor| {
-        HallBody::show(&floor.hall, &floor.desks, &floor.zone_rules)
-    });
+    let response = JsonResponse::ok(result, |floor| HallBody::show(&floor));
     Ok(response.version(|hall| hall.version))
 }
 
@@ -266,7 +261,9 @@ pub(crate) async fn show_desk(
 ) -> Result<JsonResponse<DeskBody>, Problem> {
     let desk = desk?;
     let result = app.service.desk(&admin, query.consistency, desk).await?;
-    Ok(JsonResponse::ok(result, |desk| DeskBody::for_admin(&desk)).version(|desk| desk.version))
+    let slot_minutes = app.service.slot_minutes_at(&result.value)?;
+    let response = JsonResponse::ok(result, |desk| DeskBody::for_admin(&desk, slot_minutes));
+    Ok(response.version(|desk| desk.version))
 }
 
 /// Switch a desk on or off, assign it, or change a room
@@ -321,7 +318,8 @@ pub(crate) async fn switch_desk(
         }
     };
 
-    let response = JsonResponse::ok(result, |desk| DeskBody::for_admin(&desk));
+    let slot_minutes = service.slot_minutes_at(&result.value).map_err(Failure::after)?;
+    let response = JsonResponse::ok(result, |desk| DeskBody::for_admin(&desk, slot_minutes));
     target.respond(response.version(|desk| desk.version)).await
 }
 
@@ -356,7 +354,7 @@ pub(crate) async fn put_space(
 ) -> Result<JsonResponse<SpaceBody>, Problem> {
     let request = &document.json;
     let problem = |failure| document.problem(failure);
-    let plan = request.value.parse().map_err(problem)?;
+    let plan = request.value.parse(earliest_today(&app.service)).map_err(problem)?;
 
     if plan.details.slug.as_str() != slug {
         let why = "the slug of the document is not that of the path";
@@ -394,7 +392,7 @@ pub(crate) async fn create_space(
 ) -> Result<JsonResponse<SpaceBody>, Problem> {
     let request = &document.json;
     let problem = |failure| document.problem(failure);
-    let plan = request.value.parse().map_err(problem)?;
+    let plan = request.value.parse(earliest_today(&app.service)).map_err(problem)?;
     let result = app.service.create_space(&admin, &request.write, plan).await.map_err(problem)?;
     Ok(with_location(JsonResponse::created(result, |space| SpaceBody::show(&space))))
 }

@@ -177,6 +177,7 @@ pub use spaces::layout::{
     MAX_WALLS, MAX_ZONES, MIN_SLOT_MINUTES, PlanLabel, Point, Size, Space, SpaceDetails,
     Visibility, Wall, Zone, ZoneDraft,
 };
+pub use spaces::lengths::{Length, Lengths};
 pub use spaces::messages::SpaceMessages;
 pub use spaces::recount::{MAX_STEP_BOOKINGS, RecountProgress, RecountStep};
 pub use spaces::removal::{Archived, Removal, RemovalProgress, RemovalState, RemovalTarget};

@@ -522,6 +522,8 @@ pub enum Quota {
         /// All that is left for the kind on the booking's date.
         left: Left,
     },
+    /// Hours on a local date.
+    HoursPerDay { since: Since<12>, max: u16 },
 }
 
 impl Quota {
@@ -539,6 +541,7 @@ impl std::fmt::Display for Quota {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         match self {
             Quota::OpenBookings { max } => write!(f, "{max} open bookings"),
+            Quota::HoursPerDay { max, .. } => write!(f, "{max} hours a day"),
             Quota::HoursPerWeek { max } => write!(f, "{max} hours a week"),
             Quota::Guests { max } => write!(f, "{max} open bookings for guests"),
             Quota::HoursPerMonth { max } => write!(f, "{max} hours a month"),

@@ -256,12 +256,21 @@ impl fmt::Debug for LocalDate {
     }
 }
 
-/// A date on which a space doesn't open.
+/// A date on which a space doesn't open, or opens for less than usual.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Closure {
     pub date: LocalDate,
     /// The reason shown to visitors.
     pub reason: Option<Reason>,
+    /// On a half day, the part of it that is closed. It is taken from the opening hours.
+    pub part: Added<12, Opening>,
+}
+
+impl Closure {
+    /// Whether it closes all of this date.
+    pub fn covers(&self, date: LocalDate) -> bool {
+        self.date == date && self.part.is_none()
+    }
 }
 
 /// A part of a local day, `[opens, closes)` in minutes after midnight; `closes` may be 1440.
@@ -294,6 +303,17 @@ impl Opening {
         } else {
             Err(OpeningError::Empty)
         }
+    }
+
+    pub const fn is_whole_day(self) -> bool {
+        self.closes_minute - self.opens_minute == DAY_MINUTES
+    }
+
+    /// What is left of it before and after `part`.
+    pub fn without(self, part: Opening) -> impl Iterator<Item = Opening> {
+        let before = Opening::new(self.opens_minute, self.closes_minute.min(part.opens_minute));
+        let after = Opening::new(self.opens_minute.max(part.closes_minute), self.closes_minute);
+        before.into_iter().chain(after)
     }
 
     /// When it opens, in minutes after local midnight.

@@ -363,6 +363,13 @@ pub const LISTS_ALL_DEFAULT_PLAN_DAYS: Gate = Gate(11);
 pub const PRICES_BOOKINGS: Gate = Gate(12);
 /// Whether an import of bookings from before an account was made leaves those months without a fee.
 pub const HAS_NO_FEE_BEFORE_JOINING: Gate = Gate(12);
+/// Whether the [lengths of bookings](crate::model::spaces::lengths) can be minutes, and outlast a
+/// change of the slot length.
+pub const KEEPS_LENGTHS: Gate = Gate(12);
+/// Whether there are limits of hours a day.
+pub const HAS_HOURS_PER_DAY: Gate = Gate(12);
+/// Whether a closure can be a part of a day.
+pub const HAS_HALF_DAYS: Gate = Gate(12);
 /// Whether closing keeps the billing details of teams and customers, and payers can have any.
 pub const KEEPS_BILLING_DETAILS: Gate = Gate(12);
 /// Whether doors and check-in refuse the bookings of members who have left or are paused.

@@ -20,7 +20,7 @@ use maud::{Markup, html};
 use mesto_api::{
     extract::{IfMatch, LargeJson},
     problem::Problem,
-    spaces::wire::{FloorDocument, HallBody},
+    spaces::wire::{FloorDocument, HallBody, earliest_today},
 };
 use mesto_booking::model::Desk;
 use mesto_booking::values::DeskId;
@@ -103,7 +103,7 @@ pub(crate) async fn show(
     let archived = read(|consistency| service.archived_parts(admin, consistency, &space)).await?;
 
     let floor = &found.indexed.value;
-    let mut body = json!(HallBody::show(&floor.hall, &floor.desks, &floor.zone_rules));
+    let mut body = json!(HallBody::show(floor));
     let archived_desks =
         archived.indexed.value.desks.into_iter().filter(|desk| desk.hall == floor.hall.id);
     body["archived_labels"] = archived_desks.map(|desk| desk.label.to_string()).collect();
@@ -169,7 +169,7 @@ pub(crate) async fn floor(
     let found =
         service.floor(admin, mesto_service::Consistency::Linearizable, &space, &hall).await?;
     let floor = &found.value;
-    Ok(Json(HallBody::show(&floor.hall, &floor.desks, &floor.zone_rules)).into_response())
+    Ok(Json(HallBody::show(floor)).into_response())
 }
 
 /// Saves a hall.
@@ -203,7 +203,7 @@ async fn put(
     let saved = async {
         check_script_request(ctx, headers)?;
         let expected = IfMatch::of(headers).version()?;
-        let draft = request.value.parse()?;
+        let draft = request.value.parse(earliest_today(ctx.service()))?;
 
         let service = ctx.service();
         let channel = Channel::Form {
@@ -218,7 +218,7 @@ async fn put(
 
     match saved.await {
         Ok(Ok(Indexed { value: floor, .. })) => {
-            let body = HallBody::show(&floor.hall, &floor.desks, &floor.zone_rules);
+            let body = HallBody::show(&floor);
             let mut response = Json(body).into_response();
 
             // The script goes on to a new hall's own page, which then says that it is saved.

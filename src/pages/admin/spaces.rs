@@ -10,6 +10,7 @@ pub(super) mod holidays;
 mod hours;
 pub(super) mod new;
 mod outside_hours;
+pub(super) mod rule_editor;
 mod rule_list;
 pub(super) mod rules;
 pub(super) mod tabs;

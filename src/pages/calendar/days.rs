@@ -45,7 +45,7 @@ impl Days {
 
         let of_zone = |zone: Option<ZoneId>| {
             let own = zone.and_then(|zone| zone_rules.get(&zone));
-            let days_ahead = own.map_or(details.rules, |own| own.limits(details.rules)).days_ahead;
+            let days_ahead = own.map_or(details.rules, |own| own.limits(details)).days_ahead;
 
             let days = calendar.dates.iter().zip(&calendar.slots[&zone]);
             let reasons = days.map(|(date, slots)| {

@@ -70,7 +70,7 @@ export const journeys = {
     assert.equal(rooms.length, 2);
     for (const room of rooms) {
       const { rules } = await api("GET", `/admin/desks/${room.id}`, { token: admin });
-      assert.deepEqual(rules, { longest_slots: 2 });
+      assert.deepEqual(rules, { longest_minutes: 120, longest_slots: 2 });
     }
 
     await owner.click(".to-list");

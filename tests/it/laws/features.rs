@@ -28,6 +28,7 @@ features! {
     ChargeNoShows,
     CheckIn,
     Closure,
+    DailyHours,
     DefaultPlan,
     Guests,
     KeptZone,
@@ -76,6 +77,7 @@ pub(super) fn rules(on: &BTreeSet<Feature>) -> Value {
         "longest_slots": limit(Feature::LongestBooking, 3),
         "shortest_slots": limit(Feature::ShortestBooking, SHORTEST_SLOTS),
         "open_bookings_per_user": limit(Feature::OpenBookings, 2),
+        "hours_per_day": limit(Feature::DailyHours, 4),
         "hours_per_week": limit(Feature::WeeklyHours, 6),
         "guests_per_member": amount(Feature::Guests, 2),
         "buffer_minutes": amount(Feature::Buffer, 30),
@@ -102,8 +104,7 @@ pub(super) fn main_space(on: &BTreeSet<Feature>, has_desks: bool) -> Value {
         {"name": "Flex", "kind": "quiet"}, {"name": "Lounge", "kind": "window"}, {"name": "Rooms", "kind": "quiet"},
     ]);
     if has(Feature::WholeDaySlots) {
-        zones[1]["rules"] =
-            json!({"slot_minutes": 1440, "shortest_slots": null, "hours_per_week": null});
+        zones[1]["rules"] = json!({"slot_minutes": 1440, "shortest_slots": null, "hours_per_day": null, "hours_per_week": null});
     } else {
         zones[1]["rules"] = json!({"slot_minutes": null});
     }
@@ -126,7 +127,7 @@ pub(super) fn main_space(on: &BTreeSet<Feature>, has_desks: bool) -> Value {
     });
     json!({
         "slug": "spree", "name": "Spree", "time_zone": time_zone(on), "slot_minutes": 60, "opening_hours": hours,
-        "closures": if has(Feature::Closure) { json!([{"date": "2026-03-29"}, {"date": "2026-03-31"}]) } else { json!([]) },
+        "closures": if has(Feature::Closure) { json!([{"date": "2026-03-29"}, {"date": "2026-03-31"}, {"date": "2026-04-01", "closed_from": "14:00"}]) } else { json!([]) },
         "visibility": if has(Feature::PrivateSpace) { "members" } else { "public" },
         "rules": rules(on),
         "halls": [{"name": "Main", "plan": {"width": 900, "height": 400}, "zones": zones, "desks": Value::from_iter(desks)}],

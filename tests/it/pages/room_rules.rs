@@ -32,8 +32,8 @@ async fn all_rooms_get_two_hours_at_most_and_keep_their_other_rules() {
     let space = club.read("spaces/berlin/export").await;
     let desks = space["halls"][0]["desks"].as_array().expect("desks").iter();
     let rules: Vec<_> = desks.map(|desk| desk["rules"].clone()).collect();
-    let of_other = json!({"longest_slots": 2, "buffer_minutes": 5});
-    assert_eq!(rules, [json!(null), json!({"longest_slots": 2}), of_other]);
+    let of_other = json!({"longest_minutes": 120, "longest_slots": 2, "buffer_minutes": 5});
+    assert_eq!(rules, [json!(null), json!({"longest_minutes": 120, "longest_slots": 2}), of_other]);
 
     let page = owner.open(&format!("/admin/spaces/berlin/places/{}", club.room)).await;
     assert!(page.text.contains("Own rule"));

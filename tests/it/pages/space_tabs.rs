@@ -289,9 +289,9 @@ async fn every_rule_has_one_form() {
     let app = Fixture::with_space().await;
     let page = admin(&app).await.open(&format!("{PAGE}?tab=rules")).await;
 
-    // Eleven rules have a number, and four are on or off.
+    // Twelve rules have a number, and four are on or off.
     let fields = page.text.split(" name=\"rules/").skip(1);
     let names: Vec<_> = fields.filter_map(|field| field.split('"').next()).collect();
-    assert_eq!(names.len(), 15);
-    assert_eq!(names.iter().collect::<std::collections::BTreeSet<_>>().len(), 15);
+    assert_eq!(names.len(), 16);
+    assert_eq!(names.iter().collect::<std::collections::BTreeSet<_>>().len(), 16);
 }

@@ -79,6 +79,11 @@ impl Client {
                 members.remove("version");
             }
         }
+        if self.rng.chance(0.3) {
+            let rules = &mut floor["zones"][0]["rules"];
+            let daily = rules["hours_per_day"].take();
+            rules["hours_per_day"] = std::mem::replace(&mut rules["hours_per_week"], daily);
+        }
         let mut request = Request::new("PUT", uri).body(floor);
         request.if_match = version;
         let drawing_ms = self.rng.below(DRAWING_MS);

@@ -19,7 +19,8 @@ pub(crate) const BUFFER_MINUTES: u64 = 60;
 pub(crate) const RULES_ZONE: &str = "Ruled";
 /// The limit of open bookings for one user in the zone.
 pub(crate) const OPEN_BOOKINGS: usize = 3;
-/// The limit of hours per week for one user in the zone.
+/// The limit of hours per week for one user in the zone. All bookings there are on one day, so an
+/// edit may make it a limit per day instead.
 pub(crate) const HOURS_PER_WEEK: u64 = 6;
 /// The first slot of the day that this is about, in hours since the epoch, and how many follow.
 pub(super) const FIRST: u64 = super::FIRST_SLOT + 24;
@@ -27,7 +28,7 @@ pub(super) const SLOTS: u64 = 14;
 /// Users of their own: how many, and the number of the first.
 const USERS: u64 = 4;
 const FIRST_USER: u64 = 1_000;
-/// The rules that a new booking is judged by.
+/// The rules that a new booking is judged by, without the hours a day.
 const RULES: usize = 19;
 
 /// The second hall: two desks in a zone with rules, and one without.
@@ -196,7 +197,8 @@ impl Client {
             return;
         }
         let judged = &response.body["intervals"];
-        let rules = judged[0]["rules"].as_array().map_or(0, Vec::len);
+        let rules = judged[0]["rules"].as_array().into_iter().flatten();
+        let rules = rules.filter(|result| result["rule"] != "hours_per_day").count();
         let allowed = judged[0]["allowed"] == judged[0]["code"].is_null();
         if judged[0] != judged[2] || rules != RULES || !allowed {
             let what = format!("a dry run contradicts itself: {judged}");

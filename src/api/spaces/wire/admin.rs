@@ -7,8 +7,8 @@ use mesto_service::use_cases::{AssignmentRequest, SpaceCounts};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use super::RoomRulesBody;
 use super::SpaceSummary;
-use super::room_rules::RoomRulesBody;
 use crate::wire::{Fields, show_instant};
 
 /// A space in an administrator's list.
@@ -92,8 +92,11 @@ impl DeskSwitch {
         let mut fields = Fields::new();
         let rules = [self.approval, self.public_requests];
         let change = super::desk::room_change(&mut fields, "", self.description.as_ref(), rules);
-        let limits =
-            self.rules.new_value().map(|rules| rules.unwrap_or_default().parse(&mut fields, ""));
+        let limits = self
+            .rules
+            .clone()
+            .new_value()
+            .map(|rules| rules.unwrap_or_default().parse(&mut fields, ""));
 
         let charge_percent = Added(self.charge_percent);
         fields.finish(Some(RoomChange { charge_percent, limits: Added(limits), ..change }))

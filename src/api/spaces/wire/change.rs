@@ -1,8 +1,8 @@
 //! The request body of a partial update of a space.
 
-use mesto_booking::model::{Question, Rules, SpaceDetails};
+use mesto_booking::model::{Lengths, Question, Rules, SpaceDetails};
 use mesto_booking::values::{
-    Added, Change, Closure, Name, OpeningHours, Slug, StreetAddress, TimeZoneName,
+    Added, Change, Closure, LocalDate, Name, OpeningHours, Slug, StreetAddress, TimeZoneName,
 };
 use mesto_service::Failure;
 use mesto_service::use_cases::OptionalSetting;
@@ -19,7 +19,7 @@ use super::{
 use crate::wire::Fields;
 
 /// Changes to a space. Omitted fields keep their values.
-#[derive(Debug, Deserialize, ToSchema)]
+#[derive(Debug, Default, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct SpaceChange {
     /// The name in paths.
@@ -70,6 +70,7 @@ pub struct ParsedSpaceChange {
     opening_hours: Option<OpeningHours>,
     closures: Option<Vec<Closure>>,
     rules: Option<(Rules, Added<8, Vec<Question>>)>,
+    lengths: Option<Lengths>,
     /// The rules that stay although `rules` replaces the others.
     kept_rules: Vec<OptionalSetting>,
     open: Option<bool>,
@@ -78,7 +79,7 @@ pub struct ParsedSpaceChange {
 }
 
 impl SpaceChange {
-    pub fn parse(&self) -> Result<ParsedSpaceChange, Failure> {
+    pub fn parse(&self, today: LocalDate) -> Result<ParsedSpaceChange, Failure> {
         let mut fields = Fields::new();
         if self.is_empty() {
             fields.refuse("", "empty", "name something to change");
@@ -96,7 +97,7 @@ impl SpaceChange {
         let closures = self
             .closures
             .as_ref()
-            .and_then(|closures| parse_closures(&mut fields, "/closures", closures));
+            .and_then(|closures| parse_closures(&mut fields, "/closures", closures, today));
         let rules = self.rules.as_ref().map(|rules| (rules.parse(), rules.questions(&mut fields)));
         let address = fields.text_change("/address", self.address.as_ref());
 
@@ -108,6 +109,7 @@ impl SpaceChange {
             opening_hours,
             closures,
             rules,
+            lengths: self.rules.as_ref().map(RulesBody::lengths),
             kept_rules: self.rules.iter().flat_map(RulesBody::left_out).collect(),
             open: self.open,
             visibility: self.visibility,
@@ -153,8 +155,11 @@ impl ParsedSpaceChange {
             setting.keep(&mut changed, &previous);
         }
 
+        let unchanged = previous.rules.lengths().shown(previous.slot_minutes);
+        changed.set_lengths(self.lengths.unwrap_or(unchanged), Some(&previous));
+
         if let Err(invalid) = changed.validate() {
-            let pointer = details_pointer(invalid.field());
+            let pointer = details_pointer(changed.rules.field_of(invalid));
             return Err(Failure::field(&pointer, "out_of_range", invalid.to_string()));
         }
         Ok(changed)

@@ -9,7 +9,7 @@ use mesto_service::use_cases::{DeskPlan, ZonePlan};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::{FloorZoneDocument, given, room_rules::RoomRulesBody};
+use super::{FloorZoneDocument, RoomRulesBody, given};
 use crate::memberships::wire::dates::text_of;
 use crate::wire::Fields;
 
@@ -119,7 +119,7 @@ macro_rules! desk_document {
                 let rules = [self.approval, self.public_requests];
                 let mut room = room_change(fields, at, self.description.as_ref(), rules);
                 room.charge_percent = Added(self.charge_percent);
-                room.limits = Added(self.rules.map(|rules| rules.parse(fields, at)));
+                room.limits = Added(self.rules.as_ref().map(|rules| rules.parse(fields, at)));
 
                 let spec = DeskSpec {
                     room: Added((room != RoomChange::default()).then(|| Box::new(room))),
@@ -192,7 +192,7 @@ impl DeskDocument {
         })
     }
 
-    pub(super) fn show(hall: &Hall, desk: &Desk) -> Self {
+    pub(super) fn show(hall: &Hall, desk: &Desk, slot_minutes: Option<u16>) -> Self {
         let zone = hall.zones.iter().find(|zone| Some(zone.id) == desk.zone);
         let room = desk.room().cloned().unwrap_or_default();
         Self {
@@ -209,7 +209,7 @@ impl DeskDocument {
             approval: Change::set_or_keep(room.approval),
             public_requests: Change::set_or_keep(room.public_requests),
             charge_percent: room.charge_percent.get(),
-            rules: RoomRulesBody::show(desk),
+            rules: RoomRulesBody::show(desk, slot_minutes),
             active: desk.active,
         }
     }
@@ -330,7 +330,7 @@ pub struct NextAssignmentBody {
 
 impl DeskBody {
     /// The desk with its owner.
-    pub fn for_admin(desk: &Desk) -> Self {
+    pub fn for_admin(desk: &Desk, slot_minutes: u16) -> Self {
         let mut assignments = desk.assignments().into_iter();
         let (owner, dates) = assignments.next().unzip();
         let next_assignment = assignments.next().map(|(owner, dates)| NextAssignmentBody {
@@ -345,11 +345,11 @@ impl DeskBody {
             assigned_until: text_of(dates.and_then(|dates| dates.until)),
             next_assignment,
             code: text_of(desk.code.as_ref()),
-            ..Self::show(desk)
+            ..Self::show(desk, slot_minutes)
         }
     }
 
-    pub fn show(desk: &Desk) -> Self {
+    pub fn show(desk: &Desk, slot_minutes: u16) -> Self {
         Self {
             id: desk.id.to_string(),
             label: desk.label.to_string(),
@@ -372,7 +372,7 @@ impl DeskBody {
             description: desk.room().and_then(|room| room.description.clone()).map(String::from),
             approval: desk.room().and_then(|room| room.approval),
             public_requests: desk.room().and_then(|room| room.public_requests),
-            rules: RoomRulesBody::show(desk),
+            rules: RoomRulesBody::show(desk, Some(slot_minutes)),
             version: desk.version,
         }
     }

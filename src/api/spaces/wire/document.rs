@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use mesto_booking::model::{DEFAULT_SLOT_MINUTES, SpaceDetails};
-use mesto_booking::values::{Added, Change, Name};
+use mesto_booking::model::{DEFAULT_SLOT_MINUTES, Lengths, SpaceDetails};
+use mesto_booking::values::{Added, Change, LocalDate, Name};
 use mesto_service::Failure;
 use mesto_service::use_cases::{DeskPlan, HallPlan, OptionalSetting, SpacePlan, ZonePlan};
 use serde::{Deserialize, Serialize};
@@ -100,14 +100,14 @@ pub struct ZoneDocument {
 }
 
 impl SpaceDocument {
-    pub fn parse(&self) -> Result<SpacePlan, Failure> {
+    pub fn parse(&self, today: LocalDate) -> Result<SpacePlan, Failure> {
         let mut fields = Fields::new();
-        let details = self.details(&mut fields);
+        let details = self.details(&mut fields, today);
         let halls: Option<Vec<HallPlan>> = self
             .halls
             .iter()
             .enumerate()
-            .map(|(number, hall)| hall.parse(&mut fields, &format!("/halls/{number}")))
+            .map(|(number, hall)| hall.parse(&mut fields, &format!("/halls/{number}"), today))
             .collect();
 
         self.check_hall_names(&mut fields);
@@ -120,8 +120,22 @@ impl SpaceDocument {
         fields.finish(details.zip(halls).map(|(details, halls)| SpacePlan {
             details,
             left_out: self.left_out(),
+            lengths: self.lengths(),
             halls,
         }))
+    }
+
+    fn lengths(&self) -> Lengths {
+        let lengths = self.rules.as_ref().map(RulesBody::lengths).unwrap_or_default();
+        let slot_minutes = self.slot_minutes.unwrap_or(DEFAULT_SLOT_MINUTES);
+        let mut zones = self.halls.iter().flat_map(|hall| &hall.zones);
+        let has_other_slots = zones.any(|zone| zone.rules.slot_minutes.flatten().is_some());
+
+        // Where zones have slots of their own, an export has both only for a limit in minutes.
+        lengths.map(|length| {
+            let is_minutes = has_other_slots && length.is_count_of(slot_minutes);
+            if is_minutes { length.in_minutes(slot_minutes) } else { length }
+        })
     }
 
     /// Refuses each hall that has the name of an earlier one.
@@ -155,15 +169,16 @@ impl SpaceDocument {
     }
 
     /// Parses everything but the halls. An omitted setting gets the default of a new space.
-    fn details(&self, fields: &mut Fields) -> Option<SpaceDetails> {
+    fn details(&self, fields: &mut Fields, today: LocalDate) -> Option<SpaceDetails> {
         let slug = fields.text("/slug", &self.slug);
         let name = fields.text("/name", &self.name);
         let time_zone = parse_time_zone(fields, &self.time_zone);
         let opening_hours = parse_hours(fields, "/opening_hours", &self.opening_hours);
-        let closures = parse_closures(fields, "/closures", self.closures.as_deref().unwrap_or(&[]));
+        let closures =
+            parse_closures(fields, "/closures", self.closures.as_deref().unwrap_or(&[]), today);
         let address = fields.text_change("/address", self.address.as_ref()).value();
 
-        let details = SpaceDetails {
+        let mut details = SpaceDetails {
             address: Added(address),
             slug: slug?,
             name: name?,
@@ -177,8 +192,13 @@ impl SpaceDocument {
             visibility: self.visibility.unwrap_or(VisibilityBody::Public).parse().stored(),
         };
 
+        details.set_lengths(self.lengths(), None);
         if let Err(invalid) = details.validate() {
-            fields.refuse(&details_pointer(invalid.field()), "out_of_range", invalid);
+            fields.refuse(
+                &details_pointer(details.rules.field_of(invalid)),
+                "out_of_range",
+                invalid,
+            );
             return None;
         }
         Some(details)
@@ -197,8 +217,9 @@ pub(super) fn details_pointer(field: &str) -> String {
 fn check_zones(fields: &mut Fields, details: &SpaceDetails, halls: &[HallPlan]) {
     for (hall_number, hall) in halls.iter().enumerate() {
         for (zone_number, zone) in hall.zones.iter().enumerate() {
-            if let Err(invalid) = zone.rules.limits(details.rules).validate() {
-                let field = invalid.field();
+            let limits = zone.rules.limits(details);
+            if let Err(invalid) = limits.validate() {
+                let field = limits.field_of(invalid);
                 let pointer = format!("/halls/{hall_number}/zones/{zone_number}/rules/{field}");
                 fields.refuse(&pointer, "out_of_range", invalid);
             }
@@ -207,7 +228,7 @@ fn check_zones(fields: &mut Fields, details: &SpaceDetails, halls: &[HallPlan]) 
 }
 
 impl HallDocument {
-    fn parse(&self, fields: &mut Fields, at: &str) -> Option<HallPlan> {
+    fn parse(&self, fields: &mut Fields, at: &str, today: LocalDate) -> Option<HallPlan> {
         let name = fields.name::<Name>(&format!("{at}/name"), &self.name);
         let plan = self.plan.parse(fields, &format!("{at}/plan"));
 
@@ -216,7 +237,7 @@ impl HallDocument {
             .zones
             .iter()
             .enumerate()
-            .map(|(number, zone)| zone.parse(fields, &format!("{at}/zones/{number}")))
+            .map(|(number, zone)| zone.parse(fields, &format!("{at}/zones/{number}"), today))
             .collect::<Option<Vec<ZonePlan>>>()?;
         let desks = self.parse_desks(fields, at, &zones);
 
@@ -251,10 +272,10 @@ impl HallDocument {
 }
 
 impl ZoneDocument {
-    fn parse(&self, fields: &mut Fields, at: &str) -> Option<ZonePlan> {
+    fn parse(&self, fields: &mut Fields, at: &str, today: LocalDate) -> Option<ZonePlan> {
         let name = fields.name(&format!("{at}/name"), &self.name);
         let kind = fields.tag(&format!("{at}/kind"), &self.kind);
-        let rules = self.rules.parse(fields, &format!("{at}/rules"));
+        let rules = self.rules.parse(fields, &format!("{at}/rules"), today);
         Some(ZonePlan { name: name?, kind: kind?, rules: rules? })
     }
 }
@@ -282,7 +303,7 @@ mod tests {
         let mut json = document();
         change(&mut json);
         let document: SpaceDocument = serde_json::from_value(json).expect("the types are right");
-        match document.parse() {
+        match document.parse(LocalDate::LAST) {
             Err(Failure::Fields(errors)) => {
                 errors.into_iter().map(|error| (error.pointer, error.code)).collect()
             }
@@ -294,7 +315,7 @@ mod tests {
     fn a_document_becomes_a_plan_with_defaults_and_sorted_closures() {
         let document: SpaceDocument =
             serde_json::from_value(document()).expect("the types are right");
-        let plan = document.parse().expect("nothing is wrong");
+        let plan = document.parse(LocalDate::LAST).expect("nothing is wrong");
         assert_eq!(plan.details.slot_minutes, 60);
         assert!(plan.details.open);
         let left_out = [

@@ -3,7 +3,7 @@
 //! An exported document can be put again: it has names, not ids. TOML has no `null`, which in a
 //! zone's rules lifts the space's limit; there it is written `"unlimited"`.
 
-use mesto_booking::model::{Desk, Hall, Zone};
+use mesto_booking::model::{Desk, Hall, Length, Lengths, Zone};
 use mesto_booking::values::Change;
 use mesto_service::shared::text::{line_and_column, syntax_hint};
 use mesto_service::use_cases::WholeSpace;
@@ -19,8 +19,23 @@ use super::{
 const UNLIMITED: &str = "unlimited";
 
 impl SpaceDocument {
-    pub fn show(whole: &WholeSpace) -> Self {
+    /// A file that people edit has each length only one way, so that the two cannot disagree.
+    pub fn show(whole: &WholeSpace, is_file: bool) -> Self {
         let details = &whole.space.details;
+        let slot_minutes = (!is_file).then_some(details.slot_minutes);
+
+        // A zone with its own slots inherits a count otherwise than minutes, so a count stays one.
+        let has_other_slots = whole.zone_rules.values().any(|own| own.own_slot_minutes().is_some());
+        let stated = details.rules.lengths();
+        let both = stated.shown(details.slot_minutes);
+        let choose = |stated: Length, both| {
+            if is_file || (has_other_slots && stated.slots.is_set()) { stated } else { both }
+        };
+        let lengths = Lengths {
+            longest: choose(stated.longest, both.longest),
+            shortest: choose(stated.shortest, both.shortest),
+        };
+
         let halls = whole.halls.iter();
         Self {
             slug: details.slug.to_string(),
@@ -29,26 +44,33 @@ impl SpaceDocument {
             slot_minutes: Some(details.slot_minutes),
             opening_hours: show_hours(&details.opening_hours),
             closures: Some(details.closures.iter().map(ClosureBody::show).collect()),
-            rules: Some(RulesBody::show(&details.rules, details.questions())),
+            rules: Some(RulesBody::of(&details.rules, details.questions(), lengths)),
             open: Some(details.open),
             address: Change::set_or_keep(details.address.cloned().map(String::from)),
             visibility: whole.space.is_private().then_some(super::VisibilityBody::Members),
-            halls: halls.map(|(hall, desks)| HallDocument::show(whole, hall, desks)).collect(),
+            halls: halls
+                .map(|(hall, desks)| HallDocument::show(whole, hall, desks, slot_minutes))
+                .collect(),
         }
     }
 }
 
 impl HallDocument {
-    fn show(whole: &WholeSpace, hall: &Hall, desks: &[Desk]) -> Self {
+    fn show(whole: &WholeSpace, hall: &Hall, desks: &[Desk], slot_minutes: Option<u16>) -> Self {
         let zone = |zone: &Zone| ZoneDocument {
             name: zone.name.to_string(),
             kind: zone.kind.to_string(),
             rules: whole
                 .zone_rules
                 .get(&zone.id)
-                .map_or_else(ZoneRulesBody::default, ZoneRulesBody::show),
+                .map(|own| ZoneRulesBody::show(own, slot_minutes))
+                .unwrap_or_default(),
         };
-        let desk = |desk| DeskDocument::show(hall, desk);
+        let desk = |desk: &Desk| {
+            let of_zone =
+                desk.zone.and_then(|zone| whole.zone_rules.get(&zone)?.own_slot_minutes());
+            DeskDocument::show(hall, desk, slot_minutes.map(|slot| of_zone.unwrap_or(slot)))
+        };
 
         Self {
             name: hall.name.to_string(),

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use mesto_booking::model::{FloorDesk, FloorDraft, HallDraft, Invalid, MAX_ZONES, ZoneDraft};
+use mesto_booking::values::LocalDate;
 use mesto_service::Failure;
 use serde::Deserialize;
 use utoipa::ToSchema;
@@ -46,11 +47,11 @@ pub struct FloorZoneDocument {
 }
 
 impl FloorDocument {
-    pub fn parse(&self) -> Result<FloorDraft, Failure> {
+    pub fn parse(&self, today: LocalDate) -> Result<FloorDraft, Failure> {
         let mut fields = Fields::new();
         let name = fields.name("/name", &self.name);
         let plan = self.plan.parse(&mut fields, "/plan");
-        let zones = self.parse_zones(&mut fields);
+        let zones = self.parse_zones(&mut fields, today);
         let desks = self.parse_desks(&mut fields);
 
         let all = name.zip(plan).zip(zones.zip(desks));
@@ -66,14 +67,14 @@ impl FloorDocument {
         fields.finish(floor)
     }
 
-    fn parse_zones(&self, fields: &mut Fields) -> Option<Vec<ZoneDraft>> {
+    fn parse_zones(&self, fields: &mut Fields, today: LocalDate) -> Option<Vec<ZoneDraft>> {
         let why = format!("a hall has at most {MAX_ZONES} zones");
         fields.check_length("/zones", self.zones.len(), 0..=MAX_ZONES, why);
 
         self.zones
             .iter()
             .enumerate()
-            .map(|(number, zone)| zone.parse(fields, &format!("/zones/{number}")))
+            .map(|(number, zone)| zone.parse(fields, &format!("/zones/{number}"), today))
             .collect()
     }
 
@@ -107,14 +108,14 @@ fn validate_parts(floor: &FloorDraft) -> Result<(), (String, Invalid)> {
 }
 
 impl FloorZoneDocument {
-    fn parse(&self, fields: &mut Fields, at: &str) -> Option<ZoneDraft> {
+    fn parse(&self, fields: &mut Fields, at: &str, today: LocalDate) -> Option<ZoneDraft> {
         let id = match &self.id {
             Some(text) => fields.parse(&format!("{at}/id"), text).map(Some),
             None => Some(None),
         };
         let name = fields.name(&format!("{at}/name"), &self.name);
         let kind = fields.tag(&format!("{at}/kind"), &self.kind);
-        let rules = self.rules.parse(fields, &format!("{at}/rules"));
+        let rules = self.rules.parse(fields, &format!("{at}/rules"), today);
         Some(ZoneDraft { id: id?, name: name?, kind: kind?, rules: rules? })
     }
 }

@@ -86,7 +86,7 @@ pub fn parse_minute(text: &str) -> Option<u16> {
     (minutes < 60 && minute <= DAY_MINUTES).then_some(minute)
 }
 
-fn show_minute(minute: u16) -> String {
+pub fn show_minute(minute: u16) -> String {
     format!("{:02}:{:02}", minute / 60, minute % 60)
 }
 

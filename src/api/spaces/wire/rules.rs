@@ -1,7 +1,7 @@
 //! The booking rules and the time zone of a space, in requests and responses.
 
-use mesto_booking::model::{CheckIn, Question, Rules};
-use mesto_booking::values::{Added, TimeZoneName};
+use mesto_booking::model::{CheckIn, Length, Lengths, Question, Rules, SpaceDetails};
+use mesto_booking::values::{Added, Change, TimeZoneName};
 use mesto_service::shared::schedule::known_zone;
 use mesto_service::use_cases::OptionalSetting;
 use serde::{Deserialize, Deserializer, Serialize};
@@ -22,10 +22,24 @@ pub struct RulesBody {
     /// How many days ahead of today one may book.
     #[schema(maximum = 366)]
     pub days_ahead: u16,
-    /// The most slots in one booking.
-    pub longest_slots: Option<u16>,
+    /// The longest booking. It is rounded down to whole slots, but one slot can always be booked.
+    #[serde(skip_serializing_if = "Change::is_keep")]
+    #[schema(value_type = Option<u16>, minimum = 1)]
+    pub longest_minutes: Change<u16>,
+    /// The shortest booking. It is rounded up to whole slots.
+    #[serde(skip_serializing_if = "Change::is_keep")]
+    #[schema(value_type = Option<u16>, minimum = 1)]
+    pub shortest_minutes: Change<u16>,
+    /// The longest booking as a count of slots. If a request has it both ways, the one that it changes wins.
+    #[serde(skip_serializing_if = "Change::is_keep")]
+    #[schema(value_type = Option<u16>)]
+    pub longest_slots: Change<u16>,
     /// The most bookings of one user that have not ended.
     pub open_bookings_per_user: Option<u16>,
+    /// The most hours of one user on one local date. It stays if it is left out; `null` removes it.
+    #[serde(skip_serializing_if = "Change::is_keep")]
+    #[schema(value_type = Option<u16>)]
+    pub hours_per_day: Change<u16>,
     /// The most hours of one user in a week.
     pub hours_per_week: Option<u16>,
     /// The most bookings for guests that one member can have at a time. With 0, only staff book for guests. If left out, a
@@ -33,9 +47,10 @@ pub struct RulesBody {
     #[serde(deserialize_with = "given", skip_serializing_if = "Option::is_none")]
     #[schema(value_type = u16, required = false, maximum = 100)]
     pub guests_per_member: Option<u16>,
-    /// The fewest slots in one booking.
-    #[schema(minimum = 1)]
-    pub shortest_slots: Option<u16>,
+    /// The shortest booking as a count of slots, likewise.
+    #[serde(skip_serializing_if = "Change::is_keep")]
+    #[schema(value_type = Option<u16>, minimum = 1)]
+    pub shortest_slots: Change<u16>,
     /// How long a desk stays empty between the bookings of two people. One person's bookings may touch.
     #[schema(maximum = 1440)]
     pub buffer_minutes: u16,
@@ -100,10 +115,12 @@ impl CheckInBody {
 
 impl Default for RulesBody {
     fn default() -> Self {
-        let mut body = Self::show(&Rules::default(), &[]);
-        body.guests_per_member = None;
-        body.book_running_slot = None;
-        body
+        Self {
+            guests_per_member: None,
+            book_running_slot: None,
+            hours_per_day: Change::Keep,
+            ..Self::of(&Rules::default(), &[], Lengths::default())
+        }
     }
 }
 
@@ -115,6 +132,7 @@ impl RulesBody {
             (OptionalSetting::GuestsPerMember, self.guests_per_member.is_none()),
             (OptionalSetting::RunningSlot, self.book_running_slot.is_none()),
             (OptionalSetting::ChargeNoShows, self.charge_no_shows.is_none()),
+            (OptionalSetting::HoursPerDay, self.hours_per_day.is_keep()),
             (OptionalSetting::Approval, self.approval.is_none()),
             (OptionalSetting::PublicRequests, self.public_requests.is_none()),
             (OptionalSetting::Questions, self.questions.is_none()),
@@ -128,16 +146,23 @@ impl RulesBody {
         Added(if questions.is_empty() { None } else { Some(questions) })
     }
 
-    /// Converts all rules but the questions. An `Added` rule is stored only if it is switched on.
+    pub(super) const fn lengths(&self) -> Lengths {
+        Lengths {
+            longest: Length::new(self.longest_slots, self.longest_minutes),
+            shortest: Length::new(self.shortest_slots, self.shortest_minutes),
+        }
+    }
+
+    /// Converts all rules but the questions and the lengths. An `Added` rule is stored only if it
+    /// is switched on.
     pub(super) fn parse(&self) -> Rules {
         Rules {
             minimum_notice_minutes: self.minimum_notice_minutes,
             days_ahead: self.days_ahead,
-            longest_slots: self.longest_slots,
             open_bookings_per_user: self.open_bookings_per_user,
             hours_per_week: self.hours_per_week,
             guests_per_member: Added(self.guests_per_member.filter(|max| *max > 0)),
-            shortest_slots: self.shortest_slots,
+            hours_per_day: Added(self.hours_per_day.value()),
             buffer_minutes: self.buffer_minutes,
             cancel_notice_minutes: self.cancel_notice_minutes,
             check_in: self.check_in.map(CheckInBody::parse),
@@ -145,18 +170,27 @@ impl RulesBody {
             charge_no_shows: Added((self.charge_no_shows == Some(true)).then_some(())),
             approval: Added((self.approval == Some(true)).then_some(())),
             public_requests: Added((self.public_requests == Some(true)).then_some(())),
+            ..Rules::default()
         }
     }
 
-    pub(super) fn show(rules: &Rules, questions: &[Question]) -> Self {
+    pub fn show(details: &SpaceDetails) -> Self {
+        let lengths = details.rules.lengths().shown(details.slot_minutes);
+        Self::of(&details.rules, details.questions(), lengths)
+    }
+
+    pub(super) fn of(rules: &Rules, questions: &[Question], lengths: Lengths) -> Self {
         Self {
             minimum_notice_minutes: rules.minimum_notice_minutes,
             days_ahead: rules.days_ahead,
-            longest_slots: rules.longest_slots,
+            longest_minutes: *lengths.longest.minutes,
+            shortest_minutes: *lengths.shortest.minutes,
+            longest_slots: lengths.longest.slots,
             open_bookings_per_user: rules.open_bookings_per_user,
             hours_per_week: rules.hours_per_week,
             guests_per_member: Some(rules.guests_per_member.unwrap_or(0)),
-            shortest_slots: rules.shortest_slots,
+            shortest_slots: lengths.shortest.slots,
+            hours_per_day: Change::to(*rules.hours_per_day),
             buffer_minutes: rules.buffer_minutes,
             cancel_notice_minutes: rules.cancel_notice_minutes,
             check_in: rules.check_in.map(CheckInBody::show),

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use mesto_booking::model::{Desk, Hall, Space, Zone, ZoneRules};
 use mesto_booking::values::ZoneId;
-use mesto_service::use_cases::WholeSpace;
+use mesto_service::use_cases::{Floor, WholeSpace};
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -127,24 +127,42 @@ impl SpaceBody {
             summary: SpaceSummary::show(space),
             opening_hours: show_hours(&space.details.opening_hours),
             closures: space.details.closures.iter().map(ClosureBody::show).collect(),
-            rules: RulesBody::show(&space.details.rules, space.details.questions()),
+            rules: RulesBody::show(&space.details),
             schedule_revision: space.schedule_revision,
             created_at: show_instant(space.created_at, &space.details.time_zone),
             halls: halls
                 .iter()
-                .map(|(hall, desks)| HallBody::show(hall, desks, zone_rules))
+                .map(|(hall, desks)| {
+                    HallBody::of(hall, desks, zone_rules, space.details.slot_minutes)
+                })
                 .collect(),
         }
     }
 }
 
 impl HallBody {
-    pub fn show(hall: &Hall, desks: &[Desk], rules: &BTreeMap<ZoneId, ZoneRules>) -> Self {
+    pub fn show(floor: &Floor) -> Self {
+        Self::of(&floor.hall, &floor.desks, &floor.zone_rules, floor.slot_minutes)
+    }
+
+    fn of(
+        hall: &Hall,
+        desks: &[Desk],
+        rules: &BTreeMap<ZoneId, ZoneRules>,
+        slot_minutes: u16,
+    ) -> Self {
+        let desk = |desk: &Desk| {
+            let of_zone = desk.zone.and_then(|zone| rules.get(&zone)?.own_slot_minutes());
+            DeskBody::show(desk, of_zone.unwrap_or(slot_minutes))
+        };
         let zone = |zone: &Zone| ZoneBody {
             id: zone.id.to_string(),
             name: zone.name.to_string(),
             kind: zone.kind.to_string(),
-            rules: rules.get(&zone.id).map_or_else(ZoneRulesBody::default, ZoneRulesBody::show),
+            rules: rules
+                .get(&zone.id)
+                .map(|own| ZoneRulesBody::show(own, Some(slot_minutes)))
+                .unwrap_or_default(),
         };
         Self {
             id: hall.id.to_string(),
@@ -152,7 +170,7 @@ impl HallBody {
             plan: PlanBody::show(&hall.plan),
             image_url: hall.image.map(|image| hall_image_url(hall, image)),
             zones: hall.zones.iter().map(zone).collect(),
-            desks: desks.iter().map(DeskBody::show).collect(),
+            desks: desks.iter().map(desk).collect(),
             version: hall.version,
             archived: hall.is_archived(),
         }

@@ -73,6 +73,7 @@ impl Applier<'_> {
         }
 
         let has_new_time_zone = space.details.time_zone != details.time_zone;
+        self.keep_lengths(&space, &details);
         self.replace_hours(space.id, &space.details, &details);
         space.details = details;
         space.schedule_revision += 1;
@@ -199,8 +200,15 @@ impl Applier<'_> {
         let mut changed = false;
         for ZoneDraft { id, name, kind, rules } in drafts {
             let id = id.unwrap_or_else(|| ZoneId::assigned(self.stamp.index, self.ordinal()));
+            let stored = keys::zone_rules::get(self.store, space, id).unwrap_or_default();
+            if let Some(hall) = old
+                && stored.own_slot_minutes() != rules.own_slot_minutes()
+            {
+                self.keep_lengths_of_rooms(hall, |room| room.zone == Some(id));
+            }
+
             changed |= self.set_zone_rules(space, id, &rules);
-            self.prepare_for_requests(rules.limits(Rules::default()));
+            self.prepare_for_requests(rules.overlay(Rules::default()));
             zones.push(Zone { id, name, kind });
         }
 
@@ -325,21 +333,27 @@ impl Applier<'_> {
             return false;
         };
 
-        let old_limits = desk.room().and_then(|room| room.limits.get()).unwrap_or_default();
         let new_limits = draft.spec.room.as_ref().and_then(|change| change.limits.get());
-        new_limits.is_some_and(|limits| limits != old_limits)
+        new_limits.is_some_and(|limits| limits != desk.own_limits())
             || (desk.zone != draft.zone && rules(desk.zone) != rules(draft.zone))
     }
 
     /// Creates or changes one desk, from a draft that has been checked.
     pub(in crate::apply) fn put_desk(&mut self, hall: &Hall, draft: DeskDraft) -> DeskId {
         let id = draft.id.unwrap_or_else(|| self.make_desk(hall));
-        let old = keys::DESK.get(self.store, id);
+        let mut old = keys::DESK.get(self.store, id);
+        if let Some(old) = old.as_mut().filter(|old| old.zone != draft.zone)
+            && self.slot_minutes_in(hall.space, old.zone)
+                != self.slot_minutes_in(hall.space, draft.zone)
+        {
+            self.convert_lengths(old);
+        }
+
         let desk = Desk::from_draft(id, (hall.space, hall.id), draft, old.as_ref());
         if desk.room().is_some()
             && let Some(own) = keys::zone_rules::of_desk(self.store, &desk)
         {
-            self.prepare_for_requests(own.limits(Rules::default()));
+            self.prepare_for_requests(own.overlay(Rules::default()));
         }
         if let Some(old) = old.as_ref().filter(|old| old.code != desk.code) {
             self.keep_former_code(old);

@@ -5,6 +5,7 @@ mod deletion;
 mod floors;
 mod former_layouts;
 mod layout;
+mod lengths;
 mod messages;
 mod removal;
 mod rooms;

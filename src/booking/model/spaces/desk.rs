@@ -9,8 +9,9 @@ use super::layout::Space;
 use super::{
     desk_kind::{DeskKind, MAX_CAPACITY, MIN_DESK_SIDE, Size},
     layout::{FloorPlan, MAX_FEATURES, MAX_PLAN_SIDE, Point, check},
+    lengths::Lengths,
     removal::Archived,
-    room::{Room, RoomChange},
+    room::{Room, RoomChange, RoomLimits},
     rules::{Rules, ZoneRules},
 };
 use crate::model::{Assignment, Invalid, Timeline};
@@ -186,10 +187,15 @@ impl Desk {
 
     /// Its limits, given its space and the rules of that space's zones.
     pub fn limits(&self, space: &Space, zones: &BTreeMap<ZoneId, ZoneRules>) -> Rules {
-        let of_space = space.details.rules;
         let of_zone = self.zone.and_then(|zone| zones.get(&zone));
-        let inherited = of_zone.map_or(of_space, |own| own.limits(of_space));
-        self.rules_over(None).map_or(inherited, |own| own.limits(inherited))
+        let inherited = of_zone.map_or(space.details.rules, |own| own.limits(&space.details));
+        let slot_minutes = space.details.slot_minutes_in(of_zone);
+        self.rules_over(None).map_or(inherited, |own| own.overlay(inherited).on_grid(slot_minutes))
+    }
+
+    /// The limits that it has of its own, as a room.
+    pub fn own_limits(&self) -> RoomLimits {
+        self.room().and_then(|room| room.limits.get()).unwrap_or_default()
     }
 
     pub fn rules_key(&self) -> RulesKey {
@@ -266,7 +272,12 @@ impl DeskSpec {
         capacity.0 = capacity.if_different(old.and_then(|old| old.capacity.as_ref()));
         size.0 = size.if_different(old.and_then(|old| old.size.as_ref()));
         code.take_if(|code| old.is_some_and(|old| old.code.as_ref() == Some(code)));
-        room.take_if(|change| room_after(old, Some(change)) == room_after(old, None));
+
+        // Lengths stay in the draft: the same count is another length if the slots change with it.
+        room.take_if(|change| {
+            change.limits.unwrap_or_default().lengths == Lengths::default()
+                && room_after(old, Some(change)) == room_after(old, None)
+        });
     }
 }
 

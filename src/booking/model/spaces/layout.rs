@@ -11,12 +11,15 @@ pub use super::rules::{
     CheckIn, DEFAULT_DAYS_AHEAD, MAX_BUFFER_MINUTES, MAX_CLOSURES, MAX_DAYS_AHEAD,
     MAX_NOTICE_MINUTES, Rules, ZoneRules,
 };
-use super::{removal::Archived, rules::check_closures};
+use super::{
+    removal::Archived,
+    rules::{check_closures, check_size},
+};
 use crate::model::meetings::question::{self, check_questions};
-use crate::model::{ImageId, Invalid, Question};
+use crate::model::{ImageId, Invalid, Length, Lengths, Question};
 use crate::values::{
-    Added, Closure, HallId, Instant, Label, Name, OpeningHours, Slug, SpaceId, StreetAddress,
-    TimeZoneName, ZoneId,
+    Added, Change, Closure, HallId, Instant, Label, Name, OpeningHours, Slug, SpaceId,
+    StreetAddress, TimeZoneName, ZoneId,
 };
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -118,16 +121,17 @@ impl Space {
         };
 
         let details = &mut self.details;
-        details.rules = zone.limits(details.rules);
+        details.rules = zone.limits(details);
         details.slot_minutes = zone.own_slot_minutes().unwrap_or(details.slot_minutes);
         if let Some(hours) = &zone.opening_hours {
             details.opening_hours.clone_from(hours);
         }
         if let Some(closures) = &zone.closures {
-            // A zone is also closed whenever its space is. Its own reason for a date comes first.
+            // A zone is also closed whenever its space is. Its own reason for a date comes first,
+            // and a whole day before a part of it.
             details.closures.splice(..0, closures.iter().cloned());
-            details.closures.sort_by_key(|closure| closure.date);
-            details.closures.dedup_by_key(|closure| closure.date);
+            details.closures.sort_by_key(|closure| (closure.date, closure.part.is_some()));
+            details.closures.dedup_by(|later, first| first.covers(later.date));
         }
         if let Some(questions) = zone.own_questions() {
             details.questions = Added(Some(questions.clone()));
@@ -137,6 +141,22 @@ impl Space {
 }
 
 impl SpaceDetails {
+    /// The length of the slots in a zone with these rules.
+    pub fn slot_minutes_in(&self, zone: Option<&ZoneRules>) -> u16 {
+        zone.and_then(ZoneRules::own_slot_minutes).unwrap_or(self.slot_minutes)
+    }
+
+    /// Sets the lengths that a request states. `old` are the details that it replaces.
+    pub fn set_lengths(&mut self, wanted: Lengths, old: Option<&SpaceDetails>) {
+        let stored = old.map_or_else(Rules::default, |old| old.rules).lengths();
+        let old_slot_minutes = old.map_or(self.slot_minutes, |old| old.slot_minutes);
+        let meant = wanted.meant(stored, old_slot_minutes, self.slot_minutes);
+
+        // A space has nothing to inherit, so a length that is left out is no limit.
+        let lengths = meant.map(|length| length.or(Length::of_slots(Change::Clear)));
+        self.rules = self.rules.with_lengths(lengths).on_grid(self.slot_minutes);
+    }
+
     pub fn questions(&self) -> &[Question] {
         self.questions.as_deref().unwrap_or_default()
     }
@@ -148,6 +168,7 @@ impl SpaceDetails {
         )?;
         check_closures(&self.closures)?;
         check_questions(self.questions(), self)?;
+        check_size(self)?;
 
         // With an address, the record may no longer fit one value of the store.
         if self.address.is_some() && !question::fits(self) {

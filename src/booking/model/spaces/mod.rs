@@ -5,6 +5,7 @@ pub mod desk;
 pub mod desk_kind;
 pub mod former;
 pub mod layout;
+pub mod lengths;
 pub mod messages;
 pub mod recount;
 pub mod removal;

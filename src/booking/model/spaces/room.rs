@@ -6,9 +6,10 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::lengths::Lengths;
 use super::rules::{CheckIn, Rules, ZoneRules};
 use crate::model::{ImageId, Invalid};
-use crate::values::{Added, Change, RoomDescription};
+use crate::values::{Added, AddedChange, Change, RoomDescription};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Room {
@@ -29,20 +30,23 @@ pub struct Room {
 /// [`ZoneRules`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RoomLimits {
-    pub longest_slots: Option<Option<u16>>,
-    pub shortest_slots: Option<Option<u16>>,
+    pub lengths: Lengths,
     pub minimum_notice_minutes: Option<u32>,
     pub cancel_notice_minutes: Option<u32>,
     pub buffer_minutes: Option<u16>,
     pub check_in: Option<Option<CheckIn>>,
+    pub hours_per_day: AddedChange<12, u16>,
 }
 
 impl RoomLimits {
     /// A zone's rules, with these limits in place of its own.
-    fn over(self, zone: ZoneRules) -> ZoneRules {
+    pub fn over(self, zone: ZoneRules) -> ZoneRules {
         ZoneRules {
-            longest_slots: self.longest_slots.or(zone.longest_slots),
-            shortest_slots: self.shortest_slots.or(zone.shortest_slots),
+            lengths: Lengths {
+                longest: self.lengths.longest.or(zone.lengths.longest),
+                shortest: self.lengths.shortest.or(zone.lengths.shortest),
+            },
+            hours_per_day: AddedChange(self.hours_per_day.or(*zone.hours_per_day)),
             minimum_notice_minutes: self.minimum_notice_minutes.or(zone.minimum_notice_minutes),
             cancel_notice_minutes: self.cancel_notice_minutes.or(zone.cancel_notice_minutes),
             buffer_minutes: self.buffer_minutes.or(zone.buffer_minutes),
@@ -51,12 +55,9 @@ impl RoomLimits {
         }
     }
 
-    /// Checks the limits that result for a room which inherits these rules.
-    ///
-    /// # Errors
-    /// A limit is out of range, or the shortest booking would be longer than the longest.
-    pub fn validate(self, inherited: Rules) -> Result<(), Invalid> {
-        self.over(ZoneRules::default()).limits(inherited).validate()
+    /// The rules of a room with these limits, which inherits the others.
+    pub fn overlay(self, inherited: Rules) -> Rules {
+        self.over(ZoneRules::default()).overlay(inherited)
     }
 }
 
@@ -80,7 +81,7 @@ impl RoomChange {
         if self.charge_percent.get() > Some(MAX_CHARGE_PERCENT) {
             return Err(Invalid::ChargePercent);
         }
-        self.limits.unwrap_or_default().validate(Rules::default())
+        self.limits.unwrap_or_default().overlay(Rules::default()).validate()
     }
 }
 

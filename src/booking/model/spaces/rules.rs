@@ -1,9 +1,13 @@
 //! Booking limits that an admin sets for a space, and the overrides of zones.
 
-use super::layout::{MAX_SLOT_MINUTES, MIN_SLOT_MINUTES, check};
-use crate::model::meetings::question::check_questions;
+use super::layout::{MAX_SLOT_MINUTES, MIN_SLOT_MINUTES, SpaceDetails, check};
+use super::lengths::{Length, Lengths, fewest_slots, most_slots};
+use crate::model::meetings::question::{self, check_questions};
 use crate::model::{Invalid, Question};
-use crate::values::{Added, AddedFlag, Closure, Interval, MINUTE_MS, OpeningHours};
+use crate::values::{
+    Added, AddedChange, AddedFlag, Change, Closure, Interval, LocalDate, MINUTE_MS, OpeningHours,
+    codec, gate,
+};
 use serde::{Deserialize, Serialize};
 
 /// How far ahead one may book unless set, in days.
@@ -61,6 +65,12 @@ pub struct Rules {
     pub approval: AddedFlag<8>,
     /// Set if people without an account may ask for the rooms.
     pub public_requests: AddedFlag<8>,
+    /// Set if the longest booking was stated in minutes. `longest_slots` is then derived from it.
+    pub longest_minutes: Added<12, u16>,
+    /// Likewise for `shortest_slots`.
+    pub shortest_minutes: Added<12, u16>,
+    /// The most hours of one user on a local date.
+    pub hours_per_day: Added<12, u16>,
 }
 
 /// The check-in window. A user who does not check in in time loses the desk.
@@ -107,6 +117,9 @@ impl Default for Rules {
             charge_no_shows: Added(None),
             approval: Added(None),
             public_requests: Added(None),
+            longest_minutes: Added(None),
+            shortest_minutes: Added(None),
+            hours_per_day: Added(None),
         }
     }
 }
@@ -120,20 +133,70 @@ impl Rules {
             && self.approval.is_none()
     }
 
+    /// Its limits of length, as they were stated.
+    pub fn lengths(&self) -> Lengths {
+        let stated = |slots, minutes| match minutes {
+            Some(minutes) => Length::new(Change::Keep, Change::Set(minutes)),
+            None => Length::of_slots(Change::to(slots)),
+        };
+        Lengths {
+            longest: stated(self.longest_slots, *self.longest_minutes),
+            shortest: stated(self.shortest_slots, *self.shortest_minutes),
+        }
+    }
+
+    /// These rules, with each of the lengths that is not inherited.
+    #[must_use]
+    pub fn with_lengths(mut self, Lengths { longest, shortest }: Lengths) -> Rules {
+        if longest.is_own() {
+            self.longest_slots = longest.slots.value();
+            self.longest_minutes = Added(longest.minutes.value());
+        }
+        if shortest.is_own() {
+            self.shortest_slots = shortest.slots.value();
+            self.shortest_minutes = Added(shortest.minutes.value());
+        }
+        self
+    }
+
+    /// These rules, with the lengths in minutes counted in slots of this length.
+    #[must_use]
+    pub fn on_grid(mut self, slot_minutes: u16) -> Rules {
+        if let Some(minutes) = *self.longest_minutes {
+            self.longest_slots = Some(most_slots(minutes, slot_minutes));
+        }
+        if let Some(minutes) = *self.shortest_minutes {
+            // Rounding alone must not leave a place where no length can be booked.
+            let is_in_order = Some(minutes) <= *self.longest_minutes;
+            let most = self.longest_slots.filter(|_| is_in_order).unwrap_or(u16::MAX);
+            self.shortest_slots = Some(fewest_slots(minutes, slot_minutes).min(most));
+        }
+        self
+    }
+
+    /// The field to blame when [`Self::validate`] fails.
+    pub fn field_of(&self, invalid: Invalid) -> &'static str {
+        match invalid {
+            Invalid::LongestSlots if *self.longest_minutes == Some(0) => "longest_minutes",
+            Invalid::ShortestSlots if self.shortest_minutes.is_some() => "shortest_minutes",
+            _ => invalid.field(),
+        }
+    }
+
     pub fn validate(&self) -> Result<(), Invalid> {
-        let longest = self.longest_slots;
-        let shortest = self.shortest_slots;
-        let is_in_order =
-            longest.is_none_or(|longest| shortest.is_none_or(|least| least <= longest));
+        let longest = [self.longest_slots, *self.longest_minutes];
+        let shortest = [self.shortest_slots, *self.shortest_minutes];
+        let mut pairs = shortest.into_iter().zip(longest);
+        let is_in_order = pairs.all(|(least, most)| most.is_none() || least <= most);
 
         check(self.minimum_notice_minutes <= MAX_NOTICE_MINUTES, Invalid::MinimumNotice)?;
         check(self.days_ahead <= MAX_DAYS_AHEAD, Invalid::DaysAhead)?;
-        check(longest != Some(0), Invalid::LongestSlots)?;
+        check(!longest.contains(&Some(0)), Invalid::LongestSlots)?;
         check(
             self.guests_per_member.get() <= Some(MAX_GUESTS_PER_MEMBER),
             Invalid::GuestsPerMember,
         )?;
-        check(shortest != Some(0) && is_in_order, Invalid::ShortestSlots)?;
+        check(!shortest.contains(&Some(0)) && is_in_order, Invalid::ShortestSlots)?;
         check(self.buffer_minutes <= MAX_BUFFER_MINUTES, Invalid::BufferMinutes)?;
         check(self.cancel_notice_minutes <= MAX_NOTICE_MINUTES, Invalid::CancelNotice)?;
         check(self.check_in.is_none_or(CheckIn::is_valid), Invalid::CheckIn)
@@ -150,15 +213,14 @@ pub struct ZoneRules {
     pub minimum_notice_minutes: Option<u32>,
     /// See [`Rules::days_ahead`].
     pub days_ahead: Option<u16>,
-    /// See [`Rules::longest_slots`].
-    pub longest_slots: Option<Option<u16>>,
-    /// See [`Rules::shortest_slots`].
-    pub shortest_slots: Option<Option<u16>>,
+    pub lengths: Lengths,
     /// See [`Rules::open_bookings_per_user`]. A zone that sets it has a separate quota: its
     /// bookings count towards that quota instead of the space's.
     pub open_bookings_per_user: Option<Option<u16>>,
     /// See [`Rules::hours_per_week`]. A zone that sets it has a separate quota, as above.
     pub hours_per_week: Option<Option<u16>>,
+    /// See [`Rules::hours_per_day`]. It is a separate quota too.
+    pub hours_per_day: AddedChange<12, u16>,
     /// See [`Rules::guests_per_member`]. The member's guests in the whole space count towards it.
     pub guests_per_member: Added<7, u16>,
     /// See [`Rules::buffer_minutes`].
@@ -185,8 +247,13 @@ pub struct ZoneRules {
 }
 
 impl ZoneRules {
-    /// The limits in the zone, given those of the space.
-    pub fn limits(&self, space: Rules) -> Rules {
+    /// The limits in the zone of this space.
+    pub fn limits(&self, space: &SpaceDetails) -> Rules {
+        self.overlay(space.rules).on_grid(self.own_slot_minutes().unwrap_or(space.slot_minutes))
+    }
+
+    /// Puts its limits in place of the inherited ones. Lengths in minutes are not counted yet.
+    pub fn overlay(&self, space: Rules) -> Rules {
         // A zone turns a rule on or off with a `bool`, while `Rules` has a field that is set or
         // not.
         let switch = |own: Added<8, Option<bool>>, of_space| {
@@ -198,22 +265,21 @@ impl ZoneRules {
                 .minimum_notice_minutes
                 .unwrap_or(space.minimum_notice_minutes),
             days_ahead: self.days_ahead.unwrap_or(space.days_ahead),
-            longest_slots: self.longest_slots.unwrap_or(space.longest_slots),
             open_bookings_per_user: self
                 .open_bookings_per_user
                 .unwrap_or(space.open_bookings_per_user),
             hours_per_week: self.hours_per_week.unwrap_or(space.hours_per_week),
             guests_per_member: Added(self.guests_per_member.or(space.guests_per_member.get())),
-            shortest_slots: self.shortest_slots.unwrap_or(space.shortest_slots),
+            hours_per_day: Added(self.hours_per_day.applied_to(*space.hours_per_day)),
             buffer_minutes: self.buffer_minutes.unwrap_or(space.buffer_minutes),
             cancel_notice_minutes: self
                 .cancel_notice_minutes
                 .unwrap_or(space.cancel_notice_minutes),
             check_in: self.check_in.unwrap_or(space.check_in),
             book_running_slot: Added(self.own_running_slot().or(space.book_running_slot.get())),
-            charge_no_shows: space.charge_no_shows,
             approval: switch(self.approval, space.approval),
             public_requests: switch(self.public_requests, space.public_requests),
+            ..space.with_lengths(self.lengths)
         }
     }
 
@@ -261,7 +327,7 @@ impl ZoneRules {
     }
 
     pub fn validate(&self) -> Result<(), Invalid> {
-        self.limits(Rules::default()).validate()?;
+        self.overlay(Rules::default()).validate()?;
 
         let is_valid = |minutes| (MIN_SLOT_MINUTES..=MAX_SLOT_MINUTES).contains(&minutes);
         if !self.own_slot_minutes().is_none_or(is_valid) {
@@ -269,6 +335,7 @@ impl ZoneRules {
         }
 
         check_closures(self.closures.as_deref().unwrap_or_default())?;
+        check_size(self)?;
         check_questions(self.own_questions().map_or(&[], Vec::as_slice), self)
     }
 }
@@ -280,9 +347,25 @@ pub fn check_closures(closures: &[Closure]) -> Result<(), Invalid> {
         return Err(Invalid::Closures);
     }
 
+    check(reasons_fit(closures), Invalid::ClosureReasons)
+}
+
+fn reasons_fit(closures: &[Closure]) -> bool {
     let reasons = closures.iter().filter_map(|closure| closure.reason.as_ref());
-    if reasons.map(|reason| reason.as_str().len()).sum::<usize>() > MAX_REASONS_BYTES {
-        return Err(Invalid::ClosureReasons);
-    }
-    Ok(())
+    reasons.map(|reason| reason.as_str().len()).sum::<usize>() <= MAX_REASONS_BYTES
+}
+
+/// Drops the oldest closures before `today`, as far as the others need their room. The statistics
+/// of those days stay, because they follow the [former layouts](super::former).
+pub fn make_room(closures: &mut Vec<Closure>, today: LocalDate) {
+    let past = closures.partition_point(|closure| closure.date < today);
+    let fits = |rest: &[Closure]| rest.len() <= MAX_CLOSURES && reasons_fit(rest);
+    let dropped = (0..past).find(|first| fits(&closures[*first..])).unwrap_or(past);
+    closures.drain(..dropped);
+}
+
+/// The limits of closures leave no room for the longer encoding of a record with newer fields.
+pub(super) fn check_size(record: &impl Serialize) -> Result<(), Invalid> {
+    let is_newer = gate::KEEPS_LENGTHS.is_enabled(codec::format_of(&codec::encode(record)));
+    check(!is_newer || question::fits(record), Invalid::ClosureReasons)
 }

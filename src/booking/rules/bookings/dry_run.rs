@@ -139,7 +139,8 @@ pub fn check_registration(
 }
 
 /// Returns the verdict of each rule, in order of precedence. The first broken rule is the refusal
-/// that `apply` would return. Rules about a moved booking are omitted for a new one.
+/// that `apply` would return. Rules about a moved booking are omitted for a new one, and so
+/// are the hours a day where they have no limit.
 ///
 /// # Errors
 /// Fails before any rule is checked if the caller may not ask this, or if the user, booking or desk
@@ -166,6 +167,7 @@ pub fn check(
     let results = Rule::ALL
         .iter()
         .filter(|rule| moving.is_some() || !Rule::OF_MOVES.contains(rule))
+        .filter(|rule| **rule != Rule::HoursPerDay || case.has_daily_limit())
         .map(|&rule| RuleResult { rule, verdict: case.judge(rule) });
     Ok(results.collect())
 }

@@ -25,8 +25,7 @@ pub(crate) fn of_desk(store: &dyn Store, desk: &Desk) -> Option<ZoneRules> {
 
 /// The limits that apply to a desk.
 pub(crate) fn limits_of_desk(store: &dyn Store, space: &Space, desk: &Desk) -> Rules {
-    let rules = space.details.rules;
-    of_desk(store, desk).map_or(rules, |own| own.limits(rules))
+    of_desk(store, desk).map_or(space.details.rules, |own| own.limits(&space.details))
 }
 
 /// The rules of all zones of a space that have some; apply keeps them few.

@@ -1,14 +1,14 @@
 //! Limits: they are enforced, and the largest allowed values fit the store.
 
 use mesto_booking::model::{
-    BookingStatus, CheckIn, Command, DeskDraft, Invalid, Limited, MAX_BUFFER_MINUTES,
-    MAX_DAYS_AHEAD, MAX_DESKS_PER_HALL, MAX_FEATURES, MAX_HALLS_PER_SPACE, MAX_IMPORT_REFUSALS,
-    MAX_NOTICE_MINUTES, MAX_PLAN_LABELS, MAX_WALLS, MAX_ZONES, PlanLabel, Point, Quota, RecordKind,
-    Wall, ZoneDraft, ZoneRules,
+    BookingStatus, CheckIn, Command, DeskDraft, Invalid, Length, Lengths, Limited,
+    MAX_BUFFER_MINUTES, MAX_DAYS_AHEAD, MAX_DESKS_PER_HALL, MAX_FEATURES, MAX_HALLS_PER_SPACE,
+    MAX_IMPORT_REFUSALS, MAX_NOTICE_MINUTES, MAX_PLAN_LABELS, MAX_WALLS, MAX_ZONES, PlanLabel,
+    Point, Quota, RecordKind, Wall, ZoneDraft, ZoneRules,
 };
 use mesto_booking::values::format::NEWEST;
 use mesto_booking::values::{
-    Added, Closure, DAY_MS, MINUTE_MS, Opening, OpeningHours, PasswordHash, TokenHash,
+    Added, Change, Closure, DAY_MS, MINUTE_MS, Opening, OpeningHours, PasswordHash, TokenHash,
 };
 use mesto_booking::{
     Actor, DedupKey, Interval, Outcome, Refusal, Stamp, Store, apply, decode_reply, query,
@@ -191,10 +191,13 @@ fn largest_rules() -> ZoneRules {
     ZoneRules {
         minimum_notice_minutes: Some(MAX_NOTICE_MINUTES),
         days_ahead: Some(MAX_DAYS_AHEAD),
-        longest_slots: Some(Some(u16::MAX)),
-        shortest_slots: Some(Some(u16::MAX)),
+        lengths: Lengths {
+            longest: Length::of_slots(Change::Set(u16::MAX)),
+            shortest: Length::of_slots(Change::Set(u16::MAX)),
+        },
         open_bookings_per_user: Some(Some(u16::MAX)),
         hours_per_week: Some(Some(u16::MAX)),
+        hours_per_day: Default::default(),
         guests_per_member: Default::default(),
         buffer_minutes: Some(MAX_BUFFER_MINUTES),
         cancel_notice_minutes: Some(MAX_NOTICE_MINUTES),
@@ -226,7 +229,11 @@ fn the_largest_space_fits_the_store() {
     twice.closures[1].date = twice.closures[0].date;
     let reply = world.submit(Actor::Operator, put(twice));
     assert_eq!(reply.result, Err(Refusal::Invalid(Invalid::Closures)));
-    details.closures.push(Closure { date: "2030-01-01".parse().unwrap(), reason: None });
+    details.closures.push(Closure {
+        date: "2030-01-01".parse().unwrap(),
+        reason: None,
+        part: Added(None),
+    });
     let reply = world.submit(Actor::Operator, put(details));
     assert_eq!(reply.result, Err(Refusal::Invalid(Invalid::Closures)));
 }

@@ -305,6 +305,7 @@ pub(crate) fn desk_draft(label: &str, zone: Option<ZoneId>, at: Point) -> DeskDr
 /// As many closures as a space may have, each with the longest reason made of this character.
 pub(crate) fn largest_closures(character: &str) -> Vec<Closure> {
     let closure = |n: u8| Closure {
+        part: Default::default(),
         date: LocalDate::new(2025 + u16::from(n / 28), 1, n % 28 + 1).unwrap(),
         reason: Some(character.repeat(40).parse().unwrap()),
     };

@@ -223,7 +223,7 @@ fn inherited_rules(view: &PlaceView<'_>) -> Markup {
     };
 
     let content = html! {
-        (rules::meaning(locale, &details.rules, details.slot_minutes))
+        (rules::meaning(locale, &details))
         p { a href=(rules_path(view)) { (locale.t("place-change-rules")) } }
     };
     view.fold("rules", "room-rules", &html! { (source) }, &content)

@@ -1,26 +1,28 @@
 //! A room's own rules on its page. Each reads as a sentence, and unfolds into a form of its own.
 
 pub(super) mod shared;
-mod subject;
 
 use maud::{Markup, html};
-use mesto_booking::model::RoomChange;
+use mesto_api::spaces::wire::RoomRulesBody;
+use mesto_booking::model::{RoomChange, RoomLimits};
 use mesto_booking::values::{Added, Change, DeskId, gate};
 use mesto_service::use_cases::ShownRoom;
 use mesto_service::{Consistency, Failure};
 
-use self::subject::Subject;
 use super::{
     context::AdminContext,
+    inputs::require_valid,
     places::{
         self, place,
         view::{PlaceView, Refused},
     },
+    spaces::{rule_editor::RuleEditor, rules},
 };
 use crate::{
     PageResult,
     shared::{
-        alert::alert, calls::with_retries, flash::Flash, form::Form, locale::Locale, path::PathId,
+        alert::alert, calls::with_retries, draft::Draft, flash::Flash, form::Form, locale::Locale,
+        path::PathId,
     },
 };
 
@@ -29,30 +31,97 @@ const SUBJECT: &str = "rule";
 /// The button that saves the rule for every room of the space.
 const ALL_ROOMS: &str = "all_rooms";
 
-/// Renders a fold for each limit.
-pub(super) fn folds(view: &PlaceView<'_>, room: &ShownRoom) -> Markup {
-    html! {
-        @if view.ctx.service().is_enabled(gate::HAS_ROOM_LIMITS) {
-            @for subject in Subject::ALL { (fold(view, room, subject)) }
-        }
+/// The limits that share a sentence and a form.
+struct Subject {
+    /// Its name in forms.
+    name: &'static str,
+    /// The message of its name.
+    topic: &'static str,
+    rules: &'static [&'static str],
+    /// The messages of its last rule, with a limit and without.
+    sentences: [&'static str; 2],
+}
+
+#[rustfmt::skip]
+const SUBJECTS: [Subject; 6] = [
+    Subject { name: "length", topic: "rules-length", rules: &["shortest_slots", "longest_slots"],
+        sentences: ["room-rule-length", "room-rule-length-none"] },
+    Subject { name: "daily", topic: "rules-limits", rules: &["hours_per_day"],
+        sentences: ["means-daily-hours", "room-rule-daily-none"] },
+    Subject { name: "notice", topic: "rules-ahead", rules: &["minimum_notice_minutes"],
+        sentences: ["room-rule-notice", "room-rule-notice-none"] },
+    Subject { name: "cancelling", topic: "rules-cancelling", rules: &["cancel_notice_minutes"],
+        sentences: ["room-rule-cancel", "room-rule-cancel-none"] },
+    Subject { name: "buffer", topic: "rules-gap", rules: &["buffer_minutes"],
+        sentences: ["room-rule-buffer", "room-rule-buffer-none"] },
+    Subject { name: "check-in", topic: "rules-check-in", rules: &["check_in/release_minutes_after"],
+        sentences: ["room-rule-check-in", "room-rule-check-in-none"] },
+];
+
+impl Subject {
+    fn is_own(&self, room: &ShownRoom) -> bool {
+        let editor = RuleEditor::of_room(room);
+        rules::named(self.rules).any(|rule| editor.is_own(rule))
+    }
+
+    fn sentence(&self, locale: &Locale, room: &ShownRoom) -> String {
+        let details = &room.space.details;
+        let Some(rule) = rules::named(self.rules).last() else { return String::new() };
+        let word = |value| rule.word(locale, details.slot_minutes, value);
+
+        let value = rule.value(details).filter(|value| *value > 0 || rule.name == "hours_per_day");
+        let arguments = [
+            ("count", value.unwrap_or(0).into()),
+            ("time", word(value).into()),
+            ("shortest", word(Some(details.rules.shortest_slots.unwrap_or(1).into())).into()),
+        ];
+        locale.t_with(self.sentences[usize::from(value.is_none())], &arguments)
+    }
+
+    /// All of a room's own limits after a form.
+    fn limits_after(&self, room: &ShownRoom, form: &Form) -> Result<RoomLimits, Failure> {
+        let editor = RuleEditor::of_room(room);
+        let mut wrong = Vec::new();
+        let body: RoomRulesBody = editor.read(form, &mut wrong)?;
+        require_valid(wrong)?;
+
+        let limits = body.limits();
+        let rules = limits.overlay(room.inherited).on_grid(room.space.details.slot_minutes);
+        let first = rules::named(self.rules).next().map(|rule| editor.name(rule));
+        let pointer = format!("/{}", first.unwrap_or_default());
+        rules
+            .validate()
+            .map_err(|why| Failure::field(&pointer, "out_of_range", why.to_string()))?;
+        Ok(limits)
     }
 }
 
-fn fold(view: &PlaceView<'_>, room: &ShownRoom, subject: Subject) -> Markup {
+/// Renders a fold for each limit that the cluster's format has.
+pub(super) fn folds(view: &PlaceView<'_>, room: &ShownRoom) -> Markup {
+    let is_offered = |subject: &&Subject| {
+        let is_daily = subject.name == "daily";
+        let gate = if is_daily { gate::HAS_HOURS_PER_DAY } else { gate::HAS_ROOM_LIMITS };
+        view.ctx.service().is_enabled(gate)
+    };
+    html! { @for subject in SUBJECTS.iter().filter(is_offered) { (fold(view, room, subject)) } }
+}
+
+fn fold(view: &PlaceView<'_>, room: &ShownRoom, subject: &Subject) -> Markup {
     let ctx = view.ctx;
     let locale = &ctx.locale;
-    let sent = view.sent(subject.name());
+    let sent = view.sent(subject.name);
     let problem = sent.map(|(_, problem)| problem);
+    let editor = RuleEditor::of_room(room);
 
     let all_rooms = html! { button name=(ALL_ROOMS) value="yes" { (locale.t("room-rule-all")) } };
     let form = html! {
         form.stack method="post" action={ (places::action(room.desk.id)) "/rules" } data-send {
             (ctx.hidden_fields())
-            input type="hidden" name=(SUBJECT) value=(subject.name());
+            input type="hidden" name=(SUBJECT) value=(subject.name);
             (alert(ctx, problem))
             div.side-by-side {
-                @for field in subject.fields(locale, room, sent.map(|(form, _)| form)) {
-                    (field.show(ctx, problem))
+                @for rule in rules::named(subject.rules) {
+                    (editor.field(ctx, Draft::new(ctx, sent), rule))
                 }
             }
             (view.buttons(&all_rooms))
@@ -60,7 +129,7 @@ fn fold(view: &PlaceView<'_>, room: &ShownRoom, subject: Subject) -> Markup {
     };
 
     let saved = marked(locale, &subject.sentence(locale, room), subject.is_own(room));
-    view.fold(subject.name(), subject.topic(), &saved, &form)
+    view.fold(subject.name, subject.topic, &saved, &form)
 }
 
 /// Renders a rule's sentence, with a tag if the rule is the room's own.
@@ -80,9 +149,9 @@ pub(super) fn public_sentence(locale: &Locale, room: &ShownRoom) -> String {
 
 /// The room's own rules for a row of a list: the first as its sentence, the others by their topics.
 pub(super) fn differences(locale: &Locale, room: &ShownRoom) -> Vec<String> {
-    let limits = Subject::ALL.into_iter().filter(|subject| subject.is_own(room));
+    let limits = SUBJECTS.iter().filter(|subject| subject.is_own(room));
     let mut rules: Vec<_> =
-        limits.map(|subject| (subject.topic(), subject.sentence(locale, room))).collect();
+        limits.map(|subject| (subject.topic, subject.sentence(locale, room))).collect();
 
     let own = room.desk.room().cloned().unwrap_or_default();
     if own.approval.is_some() {
@@ -118,7 +187,7 @@ pub(super) async fn save(admin_ctx: AdminContext, id: PathId<DeskId>, form: Form
 
 async fn save_rule(admin_ctx: &AdminContext, room: ShownRoom, form: &Form) -> Result<(), Failure> {
     let AdminContext { ctx, admin, .. } = admin_ctx;
-    let subject = Subject::ALL.into_iter().find(|subject| subject.name() == form.text(SUBJECT));
+    let subject = SUBJECTS.iter().find(|subject| subject.name == form.text(SUBJECT));
     let subject = subject.ok_or(Failure::NotFound("page"))?;
 
     let rooms = if form.has(ALL_ROOMS) {
@@ -130,7 +199,7 @@ async fn save_rule(admin_ctx: &AdminContext, room: ShownRoom, form: &Form) -> Re
     // Every room is checked before the first is changed.
     let mut changes = Vec::new();
     for room in &rooms {
-        let limits = Added(Some(subject.limits_of_form(room, form)?));
+        let limits = Added(Some(subject.limits_after(room, form)?));
         changes.push((room.desk.id, RoomChange { limits, ..RoomChange::default() }));
     }
 

@@ -1,8 +1,8 @@
 //! The limits that all rooms share, as after "Apply to all rooms". A room that is added gets them.
 
-use mesto_booking::model::{RoomChange, RoomLimits};
+use mesto_booking::model::{Lengths, RoomChange, RoomLimits};
 use mesto_booking::rules::statements::itemised::shared;
-use mesto_booking::values::{Added, Change};
+use mesto_booking::values::{Added, AddedChange, Change};
 use mesto_service::Failure;
 use mesto_service::use_cases::{Floor, ShownRoom};
 
@@ -29,8 +29,8 @@ pub(in crate::admin) async fn give_to_new_rooms(
         return Ok(());
     }
 
+    let limits = shared_limits(&others);
     for room in new {
-        let limits = shared_limits(&others, room.space.details.slot_minutes);
         if limits != RoomLimits::default() {
             let change = RoomChange { limits: Added(Some(limits)), ..RoomChange::default() };
             let id = room.desk.id;
@@ -44,26 +44,24 @@ pub(in crate::admin) async fn give_to_new_rooms(
     Ok(())
 }
 
-/// The own limits that these rooms agree on, for a room with slots of this length.
-fn shared_limits(rooms: &[ShownRoom], slot_minutes: u16) -> RoomLimits {
-    let limits_of = |room: &ShownRoom| room.desk.room().and_then(|own| own.limits.get());
-    let all: Vec<_> = rooms.iter().map(|room| limits_of(room).unwrap_or_default()).collect();
-
-    // Lengths are counted in slots, and the rooms of different zones may have different ones.
-    let length = |slots_of: fn(&RoomLimits) -> Option<Option<u16>>| {
-        let minutes = rooms.iter().zip(&all).map(|(room, limits)| {
-            let slot = u32::from(room.space.details.slot_minutes);
-            slots_of(limits).map(|slots| slots.map(|slots| u32::from(slots) * slot))
-        });
-        let in_slots = |minutes: u32| {
-            u16::try_from(minutes / u32::from(slot_minutes)).unwrap_or(u16::MAX).max(1)
-        };
-        Some(shared(minutes)??.map(in_slots))
+/// The own limits that these rooms agree on.
+fn shared_limits(rooms: &[ShownRoom]) -> RoomLimits {
+    // The rooms of different zones may have different slots.
+    let limits_of = |room: &ShownRoom| {
+        let own = room.desk.own_limits();
+        let lengths = own.lengths.map(|length| length.in_minutes(room.space.details.slot_minutes));
+        RoomLimits { lengths, ..own }
     };
+    let all: Vec<_> = rooms.iter().map(limits_of).collect();
 
     RoomLimits {
-        longest_slots: length(|limits| limits.longest_slots),
-        shortest_slots: length(|limits| limits.shortest_slots),
+        lengths: Lengths {
+            longest: shared(all.iter().map(|own| own.lengths.longest)).unwrap_or_default(),
+            shortest: shared(all.iter().map(|own| own.lengths.shortest)).unwrap_or_default(),
+        },
+        hours_per_day: AddedChange(
+            shared(all.iter().map(|own| *own.hours_per_day)).unwrap_or_default(),
+        ),
         minimum_notice_minutes: shared(all.iter().map(|own| own.minimum_notice_minutes)).flatten(),
         cancel_notice_minutes: shared(all.iter().map(|own| own.cancel_notice_minutes)).flatten(),
         buffer_minutes: shared(all.iter().map(|own| own.buffer_minutes)).flatten(),

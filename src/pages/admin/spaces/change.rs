@@ -2,13 +2,17 @@
 
 use axum::extract::Path;
 use maud::Markup;
-use mesto_api::spaces::wire::{ClosureBody, SpaceChange, VisibilityBody};
+use mesto_api::spaces::wire::{
+    ClosureBody, RulesBody, SpaceChange, VisibilityBody, earliest_today,
+};
 use mesto_booking::model::{MAX_SLOT_MINUTES, MIN_SLOT_MINUTES, SpaceDetails};
 use mesto_booking::values::Slug;
 use mesto_service::{Failure, FieldError};
 
 use super::{
-    arrival, closures, earlier_form, holidays, hours, rules,
+    arrival, closures, earlier_form, holidays, hours,
+    rule_editor::{RuleEditor, point_at_rule},
+    rules::{APPROVAL, CHARGE_NO_SHOWS, PUBLIC_REQUESTS, RUNNING_SLOT},
     tabs::{self, PART, Returned, Tab},
     time_zone, typed_hours,
 };
@@ -83,10 +87,11 @@ async fn save(admin_ctx: &AdminContext, space: &str, form: &Form) -> Result<Save
 
     let AdminContext { ctx, admin, .. } = admin_ctx;
     let revision = form.text("revision").parse().ok();
+    let today = earliest_today(ctx.service());
 
     // The form is read against the space as it is stored, which supplies what the form lacks.
     let change =
-        |stored: SpaceDetails| change_of(&ctx.locale, form, &stored)?.parse()?.apply(stored);
+        |stored: SpaceDetails| change_of(&ctx.locale, form, &stored)?.parse(today)?.apply(stored);
     let call =
         || ctx.service().change_space(admin, form.write(), form.channel(), space, revision, change);
     let saved = with_retries(call).await?.value;
@@ -95,7 +100,7 @@ async fn save(admin_ctx: &AdminContext, space: &str, form: &Form) -> Result<Save
 
 fn change_of(locale: &Locale, form: &Form, stored: &SpaceDetails) -> Result<SpaceChange, Failure> {
     let mut wrong = Vec::new();
-    let rules = rules::after(form, &stored.rules, &mut wrong);
+    let rules = Some(rules_of(form, stored, &mut wrong)?);
     let slot_minutes =
         number(form, "slot_minutes", MIN_SLOT_MINUTES..=MAX_SLOT_MINUTES, &mut wrong);
     let closures = closures_of(locale, form, stored, &mut wrong)?;
@@ -118,9 +123,25 @@ fn change_of(locale: &Locale, form: &Form, stored: &SpaceDetails) -> Result<Spac
     })
 }
 
+fn rules_of(
+    form: &Form,
+    stored: &SpaceDetails,
+    wrong: &mut Vec<FieldError>,
+) -> Result<RulesBody, Failure> {
+    let switch = |name| has_field(form, name).then(|| form.optional(name).is_some());
+    Ok(RulesBody {
+        book_running_slot: switch(RUNNING_SLOT),
+        charge_no_shows: switch(CHARGE_NO_SHOWS),
+        approval: switch(APPROVAL),
+        public_requests: switch(PUBLIC_REQUESTS),
+        questions: questions::of_form(form),
+        ..RuleEditor::of_space(stored).read(form, wrong)?
+    })
+}
+
 /// Whether the form has this field. A box that was unticked sends only the value that it was first
 /// shown with, and the [earlier form](earlier_form) has every field.
-pub(super) fn has_field(form: &Form, name: &str) -> bool {
+fn has_field(form: &Form, name: &str) -> bool {
     form.has(name) || form.has(&first(name)) || !form.has(PART)
 }
 
@@ -150,6 +171,7 @@ fn visibility_of(form: &Form, wrong: &mut Vec<FieldError>) -> Option<VisibilityB
 
 /// Points an error at the field that causes it.
 fn point_at_field(error: &mut FieldError, form: &Form) {
+    point_at_rule(error);
     typed_hours::point_at_day(error);
     questions::point_at_row(error, form);
 

@@ -69,7 +69,7 @@ fn lines(text: &str) -> impl Iterator<Item = (usize, &str)> {
 fn parse(locale: &Locale, line: &str) -> Option<ClosureBody> {
     let line = text::clean(line);
     let Some((first, last, rest)) = leading_range(without_opener(&line)) else {
-        return Some(ClosureBody { date: line, until: None, reason: None });
+        return Some(ClosureBody { date: line, ..ClosureBody::default() });
     };
 
     let until = match last {
@@ -81,6 +81,7 @@ fn parse(locale: &Locale, line: &str) -> Option<ClosureBody> {
         date: meant(locale, first)?.to_string(),
         until,
         reason: (!reason.is_empty()).then(|| reason.to_owned()),
+        ..ClosureBody::default()
     })
 }
 

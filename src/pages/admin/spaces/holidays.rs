@@ -4,9 +4,12 @@
 //! A form changes only the dates that it names, so it needs no revision and undoes nobody's edit.
 
 use maud::{Markup, html};
-use mesto_api::{problem::Problem, spaces::wire::ClosureBody};
+use mesto_api::{
+    problem::Problem,
+    spaces::wire::{ClosureBody, parse_minute, show_minute},
+};
 use mesto_booking::Instant;
-use mesto_booking::values::{Closure, LocalDate, Slug};
+use mesto_booking::values::{Closure, DAY_MINUTES, LocalDate, Opening, Slug, gate};
 use mesto_service::use_cases::OutsideHours;
 use mesto_service::{Failure, FieldError};
 
@@ -15,7 +18,7 @@ use super::tabs::{self, SpaceView, Tab};
 use crate::admin::bulk_cancel;
 use crate::shared::{
     alert::alert, context::PageContext, dates::local_date, field::Field, flash::Flash, form::Form,
-    layout::icon,
+    layout::icon, locale::Locale,
 };
 
 pub(super) const PART: &str = "holiday";
@@ -23,10 +26,13 @@ pub(super) const PART: &str = "holiday";
 const FIRST_DAY: &str = "holiday/date";
 const LAST_DAY: &str = "holiday/until";
 const REASON: &str = "holiday/reason";
+/// The closed part of a half day, as `13:00-24:00`. It is blank for whole days.
+const CLOSED: &str = "holiday/closed";
 /// The holiday as it was saved. The form that adds one lacks these fields.
 const OLD_FIRST_DAY: &str = "old/date";
 const OLD_LAST_DAY: &str = "old/until";
 const OLD_REASON: &str = "old/reason";
+const OLD_CLOSED: &str = "old/closed";
 /// The name of the button that removes a holiday.
 const REMOVE: &str = "remove";
 
@@ -40,18 +46,62 @@ struct Holiday {
     first: LocalDate,
     last: LocalDate,
     reason: String,
+    part: Option<Opening>,
 }
 
 fn holidays_of(closures: &[Closure]) -> Vec<Holiday> {
     let follows = |one: &Closure, next: &Closure| {
-        one.reason == next.reason && one.date.plus_days(1) == Some(next.date)
+        (&one.reason, one.part) == (&next.reason, next.part)
+            && one.date.plus_days(1) == Some(next.date)
     };
     let holiday = |run: &[Closure]| Holiday {
         first: run[0].date,
         last: run[run.len() - 1].date,
         reason: run[0].reason.as_ref().map(ToString::to_string).unwrap_or_default(),
+        part: *run[0].part,
     };
     closures.chunk_by(follows).map(holiday).collect()
+}
+
+/// The closed part of a day as a form sends it.
+pub(super) fn part_text(part: Option<Opening>) -> String {
+    let times = part.map(|part| [part.opens_minute(), part.closes_minute()].map(show_minute));
+    times.map(|times| times.join("-")).unwrap_or_default()
+}
+
+fn part_in_words(locale: &Locale, part: Opening) -> String {
+    let id = match (part.opens_minute(), part.closes_minute()) {
+        (_, DAY_MINUTES) => "holiday-closed-from",
+        (0, _) => "holiday-closed-until",
+        _ => "holiday-closed-between",
+    };
+    let from = ("from", locale.minute(part.opens_minute()).into());
+    locale.t_with(id, &[from, ("until", locale.minute(part.closes_minute()).into())])
+}
+
+/// The choice between a whole day and the usual half days. `chosen` is offered too.
+pub(super) fn part_field(ctx: &PageContext, name: &str, label: String, chosen: &str) -> Field {
+    let afternoons = (11..=18).map(|hour| (hour * 60, DAY_MINUTES));
+    let mornings = (10..=14).map(|hour| (0, hour * 60));
+    let mut parts: Vec<_> = afternoons.chain(mornings).collect();
+    let own = chosen
+        .split_once('-')
+        .and_then(|(from, until)| parse_minute(from).zip(parse_minute(until)));
+    parts.extend(own.filter(|own| !parts.contains(own)));
+    parts.retain(|_| ctx.service().is_enabled(gate::HAS_HALF_DAYS));
+
+    let parts = parts.into_iter().filter_map(|(from, until)| Opening::new(from, until).ok());
+    let halves = parts.map(|part| (part_text(Some(part)), part_in_words(&ctx.locale, part)));
+    let whole = (String::new(), ctx.locale.t("holiday-closed-all-day"));
+    Field::select(name, label, [whole].into_iter().chain(halves), chosen)
+}
+
+/// A closure from the texts of a form.
+pub(super) fn closure(date: String, reason: Option<String>, part: Option<String>) -> ClosureBody {
+    let times = part.as_ref().map(|part| part.split_once('-').unwrap_or((part, "")));
+    let (closed_from, closed_until) =
+        times.map(|(from, until)| (from.into(), until.into())).unzip();
+    ClosureBody { date, until: None, reason, closed_from, closed_until }
 }
 
 pub(super) fn card(view: &SpaceView<'_>, outside: &OutsideHours) -> Markup {
@@ -121,7 +171,7 @@ fn fold(
 
 fn row(view: &SpaceView<'_>, holiday: &Holiday, outside: &OutsideHours) -> Markup {
     let locale = &view.ctx.locale;
-    let Holiday { first, last, reason } = holiday;
+    let Holiday { first, last, reason, part } = holiday;
     let refused = refused_form(view, holiday);
     let booked: usize = outside.days.range(first..=last).map(|(_, day)| day.bookings).sum();
 
@@ -141,6 +191,7 @@ fn row(view: &SpaceView<'_>, holiday: &Holiday, outside: &OutsideHours) -> Marku
                         } @else {
                             (locale.short_date(*first)) " – " (locale.short_date(*last))
                         }
+                        @if let Some(part) = part { " · " (part_in_words(locale, *part)) }
                     }
                     @if booked > 0 {
                         span.tag.waiting {
@@ -164,13 +215,13 @@ fn form(
     let ctx = view.ctx;
     let locale = &ctx.locale;
     let problem = refused.map(|(_, problem)| problem);
-    let [first, last, reason] = match (refused, saved) {
-        (Some((form, _)), _) => [FIRST_DAY, LAST_DAY, REASON].map(|name| form.text(name)),
+    let [first, last, reason, closed] = match (refused, saved) {
+        (Some((form, _)), _) => [FIRST_DAY, LAST_DAY, REASON, CLOSED].map(|name| form.text(name)),
         (None, Some(saved)) => {
             // A single day has no last day, so that moving it takes one field.
             let last =
                 if saved.last > saved.first { saved.last.to_string() } else { String::new() };
-            [saved.first.to_string(), last, saved.reason.clone()]
+            [saved.first.to_string(), last, saved.reason.clone(), part_text(saved.part)]
         }
         (None, None) => Default::default(),
     };
@@ -178,6 +229,7 @@ fn form(
     let first = Field::input("date", FIRST_DAY, locale.t("first-day")).value(first).required(true);
     let last = Field::input("date", LAST_DAY, locale.t("holiday-last-day")).value(last);
     let reason = Field::text(REASON, locale.t("holiday-reason")).value(reason);
+    let closed = part_field(ctx, CLOSED, locale.t("holiday-closed"), &closed);
 
     html! {
         form.stack method="post" action=(view.path(Tab::Hours)) data-send {
@@ -187,11 +239,13 @@ fn form(
                 input type="hidden" name=(OLD_FIRST_DAY) value=(saved.first);
                 input type="hidden" name=(OLD_LAST_DAY) value=(saved.last);
                 input type="hidden" name=(OLD_REASON) value=(saved.reason);
+                input type="hidden" name=(OLD_CLOSED) value=(part_text(saved.part));
             }
 
             (alert(ctx, problem))
             div.side-by-side { (first.show(ctx, problem)) (last.show(ctx, problem)) }
             (reason.show(ctx, problem))
+            (closed.show(ctx, problem))
             div.buttons {
                 button.main { (locale.t("save")) }
                 @if saved.is_some() {
@@ -211,16 +265,10 @@ pub(super) fn read(form: &Form, stored: &[Closure]) -> Result<Vec<ClosureBody>, 
     let is_replaced = |date: LocalDate| {
         old.iter().chain(&new).any(|(first, last)| (*first..=*last).contains(&date))
     };
-    let kept =
-        stored.iter().filter(|closure| !is_replaced(closure.date)).map(|closure| ClosureBody {
-            date: closure.date.to_string(),
-            until: None,
-            reason: closure.reason.as_ref().map(ToString::to_string),
-        });
+    let kept = stored.iter().filter(|closure| !is_replaced(closure.date)).map(ClosureBody::show);
     let added = new.map(|(first, last)| ClosureBody {
-        date: first.to_string(),
         until: Some(last.to_string()),
-        reason: form.optional(REASON),
+        ..closure(first.to_string(), form.optional(REASON), form.optional(CLOSED))
     });
 
     Ok(kept.chain(added).collect())
@@ -251,6 +299,7 @@ pub(super) fn point_at_field(error: &mut FieldError, form: &Form) {
 
     let field = match form.optional(LAST_DAY) {
         _ if error.pointer.ends_with("/reason") => REASON,
+        _ if error.pointer.contains("/closed_") => CLOSED,
         Some(_) => LAST_DAY,
         None => FIRST_DAY,
     };
@@ -264,6 +313,7 @@ pub(super) fn removal_flash(ctx: &PageContext, form: &Form) -> Option<Flash> {
         (FIRST_DAY, form.text(OLD_FIRST_DAY)),
         (LAST_DAY, form.text(OLD_LAST_DAY)),
         (REASON, form.text(OLD_REASON)),
+        (CLOSED, form.text(OLD_CLOSED)),
     ];
     form.has(REMOVE)
         .then(|| Flash::new(ctx.locale.t("holiday-removed")).undo(form.path().to_owned(), again))
@@ -272,7 +322,8 @@ pub(super) fn removal_flash(ctx: &PageContext, form: &Form) -> Option<Flash> {
 /// The button that offers to cancel the bookings in a holiday, if this form saves one.
 pub(in crate::admin) fn cancel_button(ctx: &PageContext, form: &Form) -> Markup {
     html! {
-        @if form.text(tabs::PART) == PART {
+        // Bulk cancel takes whole days, which would be too much on a half day.
+        @if form.text(tabs::PART) == PART && form.optional(CLOSED).is_none() {
             button name=(THEN_CANCEL) value="yes" data-leads-away { (ctx.locale.t("holiday-then-cancel")) }
         }
     }

@@ -5,7 +5,7 @@ use std::sync::LazyLock;
 use maud::{Markup, html};
 use mesto_api::{
     problem::{Code, Problem},
-    spaces::wire::{DayHours, HoursBody, RulesBody, SpaceDocument, VisibilityBody},
+    spaces::wire::{DayHours, HoursBody, RulesBody, SpaceDocument, VisibilityBody, earliest_today},
 };
 use mesto_booking::model::{MAX_SLOT_MINUTES, MIN_SLOT_MINUTES};
 use mesto_booking::values::{Change, DAY_MINUTES, MINUTE_MS, Slug, gate};
@@ -195,7 +195,7 @@ pub(in crate::admin) async fn create(
         halls: Vec::new(),
     };
 
-    let plan = document.parse()?;
+    let plan = document.parse(earliest_today(service))?;
     let call = || service.create_space(admin, form.write(), plan.clone());
     Ok(with_retries(call).await?.value.space.details.slug)
 }

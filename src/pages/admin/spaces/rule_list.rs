@@ -4,9 +4,9 @@ use maud::{Markup, html};
 use mesto_booking::model::SpaceDetails;
 
 use super::{
+    rule_editor::RuleEditor,
     rules::{
-        APPROVAL, CHARGE_NO_SHOWS, PUBLIC_REQUESTS, RULES, RUNNING_SLOT, Rule, Switch, rule_field,
-        switches,
+        self, APPROVAL, CHARGE_NO_SHOWS, PUBLIC_REQUESTS, RUNNING_SLOT, Rule, Switch, switches,
     },
     tabs::{SpaceView, Tab},
 };
@@ -57,7 +57,7 @@ const TOPICS: [Topic; 9] = [
     },
     Topic {
         name: "rules-limits",
-        rules: &["open_bookings_per_user", "hours_per_week"],
+        rules: &["open_bookings_per_user", "hours_per_day", "hours_per_week"],
         switch: None,
         when_unset: Some("rules-limits-unset"),
     },
@@ -83,7 +83,7 @@ const TOPICS: [Topic; 9] = [
 
 impl Topic {
     fn rules(&self) -> impl Iterator<Item = &'static Rule> {
-        RULES.iter().filter(|rule| self.rules.contains(&rule.name))
+        rules::named(self.rules)
     }
 
     fn switch(&self, details: &SpaceDetails) -> Option<Switch> {
@@ -92,21 +92,17 @@ impl Topic {
 
     /// Says what is saved.
     fn sentences(&self, locale: &Locale, details: &SpaceDetails) -> Vec<String> {
-        let SpaceDetails { rules, slot_minutes, .. } = details;
         let switched_on = self.switch(details).filter(|(.., is_on)| *is_on);
 
         // Zero is a setting only of a rule that can also be left out, such as a quota.
         let has_value =
-            |rule: &Rule| (rule.value)(rules).is_some_and(|value| value > 0 || rule.off.is_some());
+            |rule: &Rule| rule.value(details).is_some_and(|value| value > 0 || rule.off.is_some());
         let is_set =
             if self.rules.is_empty() { switched_on.is_some() } else { self.rules().any(has_value) };
 
         let mut sentences: Vec<String> = match self.when_unset {
             Some(message) if !is_set => vec![locale.t(message)],
-            _ => self
-                .rules()
-                .filter_map(|rule| rule.sentence(locale, rules, *slot_minutes))
-                .collect(),
+            _ => self.rules().filter_map(|rule| rule.sentence(locale, details)).collect(),
         };
         sentences.extend(switched_on.map(|(_, label, _)| format!("{}.", locale.t(label))));
         sentences
@@ -124,10 +120,11 @@ fn row(view: &SpaceView<'_>, topic: &Topic) -> Markup {
     let locale = &view.ctx.locale;
     let details = &view.whole.space.details;
     let draft = view.draft(topic.name);
+    let editor = RuleEditor::of_space(details);
 
     let content = html! {
         @if !topic.rules.is_empty() {
-            div.columns { @for rule in topic.rules() { (rule_field(locale, draft, rule, details)) } }
+            div.columns { @for rule in topic.rules() { (editor.field(view.ctx, draft, rule)) } }
         }
         @if let Some((field, label, is_on)) = topic.switch(details) {
             (draft.checkbox(field, locale.t(label), is_on))

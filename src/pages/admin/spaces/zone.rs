@@ -3,18 +3,17 @@
 use axum::extract::Path;
 use maud::{Markup, html};
 use mesto_api::{
-    meetings::wire::question::parse_questions,
     problem::Problem,
-    spaces::wire::{parse_hours, show_hours},
+    spaces::wire::{ZoneRulesBody, earliest_today, show_hours},
     wire::Fields,
 };
-use mesto_booking::model::{
-    CheckIn, MAX_NOTICE_MINUTES, MAX_SLOT_MINUTES, MIN_SLOT_MINUTES, SpaceDetails, ZoneRules,
-};
-use mesto_booking::values::Added;
+use mesto_booking::model::{MAX_SLOT_MINUTES, MIN_SLOT_MINUTES, Space, SpaceDetails, ZoneRules};
 use mesto_service::{Failure, FieldError};
 
-use super::rules::{APPROVAL, OPENS_MINUTES, PUBLIC_REQUESTS, RULES, RUNNING_SLOT, Rule, meaning};
+use super::rule_editor::{OFF, RuleEditor, point_at_rule};
+use super::rules::{
+    APPROVAL, CHARGE_NO_SHOWS, PUBLIC_REQUESTS, RULES, RUNNING_SLOT, Switch, meaning, switches,
+};
 use super::typed_hours;
 use crate::{
     PageResult,
@@ -36,36 +35,12 @@ use crate::{
     },
 };
 
-/// The value of a field that lifts the space's limit. A blank one keeps the space's.
-const OFF: &str = "off";
-
 const OWN_QUESTIONS: &str = "own_questions";
 /// The choice between the space's opening hours, which is blank, and the zone's own.
 const OWN_HOURS: &str = "own_hours";
 
 /// The space, hall and zone in the path.
 type ZonePath = (String, String, String);
-
-/// A zone's own value of the rule with this name: `None` if it has none, and `Some(None)` if it
-/// lifts the limit.
-fn own_value(own: &ZoneRules, name: &str) -> Option<Option<u32>> {
-    let wide = |value: Option<u16>| value.map(u32::from);
-    match name {
-        "days_ahead" => wide(own.days_ahead).map(Some),
-        "shortest_slots" => own.shortest_slots.map(wide),
-        "longest_slots" => own.longest_slots.map(wide),
-        "minimum_notice_minutes" => own.minimum_notice_minutes.map(Some),
-        "cancel_notice_minutes" => own.cancel_notice_minutes.map(Some),
-        "buffer_minutes" => wide(own.buffer_minutes).map(Some),
-        "open_bookings_per_user" => own.open_bookings_per_user.map(wide),
-        "hours_per_week" => own.hours_per_week.map(wide),
-        "guests_per_member" => wide(own.guests_per_member.get()).map(Some),
-        "check_in/release_minutes_after" => {
-            own.check_in.map(|check_in| wide(check_in.map(|times| times.release_minutes_after)))
-        }
-        _ => own.check_in.flatten().map(|times| Some(times.opens_minutes_before.into())),
-    }
-}
 
 pub(crate) async fn show(admin_ctx: AdminContext, Path(names): Path<ZonePath>) -> PageResult {
     zone_page(&admin_ctx, &names, None).await
@@ -98,8 +73,7 @@ async fn zone_page(
 
     let own = floor.zone_rules.get(&zone.id).cloned().unwrap_or_default();
     let effective = space.clone().for_zone(Some(&own)).details;
-    let fields =
-        ZoneFields { ctx, sent, own: &own, of_space: &space.details, effective: &effective };
+    let fields = ZoneFields { ctx, sent, own: &own, space: &space, effective: &effective };
 
     let title = format!("{}: {}", locale.t("space-rules"), zone.name);
     let home = format!("/admin/spaces/{}", space.details.slug);
@@ -117,7 +91,7 @@ async fn zone_page(
             (ctx.hidden_fields())
             (Draft::new(ctx, sent).version("version", floor.hall.version))
             (alert(ctx, sent.map(|(_, problem)| problem)))
-            (meaning(locale, &effective.rules, effective.slot_minutes))
+            (meaning(locale, &effective))
             (fields.rules())
             (fields.opening_hours())
             (fields.questions())
@@ -136,8 +110,7 @@ struct ZoneFields<'a> {
     sent: Option<(&'a Form, &'a Problem)>,
     /// The values that the zone sets itself.
     own: &'a ZoneRules,
-    /// The values that it inherits.
-    of_space: &'a SpaceDetails,
+    space: &'a Space,
     /// The values in effect: the space's details with the zone's own rules applied.
     effective: &'a SpaceDetails,
 }
@@ -148,9 +121,14 @@ impl ZoneFields<'_> {
     }
 
     fn rules(&self) -> Markup {
-        let Self { ctx, own, of_space, .. } = *self;
+        let Self { ctx, own, space, .. } = *self;
         let locale = &ctx.locale;
         let slot_minutes = own.own_slot_minutes();
+        let editor = RuleEditor::of_zone(space, own);
+        let own_switches =
+            [own.own_running_slot(), own.approval.flatten(), own.public_requests.flatten()];
+        let of_space = switches(&space.details.rules).into_iter();
+        let of_space = of_space.filter(|(name, ..)| *name != CHARGE_NO_SHOWS);
 
         html! {
             div.columns {
@@ -160,73 +138,26 @@ impl ZoneFields<'_> {
                     slot_options(locale, slot_minutes),
                     &slot_minutes.map(|minutes| minutes.to_string()).unwrap_or_default(),
                 ))
-                (self.switch(
-                    RUNNING_SLOT,
-                    "rule-book-running-slot",
-                    of_space.rules.book_running_slot.get() == Some(true),
-                    own.own_running_slot(),
-                ))
-                (self.switch(
-                    APPROVAL,
-                    "rule-approval",
-                    of_space.rules.approval.is_some(),
-                    own.approval.flatten(),
-                ))
-                (self.switch(
-                    PUBLIC_REQUESTS,
-                    "rule-public-requests",
-                    of_space.rules.public_requests.is_some(),
-                    own.public_requests.flatten(),
-                ))
-                @for rule in &RULES { (self.rule(rule)) }
+                @for (switch, own) in of_space.zip(own_switches) { (self.switch(switch, own)) }
+                @for rule in &RULES { (editor.field(ctx, self.draft(), rule)) }
             }
         }
     }
 
-    /// The blank option, which keeps the space's value. `word` is that value as it is displayed.
-    fn inherited_option(&self, word: String) -> (String, String) {
-        (String::new(), self.ctx.locale.t_with("zone-as-space", &[("value", word.into())]))
-    }
-
     /// Renders a rule that is on, off, or as in the space.
-    fn switch(&self, name: &str, label: &str, as_space: bool, own: Option<bool>) -> Markup {
+    fn switch(&self, (name, label, as_space): Switch, own: Option<bool>) -> Markup {
         let locale = &self.ctx.locale;
         let yes_or_no = |is_on| locale.t(if is_on { "zone-yes" } else { "zone-no" });
         let options = [
-            self.inherited_option(yes_or_no(as_space)),
+            (
+                String::new(),
+                locale.t_with("zone-as-space", &[("value", yes_or_no(as_space).into())]),
+            ),
             ("yes".to_owned(), yes_or_no(true)),
             (OFF.to_owned(), yes_or_no(false)),
         ];
         let current = own.map_or("", |is_on| if is_on { "yes" } else { OFF });
         self.draft().choice(name, &locale.t(label), options, current)
-    }
-
-    /// Renders a rule with a number: as in the space, without a limit, or one of the usual values.
-    fn rule(&self, rule: &Rule) -> Markup {
-        let locale = &self.ctx.locale;
-        let slot_minutes = self.effective.slot_minutes;
-        let value = own_value(self.own, rule.name);
-
-        let as_space = self.inherited_option(rule.word(
-            locale,
-            slot_minutes,
-            (rule.value)(&self.of_space.rules),
-        ));
-        // The opening time of a check-in cannot be lifted by itself, so it has no such option.
-        let off =
-            rule.off.filter(|id| *id != "rule-usual").map(|id| (OFF.to_owned(), locale.t(id)));
-        let options = [as_space].into_iter().chain(off).chain(rule.options(
-            locale,
-            slot_minutes,
-            value.flatten(),
-        ));
-
-        let current = match value {
-            None => String::new(),
-            Some(None) => OFF.to_owned(),
-            Some(Some(number)) => number.to_string(),
-        };
-        self.draft().choice(&rule.field(), &rule.label(locale), options, &current)
     }
 
     fn opening_hours(&self) -> Markup {
@@ -266,99 +197,29 @@ impl ZoneFields<'_> {
     }
 }
 
-/// Sets the rules of a form. The floor plan editor's form has only the slot length, and leaves the
-/// others as they are.
-fn apply(
-    form: &Form,
-    rules: &mut ZoneRules,
-    space_check_in: Option<CheckIn>,
-) -> Result<(), Failure> {
-    let mut wrong: Vec<FieldError> = Vec::new();
+/// A zone's rules after a form. The floor plan editor's form has only the slot length.
+fn after(form: &Form, space: &Space, stored: &ZoneRules) -> Result<ZoneRulesBody, Failure> {
+    let mut wrong = Vec::new();
+    let mut rules: ZoneRulesBody = RuleEditor::of_zone(space, stored).read(form, &mut wrong)?;
     rules.slot_minutes =
-        Added(Some(number(form, "slot_minutes", MIN_SLOT_MINUTES..=MAX_SLOT_MINUTES, &mut wrong)));
-    if form.all(RUNNING_SLOT).is_empty() {
-        return require_valid(wrong);
-    }
+        Some(number(form, "slot_minutes", MIN_SLOT_MINUTES..=MAX_SLOT_MINUTES, &mut wrong));
+    require_valid(wrong)?;
 
-    let switch = |name| Some(form.optional(name).map(|value| value != OFF));
-    rules.book_running_slot = Added(switch(RUNNING_SLOT));
-    rules.approval = Added(switch(APPROVAL));
-    rules.public_requests = Added(switch(PUBLIC_REQUESTS));
+    let switch = |name| form.has(name).then(|| form.optional(name).map(|value| value != OFF));
+    rules.book_running_slot = switch(RUNNING_SLOT);
+    rules.approval = switch(APPROVAL);
+    rules.public_requests = switch(PUBLIC_REQUESTS);
 
     if form.has(OWN_HOURS) {
-        let mut fields = Fields::new();
-        let own = if form.optional(OWN_HOURS).is_some() {
-            parse_hours(&mut fields, "/opening_hours", &typed_hours::read(form))
-        } else {
-            None
-        };
-        rules.opening_hours = fields.finish(Some(own))?;
+        rules.opening_hours = form.optional(OWN_HOURS).map(|_| typed_hours::read(form));
     }
-
     if let Some(typed) = questions::of_form(form) {
-        let mut fields = Fields::new();
-        let own = parse_questions(&mut fields, "/rules/questions", &typed);
         // Questions that were typed are meant, with or without the tick.
         let is_own = form.optional(OWN_QUESTIONS).is_some()
-            || rules.own_questions().is_none() && !own.is_empty();
-        rules.questions = Added(Some(fields.finish(Some(is_own.then_some(own)))?));
+            || stored.own_questions().is_none() && !typed.is_empty();
+        rules.questions = Some(is_own.then_some(typed));
     }
-
-    apply_numbers(form, rules, &mut wrong);
-    rules.check_in = parse_check_in(form, space_check_in, &mut wrong);
-    require_valid(wrong)
-}
-
-/// Parses a zone's limit: `None` keeps the space's, and `Some(None)` lifts it.
-fn parse_limit(form: &Form, name: &str, wrong: &mut Vec<FieldError>) -> Option<Option<u16>> {
-    let field = format!("rules/{name}");
-    if form.text(&field) == OFF {
-        return Some(None);
-    }
-    number(form, &field, 0..=u16::MAX, wrong).map(Some)
-}
-
-/// Sets the notice periods and the limits of a form.
-fn apply_numbers(form: &Form, rules: &mut ZoneRules, wrong: &mut Vec<FieldError>) {
-    let mut notice = |name| number(form, name, 0..=MAX_NOTICE_MINUTES, wrong);
-    rules.minimum_notice_minutes = notice("rules/minimum_notice_minutes");
-    rules.cancel_notice_minutes = notice("rules/cancel_notice_minutes");
-
-    let mut limit = |name| parse_limit(form, name, wrong);
-    rules.days_ahead = limit("days_ahead").flatten();
-    rules.buffer_minutes = limit("buffer_minutes").flatten();
-    rules.guests_per_member = Added(limit("guests_per_member").flatten());
-    rules.shortest_slots = limit("shortest_slots");
-    rules.longest_slots = limit("longest_slots");
-    rules.open_bookings_per_user = limit("open_bookings_per_user");
-    rules.hours_per_week = limit("hours_per_week");
-}
-
-/// Parses a zone's check-in: `None` keeps the space's, and `Some(None)` turns it off.
-fn parse_check_in(
-    form: &Form,
-    of_space: Option<CheckIn>,
-    wrong: &mut Vec<FieldError>,
-) -> Option<Option<CheckIn>> {
-    let opens = parse_limit(form, "check_in/opens_minutes_before", wrong).flatten();
-    let mut release = parse_limit(form, "check_in/release_minutes_after", wrong);
-
-    // A zone has both times of a check-in or neither, so one that is left blank is copied from the
-    // space.
-    if opens.is_some() && release.is_none() {
-        release = of_space.map(|times| Some(times.release_minutes_after));
-    }
-    if opens.is_some() && release.is_none() {
-        let field = "/rules/check_in/opens_minutes_before";
-        let why = "check-in needs a release time too";
-        wrong.push(FieldError::new(field, "needs_release", why));
-    }
-
-    let opens_minutes_before =
-        opens.or(of_space.map(|value| value.opens_minutes_before)).unwrap_or(OPENS_MINUTES);
-    release.map(|minutes| {
-        minutes.map(|release_minutes_after| CheckIn { opens_minutes_before, release_minutes_after })
-    })
+    Ok(rules)
 }
 
 pub(crate) async fn save(
@@ -384,7 +245,10 @@ pub(crate) async fn save(
             .iter_mut()
             .find(|own| own.id.is_some_and(|id| id.to_string() == *zone))
             .ok_or(Failure::NotFound("zone"))?;
-        apply(&form, &mut own.rules, whole.space.details.rules.check_in)?;
+        let mut fields = Fields::new();
+        let body = after(&form, &whole.space, &own.rules)?;
+        let rules = body.parse(&mut fields, "/rules", earliest_today(service));
+        own.rules = fields.finish(rules)?;
 
         let write = form.write();
         let place = (space.as_str(), Some(hall.as_str()));
@@ -412,15 +276,9 @@ pub(crate) async fn save(
     }
 }
 
-/// A zone is saved with its hall, so an error names a rule by the zone's place there, or by the
-/// rule's name alone. This points it at the form's field.
 fn point_at_field(error: &mut FieldError, form: &Form) {
-    let path = error.pointer.trim_start_matches('/');
-    let rule = path.rsplit_once("rules/").map_or(path, |(_, rule)| rule);
-    if rule == "questions" || RULES.iter().any(|known| known.name == rule) {
-        error.pointer = format!("/rules/{rule}");
-    }
-
+    error.pointer = error.pointer.replace("/rules/opening_hours", "/opening_hours");
+    point_at_rule(error);
     typed_hours::point_at_day(error);
     questions::point_at_row(error, form);
 }

@@ -173,7 +173,8 @@ impl Sheet<'_> {
                 // That is each day on which the desk can be booked. Its zone may have other hours
                 // and closures than the space.
                 let space = self.ctx.service().rules_at(self.ctx.viewer(), first.desk).await?;
-                closures.extend(space.details.closures.iter().map(|closure| closure.date));
+                let whole = space.details.closures.iter().filter(|closure| closure.part.is_none());
+                closures.extend(whole.map(|closure| closure.date));
                 let hours = &space.details.opening_hours;
                 let open = (0..WEEKDAYS.len()).filter(|day| !hours.of_weekday(*day).is_empty());
                 Vec::from_iter(open.map(|day| WEEKDAYS[day].to_owned()))

@@ -23,6 +23,8 @@ mod closed_time;
 mod slots;
 mod time_zone;
 
+use std::borrow::Cow;
+
 use jiff::{ToSpan, tz::TimeZone};
 use mesto_booking::model::{Grid, GridRefusal, MAX_DAYS_AHEAD, Space};
 use mesto_booking::values::{Added, DAY_MINUTES, DAY_MS, LocalDate, LocalStart, Opening};
@@ -153,7 +155,7 @@ impl<'a> Schedule<'a> {
     fn has_uneven_slots(&self, dates: &[LocalDate]) -> bool {
         let mut openings = dates.iter().flat_map(|date| self.openings(*date));
         let mut days = dates.iter().filter_map(|date| self.day(*date));
-        openings.any(|opening| self.is_one_slot(*opening))
+        openings.any(|opening| self.is_one_slot(opening))
             || days.any(|day| !day.length_ms().abs_diff(DAY_MS).is_multiple_of(self.slot_ms()))
     }
 
@@ -238,21 +240,24 @@ impl Schedule<'_> {
     }
 
     fn is_closure(&self, date: LocalDate) -> bool {
-        self.space.details.closures.iter().any(|closure| closure.date == date)
+        self.space.details.closures.iter().any(|closure| closure.covers(date))
     }
 
-    /// Returns the opening hours of a date's weekday, even if the date is a closure.
-    fn openings(&self, date: LocalDate) -> &[Opening] {
-        let Some(date) = to_civil(date) else {
-            return &[];
-        };
-        let days_since_monday = date.weekday().to_monday_zero_offset().unsigned_abs();
-        self.space.details.opening_hours.of_weekday(usize::from(days_since_monday))
+    /// Returns the opening hours of a date, even if it is a closure. A half day shortens them.
+    fn openings(&self, date: LocalDate) -> impl Iterator<Item = Opening> {
+        let details = &self.space.details;
+        let mut openings = Cow::Borrowed(details.opening_hours.of_weekday(date.weekday().into()));
+
+        let closures = details.closures.iter().filter(|closure| closure.date == date);
+        for part in closures.filter_map(|closure| *closure.part) {
+            openings = openings.iter().flat_map(|opening| opening.without(part)).collect();
+        }
+        (0..openings.len()).map(move |number| openings[number])
     }
 
     /// As [`Self::openings`], in UTC.
     fn opening_intervals(&self, date: LocalDate) -> impl Iterator<Item = Interval> {
-        self.openings(date).iter().filter_map(move |opening| self.opening_interval(date, *opening))
+        self.openings(date).filter_map(move |opening| self.opening_interval(date, opening))
     }
 
     /// Converts an opening on a date to UTC. Returns `None` if the clocks skip all of it.

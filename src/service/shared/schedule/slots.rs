@@ -120,8 +120,7 @@ impl Schedule<'_> {
         let slot_ms = self.slot_ms();
         let openings = self
             .openings(date)
-            .iter()
-            .filter_map(move |opening| Some((*opening, self.opening_interval(date, *opening)?)));
+            .filter_map(move |opening| Some((opening, self.opening_interval(date, opening)?)));
 
         openings.flat_map(move |(opening, open)| {
             // An opening's real length differs from its length on the clock if the clocks change in

@@ -8,8 +8,11 @@ use mesto_booking::values::{Added, Closure, OpeningHours, SpaceId};
 fn space(zone: &str, openings: &[(u16, u16)], slot_minutes: u16, closures: &[&str]) -> Space {
     let openings: Vec<Opening> =
         openings.iter().map(|(from, to)| Opening::new(*from, *to).expect("in order")).collect();
-    let closures =
-        closures.iter().map(|date| Closure { date: date.parse().expect("a date"), reason: None });
+    let closures = closures.iter().map(|date| Closure {
+        date: date.parse().expect("a date"),
+        reason: None,
+        part: Added(None),
+    });
     Space {
         id: SpaceId::from_number(1),
         details: SpaceDetails {

@@ -230,7 +230,7 @@ fn day(
         .unwrap_or(today);
     let closures = &space.details.closures;
     let closure =
-        closures.iter().find(|closure| closure.date == date).map(|closure| closure.reason.clone());
+        closures.iter().find(|closure| closure.covers(date)).map(|closure| closure.reason.clone());
 
     let DayContents { slots, grids, desks, opens, blocks, desks_outside_plan, lacks_membership } =
         contents(view, whole, (date, nights), moving)?;

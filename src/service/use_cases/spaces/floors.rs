@@ -30,6 +30,8 @@ pub struct Floor {
     pub desks: Vec<Desk>,
     /// The rules of zones, of this hall and of others.
     pub zone_rules: BTreeMap<ZoneId, ZoneRules>,
+    /// The slot length of its space.
+    pub slot_minutes: u16,
 }
 
 /// A space, with the numbers of its halls and desks.
@@ -84,7 +86,10 @@ impl Service {
             let command = self.space_of(&Staff::from(*admin), name).await.and_then(|space| {
                 let command = Command::PutSpace {
                     space: Some(space.id),
-                    details: self.check_zones_fit(space.id, change(space.details)?)?,
+                    details: self.check_zones_fit(
+                        (space.id, space.details.slot_minutes),
+                        self.storable(change(space.details)?),
+                    )?,
                     expected_revision: Some(expected_revision.unwrap_or(space.schedule_revision)),
                 };
                 self.check_affected(admin, channel, space.id, &command)?;
@@ -191,11 +196,11 @@ impl Service {
             let old = hall.map(|name| hall_named(&halls, name)).transpose()?;
             let desks = old.map_or_else(Vec::new, |old| query::desks_of_hall(view.store, old));
 
-            check_floor_fits(&draft, &space.details)?;
             let mut floor = draft.clone();
             resolve_floor(&mut floor, &halls, old, &desks)?;
             let rules = query::zone_rules_of_space(view.store, space.id);
-            keep_left_out(&mut floor, &desks, &rules);
+            self.keep_left_out(&mut floor, &space.details, &desks, &rules);
+            check_floor_fits(&floor, &space.details)?;
 
             let hall = old.map(|old| old.id);
             let command = Command::PutFloor {
@@ -270,18 +275,45 @@ impl Service {
     /// space's. A concurrent change of a zone's rules changes the revision that the proposal names.
     fn check_zones_fit(
         &self,
-        space: SpaceId,
+        (space, old_slot_minutes): (SpaceId, u16),
         details: SpaceDetails,
     ) -> Result<SpaceDetails, Failure> {
         let zones = self.read_local(|view| query::zone_rules_of_space(view.store, space))?;
         for rules in zones.value.values() {
-            if let Err(invalid) = rules.limits(details.rules).validate() {
-                let pointer = format!("/rules/{}", invalid.field());
+            // A zone that shares the space's slots keeps its lengths if those change.
+            let mut rules = rules.clone();
+            let slot_minutes = rules.own_slot_minutes().unwrap_or(old_slot_minutes);
+            rules.lengths = rules.lengths.map(|length| length.in_minutes(slot_minutes));
+
+            if let Err(invalid) = rules.limits(&details).validate() {
+                let pointer = format!("/rules/{}", details.rules.field_of(invalid));
                 let why = format!("with the rules that a zone has of its own: {invalid}");
                 return Err(Failure::field(&pointer, "out_of_range", why));
             }
         }
         Ok(details)
+    }
+
+    /// Keeps the stored settings that a floor does not name, and drops those that it only repeats.
+    fn keep_left_out(
+        &self,
+        floor: &mut FloorDraft,
+        space: &SpaceDetails,
+        desks: &[Desk],
+        rules: &BTreeMap<ZoneId, ZoneRules>,
+    ) {
+        for zone in &mut floor.hall.zones {
+            let old = zone.id.and_then(|id| rules.get(&id));
+            self.settle_zone(&mut zone.rules, (space, old), space.slot_minutes);
+            zone.rules = std::mem::take(&mut zone.rules).over(old);
+        }
+        for desk in &mut floor.desks {
+            let old = desks.iter().find(|old| Some(old.id) == desk.id);
+            let zone = desk.zone.and_then(|number| floor.hall.zones.get(usize::from(number)));
+            let slot_minutes = space.slot_minutes_in(zone.map(|zone| &zone.rules));
+            self.settle_room(&mut desk.spec, (space, rules), old, slot_minutes);
+            desk.spec.retain_changes(old);
+        }
     }
 
     /// Waits until this node has applied a proposal, and then reads its result.
@@ -296,18 +328,6 @@ impl Service {
             self.read_local(reader)?.found_or(Failure::NotFound("record any more"))
         };
         indexed.await.map_err(Failure::after)
-    }
-}
-
-/// Keeps the stored settings that a floor does not name, and drops those that it only repeats.
-fn keep_left_out(floor: &mut FloorDraft, desks: &[Desk], rules: &BTreeMap<ZoneId, ZoneRules>) {
-    for zone in &mut floor.hall.zones {
-        let old = zone.id.and_then(|id| rules.get(&id));
-        zone.rules = std::mem::take(&mut zone.rules).over(old);
-    }
-    for desk in &mut floor.desks {
-        let old = desks.iter().find(|old| Some(old.id) == desk.id);
-        desk.spec.retain_changes(old);
     }
 }
 
@@ -326,15 +346,18 @@ pub(crate) fn hall_named<'a>(halls: &'a [Hall], name: &str) -> Result<&'a Hall, 
 fn floor(view: &ReadView<'_>, hall: Hall) -> Floor {
     let mut desks = query::desks_of_hall(view.store, &hall);
     desks.retain(|desk| !desk.is_archived());
-    Floor { desks, zone_rules: query::zone_rules_of_space(view.store, hall.space), hall }
+    let space = query::space(view.store, hall.space).expect("a hall's space exists");
+    let zone_rules = query::zone_rules_of_space(view.store, hall.space);
+    Floor { hall, desks, zone_rules, slot_minutes: space.details.slot_minutes }
 }
 
 /// Refuses a floor with a zone in which nobody could book, by its own rules together with the
 /// space's.
 fn check_floor_fits(floor: &FloorDraft, space: &SpaceDetails) -> Result<(), Failure> {
     for (number, zone) in floor.hall.zones.iter().enumerate() {
-        if let Err(invalid) = zone.rules.limits(space.rules).validate() {
-            let pointer = format!("/zones/{number}/rules/{}", invalid.field());
+        let limits = zone.rules.limits(space);
+        if let Err(invalid) = limits.validate() {
+            let pointer = format!("/zones/{number}/rules/{}", limits.field_of(invalid));
             let why = format!("with the rules of the space: {invalid}");
             return Err(Failure::field(&pointer, "out_of_range", why));
         }

@@ -8,6 +8,7 @@ pub mod events;
 pub mod floors;
 pub mod grids;
 pub mod layout;
+pub(crate) mod lengths;
 mod messages;
 pub(crate) mod names;
 pub(crate) mod occupancy;

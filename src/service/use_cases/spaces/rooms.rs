@@ -89,6 +89,12 @@ impl Service {
         (mut change, code): (RoomChange, Change<Code>),
         photo: Option<Bytes>,
     ) -> Result<Indexed<Desk>, Failure> {
+        if let Some(limits) = change.limits.as_mut() {
+            let stored = self.desk(admin, Consistency::Linearizable, desk).await?.value;
+            let slot_minutes = self.slot_minutes_at(&stored)?;
+            self.settle(&mut limits.lengths, stored.own_limits().lengths, [slot_minutes; 2]);
+        }
+
         let mut image = None;
         if let Some(file) = photo {
             let converted = self.convert_image(ImageOwner::Room(Since, desk), file).await?;

@@ -31,7 +31,9 @@ async fn each_limit_binds_the_room_and_not_the_desk() {
             club.book("ben", place, "03-04", (14, 15)).await;
         }
 
-        assert_eq!(succeeded(set_rules(&club, rules.clone()).await)["rules"], rules);
+        let mut shown = succeeded(set_rules(&club, rules.clone()).await)["rules"].take();
+        shown.as_object_mut().expect("rules").retain(|name, _| !name.ends_with("est_minutes"));
+        assert_eq!(shown, rules);
 
         assert_eq!(club.try_book("anna", &club.room, "03-04", hours).await.body["code"], code);
         club.book("anna", &club.desk, "03-04", hours).await;
@@ -80,7 +82,7 @@ async fn a_room_that_would_refuse_is_no_alternative() {
             );
         })
         .await;
-    assert!(space.to_string().contains(r#""rules":{"longest_slots":1}"#));
+    assert!(space.to_string().contains(r#""longest_slots":1"#));
     club.book("ben", &club.room, "03-04", (9, 11)).await;
 
     let refused = club.try_book("anna", &club.room, "03-04", (9, 11)).await;

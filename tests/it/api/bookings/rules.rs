@@ -101,7 +101,8 @@ async fn the_rules_of_a_space_are_shown_as_they_were_put() {
     let rules = json!({
         "minimum_notice_minutes": 5, "days_ahead": 10, "longest_slots": 8, "shortest_slots": 2,
         "open_bookings_per_user": 3, "hours_per_week": 20, "buffer_minutes": 15, "cancel_notice_minutes": 90,
-        "book_running_slot": true, "guests_per_member": 2,
+        "book_running_slot": true, "guests_per_member": 2, "hours_per_day": 6,
+        "longest_minutes": 480, "shortest_minutes": 120,
         "check_in": {"opens_minutes_before": 15, "release_minutes_after": 20}
     });
     let app = with_rules(rules.clone()).await;
@@ -138,7 +139,7 @@ async fn a_zone_s_rules_take_the_place_of_its_space_s_and_are_shown() {
     let app = Fixture::new();
     let rules = json!({
         "opening_hours": {"mon": [], "tue": [["10:30", "13:30"]], "wed": [], "thu": [], "fri": [], "sat": [], "sun": []},
-        "closures": [], "longest_slots": null, "buffer_minutes": 30, "open_bookings_per_user": 1
+        "closures": [], "longest_slots": null, "longest_minutes": null, "buffer_minutes": 30, "open_bookings_per_user": 1
     });
     let space = put_document(&app, &with_quiet(&rules)).await;
     assert_eq!(space["halls"][0]["zones"][0]["rules"], rules);

@@ -64,6 +64,7 @@ impl<'a> Case<'a> {
             Rule::SpaceOpen
             | Rule::DeskActive
             | Rule::OpenBookings
+            | Rule::HoursPerDay
             | Rule::HoursPerWeek
             | Rule::HoursPerMonth
             | Rule::UserFree => self.only_shrinks(),

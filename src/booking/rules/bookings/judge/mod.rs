@@ -19,6 +19,7 @@
 //! | 5 | notice, days ahead, longest and shortest duration | `time.rs` |
 //! | | the user's plan and team include the desk | `memberships.rs` |
 //! | | open bookings, and hours a week | `quotas.rs` |
+//! | | hours a day | `daily_hours.rs` |
 //! | | hours a month, and allowances | `memberships.rs` |
 //! | 6 | the desk is not blocked, assigned or taken, and the buffer is kept | `conflicts.rs` |
 //! | 7 | the user has no other booking of that kind | `conflicts.rs` |
@@ -39,6 +40,7 @@
 mod cancellation;
 mod changes;
 mod conflicts;
+mod daily_hours;
 pub(crate) mod guests;
 mod memberships;
 mod occupied;
@@ -142,7 +144,7 @@ impl ZoneContext {
 
     /// The space's limits, overridden by those that the zone sets.
     pub(crate) fn limits(&self) -> Rules {
-        self.zone.limits(self.space.details.rules)
+        self.zone.limits(&self.space.details)
     }
 }
 
@@ -296,11 +298,14 @@ impl<'a> Case<'a> {
             Rule::LongestBooking => self.longest_booking(),
             Rule::ShortestBooking => self.shortest_booking(),
             Rule::InPlan => self.in_plan(),
-            // These three look at the user's other bookings, which a guest does not have.
-            Rule::OpenBookings | Rule::HoursPerWeek | Rule::UserFree if !self.has_user() => {
+            // These look at the user's other bookings, which a guest does not have.
+            Rule::OpenBookings | Rule::HoursPerDay | Rule::HoursPerWeek | Rule::UserFree
+                if !self.has_user() =>
+            {
                 Verdict::Satisfied
             }
             Rule::OpenBookings => self.open_bookings(),
+            Rule::HoursPerDay => self.hours_per_day(),
             Rule::HoursPerWeek => self.hours_per_week(),
             Rule::HoursPerMonth => match self.hours_per_month() {
                 Verdict::Satisfied => self.allowances(),

@@ -9,7 +9,7 @@ use crate::model::{GridRefusal, MAX_DAYS_AHEAD, Overrides, Refusal};
 use crate::values::{DAY_MS, MINUTE_MS};
 
 /// The rules that staff can override. A rule's position is its stored bit, so a new one goes last.
-const OVERRIDABLE: [Rule; 10] = [
+const OVERRIDABLE: [Rule; 11] = [
     Rule::OpeningHours,
     Rule::Closures,
     Rule::MinimumNotice,
@@ -20,6 +20,7 @@ const OVERRIDABLE: [Rule; 10] = [
     Rule::HoursPerWeek,
     Rule::HoursPerMonth,
     Rule::Buffer,
+    Rule::HoursPerDay,
 ];
 
 impl Overrides {
@@ -64,7 +65,7 @@ impl Overrides {
 
     /// Its rules, in order of precedence.
     pub fn rules(self) -> impl Iterator<Item = Rule> {
-        OVERRIDABLE.into_iter().filter(move |rule| self.contains(*rule))
+        Rule::ALL.iter().copied().filter(move |rule| self.contains(*rule))
     }
 }
 
@@ -112,9 +113,7 @@ impl Case<'_> {
             return None;
         }
 
-        let of_space = self.context.space.details.slot_minutes;
-        let slot_minutes = self.context.zone.own_slot_minutes().unwrap_or(of_space);
-        let slot_ms = u64::from(slot_minutes.max(1)) * MINUTE_MS;
+        let slot_ms = u64::from(self.slot_minutes().max(1)) * MINUTE_MS;
         Some(u16::try_from(interval.length_ms().div_ceil(slot_ms)).unwrap_or(u16::MAX))
     }
 
@@ -137,6 +136,6 @@ impl Case<'_> {
         let local = self.candidate.placement.local;
         let days = local.days(self.interval()).take(MAX_DAYS_TOUCHED);
         let dates: Vec<_> = days.map(|(date, _)| date).collect();
-        closures.any(|closure| dates.contains(&closure.date))
+        closures.any(|closure| dates.iter().any(|date| closure.covers(*date)))
     }
 }

@@ -131,7 +131,7 @@ impl Case<'_> {
     }
 
     /// Reads the user's stays of the desk's kind, in all spaces, from the day `first` on.
-    fn stays_from(&self, first: UtcDay, max_timetables: usize) -> Vec<Stay> {
+    pub(super) fn stays_from(&self, first: UtcDay, max_timetables: usize) -> Vec<Stay> {
         let user = self.candidate.user;
         let kind = self.desk.kind();
         keys::user_timetable::of_kind_from_day(self.store, user, kind, first, max_timetables)

@@ -56,6 +56,8 @@ rules! {
     InPlan = "in_plan";
     /// 5: the user's open bookings.
     OpenBookings = "open_bookings";
+    /// 5: the user's hours of each day.
+    HoursPerDay = "hours_per_day";
     /// 5: the user's hours of the week.
     HoursPerWeek = "hours_per_week";
     /// 5: the hours a month of the user's membership plan, and the user's allowances.
@@ -133,6 +135,7 @@ impl Rule {
         Rule::NotStarted,
         Rule::InPlan,
         Rule::OpenBookings,
+        Rule::HoursPerDay,
         Rule::HoursPerWeek,
         Rule::HoursPerMonth,
         Rule::NotBlocked,
@@ -156,6 +159,7 @@ impl Rule {
         Rule::ShortestBooking,
         Rule::InPlan,
         Rule::OpenBookings,
+        Rule::HoursPerDay,
         Rule::HoursPerWeek,
         Rule::HoursPerMonth,
         Rule::UserFree,
@@ -169,14 +173,20 @@ impl Rule {
     pub(crate) const OF_PEOPLE: &'static [Rule] = &[
         Rule::InPlan,
         Rule::OpenBookings,
+        Rule::HoursPerDay,
         Rule::HoursPerWeek,
         Rule::HoursPerMonth,
         Rule::UserFree,
     ];
 
     /// The rules about the user's other bookings.
-    pub(crate) const OF_OTHER_BOOKINGS: &'static [Rule] =
-        &[Rule::OpenBookings, Rule::HoursPerWeek, Rule::HoursPerMonth, Rule::UserFree];
+    pub(crate) const OF_OTHER_BOOKINGS: &'static [Rule] = &[
+        Rule::OpenBookings,
+        Rule::HoursPerDay,
+        Rule::HoursPerWeek,
+        Rule::HoursPerMonth,
+        Rule::UserFree,
+    ];
 
     /// The rules about the booking that moves, not about its target.
     pub const OF_MOVES: &'static [Rule] =

@@ -40,6 +40,10 @@ impl Case<'_> {
         require(is_current, || Refusal::StaleSchedule { current })
     }
 
+    pub(super) fn slot_minutes(&self) -> u16 {
+        self.context.space.details.slot_minutes_in(Some(&self.context.zone))
+    }
+
     /// How many slots the interval covers, if it lies on the grid.
     pub(super) fn slots(&self) -> Option<u16> {
         let slots = match self.candidate.placement.grid {

@@ -47,11 +47,11 @@ mod wait_details;
 
 use mesto_booking::model::{
     BlockDraft, Command, Conflict, DeskDraft, Draw, Frequency, Grid, ImportRow, InTheWay, Invalid,
-    Language, MailCommand, MailFailure, PlanLabel, Point, Preferences, Quota, RecordKind,
-    Recurrence, Role, Seat, SendAttempt, Topic, Wall, Weekdays, ZoneDraft, ZoneRules,
+    Language, Length, Lengths, MailCommand, MailFailure, PlanLabel, Point, Preferences, Quota,
+    RecordKind, Recurrence, Role, Seat, SendAttempt, Topic, Wall, Weekdays, ZoneDraft, ZoneRules,
 };
 use mesto_booking::values::{
-    Added, BlockId, BookingId, Closure, DeskId, EmailId, GroupId, HallId, KeyId, KeySecret,
+    Added, BlockId, BookingId, Change, Closure, DeskId, EmailId, GroupId, HallId, KeyId, KeySecret,
     PasswordHash, Seed, SeriesId, SessionId, SpaceId, TokenHash, UserId, WaitId, ZoneId, codec,
 };
 use mesto_booking::{
@@ -166,6 +166,7 @@ fn layout_commands(
 ) -> Vec<(&'static str, Actor, Command)> {
     let mut details = space_details("nevsky");
     details.closures = vec![Closure {
+        part: Default::default(),
         date: "2025-01-01".parse().unwrap(),
         reason: Some("Новый год".parse().unwrap()),
     }];
@@ -228,7 +229,10 @@ fn late_commands() -> Vec<(&'static str, Actor, Command)> {
         name: "Команда".parse().unwrap(),
         kind: "team".parse().unwrap(),
         rules: ZoneRules {
-            longest_slots: Some(None),
+            lengths: Lengths {
+                longest: Length::of_slots(Change::Clear),
+                shortest: Length::of_slots(Change::Keep),
+            },
             buffer_minutes: Some(30),
             opening_hours: Some(space_details("nevsky").opening_hours),
             ..ZoneRules::default()

@@ -483,7 +483,7 @@ impl Model {
         let (_, space, _) = self.desks.iter().find(|(id, ..)| *id == desk).unwrap();
         let rules = self.spaces[*space].2;
         let zone = self.zone_of.get(&desk).and_then(|zone| self.zones.get(zone));
-        zone.map_or(rules, |zone| zone.limits(rules))
+        zone.map_or(rules, |zone| zone.overlay(rules))
     }
 
     /// Returns the scope of a quota for a booking in this zone: the zone if it sets the quota, or

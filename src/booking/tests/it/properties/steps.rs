@@ -1,7 +1,7 @@
 //! The steps of random histories, and their generators.
 
 use mesto_booking::Interval;
-use mesto_booking::model::{CheckIn, GridRefusal, Rules, ZoneRules};
+use mesto_booking::model::{CheckIn, GridRefusal, Length, Lengths, Rules, ZoneRules};
 use mesto_booking::values::Added;
 
 use crate::world::moment;
@@ -164,6 +164,7 @@ fn some_rules() -> impl Strategy<Value = Rules> {
                 charge_no_shows: Default::default(),
                 approval: Default::default(),
                 public_requests: Default::default(),
+                ..Rules::default()
             },
         )
 }
@@ -174,14 +175,17 @@ fn some_zone_rules() -> impl Strategy<Value = ZoneRules> {
         |(rules, own)| ZoneRules {
             minimum_notice_minutes: own[0].then_some(rules.minimum_notice_minutes),
             days_ahead: own[1].then_some(rules.days_ahead),
-            longest_slots: own[2].then_some(rules.longest_slots),
-            shortest_slots: own[3].then_some(rules.shortest_slots),
+            lengths: Lengths {
+                longest: Length::of_slots(own[2].then_some(rules.longest_slots).into()),
+                shortest: Length::of_slots(own[3].then_some(rules.shortest_slots).into()),
+            },
             open_bookings_per_user: own[4].then_some(rules.open_bookings_per_user),
             hours_per_week: own[5].then_some(rules.hours_per_week),
             buffer_minutes: own[6].then_some(rules.buffer_minutes),
             cancel_notice_minutes: own[7].then_some(rules.cancel_notice_minutes),
             check_in: own[8].then_some(rules.check_in),
             slot_minutes: Default::default(),
+            hours_per_day: Default::default(),
             book_running_slot: Added(Some(own[9].then_some(rules.book_running_slot.is_some()))),
             guests_per_member: Default::default(),
             opening_hours: None,

@@ -4,11 +4,11 @@
 
 use mesto_booking::model::{
     AccessCommand, AccountDetailsChange, Assertion, BrandingChange, CheckIn, CodesChange, Color,
-    DatedChange, DeskChange, DeskDraft, DeskKind, DetailsChange, EventKinds, ImageOwner,
-    MeetingCommand, MembershipChange, MembershipCommand, MoveTo, NextPlan, NextTeam, PeriodChange,
-    PlanChange, Point, PrivateKey, ProfileChange, ProviderSignIn, RetentionChange, RoomChange,
-    RoomLimits, RotationCommand, SeriesChange, Size, SsoCommand, TeamChange, WebhookCommand,
-    Wrappable, ZoneDraft, ZoneRules,
+    DatedChange, DeskChange, DeskDraft, DeskKind, DetailsChange, EventKinds, ImageOwner, Length,
+    Lengths, MeetingCommand, MembershipChange, MembershipCommand, MoveTo, NextPlan, NextTeam,
+    PeriodChange, PlanChange, Point, PrivateKey, ProfileChange, ProviderSignIn, RetentionChange,
+    RoomChange, RoomLimits, RotationCommand, SeriesChange, Size, SsoCommand, TeamChange,
+    WebhookCommand, Wrappable, ZoneDraft, ZoneRules,
 };
 use mesto_booking::rules::memberships::month;
 use mesto_booking::values::{
@@ -277,8 +277,11 @@ fn room(world: &mut World, hall: HallId) -> DeskId {
 fn room_limits(world: &mut World, desk: DeskId) {
     for step in STEPS {
         let limits = RoomLimits {
-            longest_slots: step.of(4).new_value(),
-            shortest_slots: step.of(2).new_value(),
+            lengths: Lengths {
+                longest: Length::of_slots(step.of(4)),
+                shortest: Length::of_slots(step.of(2)),
+            },
+            hours_per_day: AddedChange(step.of(6)),
             check_in: step.of(CHECK_IN).new_value(),
             ..RoomLimits::default()
         };
@@ -295,10 +298,13 @@ fn zone_rules(world: &mut World, space: SpaceId) {
     let mut zone = None;
     for step in STEPS {
         let rules = ZoneRules {
-            longest_slots: step.of(4).new_value(),
-            shortest_slots: step.of(2).new_value(),
+            lengths: Lengths {
+                longest: Length::of_slots(step.of(4)),
+                shortest: Length::of_slots(step.of(2)),
+            },
             open_bookings_per_user: step.of(3).new_value(),
             hours_per_week: step.of(20).new_value(),
+            hours_per_day: AddedChange(step.of(6)),
             check_in: step.of(CHECK_IN).new_value(),
             slot_minutes: Added(step.of(30).new_value()),
             book_running_slot: Added(step.of(true).new_value()),

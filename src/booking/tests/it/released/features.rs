@@ -23,7 +23,7 @@ use crate::{
     world::{World, desk_draft, hour, import_row, moment},
 };
 
-pub(super) fn worlds() -> [(String, World); 25] {
+pub(super) fn worlds() -> [(String, World); 26] {
     [
         ("keys", keys()),
         ("guests and titles", guests()),
@@ -44,6 +44,7 @@ pub(super) fn worlds() -> [(String, World); 25] {
         ("new rules of a time zone", shifts()),
         ("arrival instructions", arrival_instructions()),
         ("prices and extras", super::statements::world_with_prices()),
+        ("lengths, hours a day and half days", super::limits::world()),
         ("rates and amounts", super::rates::world()),
         ("fees in advance, credits and numbers", super::invoices::world()),
         ("a link to join", super::join_links::world()),

@@ -16,6 +16,7 @@ mod edits;
 mod features;
 pub(crate) mod invoices;
 pub(crate) mod join_links;
+mod limits;
 mod meetings;
 pub(crate) mod rates;
 mod record;

@@ -119,8 +119,8 @@ impl Story {
             match rule {
                 "notice" => rules.minimum_notice_minutes = number,
                 "days" => rules.days_ahead = small,
-                "longest" => rules.longest_slots = limit,
-                "shortest" => rules.shortest_slots = limit,
+                "longest" => rules.lengths.longest.slots = limit.into(),
+                "shortest" => rules.lengths.shortest.slots = limit.into(),
                 "quota" => rules.open_bookings_per_user = limit,
                 "hours" => rules.hours_per_week = limit,
                 "buffer" => rules.buffer_minutes = small,

@@ -35,6 +35,7 @@ room-rule-all-done = Für alle Räume gespeichert
 room-rule-release-after = Raum ohne Check-in freigeben nach
 room-rule-length = Eine Buchung dauert { $shortest } bis { $time }.
 room-rule-length-none = Eine Buchung dauert { $shortest } oder länger.
+room-rule-daily-none = Ein Mitglied kann beliebig viele Stunden pro Tag buchen.
 room-rule-notice = Mitglieder buchen mindestens { $time } vorher.
 room-rule-notice-none = Mitglieder können bis zum Beginn buchen.
 room-rule-cancel = Mitglieder können bis { $time } vorher stornieren.

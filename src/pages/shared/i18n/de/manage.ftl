@@ -47,6 +47,10 @@ means-open-bookings = Ein Mitglied kann { $count ->
         [one] { $count } anstehende Buchung
        *[other] { $count } anstehende Buchungen
     } haben.
+means-daily-hours = Ein Mitglied kann { $count ->
+        [one] { $count } Stunde
+       *[other] { $count } Stunden
+    } pro Tag buchen.
 means-weekly-hours = Ein Mitglied kann { $count ->
         [one] { $count } Stunde
        *[other] { $count } Stunden

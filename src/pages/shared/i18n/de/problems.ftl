@@ -102,6 +102,10 @@ problem-quota-exceeded-why = { $kind ->
         [one] Ihr Tarif umfasst { $max } Stunde pro Monat.
        *[other] Ihr Tarif umfasst { $max } Stunden pro Monat.
     } Diese Buchung würde das überschreiten.
+    [hours_per_day] { $max ->
+        [one] Hier können Sie bis zu { $max } Stunde pro Tag buchen.
+       *[other] Hier können Sie bis zu { $max } Stunden pro Tag buchen.
+    }
     [hours_per_week] { $max ->
         [one] An diesem Standort können Sie bis zu { $max } Stunde pro Woche buchen.
        *[other] An diesem Standort können Sie bis zu { $max } Stunden pro Woche buchen.
@@ -115,6 +119,10 @@ problem-quota-exceeded-of-guest = Dieses Mitglied hat sein Buchungslimit erreich
 problem-quota-exceeded-of-guest-why = { $kind ->
     [guests] Das Limit für anstehende Gastbuchungen liegt bei { $max }.
     [hours_per_month] Die Monatsstunden des Tarifs ({ $max }) reichen für diese Buchung nicht aus.
+    [hours_per_day] { $max ->
+        [one] Jedes Mitglied kann hier bis zu { $max } Stunde pro Tag buchen.
+       *[other] Jedes Mitglied kann hier bis zu { $max } Stunden pro Tag buchen.
+    }
     [hours_per_week] { $max ->
         [one] Jedes Mitglied kann an diesem Standort bis zu { $max } Stunde pro Woche buchen.
        *[other] Jedes Mitglied kann an diesem Standort bis zu { $max } Stunden pro Woche buchen.

@@ -35,6 +35,7 @@ room-rule-all-done = Saved for all rooms
 room-rule-release-after = Free the room without a check-in after
 room-rule-length = A booking lasts from { $shortest } to { $time }.
 room-rule-length-none = A booking lasts { $shortest } or longer.
+room-rule-daily-none = A member can book any number of hours a day.
 room-rule-notice = Members book at least { $time } ahead.
 room-rule-notice-none = Members can book until the start.
 room-rule-cancel = Members can cancel until { $time } before.

@@ -47,6 +47,10 @@ means-open-bookings = A member can have { $count ->
         [one] { $count } upcoming booking
        *[other] { $count } upcoming bookings
     }.
+means-daily-hours = A member can book { $count ->
+        [one] { $count } hour
+       *[other] { $count } hours
+    } a day.
 means-weekly-hours = A member can book { $count ->
         [one] { $count } hour
        *[other] { $count } hours

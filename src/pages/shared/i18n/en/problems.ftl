@@ -105,6 +105,10 @@ problem-quota-exceeded-why = { $kind ->
         [one] Your plan includes 1 hour a month.
        *[other] Your plan includes { $max } hours a month.
     } This booking would exceed that.
+    [hours_per_day] { $max ->
+        [one] You can book up to 1 hour a day here.
+       *[other] You can book up to { $max } hours a day here.
+    }
     [hours_per_week] { $max ->
         [one] You can book up to 1 hour a week in this space.
        *[other] You can book up to { $max } hours a week in this space.
@@ -118,6 +122,10 @@ problem-quota-exceeded-of-guest = This member has reached their booking limit
 problem-quota-exceeded-of-guest-why = { $kind ->
     [guests] The limit of upcoming bookings for guests is { $max }.
     [hours_per_month] Their plan's monthly hours ({ $max }) aren't enough for this booking.
+    [hours_per_day] { $max ->
+        [one] Each member can book up to 1 hour a day here.
+       *[other] Each member can book up to { $max } hours a day here.
+    }
     [hours_per_week] { $max ->
         [one] Each member can book up to 1 hour a week in this space.
        *[other] Each member can book up to { $max } hours a week in this space.

@@ -35,6 +35,7 @@ room-rule-all-done = Guardado para todas las salas
 room-rule-release-after = Liberar la sala sin registro de llegada tras
 room-rule-length = Una reserva dura de { $shortest } a { $time }.
 room-rule-length-none = Una reserva dura { $shortest } o más.
+room-rule-daily-none = Un miembro puede reservar cualquier número de horas al día.
 room-rule-notice = Se reserva con al menos { $time } de antelación.
 room-rule-notice-none = Se puede reservar hasta el inicio.
 room-rule-cancel = Se puede cancelar hasta { $time } antes.

@@ -47,6 +47,10 @@ means-open-bookings = Un miembro puede tener { $count ->
         [one] { $count } reserva próxima
        *[other] { $count } reservas próximas
     }.
+means-daily-hours = Un miembro puede reservar { $count ->
+        [one] { $count } hora
+       *[other] { $count } horas
+    } al día.
 means-weekly-hours = Un miembro puede reservar { $count ->
         [one] { $count } hora
        *[other] { $count } horas

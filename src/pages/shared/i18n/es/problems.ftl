@@ -105,6 +105,10 @@ problem-quota-exceeded-why = { $kind ->
         [one] Su plan incluye { $max } hora al mes.
        *[other] Su plan incluye { $max } horas al mes.
     } Esta reserva superaría ese límite.
+    [hours_per_day] { $max ->
+        [one] Puede reservar hasta { $max } hora por día aquí.
+       *[other] Puede reservar hasta { $max } horas por día aquí.
+    }
     [hours_per_week] { $max ->
         [one] Puede reservar hasta { $max } hora por semana en este espacio.
        *[other] Puede reservar hasta { $max } horas por semana en este espacio.
@@ -118,6 +122,10 @@ problem-quota-exceeded-of-guest = Este miembro ha alcanzado su límite de reserv
 problem-quota-exceeded-of-guest-why = { $kind ->
     [guests] El límite de próximas reservas para invitados es { $max }.
     [hours_per_month] Las horas mensuales de su plan ({ $max }) no bastan para esta reserva.
+    [hours_per_day] { $max ->
+        [one] Cada miembro puede reservar hasta { $max } hora por día aquí.
+       *[other] Cada miembro puede reservar hasta { $max } horas por día aquí.
+    }
     [hours_per_week] { $max ->
         [one] Cada miembro puede reservar hasta { $max } hora por semana en este espacio.
        *[other] Cada miembro puede reservar hasta { $max } horas por semana en este espacio.

@@ -35,6 +35,7 @@ room-rule-all-done = Enregistré pour toutes les salles
 room-rule-release-after = Libérer la salle sans arrivée après
 room-rule-length = Une réservation dure de { $shortest } à { $time }.
 room-rule-length-none = Une réservation dure { $shortest } ou plus.
+room-rule-daily-none = Un membre peut réserver autant d’heures par jour qu’il le souhaite.
 room-rule-notice = On réserve au moins { $time } à l’avance.
 room-rule-notice-none = On peut réserver jusqu’au début.
 room-rule-cancel = On peut annuler jusqu’à { $time } avant.

@@ -47,6 +47,10 @@ means-open-bookings = Un membre peut avoir { $count ->
         [one] { $count } réservation
        *[other] { $count } réservations
     } à venir.
+means-daily-hours = Un membre peut réserver { $count ->
+        [one] { $count } heure
+       *[other] { $count } heures
+    } par jour.
 means-weekly-hours = Un membre peut réserver { $count ->
         [one] { $count } heure
        *[other] { $count } heures

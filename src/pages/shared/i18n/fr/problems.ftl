@@ -105,6 +105,10 @@ problem-quota-exceeded-why = { $kind ->
         [one] Votre formule comprend { $max } heure par mois.
        *[other] Votre formule comprend { $max } heures par mois.
     } Cette réservation dépasserait ce quota.
+    [hours_per_day] { $max ->
+        [one] Vous pouvez réserver jusqu’à { $max } heure par jour ici.
+       *[other] Vous pouvez réserver jusqu’à { $max } heures par jour ici.
+    }
     [hours_per_week] { $max ->
         [one] Vous pouvez réserver jusqu’à { $max } heure par semaine dans cet espace.
        *[other] Vous pouvez réserver jusqu’à { $max } heures par semaine dans cet espace.
@@ -118,6 +122,10 @@ problem-quota-exceeded-of-guest = Ce membre a atteint sa limite de réservation
 problem-quota-exceeded-of-guest-why = { $kind ->
     [guests] La limite de réservations à venir pour des invités est de { $max }.
     [hours_per_month] Les heures mensuelles de sa formule ({ $max }) ne suffisent pas pour cette réservation.
+    [hours_per_day] { $max ->
+        [one] Chaque membre peut réserver jusqu’à { $max } heure par jour ici.
+       *[other] Chaque membre peut réserver jusqu’à { $max } heures par jour ici.
+    }
     [hours_per_week] { $max ->
         [one] Chaque membre peut réserver jusqu’à { $max } heure par semaine dans cet espace.
        *[other] Chaque membre peut réserver jusqu’à { $max } heures par semaine dans cet espace.

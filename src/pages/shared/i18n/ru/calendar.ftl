@@ -36,6 +36,7 @@ room-rule-all-done = Сохранено для всех переговорных
 room-rule-release-after = Освобождать без отметки о приходе через
 room-rule-length = Длительность брони: { $shortest } – { $time }.
 room-rule-length-none = Длительность брони: { $shortest } и дольше.
+room-rule-daily-none = Число часов в день не ограничено.
 room-rule-notice = Минимальный срок до начала брони: { $time }.
 room-rule-notice-none = Бронировать можно до самого начала.
 room-rule-cancel = Срок отмены до начала: { $time }.

@@ -46,6 +46,7 @@ means-notice = Бронировать нужно за { $time } до начал�
 means-cancel-notice = Отменить можно за { $time } до начала.
 means-buffer = Между двумя участниками стол свободен { $time }.
 means-open-bookings = Предстоящих броней у участника: не больше { $count }.
+means-daily-hours = Часов в день у участника: не больше { $count }.
 means-weekly-hours = Часов в неделю у участника: не больше { $count }.
 means-guests = Гостей у участника одновременно: не больше { $count }.
 means-check-in = Без отметки о приходе стол освобождается через { $time } после начала.

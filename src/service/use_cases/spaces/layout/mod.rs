@@ -100,12 +100,12 @@ impl WholeSpace {
 
     /// The limits of the space, and those at each desk that has others.
     pub(crate) fn all_limits(&self) -> impl Iterator<Item = Rules> {
-        let of_space = self.space.details.rules;
+        let details = &self.space.details;
         let rooms = self.halls.iter().flat_map(|(_, desks)| desks);
         let rooms = rooms.filter(|desk| desk.room().is_some_and(Room::has_rules));
 
-        let of_zones = self.zone_rules.values().map(move |own| own.limits(of_space));
-        of_zones.chain(rooms.map(|room| self.limits_at(room))).chain([of_space])
+        let of_zones = self.zone_rules.values().map(move |own| own.limits(details));
+        of_zones.chain(rooms.map(|room| self.limits_at(room))).chain([details.rules])
     }
 
     pub(crate) fn limits_at(&self, desk: &Desk) -> Rules {

@@ -15,8 +15,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use mesto_booking::model::spaces::layout::digest_of_names;
 use mesto_booking::model::{
-    Desk, DeskDraft, FloorPlan, Hall, HallDraft, Invalid, MAX_DESKS_PER_COMMAND, SpaceDetails,
-    Zone, ZoneDraft, ZoneRules,
+    Desk, DeskDraft, FloorPlan, Hall, HallDraft, Invalid, Lengths, MAX_DESKS_PER_COMMAND,
+    SpaceDetails, Zone, ZoneDraft, ZoneRules,
 };
 use mesto_booking::values::{Added, HallId, Label, Name, Slug, SpaceId, ZoneId};
 use mesto_booking::{Command, Refusal, query};
@@ -36,6 +36,8 @@ pub struct SpacePlan {
     pub details: SpaceDetails,
     /// The settings that the plan omits. An existing space keeps its values for them.
     pub left_out: BTreeSet<OptionalSetting>,
+    /// The lengths as the plan states them, which those of `details` only approximate.
+    pub lengths: Lengths,
     /// Halls to make or change, by name.
     pub halls: Vec<HallPlan>,
 }
@@ -53,6 +55,8 @@ pub enum OptionalSetting {
     GuestsPerMember,
     /// The rule `charge_no_shows`, likewise.
     ChargeNoShows,
+    /// The rule `hours_per_day`, likewise.
+    HoursPerDay,
     /// The rules `approval`, `public_requests` and `questions`, likewise.
     Approval,
     PublicRequests,
@@ -78,6 +82,7 @@ impl OptionalSetting {
             Self::RunningSlot => rules.book_running_slot = old.book_running_slot,
             Self::GuestsPerMember => rules.guests_per_member = old.guests_per_member,
             Self::ChargeNoShows => rules.charge_no_shows = old.charge_no_shows,
+            Self::HoursPerDay => rules.hours_per_day = old.hours_per_day,
             Self::Approval => rules.approval = old.approval,
             Self::PublicRequests => rules.public_requests = old.public_requests,
             Self::Questions => details.questions.clone_from(&present.questions),
@@ -125,6 +130,10 @@ impl SpacePlan {
         for setting in &self.left_out {
             setting.keep(&mut details, present);
         }
+
+        let keeps_rules = self.left_out.contains(&OptionalSetting::Rules);
+        let unchanged = present.rules.lengths().shown(present.slot_minutes);
+        details.set_lengths(if keeps_rules { unchanged } else { self.lengths }, Some(present));
         details
     }
 }
@@ -190,7 +199,7 @@ impl Service {
         &self,
         admin: &Admin,
         write: &Write,
-        plan: SpacePlan,
+        mut plan: SpacePlan,
     ) -> Result<(Indexed<WholeSpace>, bool), Failure> {
         let mut work = LayoutUpdate::new(self, admin, write);
         let put = async {
@@ -200,6 +209,7 @@ impl Service {
                     space.map(|space| whole_with_archived(view.store, space))
                 })
                 .await?;
+            self.settle_plan(&mut plan, stored.as_ref())?;
             preflight::check(&plan.halls, stored.as_ref(), index)?;
 
             let (space, is_new) = work.put_details(&plan).await?;
@@ -222,22 +232,66 @@ impl Service {
         &self,
         admin: &Admin,
         write: &Write,
-        plan: SpacePlan,
+        mut plan: SpacePlan,
     ) -> Result<Indexed<WholeSpace>, Failure> {
         let mut work = LayoutUpdate::new(self, admin, write);
         let create = async {
             let index = *self.replica.applied().borrow();
+            self.settle_plan(&mut plan, None)?;
             preflight::check(&plan.halls, None, index)?;
 
             let command = Command::PutSpace {
                 space: None,
-                details: plan.details.clone(),
+                details: self.storable(plan.details.clone()),
                 expected_revision: None,
             };
             let (space, _) = space_of(&work.step(&[], command).await?)?;
             work.put_halls(space, &plan.halls).await
         };
         create.await.map_err(|failure| work.failed(failure))
+    }
+
+    /// Settles the lengths of zones and rooms by the space as the client saw it, before any step.
+    fn settle_plan(
+        &self,
+        plan: &mut SpacePlan,
+        stored: Option<&WholeSpace>,
+    ) -> Result<(), Failure> {
+        let details = plan.details(stored.map(|whole| &whole.space.details));
+
+        // Only now is it known which field of a length the client has changed.
+        if let Err(invalid) = details.rules.validate() {
+            let pointer = format!("/rules/{}", details.rules.field_of(invalid));
+            return Err(Failure::field(&pointer, "out_of_range", invalid.to_string()));
+        }
+
+        let old_details = stored.map_or(&details, |whole| &whole.space.details);
+        let halls = stored.map_or(&[][..], |whole| &whole.halls);
+        let zones = stored.map(|whole| whole.zone_rules.clone()).unwrap_or_default();
+        let resolved = resolve_halls(&plan.halls, halls)?;
+
+        for (hall, named) in plan.halls.iter_mut().zip(&resolved) {
+            let old = halls.iter().find(|(old, _)| old.name == named.name);
+            let rules_of = |name: &Name| {
+                let zone = old?.0.zones.iter().find(|zone| zone.name == *name)?;
+                zones.get(&zone.id)
+            };
+
+            let mut slots = BTreeMap::new();
+            for (zone, named) in hall.zones.iter_mut().zip(&named.zones) {
+                let was = (old_details, rules_of(&named.name));
+                let minutes = self.settle_zone(&mut zone.rules, was, details.slot_minutes);
+                slots.insert(zone.name.clone(), minutes);
+            }
+            for (desk, named) in hall.desks.iter_mut().zip(&named.desks) {
+                let was =
+                    old.and_then(|(_, desks)| desks.iter().find(|it| it.label == named.label));
+                let of_zone = desk.zone.as_ref().and_then(|zone| slots.get(zone));
+                let minutes = *of_zone.unwrap_or(&details.slot_minutes);
+                self.settle_room(&mut desk.spec, (old_details, &zones), was, minutes);
+            }
+        }
+        Ok(())
     }
 }
 
@@ -275,6 +329,7 @@ impl<'a> LayoutUpdate<'a> {
             let reader = |view: &ReadView<'_>| query::space_by_id_or_slug(view.store, slug);
             let space = self.service.read_as_admin(self.admin, reader).await?.value;
             let details = plan.details(space.as_ref().map(|space| &space.details));
+            let details = self.service.storable(details);
             if let Some(space) = &space
                 && space.details == details
                 && self.write.key.is_none()

@@ -1,0 +1,161 @@
+//! The shortest and the longest booking keep their lengths when the slots change.
+
+use serde_json::{Value, json};
+
+use crate::api::{
+    club::Club,
+    fixture::{OPERATOR, get},
+};
+
+const LEVELS: [&str; 3] = ["/rules", "/halls/0/zones/0/rules", "/halls/0/desks/1/rules"];
+
+/// A club whose room is in a zone, and has these rules on one level.
+async fn club_with(level: &str, slot_minutes: u16, rules: &Value) -> Club {
+    let club = Club::new(&["anna"]).await;
+    club.edit_space(|space| {
+        space["slot_minutes"] = slot_minutes.into();
+        space["halls"][0]["zones"] = json!([{"name": "Rooms", "kind": "quiet", "rules": {}}]);
+        space["halls"][0]["desks"][1]["zone"] = "Rooms".into();
+        space["halls"][0]["desks"][1]["rules"] = json!({});
+        *space.pointer_mut(level).expect("a level") = rules.clone();
+    })
+    .await;
+    club
+}
+
+async fn shown(club: &Club, level: &str) -> Value {
+    let space = club.app.succeeds(get("/api/v1/spaces/berlin").token(OPERATOR)).await;
+    space.pointer(level).expect("a level").clone()
+}
+
+/// Which of one to four hours the room can be booked for.
+async fn bookable_hours(club: &Club) -> Vec<i64> {
+    let mut bookable = Vec::new();
+    for hours in 1..=4 {
+        let booked = club.try_book("anna", &club.room, "03-04", (8, 8 + hours)).await;
+        if let Some(id) = booked.body["id"].as_str() {
+            club.cancel("anna", id).await;
+            bookable.push(hours);
+        }
+    }
+    bookable
+}
+
+#[tokio::test]
+async fn a_new_slot_length_keeps_the_limits_of_every_level() {
+    for level in LEVELS {
+        for (old, new) in [(60, 15), (15, 60)] {
+            let minutes = json!({"shortest_minutes": 120, "longest_minutes": 180});
+            let counts = json!({"shortest_slots": 120 / old, "longest_slots": 180 / old});
+            for rules in [minutes, counts] {
+                let club = club_with(level, old, &rules).await;
+                club.change("spaces/berlin", json!({"slot_minutes": new})).await;
+
+                let now = shown(&club, level).await;
+                assert_eq!([&now["longest_minutes"], &now["longest_slots"]], [180, 180 / new]);
+                assert_eq!(bookable_hours(&club).await, [2, 3], "{level} {rules} to {new}");
+            }
+        }
+    }
+}
+
+#[tokio::test]
+async fn an_export_with_new_slots_keeps_the_limits() {
+    for level in LEVELS {
+        for place in ["/slot_minutes", "/halls/0/zones/0/rules/slot_minutes"] {
+            let club = club_with(level, 60, &json!({"longest_slots": 2})).await;
+            if level == "/rules" {
+                club.change("spaces/berlin", json!({"rules": {"longest_minutes": 120}})).await;
+            }
+
+            for slot_minutes in [15, 60] {
+                let (parent, _) = place.rsplit_once('/').expect("a pointer");
+                club.edit_space(|space| {
+                    space.pointer_mut(parent).expect("a place")["slot_minutes"] =
+                        slot_minutes.into();
+                })
+                .await;
+                assert_eq!(bookable_hours(&club).await, [1, 2], "{level} {place} {slot_minutes}");
+            }
+        }
+    }
+}
+
+#[tokio::test]
+async fn the_changed_one_of_minutes_and_slots_wins() {
+    for level in LEVELS {
+        let club = club_with(level, 60, &json!({"longest_minutes": 120})).await;
+        for (field, value, longest) in [
+            ("longest_slots", json!(3), 3),
+            ("longest_minutes", json!(60), 1),
+            ("longest_slots", json!(null), 4),
+            ("longest_minutes", json!(150), 2),
+            ("longest_minutes", json!(null), 4),
+        ] {
+            club.edit_space(|space| space.pointer_mut(level).expect("a level")[field] = value)
+                .await;
+            assert_eq!(bookable_hours(&club).await.last(), Some(&longest), "{level} {field}");
+        }
+    }
+}
+
+#[tokio::test]
+async fn slots_that_do_not_divide_a_limit_leave_it_stored() {
+    let club =
+        club_with("/rules", 15, &json!({"shortest_minutes": 75, "longest_minutes": 105})).await;
+
+    club.change("spaces/berlin", json!({"slot_minutes": 60})).await;
+    assert_eq!(bookable_hours(&club).await, [1]);
+
+    let back = club.change("spaces/berlin", json!({"slot_minutes": 15})).await;
+    assert_eq!([&back["rules"]["shortest_slots"], &back["rules"]["longest_slots"]], [5, 7]);
+}
+
+#[tokio::test]
+async fn a_zone_keeps_the_count_that_it_has_inherited() {
+    let club = club_with(LEVELS[1], 60, &json!({"slot_minutes": 15})).await;
+    club.change("spaces/berlin", json!({"rules": {"longest_slots": 8}})).await;
+    assert_eq!(bookable_hours(&club).await, [1, 2]);
+
+    club.change("spaces/berlin", json!({"slot_minutes": 30})).await;
+    assert_eq!(bookable_hours(&club).await, [1, 2]);
+    assert_eq!(shown(&club, "/rules").await["longest_minutes"], 480);
+}
+
+#[tokio::test]
+async fn a_room_keeps_its_length_in_another_zone() {
+    let club = club_with(LEVELS[2], 60, &json!({"longest_slots": 2})).await;
+    club.edit_space(|space| {
+        let hall = &mut space["halls"][0];
+        hall["zones"] = json!([{"name": "Fine", "kind": "quiet", "rules": {"slot_minutes": 15}}]);
+        hall["desks"][1]["zone"] = "Fine".into();
+        hall["desks"][1].as_object_mut().expect("a room").remove("rules");
+    })
+    .await;
+    assert_eq!(bookable_hours(&club).await, [1, 2]);
+}
+
+#[tokio::test]
+async fn minutes_out_of_order_are_refused_at_their_field() {
+    let club = Club::new(&[]).await;
+    for place in ["spaces/berlin".to_owned(), format!("desks/{}", club.room)] {
+        for (rules, pointer) in [
+            (json!({"longest_minutes": 0}), "/rules/longest_minutes"),
+            (json!({"shortest_minutes": 50, "longest_minutes": 40}), "/rules/shortest_minutes"),
+        ] {
+            let refused = club.admin_patch(&place, &json!({"rules": rules})).await;
+            assert_eq!(refused.body["errors"][0]["pointer"], pointer);
+        }
+    }
+}
+
+#[tokio::test]
+async fn minutes_become_counts_until_the_upgrade() {
+    let club = Club::in_format(11, &["anna"]).await;
+    for place in ["spaces/berlin".to_owned(), format!("desks/{}", club.room)] {
+        let changed = club.change(&place, json!({"rules": {"longest_minutes": 120}})).await;
+        assert_eq!(changed["rules"]["longest_slots"], 2);
+    }
+    club.edit_space(|space| space["slot_minutes"] = 15.into()).await;
+    assert_eq!(bookable_hours(&club).await, [1, 2]);
+}
