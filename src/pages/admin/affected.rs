@@ -2,13 +2,15 @@
 
 use axum::{body::Body, http::Response};
 use maud::{Markup, html};
-use mesto_service::shared::{AffectedBookings, ListedBooking};
+use mesto_booking::values::MINUTE_MS;
+use mesto_service::shared::{AffectedBookings, ChangedLength, ListedBooking};
 
 use super::{
     bookings::occupant_name,
     layout::{Section, page},
     spaces::holidays,
 };
+use crate::shared::locale::Locale;
 use crate::{
     bookings::unavailable_id,
     shared::{
@@ -24,10 +26,15 @@ pub(crate) fn warning(
     affected: &AffectedBookings,
 ) -> Response<Body> {
     let locale = &ctx.locale;
+    let save = if affected.bookings.is_empty() {
+        locale.t("save")
+    } else {
+        ctx.email_text("affected-save", &[])
+    };
     let main = html! {
         section.narrow #affected {
-            h1 { (locale.t("affected-title")) }
-            p { (explanation(ctx)) }
+            h1 { (title(ctx, affected)) }
+            p { (explanation(ctx, affected)) }
 
             form.actions method="post" action=(form.path()) data-send {
                 input type="hidden" name="form" value=(ctx.csrf_token());
@@ -35,7 +42,7 @@ pub(crate) fn warning(
                     input type="hidden" name=(name) value=(value);
                 }
                 input type="hidden" name=(EDIT_CONFIRMED) value="yes";
-                button.main { (ctx.email_text("affected-save", &[])) }
+                button.main { (save) }
                 (holidays::cancel_button(ctx, form))
                 a.button data-back hidden href=(ctx.back()) { (locale.t("back")) }
             }
@@ -43,22 +50,38 @@ pub(crate) fn warning(
         }
     };
 
-    page(ctx, Section::Spaces, locale.t("affected-title"), &main).show(ctx)
+    page(ctx, Section::Spaces, title(ctx, affected), &main).show(ctx)
+}
+
+pub(super) fn title(ctx: &PageContext, affected: &AffectedBookings) -> String {
+    ctx.locale.t(if affected.bookings.is_empty() { "affected-limits" } else { "affected-title" })
 }
 
 /// Says what saving does to the bookings, and whether their holders hear of it.
-pub(super) fn explanation(ctx: &PageContext) -> String {
+pub(super) fn explanation(ctx: &PageContext, affected: &AffectedBookings) -> String {
+    if affected.bookings.is_empty() {
+        return ctx.locale.t("affected-limits-why");
+    }
     ctx.email_text("affected-why", &[])
 }
 
-/// Describes each affected booking and why it is affected, and says if there are more.
+/// Describes each affected limit and booking, and says if there are more.
 pub(super) fn lines(ctx: &PageContext, affected: &AffectedBookings) -> Vec<String> {
     let lines = affected.bookings.iter().map(|(listed, why)| {
         let why = why.map_or("affected-renamed", unavailable_id);
         format!("{} · {}", line(ctx, listed), ctx.locale.t(why))
     });
     let more = affected.has_more.then(|| ctx.locale.t("affected-more"));
-    lines.chain(more).collect()
+    let lengths = affected.lengths.iter().map(|changed| length_line(&ctx.locale, changed));
+    lengths.chain(lines).chain(more).collect()
+}
+
+fn length_line(locale: &Locale, changed: &ChangedLength) -> String {
+    let length = |minutes: u16| locale.length(u64::from(minutes) * MINUTE_MS);
+    let rule = if changed.is_longest { "rule-longest-slots" } else { "rule-shortest-slots" };
+    let times =
+        [("old", length(changed.old_minutes).into()), ("new", length(changed.minutes).into())];
+    format!("{} · {} · {}", changed.place, locale.t(rule), locale.t_with("affected-length", &times))
 }
 
 /// A booking as its holder, desk and time.

@@ -233,7 +233,7 @@ async fn put(
         }
         Ok(Err(Failure::Affects(bookings))) => {
             let body = json!({
-                "title": ctx.locale.t("affected-title"), "why": affected::explanation(ctx),
+                "title": affected::title(ctx, &bookings), "why": affected::explanation(ctx, &bookings),
                 "affected": affected::lines(ctx, &bookings),
             });
             (StatusCode::CONFLICT, Json(body)).into_response()

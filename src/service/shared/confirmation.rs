@@ -24,4 +24,15 @@ pub struct AffectedBookings {
     /// The first ones, each with why it could not be used; `None` if its desk would be renamed.
     pub bookings: Vec<(ListedBooking, Option<Unavailable>)>,
     pub has_more: bool,
+    /// The limits that the edit's slot length cannot keep.
+    pub lengths: Vec<ChangedLength>,
+}
+
+/// The shortest or the longest booking of a space, zone or room, before and after an edit.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ChangedLength {
+    pub place: String,
+    pub is_longest: bool,
+    pub old_minutes: u16,
+    pub minutes: u16,
 }

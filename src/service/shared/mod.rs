@@ -35,7 +35,7 @@ pub use cache::CachedBody;
 pub use caller::{Admin, AuthMethod, Caller, Staff, Viewer};
 pub use clock::{Clock, ManualClock, SystemClock};
 pub use concurrency_quota::ConcurrencyQuota;
-pub use confirmation::{AffectedBookings, GivenAnswers, OpenQuestions};
+pub use confirmation::{AffectedBookings, ChangedLength, GivenAnswers, OpenQuestions};
 pub use context::Context;
 pub use costs::Costs;
 pub use data_keys::DataKeys;

@@ -24,6 +24,7 @@ mod invite_codes;
 mod invoices;
 mod later_dates;
 mod legal_links;
+mod limits;
 mod links;
 mod lived_week;
 pub(crate) mod mail;

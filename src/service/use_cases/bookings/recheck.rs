@@ -20,6 +20,8 @@ use crate::shared::{
     Admin, AffectedBookings, Failure, ListedBooking, MAX_OUTSIDE_HOURS_SCAN, ReadView, Schedule,
     boxed,
 };
+use crate::use_cases::spaces::layout::whole;
+use crate::use_cases::spaces::lengths;
 use crate::use_cases::steps::STEPS_IN_A_ROW;
 use crate::use_cases::{Item, Service};
 
@@ -66,16 +68,22 @@ impl Service {
 }
 
 /// Applies `command` to a scratch copy of the state, and lists the bookings that its recheck would
-/// find there.
+/// find there, and the limits that would change.
 fn affected(
     view: &ReadView<'_>,
     admin: &Admin,
     space: SpaceId,
     command: Command,
 ) -> Option<AffectedBookings> {
-    let find = |store: &dyn Store| findings_of_edit(view, store, space);
-    let (findings, has_more) =
-        mesto_booking::read_after(view.judged(), view.index, admin.actor(), command, find)??;
+    let before = whole(view.store, query::space(view.store, space)?);
+    let find = |edited: &dyn Store| {
+        (
+            findings_of_edit(view, edited, space).unwrap_or_default(),
+            lengths::changed(&before, edited),
+        )
+    };
+    let ((findings, has_more), lengths) =
+        mesto_booking::read_after(view.judged(), view.index, admin.actor(), command, find)?;
 
     let listed = |finding: &RecheckFinding| {
         let booking = query::booking(view.store, finding.booking)?;
@@ -84,7 +92,8 @@ fn affected(
         Some((ListedBooking { shown, user }, finding.unavailable))
     };
     let bookings = Vec::from_iter(findings.iter().filter_map(listed));
-    if bookings.is_empty() { None } else { Some(AffectedBookings { bookings, has_more }) }
+    let is_harmless = bookings.is_empty() && lengths.is_empty();
+    (!is_harmless).then_some(AffectedBookings { bookings, has_more, lengths })
 }
 
 /// Rechecks the bookings in `edited`, the state that an edit would leave of `view`. Also returns

@@ -1,12 +1,15 @@
 //! Works out which [lengths](mesto_booking::model::spaces::lengths) a request means.
+//!
+//! It also finds the limits that an edit of the slot length would change, for the owner to confirm.
 
 use std::collections::BTreeMap;
 
-use mesto_booking::model::{Desk, DeskSpec, Length, Lengths, SpaceDetails, ZoneRules};
+use mesto_booking::model::{Desk, DeskSpec, Length, Lengths, Rules, SpaceDetails, ZoneRules};
 use mesto_booking::values::{Added, ZoneId, gate};
-use mesto_booking::query;
+use mesto_booking::{Store, query};
 
-use crate::shared::Failure;
+use super::layout::{WholeSpace, whole};
+use crate::shared::{ChangedLength, Failure};
 use crate::use_cases::Service;
 
 impl Service {
@@ -62,4 +65,65 @@ impl Service {
             self.settle(&mut limits.lengths, lengths, [old, new]);
         }
     }
+}
+
+/// The limits of a space that would come to another length in `edited`, because of new slots.
+pub(crate) fn changed(before: &WholeSpace, edited: &dyn Store) -> Vec<ChangedLength> {
+    let Some(space) = query::space(edited, before.space.id) else {
+        return Vec::new();
+    };
+    let old_places = places(before);
+
+    let mut changed = Vec::new();
+    for (id, place, rules, slot_minutes) in places(&whole(edited, space)) {
+        let old = old_places.iter().find(|old| old.0 == id && old.3 != slot_minutes);
+        let Some((.., old_rules, old_slot_minutes)) = old else { continue };
+
+        for (is_longest, old, new, stated) in [
+            (false, old_rules.shortest_slots, rules.shortest_slots, *rules.shortest_minutes),
+            (true, old_rules.longest_slots, rules.longest_slots, *rules.longest_minutes),
+        ] {
+            let Some((old, new)) = old.zip(new) else { continue };
+            let old_minutes = old.saturating_mul(*old_slot_minutes);
+            let minutes = new.saturating_mul(slot_minutes);
+            if minutes != old_minutes && Some(minutes) != stated {
+                changed.push(ChangedLength {
+                    place: place.clone(),
+                    is_longest,
+                    old_minutes,
+                    minutes,
+                });
+            }
+        }
+    }
+    changed
+}
+
+/// The id, name, limits and slot length of a space, its zones, and its rooms with lengths.
+fn places(whole: &WholeSpace) -> Vec<(u64, String, Rules, u16)> {
+    let details = &whole.space.details;
+    let mut places = vec![(
+        whole.space.id.number(),
+        details.name.to_string(),
+        details.rules,
+        details.slot_minutes,
+    )];
+
+    for (hall, desks) in &whole.halls {
+        for zone in &hall.zones {
+            let own = whole.zone_rules.get(&zone.id).cloned().unwrap_or_default();
+            let slot_minutes = details.slot_minutes_in(Some(&own));
+            places.push((
+                zone.id.number(),
+                zone.name.to_string(),
+                own.limits(details),
+                slot_minutes,
+            ));
+        }
+        for room in desks.iter().filter(|desk| desk.own_limits().lengths != Lengths::default()) {
+            let own = whole.space_at(room).details;
+            places.push((room.id.number(), room.label.to_string(), own.rules, own.slot_minutes));
+        }
+    }
+    places
 }
