@@ -366,6 +366,8 @@ pub const HAS_NO_FEE_BEFORE_JOINING: Gate = Gate(12);
 /// Whether the [lengths of bookings](crate::model::spaces::lengths) can be minutes, and outlast a
 /// change of the slot length.
 pub const KEEPS_LENGTHS: Gate = Gate(12);
+/// Whether a move is held to the notice and the lengths of its target, where those are stricter.
+pub const HOLDS_MOVES_TO_THEIR_TARGET: Gate = Gate(12);
 /// Whether there are limits of hours a day.
 pub const HAS_HOURS_PER_DAY: Gate = Gate(12);
 /// Whether a closure can be a part of a day.

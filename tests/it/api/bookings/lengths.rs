@@ -3,8 +3,8 @@
 use serde_json::{Value, json};
 
 use crate::api::{
-    club::Club,
-    fixture::{OPERATOR, get},
+    club::{Club, local, succeeded},
+    fixture::{OPERATOR, get, patch},
 };
 
 const LEVELS: [&str; 3] = ["/rules", "/halls/0/zones/0/rules", "/halls/0/desks/1/rules"];
@@ -158,4 +158,35 @@ async fn minutes_become_counts_until_the_upgrade() {
     }
     club.edit_space(|space| space["slot_minutes"] = 15.into()).await;
     assert_eq!(bookable_hours(&club).await, [1, 2]);
+}
+
+#[tokio::test]
+async fn a_running_booking_moves_only_to_a_room_whose_limits_it_meets() {
+    for (rules, code) in [
+        (json!({"minimum_notice_minutes": 1440}), json!("too_short_notice")),
+        (json!({"shortest_minutes": 180}), json!("too_short")),
+        (json!({"longest_minutes": 60}), json!("too_long")),
+        (json!({"buffer_minutes": 5}), json!(null)),
+    ] {
+        let club = Club::new(&["anna"]).await;
+        let board = json!({"label": "Board", "x": 9, "y": 9, "kind": "room", "rules": rules});
+        let space = club
+            .edit_space(|space| {
+                space["halls"][0]["desks"].as_array_mut().expect("desks").push(board)
+            })
+            .await;
+        let booking = club.book("anna", &club.room, "03-04", (9, 12)).await;
+        club.go_to("03-04", 10).await;
+
+        let target = json!({
+            "desk": space["halls"][0]["desks"][2]["id"],
+            "starts_at": local("03-04", 10), "ends_at": local("03-04", 12),
+        });
+        let moved =
+            club.call("anna", patch(&format!("/api/v1/bookings/{booking}")).json(&target)).await;
+        assert_eq!(moved.body["code"], code, "{moved:?}");
+        if code.is_null() {
+            succeeded(moved);
+        }
+    }
 }

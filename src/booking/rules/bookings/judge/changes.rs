@@ -3,7 +3,9 @@
 //! A booking can break a rule that was set after it was made, or that imports skip. From format 8
 //! on, its user may still shorten it, and may change it in any way that breaks the rule no further.
 
-use super::{Case, Rule};
+use std::cmp::Reverse;
+
+use super::{Case, Rule, ZoneContext};
 use crate::model::{Booking, Rules};
 use crate::store::keys;
 use crate::values::{Added, DeskId, Interval, gate};
@@ -76,7 +78,9 @@ impl<'a> Case<'a> {
                 old.interval.covers(new) && has_same(|limits| Some(limits.days_ahead.into()))
             }
             Rule::LongestBooking => {
-                old.interval.covers(new) && has_same(|limits| limits.longest_slots.map(u32::from))
+                old.interval.covers(new)
+                    && has_same(|limits| limits.longest_slots.map(u32::from))
+                    && !self.is_stricter_than_before(|_, slot| Some(Reverse(slot)))
             }
             // A booking that meets the minimum must still meet it after the change, or the minimum
             // could be bypassed.
@@ -84,9 +88,28 @@ impl<'a> Case<'a> {
                 old.interval.overlaps(new)
                     && self.limits.shortest_slots.is_some_and(|min| old.slots < min)
                     && has_same(|limits| limits.shortest_slots.map(u32::from))
+                    && !self.is_stricter_than_before(|_, slot| Some(slot))
             }
             _ => false,
         }
+    }
+
+    /// Whether the candidate moves to a place where a limit is stricter than at its present one.
+    /// `strictness` gets the limits of each place, and the minutes of its slots.
+    pub(super) fn is_stricter_than_before<T: Ord>(
+        &self,
+        strictness: impl Fn(&Rules, u32) -> Option<T>,
+    ) -> bool {
+        let old = self.moving_booking().and_then(|old| keys::DESK.get(self.store, old.desk));
+        let Some(old) = old.filter(|_| gate::HOLDS_MOVES_TO_THEIR_TARGET.is_enabled(self.format))
+        else {
+            return false;
+        };
+
+        let before = ZoneContext::of_desk(self.store, &old);
+        let slot_minutes_before = before.space.details.slot_minutes_in(Some(&before.zone));
+        strictness(&self.limits, self.slot_minutes().into())
+            > strictness(&before.limits(), slot_minutes_before.into())
     }
 
     /// The limits at the booking's present desk, if that is of the candidate's space and kind.

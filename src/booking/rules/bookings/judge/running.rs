@@ -6,7 +6,7 @@
 //! time*, stays at the old desk as a booking of its own.
 
 use super::{Case, Verdict, require};
-use crate::model::{Booking, MIN_BOOKING_MS, Refusal};
+use crate::model::{Booking, MIN_BOOKING_MS, Refusal, Rules};
 use crate::rules::bookings::origin::Applies;
 use crate::values::{Instant, Interval, MINUTE_MS, gate};
 
@@ -125,13 +125,14 @@ impl<'a> Case<'a> {
         }
 
         // A user who is here already gives no notice, unless they move to another zone that sets
-        // its own. Staff never give notice for the running slot.
+        // its own, or to a place that needs more. Staff never give notice for the running slot.
         let is_here_already = self.running_booking().is_some_and(|booking| {
             booking.desk == self.desk.id
                 || booking.zone == self.desk.zone
                 || self.context.zone.minimum_notice_minutes.is_none()
         });
-        is_here_already || self.always_has_running_slot()
+        let notice = |limits: &Rules, _| Some(limits.minimum_notice_minutes);
+        (is_here_already && !self.is_stricter_than_before(notice)) || self.always_has_running_slot()
     }
 
     /// The check-in window of the candidate, or `None` if it needs no check-in.

@@ -4,7 +4,7 @@
 //! schedule, and sends what it finds as a [`Placement`].
 
 use super::{Case, Rule, Verdict, require};
-use crate::model::{GridRefusal, MIN_BOOKING_MS, Placement, Refusal};
+use crate::model::{GridRefusal, MIN_BOOKING_MS, Placement, Refusal, Rules};
 use crate::values::{DAY_MS, HOUR_MS, MINUTE_MS, gate};
 use std::cmp::Ordering;
 
@@ -120,7 +120,9 @@ impl Case<'_> {
         };
 
         // The rest of a running booking that moves to another desk may be below the minimum.
-        if self.used_time().is_some() {
+        let shortest =
+            |limits: &Rules, slot| limits.shortest_slots.map(|min| u32::from(min) * slot);
+        if self.used_time().is_some() && !self.is_stricter_than_before(shortest) {
             return Verdict::Satisfied;
         }
 
