@@ -98,3 +98,16 @@ async fn every_level_has_hours_a_day() {
         club.book("olga", &club.room, "03-04", (9, 12)).await;
     }
 }
+
+#[tokio::test]
+async fn the_rules_name_the_room_that_needs_approval() {
+    let club = Club::new(&["olga"]).await;
+    let (mut owner, pages) = pages(&club).await;
+    assert!(!owner.open(&pages[0]).await.text.contains("A different rule"));
+
+    let room = club.change(&format!("desks/{}", club.room), json!({"approval": true})).await;
+    let label = room["label"].as_str().expect("a label");
+    let page = owner.open(&pages[0]).await;
+    says(&page, &format!("confirmed at once. A different rule applies in: {label}."));
+    assert_eq!(page.text.matches("A different rule").count(), 1);
+}

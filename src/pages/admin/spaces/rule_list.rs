@@ -1,7 +1,7 @@
 //! The Rules tab of a space: a sentence for each topic, which opens a form with its own Save.
 
 use maud::{Markup, html};
-use mesto_booking::model::SpaceDetails;
+use mesto_booking::model::{Room, Space, SpaceDetails};
 
 use super::{
     rule_editor::RuleEditor,
@@ -139,10 +139,38 @@ fn row(view: &SpaceView<'_>, topic: &Topic) -> Markup {
         id: topic.name,
         group: Some("rule"),
         topic: locale.t(topic.name),
-        state: html! { (topic.sentences(locale, details).join(" ")) },
+        state: html! {
+            (topic.sentences(locale, details).join(" "))
+            @if let Some(places) = exceptions(view, topic) {
+                " " (locale.t_with("rules-except", &[("places", places.into())]))
+            }
+        },
         is_open: view.returned(topic.name).is_some(),
     };
     fold.show(&view.form(topic.name, &content))
+}
+
+/// Names the zones and rooms of which a topic's sentences are not true.
+fn exceptions(view: &SpaceView<'_>, topic: &Topic) -> Option<String> {
+    const MAX_NAMES: usize = 5;
+    let whole = view.whole;
+    let says = |space: &Space| topic.sentences(&view.ctx.locale, &space.details);
+    let in_zone = |zone| says(&whole.space.clone().for_zone(whole.zone_rules.get(&zone)));
+    let usual = says(&whole.space);
+
+    let zones = whole.halls.iter().flat_map(|(hall, _)| &hall.zones);
+    let zones =
+        zones.filter(|zone| whole.zone_rules.contains_key(&zone.id) && in_zone(zone.id) != usual);
+    let rooms = whole.halls.iter().flat_map(|(_, desks)| desks);
+    let rooms = rooms.filter(|desk| desk.room().is_some_and(Room::has_rules)).filter(|room| {
+        let own = says(&whole.space_at(room));
+        own != usual && room.zone.is_none_or(|zone| in_zone(zone) != own)
+    });
+
+    let mut all = zones.map(|zone| zone.name.as_str()).chain(rooms.map(|room| room.label.as_str()));
+    let mut names: Vec<_> = all.by_ref().take(MAX_NAMES).collect();
+    names.extend(all.next().map(|_| "…"));
+    (!names.is_empty()).then(|| names.join(", "))
 }
 
 fn zone_links(view: &SpaceView<'_>) -> Markup {

@@ -77,6 +77,7 @@ rules-guests = Gäste
 rules-guests-unset = Nur das Personal kann für Gäste buchen.
 rules-approval = Bestätigung
 rules-approval-unset = Buchungen sind sofort bestätigt.
+rules-except = Eine andere Regel gilt für: { $places }.
 rules-public = Externe
 rules-public-unset = Ohne Konto kann man keine Räume anfragen.
 rules-discard = Abbrechen

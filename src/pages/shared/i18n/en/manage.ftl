@@ -77,6 +77,7 @@ rules-guests = Guests
 rules-guests-unset = Only staff can book for guests.
 rules-approval = Approval
 rules-approval-unset = Bookings are confirmed at once.
+rules-except = A different rule applies in: { $places }.
 rules-public = The public
 rules-public-unset = The public cannot ask for rooms.
 rules-discard = Cancel

@@ -77,6 +77,7 @@ rules-guests = Invitados
 rules-guests-unset = Solo el personal puede reservar para invitados.
 rules-approval = Aprobación
 rules-approval-unset = Las reservas se confirman al instante.
+rules-except = Se aplica otra regla en: { $places }.
 rules-public = El público
 rules-public-unset = El público no puede solicitar salas.
 rules-discard = Cancelar

@@ -77,6 +77,7 @@ rules-guests = Invités
 rules-guests-unset = Seule l’équipe peut réserver pour des invités.
 rules-approval = Approbation
 rules-approval-unset = Les réservations sont confirmées aussitôt.
+rules-except = Une autre règle s’applique à : { $places }.
 rules-public = Le public
 rules-public-unset = Le public ne peut pas demander de salles.
 rules-discard = Annuler

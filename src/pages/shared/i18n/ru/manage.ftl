@@ -67,6 +67,7 @@ rules-guests = Гости
 rules-guests-unset = Для гостей бронируют только сотрудники.
 rules-approval = Одобрение
 rules-approval-unset = Брони подтверждаются сразу.
+rules-except = Другое правило действует для: { $places }.
 rules-public = Посторонние
 rules-public-unset = Без учётной записи запросить переговорную нельзя.
 rules-discard = Отменить
