@@ -1,6 +1,7 @@
 //! The fuzz targets for import files, and their examples.
 
-use mesto_service::use_cases::{FileKind, FileTable, Options};
+use jiff::{civil::date, tz::TimeZone};
+use mesto_service::use_cases::{FileKind, FileTable, HolidayFile, Options};
 
 pub(crate) const TABLES: [&str; 3] = [
     "List;;\r\nE-Mail;Name;Password\r\n a@b.c ;\"Lee; Ann\";x\r\n",
@@ -12,6 +13,9 @@ pub(crate) const CALENDAR: &str = "BEGIN:VCALENDAR\r\nBEGIN:VEVENT\r\nUID:1\r\nO
     DTSTART;TZID=Europe/Berlin:20270315T090000\r\nDURATION:PT1H\r\nRRULE:FREQ=WEEKLY;COUNT=2\r\nEXDATE:20270322T080000Z\r\n\
     END:VEVENT\r\nEND:VCALENDAR\r\n";
 
+pub(crate) const HOLIDAYS: &str = "BEGIN:VCALENDAR\r\nBEGIN:VEVENT\r\nSUMMARY:Feast\r\nDTSTART;VALUE=DATE:20200525\r\n\
+    RRULE:FREQ=YEARLY;BYMONTH=5;BYDAY=-1MO;COUNT=9\r\nRDATE:20271224\r\nEND:VEVENT\r\nEND:VCALENDAR\r\n";
+
 pub(crate) const DATES: [&str; 4] = [
     "2027-03-15T09:00:00.000+01:00",
     "Mon, March 15th, 2027 at 2 p.m.",
@@ -22,6 +26,13 @@ pub(crate) const DATES: [&str; 4] = [
 /// Any file: it gives as many rows as it announces, and its refused rows can be read again.
 pub(crate) fn import_file(bytes: &[u8]) -> Result<(), String> {
     FileKind::ALL.into_iter().try_for_each(|kind| read(bytes, kind))
+}
+
+/// Any file of holidays: its dates are in order, each once.
+pub(crate) fn holiday_file(bytes: &[u8]) -> Result<(), String> {
+    let days = HolidayFile::read(bytes, &TimeZone::UTC, date(2027, 3, 1)).unwrap_or_default().days;
+    let is_in_order = days.is_sorted_by(|one, next| one.date < next.date);
+    if is_in_order { Ok(()) } else { Err("the holidays are not in order".into()) }
 }
 
 /// Any text in the cells of a start and an end.

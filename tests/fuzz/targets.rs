@@ -45,7 +45,7 @@ desks = [{ label = "A-1", x = 1, y = 2 }]
 const SECRET: &[u8] = b"a secret of thirty-two bytes, ok";
 const NOW_S: u64 = 1_800_000_000;
 
-const OWN: [(&str, Target); 10] = [
+const OWN: [(&str, Target); 11] = [
     ("command", command),
     ("apply", apply_anything),
     ("request_body", bodies::request_body),
@@ -56,6 +56,7 @@ const OWN: [(&str, Target); 10] = [
     ("configuration", configuration),
     ("import_file", files::import_file),
     ("import_date", files::import_date),
+    ("holiday_file", files::holiday_file),
 ];
 
 pub(crate) fn all() -> Vec<(&'static str, Target)> {
@@ -71,6 +72,7 @@ pub(crate) fn examples(name: &str) -> anyhow::Result<Vec<Vec<u8>>> {
         "command" | "apply" => golden("command."),
         "request_body" => bodies::examples()?,
         "import_file" => texts(&[&files::TABLES[..], &[files::CALENDAR]].concat()),
+        "holiday_file" => texts(&[files::HOLIDAYS, files::CALENDAR]),
         "import_date" => texts(&files::DATES),
         "space_file" => texts(&[SPACE_FILE]),
         "recurrence" => texts(&[

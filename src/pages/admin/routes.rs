@@ -56,6 +56,8 @@ pub(crate) fn routes() -> Router<Arc<App>> {
         .post("/admin/spaces", spaces::create)
         .get("/admin/spaces/{space}", spaces::tabs::show)
         .post("/admin/spaces/{space}", spaces::change::submit)
+        .get("/admin/spaces/{space}/holidays", spaces::holiday_file::show)
+        .post("/admin/spaces/{space}/holidays", spaces::holiday_file::submit)
         .get("/admin/spaces/{space}/places", places::show)
         .get("/admin/spaces/{space}/places/{desk}", places::place::show)
         .post("/admin/spaces/{space}/places/{desk}/price", places::price::save)

@@ -6,6 +6,7 @@ mod closures;
 mod details;
 pub(super) mod earlier_form;
 pub(super) mod first;
+pub(super) mod holiday_file;
 pub(super) mod holidays;
 mod hours;
 pub(super) mod new;

@@ -76,8 +76,8 @@ pub use doctor::{Diagnosis, Finding, Severity};
 pub use exports::csv::{Csv, Dialect};
 pub use exports::{Export, ExportFormat, ExportKind, Selection};
 pub use imports::file::{
-    Column, DateOrder, DeskRow, Field, FileError, FileKind, FileTable, ListedPeriod, Options,
-    RowValues, TypedDate,
+    Column, DateOrder, DeskRow, Field, FileError, FileKind, FileTable, HolidayFile, ListedPeriod,
+    MAX_HOLIDAY_FILE_BYTES, Options, RowValues, TypedDate,
 };
 pub use imports::invitations::InvitationReport;
 pub use imports::{Import, ImportFailure, ImportProgress, ImportReport, PreviewValue, StoredRow};

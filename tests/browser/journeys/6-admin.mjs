@@ -488,6 +488,7 @@ const pages = {
   assignments: "/admin/spaces/nevsky/assignments",
   "new-hall": "/admin/spaces/nevsky/new-hall",
   blocks: "/admin/spaces/nevsky/blocks?new=yes",
+  holidays: "/admin/spaces/nevsky/holidays",
   codes: "/admin/spaces/nevsky/codes",
   book: `/admin/spaces/nevsky/book?date=${day(3)}`,
   clear: "/admin/spaces/nevsky/clear",

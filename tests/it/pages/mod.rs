@@ -16,6 +16,7 @@ mod dead_ends;
 mod email_links;
 mod find;
 mod guests;
+mod holidays;
 mod home;
 mod imports;
 mod intervals;

@@ -13,8 +13,8 @@ use mesto_booking::values::{Closure, DAY_MINUTES, LocalDate, Opening, Slug, gate
 use mesto_service::use_cases::OutsideHours;
 use mesto_service::{Failure, FieldError};
 
-use super::hours;
 use super::tabs::{self, SpaceView, Tab};
+use super::{holiday_file, hours};
 use crate::admin::bulk_cancel;
 use crate::shared::{
     alert::alert, context::PageContext, dates::local_date, field::Field, flash::Flash, form::Form,
@@ -135,6 +135,7 @@ pub(super) fn card(view: &SpaceView<'_>, outside: &OutsideHours) -> Markup {
                 summary { (icon("plus")) (locale.t("holiday-add")) }
                 (form(view, None, refused_new))
             }
+            (holiday_file::link(view))
 
             @if ahead.is_empty() { p.fine { (locale.t("holidays-none")) } }
             @for holiday in next { (row(view, holiday, outside)) }

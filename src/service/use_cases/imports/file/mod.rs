@@ -28,6 +28,7 @@ mod zones;
 use jiff::{Timestamp, civil::DateTime};
 use mesto_booking::model::{DeskKind, RoleKind};
 
+pub use self::calendar::holidays::{HolidayFile, MAX_HOLIDAY_FILE_BYTES};
 pub use self::member_dates::{ListedPeriod, MemberDates};
 pub use self::{error::FileError, rows::Rows, table::FileTable, typed_date::TypedDate};
 pub(crate) use rows::guest_cell;

@@ -248,7 +248,7 @@ impl Contents {
 }
 
 /// Decodes a text file, and refuses the formats that are recognisably something else.
-fn decode(bytes: &[u8]) -> Result<Cow<'_, str>, FileError> {
+pub(super) fn decode(bytes: &[u8]) -> Result<Cow<'_, str>, FileError> {
     if let Some((_, name)) = OTHER_FORMATS.iter().find(|(magic, _)| bytes.starts_with(magic)) {
         return Err(FileError::UnsupportedFormat(name));
     }

@@ -182,7 +182,7 @@ impl<'a> ParsedEvent<'a> {
             || self.says("X-MICROSOFT-MSNCALENDAR-ALLDAYEVENT", "TRUE")
     }
 
-    fn start_and_length(&self) -> Result<(EventTime, Span), RowProblem> {
+    pub(super) fn start_and_length(&self) -> Result<(EventTime, Span), RowProblem> {
         let start =
             self.when("DTSTART")?.ok_or_else(|| problem("missing", "the event has no start"))?;
         let end = self.when("DTEND")?;
@@ -233,18 +233,40 @@ impl<'a> ParsedEvent<'a> {
             None => vec![start.local.date()],
         };
 
-        // A rule falls on a date at most once, so the date tells which repetition is meant.
-        let mut left_out: BTreeSet<Date> =
-            replaced.iter().map(|time| time.date_for(&start)).collect();
-        for property in self.all("EXDATE") {
-            for value in property.val.as_str().split(',') {
-                left_out.insert(self.parse_when(property, value)?.date_for(&start));
-            }
-        }
-        dates.retain(|date| !left_out.contains(date));
+        self.leave_out(&mut dates, &start, replaced)?;
 
         let cells = dates.into_iter().map(|date| start.on(date).cells(length));
         cells.collect::<Option<_>>().ok_or_else(invalid)
+    }
+
+    /// Removes the repetitions in `replaced` and `EXDATE`.
+    pub(super) fn leave_out(
+        &self,
+        dates: &mut Vec<Date>,
+        start: &EventTime,
+        replaced: &[EventTime],
+    ) -> Result<(), RowProblem> {
+        // A rule falls on a date at most once, so the date tells which repetition is meant.
+        let mut left_out: BTreeSet<Date> =
+            replaced.iter().map(|time| time.date_for(start)).collect();
+        left_out.extend(self.dates_in("EXDATE", start)?);
+        dates.retain(|date| !left_out.contains(date));
+        Ok(())
+    }
+
+    /// The dates that a property lists, in the time zone of `start`.
+    pub(super) fn dates_in(
+        &self,
+        name: &'static str,
+        start: &EventTime,
+    ) -> Result<Vec<Date>, RowProblem> {
+        let mut dates = Vec::new();
+        for property in self.all(name) {
+            for value in property.val.as_str().split(',') {
+                dates.push(self.parse_when(property, value)?.date_for(start));
+            }
+        }
+        Ok(dates)
     }
 
     /// The cells of the start and the end of an event that is refused. They never lose its time

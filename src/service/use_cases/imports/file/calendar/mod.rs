@@ -2,10 +2,12 @@
 
 mod components;
 mod event;
+pub(super) mod holidays;
 mod repetitions;
 mod time_zones;
 mod versions;
 mod when;
+mod yearly;
 
 use std::{borrow::Cow, collections::BTreeMap};
 
@@ -46,12 +48,16 @@ pub(super) fn join_folded_letters(bytes: &[u8]) -> Cow<'_, [u8]> {
     joined.into()
 }
 
+fn split(text: &str) -> Result<components::File, FileError> {
+    components::split(&parser::unfold(&text.replace("\r\n", "\n").replace('\r', "\n")))
+}
+
 /// Adds to `problems` the rows of events that cannot be imported.
 pub(super) fn read(
     text: &str,
     problems: &mut BTreeMap<u32, RowProblem>,
 ) -> Result<Cells, FileError> {
-    let file = components::split(&parser::unfold(&text.replace("\r\n", "\n").replace('\r', "\n")))?;
+    let file = split(text)?;
     let versions = Versions::of(&file);
 
     let mut cells = Cells::default();

@@ -4,6 +4,7 @@
 mod calendars;
 mod columns;
 mod delimited;
+mod holidays;
 mod spellings;
 mod workbooks;
 
