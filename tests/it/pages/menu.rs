@@ -64,7 +64,7 @@ async fn the_front_desk_sees_only_what_it_may_open() {
     app.front_desk("desk@example.com", "nevsky").await;
     let mut desk = Browser::signed_in_as(&app, "desk@example.com").await;
 
-    let paths = ["/admin/today", "/admin/bookings", "/admin/requests"];
+    let paths = ["/admin/today", "/admin/bookings", "/admin/requests", "/admin/customers"];
     assert_eq!(walk(&mut desk).await, paths.map(str::to_owned).into());
     assert_eq!(desk.open("/admin/space").await.status, StatusCode::NOT_FOUND);
 }

@@ -53,7 +53,7 @@ async fn customer_page(
                 (alert(ctx, draft.problem()))
                 (draft.field(Field::text("name", locale.t("name")).required(true), name))
                 (draft.field(Field::email("email", locale.t("email")), address_of(customer)))
-                p.hint { (locale.t("customer-change-hint")) }
+                p.hint { (ctx.email_text("customer-change-hint", &[])) }
                 button.main { (locale.t("save")) }
             }
             (billing::card(ctx, Payer::Customer(id))?)

@@ -51,7 +51,7 @@ async fn guest_page(
         }
     };
 
-    let why = locale.t("customer-correct-why");
+    let why = ctx.email_text("customer-correct-why", &[]);
     Ok(asked.show(&locale.t("customer-correct"), Some(&why), &form))
 }
 
