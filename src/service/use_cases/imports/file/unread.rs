@@ -22,7 +22,8 @@ const TIME: &str = "time hour minute duration length from until start время
 const STAMP: &str = "creat updat modif chang stamp export созда измен erstellt geandert cread cree";
 /// Parts of the headers of the dates in a member's row that say nothing about a membership.
 const NOT_OF_MEMBERSHIP: &str = "created updated modified timestamp созда erstellt geandert creado creele \
-    birth рожд geburt nacimiento naissance lastlogin lastlogon lastsignin lastseen";
+    birth рожд geburt nacimiento naissance lastlogin lastlogon lastsignin lastseen \
+    lastvisit lastactiv lastbooking lastcheckin";
 /// Words in the header of a date, under which any cell with a digit is one.
 const DATE: &str = "date until till since expiry expires expiration renewal дата datum fecha";
 /// Parts of the headers of a column that is filled only in cancelled rows.

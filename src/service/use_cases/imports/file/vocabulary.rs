@@ -38,7 +38,7 @@ fn names(kind: FileKind, field: Field) -> (&'static str, &'static str) {
         Field::Plan => (
             "plan membershipplan тариф тарифныйплан tarif formule",
             "membership planname membershipname tariffname tariff план абонемент mitgliedschaft membresia tarifa abonnement forfait \
-             membershiptype membershiplevel membershiptier plantype currentplan subscription subscriptionplan subscriptiontype \
+             membershiptype membershiplevel membershiptier plantype currentplan subscriptionplan \
              типабонемента типчленства mitgliedschaftsart mitgliedschaftstyp tipodemembresia typedabonnement typedadhesion",
         ),
         Field::Team => (
@@ -87,9 +87,7 @@ fn names(kind: FileKind, field: Field) -> (&'static str, &'static str) {
              датаокончания окончание enddatum ende gekundigtzum \
              fechadefin fechafin fechadefinalizacion fechadebaja datedefin datefin fin \
              membershipexpiry membershipexpirydate membershipexpiration membershipexpirationdate membershipexpires \
-             expirydate expirationdate expiry expiration expires expireson expiresat validuntil validto validthrough \
-             действуетдо действителендо ablaufdatum gultigbis fechadevencimiento fechadecaducidad validohasta \
-             datedexpiration valablejusquau",
+             expirydate expirationdate ablaufdatum fechadevencimiento fechadecaducidad datedexpiration",
         ),
         Field::CancellationDate => (
             "cancellationdate датарасторжения kundigungsdatum fechadecancelacion datederesiliation",

@@ -68,6 +68,9 @@ fn a_members_date_is_never_ignored_unless_that_is_chosen() {
     for (column, cell) in [
         ("Voimassa", "2025-06-30"),
         ("Paid up", "30/06/2025"),
+        // These may be the dates of a card.
+        ("Expiry", "2025-06-30"),
+        ("Valid until", "2025-06-30"),
         ("Term", "June 30, 2025"),
         ("Term", "25-06-30"),
         ("Renewal date", "06/2025"),
