@@ -92,11 +92,12 @@ impl DeskSwitch {
         let mut fields = Fields::new();
         let rules = [self.approval, self.public_requests];
         let change = super::desk::room_change(&mut fields, "", self.description.as_ref(), rules);
+        let inherited = || RoomRulesBody { hours_per_day: Change::Set(0), ..Default::default() };
         let limits = self
             .rules
             .clone()
             .new_value()
-            .map(|rules| rules.unwrap_or_default().parse(&mut fields, ""));
+            .map(|rules| rules.unwrap_or_else(inherited).parse(&mut fields, ""));
 
         let charge_percent = Added(self.charge_percent);
         fields.finish(Some(RoomChange { charge_percent, limits: Added(limits), ..change }))

@@ -38,7 +38,8 @@ macro_rules! own_rules {
             #[serde(skip_serializing_if = "Change::is_keep")]
             #[schema(value_type = Option<u16>, minimum = 1)]
             pub shortest_slots: Change<u16>,
-            /// The most hours of one user here on one date. They count towards no other daily limit.
+            /// The most hours of one user here on one date. They count towards no other daily limit. It stays if it is left
+            /// out, and 0 is the inherited limit.
             #[serde(skip_serializing_if = "Change::is_keep")]
             #[schema(value_type = Option<u16>)]
             pub hours_per_day: Change<u16>,

@@ -216,6 +216,9 @@ impl Applier<'_> {
         if let Some(hall) = old {
             for gone in hall.zones.iter().filter(is_gone) {
                 self.keep_former_hall(hall);
+                if self.slot_minutes_in(space, Some(gone.id)) != self.slot_minutes_in(space, None) {
+                    self.keep_lengths_of_rooms(hall, |room| room.zone == Some(gone.id));
+                }
                 changed |= self.set_zone_rules(space, gone.id, &ZoneRules::default());
                 changed |= self.is_waited_for(space, gone.id);
             }

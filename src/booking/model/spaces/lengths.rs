@@ -67,16 +67,17 @@ impl Length {
         counted.is_set() && counted == *self.minutes
     }
 
+    /// Without a limit there are no minutes, so a client that then sets a count states it only once.
     fn shown(self, slot_minutes: u16, round: Rounding) -> Self {
         let slots = self.slots.or(self.minutes.map(|minutes| round(minutes, slot_minutes)));
-        Self::new(slots, self.in_minutes(slot_minutes).minutes.or(slots))
+        Self::new(slots, *self.in_minutes(slot_minutes).minutes)
     }
 
     /// Reduces a request to one field. A client may send back both, so the changed one wins.
     fn meant(self, stored: Self, shown: Self, [old, new]: [u16; 2]) -> Self {
         let keeps_slot = old == new;
         let has_same_slots = self.slots == shown.slots;
-        let has_same_minutes = self.minutes == shown.minutes;
+        let has_same_minutes = self.minutes.value() == shown.minutes.value();
         let by_minutes = Self::new(Change::Keep, *self.minutes).in_minutes(1);
         match (self.slots, *self.minutes) {
             (Change::Keep, _) => by_minutes,

@@ -178,6 +178,11 @@ impl RuleEditor {
         }
         put("check_in", self.check_in(form, [release, opens], wrong));
 
+        // Hours a day would stay if they were left out.
+        if self.level != Level::Space {
+            body.entry("hours_per_day").or_insert(json!(0));
+        }
+
         serde_json::from_value(body.into())
             .map_err(|_| Failure::Internal("a limit is out of range"))
     }

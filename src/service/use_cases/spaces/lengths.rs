@@ -5,7 +5,7 @@
 use std::collections::BTreeMap;
 
 use mesto_booking::model::{Desk, DeskSpec, Length, Lengths, Rules, SpaceDetails, ZoneRules};
-use mesto_booking::values::{Added, ZoneId, gate};
+use mesto_booking::values::{Added, AddedChange, Change, ZoneId, gate};
 use mesto_booking::{Store, query};
 
 use super::layout::{WholeSpace, whole};
@@ -48,6 +48,8 @@ impl Service {
         let new = wanted.clone().over(stored).own_slot_minutes().unwrap_or(of_space);
         let lengths = stored.map(|rules| rules.lengths).unwrap_or_default();
         self.settle(&mut wanted.lengths, lengths, [old.slot_minutes_in(stored), new]);
+        let stored_hours = stored.map(|rules| rules.hours_per_day).unwrap_or_default();
+        settle_daily_hours(&mut wanted.hours_per_day, stored_hours);
         new
     }
 
@@ -61,9 +63,20 @@ impl Service {
     ) {
         if let Some(limits) = wanted.room.as_mut().and_then(|room| room.limits.as_mut()) {
             let old = old.slot_minutes_in(stored.and_then(|desk| zones.get(&desk.zone?)));
-            let lengths = stored.map(Desk::own_limits).unwrap_or_default().lengths;
-            self.settle(&mut limits.lengths, lengths, [old, new]);
+            let stored = stored.map(Desk::own_limits).unwrap_or_default();
+            self.settle(&mut limits.lengths, stored.lengths, [old, new]);
+            settle_daily_hours(&mut limits.hours_per_day, stored.hours_per_day);
         }
+    }
+}
+
+/// An older client does not know the hours a day of a zone or a room, so they stay if they are left
+/// out. With 0 they are inherited again.
+pub(super) fn settle_daily_hours(wanted: &mut AddedChange<12, u16>, stored: AddedChange<12, u16>) {
+    match **wanted {
+        Change::Keep => *wanted = stored,
+        Change::Set(0) => *wanted = AddedChange(Change::Keep),
+        Change::Set(_) | Change::Clear => {}
     }
 }
 

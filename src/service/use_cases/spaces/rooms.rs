@@ -1,5 +1,6 @@
 //! One room: reading it with its rules and its photo, and changing them.
 
+use super::lengths::settle_daily_hours;
 use bytes::Bytes;
 use mesto_booking::model::{Desk, DeskKind, Hall, ImageOwner, RoomChange, Rules, Space};
 use mesto_booking::values::{Added, AddedChange, Change, Code, DeskId, Since, SpaceId};
@@ -93,6 +94,7 @@ impl Service {
             let stored = self.desk(admin, Consistency::Linearizable, desk).await?.value;
             let slot_minutes = self.slot_minutes_at(&stored)?;
             self.settle(&mut limits.lengths, stored.own_limits().lengths, [slot_minutes; 2]);
+            settle_daily_hours(&mut limits.hours_per_day, stored.own_limits().hours_per_day);
         }
 
         let mut image = None;

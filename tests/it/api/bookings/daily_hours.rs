@@ -153,3 +153,22 @@ async fn a_client_that_does_not_know_it_keeps_it() {
     let lifted = club.change("spaces/berlin", json!({"rules": {"hours_per_day": null}})).await;
     assert_eq!(lifted["rules"]["hours_per_day"], Value::Null);
 }
+
+#[tokio::test]
+async fn a_zone_and_a_room_keep_it_until_it_is_set_to_0() {
+    for level in ["/halls/0/zones/0", "/halls/0/desks/1"] {
+        let club = club_with(5).await;
+        for (rules, wanted) in [
+            (json!({"hours_per_day": 2}), json!(2)),
+            (json!({"buffer_minutes": 0}), json!(2)),
+            (json!({"buffer_minutes": 0, "hours_per_day": 0}), Value::Null),
+        ] {
+            let edit = |space: &mut Value| {
+                space["halls"][0]["zones"] = json!([{"name": "Rooms", "kind": "quiet"}]);
+                space.pointer_mut(level).expect("a level")["rules"] = rules;
+            };
+            let space = club.edit_space(edit).await;
+            assert_eq!(space.pointer(level).expect("a level")["rules"]["hours_per_day"], wanted);
+        }
+    }
+}

@@ -2,6 +2,7 @@
 
 use serde_json::{Value, json};
 
+use crate::api::fixture::put;
 use crate::api::{
     club::{Club, local, succeeded},
     fixture::{OPERATOR, get, patch},
@@ -172,7 +173,7 @@ async fn a_running_booking_moves_only_to_a_room_whose_limits_it_meets() {
         let board = json!({"label": "Board", "x": 9, "y": 9, "kind": "room", "rules": rules});
         let space = club
             .edit_space(|space| {
-                space["halls"][0]["desks"].as_array_mut().expect("desks").push(board)
+                space["halls"][0]["desks"].as_array_mut().expect("desks").push(board);
             })
             .await;
         let booking = club.book("anna", &club.room, "03-04", (9, 12)).await;
@@ -189,4 +190,40 @@ async fn a_running_booking_moves_only_to_a_room_whose_limits_it_meets() {
             succeeded(moved);
         }
     }
+}
+
+#[tokio::test]
+async fn an_export_that_is_given_a_count_can_be_put_twice() {
+    let club = Club::new(&[]).await;
+    let mut space = club.read("spaces/berlin/export").await;
+    space["rules"]["longest_slots"] = 2.into();
+
+    for _ in 0..2 {
+        let call = put("/api/v1/admin/spaces/berlin").token(OPERATOR).json(&space);
+        assert_eq!(club.app.succeeds(call).await["rules"]["longest_slots"], 2);
+    }
+}
+
+#[tokio::test]
+async fn a_room_keeps_its_length_when_its_zone_with_shorter_slots_is_removed() {
+    let club = Club::new(&[]).await;
+    let edit = |space: &mut Value| {
+        let hall = &mut space["halls"][0];
+        hall["zones"] = json!([{"name": "Rooms", "kind": "quiet", "rules": {"slot_minutes": 15}}]);
+        hall["desks"][1]["zone"] = "Rooms".into();
+        hall["desks"][1]["rules"] = json!({"longest_slots": 8});
+    };
+    let space = club.edit_space(edit).await;
+
+    let path = format!("spaces/berlin/halls/{}", space["halls"][0]["id"].as_str().expect("an id"));
+    let hall = &space["halls"][0];
+    let room = &hall["desks"][1];
+    let room = json!({"id": room["id"], "label": room["label"], "x": room["x"], "y": room["y"]});
+    let without_zone =
+        json!({"name": hall["name"], "plan": hall["plan"], "zones": [], "desks": [room]});
+    let call = put(&format!("/api/v1/admin/{path}")).token(OPERATOR).json(&without_zone);
+    club.app.succeeds(call).await;
+
+    let space = club.read("spaces/berlin/export").await;
+    assert_eq!(space["halls"][0]["desks"][1]["rules"]["longest_minutes"], 120);
 }

@@ -139,7 +139,7 @@ async fn a_zone_s_rules_take_the_place_of_its_space_s_and_are_shown() {
     let app = Fixture::new();
     let rules = json!({
         "opening_hours": {"mon": [], "tue": [["10:30", "13:30"]], "wed": [], "thu": [], "fri": [], "sat": [], "sun": []},
-        "closures": [], "longest_slots": null, "longest_minutes": null, "buffer_minutes": 30, "open_bookings_per_user": 1
+        "closures": [], "longest_slots": null, "buffer_minutes": 30, "open_bookings_per_user": 1
     });
     let space = put_document(&app, &with_quiet(&rules)).await;
     assert_eq!(space["halls"][0]["zones"][0]["rules"], rules);
