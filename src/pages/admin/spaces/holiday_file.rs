@@ -228,7 +228,7 @@ async fn save(admin_ctx: &AdminContext, space: &str, form: &Form) -> Result<usiz
     let text = |date: &str, name| form.optional(&field(date, name));
     let ticked = form.all(LISTED).iter().filter(|date| text(date, "add").is_some());
     let added: Vec<_> = ticked
-        .map(|date| closure(date.clone(), text(date, "reason"), text(date, "closed")))
+        .map(|date| closure(date.clone(), text(date, "reason"), text(date, "closed").as_deref()))
         .collect();
 
     // A date that somebody has added since the preview is replaced, because it is closed only once.

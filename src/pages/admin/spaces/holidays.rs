@@ -97,8 +97,8 @@ pub(super) fn part_field(ctx: &PageContext, name: &str, label: String, chosen: &
 }
 
 /// A closure from the texts of a form.
-pub(super) fn closure(date: String, reason: Option<String>, part: Option<String>) -> ClosureBody {
-    let times = part.as_ref().map(|part| part.split_once('-').unwrap_or((part, "")));
+pub(super) fn closure(date: String, reason: Option<String>, part: Option<&str>) -> ClosureBody {
+    let times = part.map(|part| part.split_once('-').unwrap_or((part, "")));
     let (closed_from, closed_until) =
         times.map(|(from, until)| (from.into(), until.into())).unzip();
     ClosureBody { date, until: None, reason, closed_from, closed_until }
@@ -269,7 +269,7 @@ pub(super) fn read(form: &Form, stored: &[Closure]) -> Result<Vec<ClosureBody>, 
     let kept = stored.iter().filter(|closure| !is_replaced(closure.date)).map(ClosureBody::show);
     let added = new.map(|(first, last)| ClosureBody {
         until: Some(last.to_string()),
-        ..closure(first.to_string(), form.optional(REASON), form.optional(CLOSED))
+        ..closure(first.to_string(), form.optional(REASON), form.optional(CLOSED).as_deref())
     });
 
     Ok(kept.chain(added).collect())

@@ -7,7 +7,7 @@ use mesto_booking::model::{
 };
 use mesto_booking::query::{self, DetailsReader, customers};
 use mesto_booking::values::ids::index_of;
-use mesto_booking::values::{BookingId, Email, Name, Since, gate};
+use mesto_booking::values::{BookingId, Email, Name, SeriesId, Since, gate};
 use mesto_booking::{Actor, Command};
 
 use super::public_requests::{discreet, invalid_token};
@@ -60,7 +60,7 @@ pub(crate) fn link(view: &ReadView<'_>, public_url: &str, booking: &Booking) -> 
 
 /// The address of the member of staff who has made a booking or its series, while they are staff.
 pub(crate) fn contact_for(view: &ReadView<'_>, booking: &Booking) -> Option<Email> {
-    let number = booking.series.map_or(booking.id.number(), |series| series.number());
+    let number = booking.series.map_or(booking.id.number(), SeriesId::number);
     let mut events = query::events_of_entry(view.store, index_of(number));
     let maker = query::user(view.store, events.find_map(|event| cause_of(&event))?)?;
 

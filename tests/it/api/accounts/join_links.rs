@@ -30,8 +30,8 @@ async fn a_link_serves_its_number_of_people() {
     assert!(
         link["url"]
             .as_str()
-            .unwrap()
-            .ends_with(&format!("/register?invite={}", link["token"].as_str().unwrap()))
+            .expect("a text")
+            .ends_with(&format!("/register?invite={}", link["token"].as_str().expect("a text")))
     );
 
     for name in ["anna", "boris"] {
@@ -53,7 +53,7 @@ async fn a_link_that_is_in_use_can_be_withdrawn() {
     let link = link(&club, json!({"max_uses": 50})).await;
     succeeded(join(&club, &link, "anna").await);
 
-    let path = format!("/api/v1/admin/invites/{}", link["id"].as_str().unwrap());
+    let path = format!("/api/v1/admin/invites/{}", link["id"].as_str().expect("a text"));
     succeeded(club.app.send(delete(&path).token(OPERATOR)).await);
 
     join(&club, &link, "boris").await.is_problem(403, "invite_invalid");

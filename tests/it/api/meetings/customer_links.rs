@@ -232,7 +232,8 @@ async fn a_link_that_was_refused_and_dropped_does_not_count_as_sent() {
     let leader = Leader::begin(&club.app, transport);
     let outbox = settled(&club.app, 0, 1).await;
     leader.end().await;
-    let failed = format!("/api/v1/admin/outbox/{}", outbox["items"][0]["id"].as_str().unwrap());
+    let failed =
+        format!("/api/v1/admin/outbox/{}", outbox["items"][0]["id"].as_str().expect("a text"));
     club.app.succeeds(delete(&failed).token(OPERATOR)).await;
 
     pass_check_in_window(&club).await;

@@ -132,7 +132,8 @@ async fn erasing_the_customer_ends_the_series_and_the_link() {
     let series = succeeded(try_class(&club, "desk", body).await);
     let token = new_token(&club, "school").await;
 
-    let customer = format!("/api/v1/admin/customers/{}", series["customer"].as_str().unwrap());
+    let customer =
+        format!("/api/v1/admin/customers/{}", series["customer"].as_str().expect("a text"));
     club.app.succeeds(delete(&customer).token(OPERATOR)).await;
     club.roll_to("03-20").await;
 

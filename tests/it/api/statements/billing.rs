@@ -29,8 +29,9 @@ async fn closing_keeps_the_details_of_each_kind_of_payer() {
     club.start("boris", "Flex", Some("Acme")).await;
     club.walk_in("karin", "03-09", (9, 11)).await;
     let statement = club.read("statements/2026-03").await;
-    let customer =
-        statement["lines"].as_array().unwrap().last().unwrap()["payer"].as_str().unwrap();
+    let customer = statement["lines"].as_array().expect("a list").last().expect("a line")["payer"]
+        .as_str()
+        .expect("a text");
     let paths = [
         "teams/Acme".to_owned(),
         format!("users/{}", email("anna")),

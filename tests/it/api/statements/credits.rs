@@ -94,7 +94,7 @@ async fn an_outside_customer_can_get_a_credit_while_an_invoice_names_them() {
     let club = Club::with_price_list(&[]).await;
     club.walk_in("karin", "03-09", (9, 11)).await;
     let statement = club.read("statements/2026-03").await;
-    let customer = &statement["lines"].as_array().unwrap().last().unwrap()["payer"];
+    let customer = &statement["lines"].as_array().expect("a list").last().expect("a line")["payer"];
     club.close_after(3).await;
 
     // By now the booking has lost the name.

@@ -200,7 +200,7 @@ async fn the_pages_correct_and_merge_without_scripts() {
     let list = olga.open("/admin/customers?q=vogt").await;
     assert!(list.text.contains("&lt;b&gt;K.") && !list.text.contains("<b>K."));
 
-    let action = format!("/admin/bookings/{}/guest", other["id"].as_str().unwrap());
+    let action = format!("/admin/bookings/{}/guest", other["id"].as_str().expect("a text"));
     let form = olga.open(&action).await.form(&action);
     let refused = olga.submit(&form.clone().fill("guest/email", "no address")).await;
     assert_eq!(refused.form(&action).value("guest/email"), "no address");

@@ -120,7 +120,7 @@ async fn parts_have_each_invoice_once() {
     club.change("invoicing", json!({"fees_in_advance": true})).await;
     let mut members = "email,plan,plan_from\n".to_owned();
     for number in 0..260 {
-        writeln!(members, "m{number}@example.org,Flex,2026-03-01").unwrap();
+        writeln!(members, "m{number}@example.org,Flex,2026-03-01").expect("a text grows");
     }
     let import = post("/api/v1/admin/imports/members").token(OPERATOR);
     club.app

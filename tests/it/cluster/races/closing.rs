@@ -162,11 +162,12 @@ async fn numbering_has_begun(cluster: &Cluster, node: u64, last: u64) {
 /// `MESTO_CLOSING_MEMBERS` chooses the number of members.
 #[tokio::test(flavor = "multi_thread")]
 async fn invoice_numbers_survive_the_loss_of_the_leader() {
-    let members = std::env::var("MESTO_CLOSING_MEMBERS").map_or(640, |text| text.parse().unwrap());
+    let members = std::env::var("MESTO_CLOSING_MEMBERS")
+        .map_or(640, |text| text.parse().expect("a valid value"));
     let mut cluster = Cluster::start("").await;
     let person = &cluster.people("first", 1).await[0];
     let now = cluster.get(1, "/me", &person.token).await.body["created_at"].take();
-    let now: Timestamp = now.as_str().unwrap().parse().unwrap();
+    let now: Timestamp = now.as_str().expect("a text").parse().expect("a valid value");
     let first = now.to_zoned_datetime(TimeZone::UTC).date().first_of_month() - 3.months();
     add_paying_members(&cluster, members, first).await;
 
@@ -184,8 +185,9 @@ async fn invoice_numbers_survive_the_loss_of_the_leader() {
         cluster.spawn(leader);
         cluster.ready().await;
 
-        for line in closed["lines"].as_array().unwrap() {
-            let number: usize = line["invoice_number"].as_str().unwrap().parse().unwrap();
+        for line in closed["lines"].as_array().expect("a list") {
+            let number: usize =
+                line["invoice_number"].as_str().expect("a text").parse().expect("a valid value");
             let invoice = (month.clone(), line["payer"].clone());
             assert_eq!(*numbers.entry(number).or_insert_with(|| invoice.clone()), invoice);
         }

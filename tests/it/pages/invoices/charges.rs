@@ -175,7 +175,7 @@ async fn a_credit_from_a_members_page_is_for_the_invoice_that_goes_out_next() {
     club.go_to("05-01", 9).await;
     let mut owner = owner_of(&club).await;
 
-    let action = format!("/admin/charges/{}", club.id_of("anna").await.as_str().unwrap());
+    let action = format!("/admin/charges/{}", club.id_of("anna").await.as_str().expect("a text"));
     assert_eq!(owner.open(&action).await.form(&action).value("month"), "2026-04");
 }
 

@@ -337,6 +337,7 @@ impl Pair {
                 self.manage(Command::SetRole { email, role });
             }
             Step::SetZone { ref rules } => {
+                let rules: &ZoneRules = rules;
                 let desk = query::desk(&self.world.store, self.desk(1)).unwrap();
                 let mut draft = hall_draft("main");
                 draft.zones = vec![zone_draft(Some(self.zone), rules.clone())];

@@ -55,7 +55,7 @@ pub(crate) enum Step {
         rules: Rules,
     },
     SetZone {
-        rules: ZoneRules,
+        rules: Box<ZoneRules>,
     },
     Block {
         desk: usize,
@@ -216,7 +216,7 @@ pub(crate) fn a_step() -> impl Strategy<Value = Step> {
         1 => (0..DESKS, prop::bool::weighted(0.7)).prop_map(|(desk, active)| Step::SwitchDesk { desk, active }),
         2 => (0usize..2, prop::bool::weighted(0.8), some_rules())
             .prop_map(|(space, open, rules)| Step::SetRules { space, open, rules }),
-        2 => some_zone_rules().prop_map(|rules| Step::SetZone { rules }),
+        2 => some_zone_rules().prop_map(|rules| Step::SetZone { rules: Box::new(rules) }),
         2 => (0..DESKS, a_time(), any::<bool>())
             .prop_map(|(desk, time, cancel)| Step::Block { desk, time, cancel }),
         1 => (0usize..6).prop_map(|block| Step::Unblock { block }),

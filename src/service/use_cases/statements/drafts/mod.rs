@@ -245,7 +245,11 @@ mod tests {
             ("VAT", None),
             ("VAT %", None),
         ] {
-            assert_eq!(percentage(&name.parse().unwrap()).as_deref(), wanted, "{name}");
+            assert_eq!(
+                percentage(&name.parse().expect("a valid value")).as_deref(),
+                wanted,
+                "{name}"
+            );
         }
     }
 }
