@@ -34,7 +34,7 @@ impl Applier<'_> {
                 self.check_in_late(booking, &placement, placed_from)
             }
             Command::RestoreBooking { booking, placement, placed_from, .. } => {
-                self.restore_booking(booking, &placement, placed_from)
+                self.restore_booking(booking, &placement, placed_from, None)
             }
             Command::UndoOwnBooking { booking, .. } => self.undo_own_booking(booking),
             Command::UndoMove { booking, places, .. } => {
@@ -190,6 +190,9 @@ impl Applier<'_> {
                 self.create_block(space, block, options)
             }
             Command::DeleteBlock { space, block } => self.delete_block(space, block),
+            Command::UndoBlocks { space, blocks, cancelled, .. } => {
+                self.atomically(|applier| applier.undo_blocks(space, &blocks, &cancelled))
+            }
 
             // Images and branding.
             Command::AppendImage { part, .. } => self.append_image(&part),

@@ -165,7 +165,7 @@ pub use settings::{
 };
 pub use spaces::block::{
     Block, BlockDraft, ClosedArea, InTheWay, MAX_BLOCKED_DESK_DAYS, MAX_BLOCKS_PER_DESK,
-    MAX_DESKS_PER_BLOCK, MAX_IN_THE_WAY,
+    MAX_DESKS_PER_BLOCK, MAX_IN_THE_WAY, MAX_RESTORED_BY_UNDO,
 };
 pub use spaces::desk::RulesKey;
 pub use spaces::desk_kind::{DeskKind, MAX_CAPACITY, MIN_DESK_SIDE};

@@ -382,6 +382,8 @@ pub const HANDS_OVER_ONLY_THE_MEETING: Gate = Gate(12);
 pub const TELLS_ONLY_OF_OWN_DATES: Gate = Gate(12);
 /// Whether ending a booking at once can be undone, as a move can.
 pub const UNDOES_ENDS: Gate = Gate(12);
+/// Whether [`Command::UndoBlocks`](crate::model::Command::UndoBlocks) exists.
+pub const UNDOES_BLOCKS: Gate = Gate(12);
 /// Whether erasing an account remembers that its address was verified.
 pub const REMEMBERS_PROVEN_AUTHORS: Gate = Gate(12);
 /// Whether outside customers are matched by address, can be corrected, and are emailed a link.

@@ -33,7 +33,7 @@ use super::{
     },
 };
 use crate::{
-    PageError, PageResult,
+    PageResult,
     shared::{
         calls::{read, with_retries},
         context::PageContext,
@@ -143,7 +143,8 @@ pub(crate) async fn create(
     let ctx = &staff_ctx.ctx;
     match block(&staff_ctx, &space, &form).await {
         Ok(Outcome::Blocked(blocks, cancelled)) => {
-            let flash = undo::offer(blocked_flash(ctx, cancelled), &space, &blocks, cancelled);
+            let flash =
+                undo::offer(ctx, blocked_flash(ctx, cancelled), &space, (&blocks, cancelled));
             Ok(flash.at(ctx, &list_path(&space), ""))
         }
         Ok(Outcome::InTheWay(bookings)) => {
@@ -205,15 +206,14 @@ pub(crate) async fn remove(
     let parts: Result<Vec<BlockId>, _> = parts.map(|id| id.parse()).collect();
     let parts = parts.map_err(|_| Failure::NotFound("block"))?;
 
-    for &part in &parts {
-        let write = form.write().step(part);
-        form.submit(ctx, || ctx.service().delete_block(staff, &write, &space, part)).await?;
-    }
-
     let flash = if form.has(undo::RESTORE) {
-        let restored = undo::restore_bookings(&staff_ctx, &form, &parts).await;
-        restored.map_err(|failure| PageError::of_form(failure, ctx, &form))?
+        let call = || ctx.service().undo_blocks(staff, form.write(), &space, &parts);
+        undo::message(ctx, form.submit(ctx, call).await?)
     } else {
+        for &part in &parts {
+            let write = form.write().step(part);
+            form.submit(ctx, || ctx.service().delete_block(staff, &write, &space, part)).await?;
+        }
         Flash::new(ctx.locale.t("block-lifted"))
     };
     Ok(flash.named("removed").back(ctx, &list_path(&space)))

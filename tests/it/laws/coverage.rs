@@ -66,6 +66,8 @@ const UNRELATED: &[&str] = &[
     "Access CreateJoinLink",
     // It checks in or cancels as a public request's link does. The law of the door opens that link.
     "Meeting ActForCustomer",
+    // It is `DeleteBlock` and `RestoreBooking` in one entry.
+    "UndoBlocks",
     // Only older builds send it.
     "SetUserDisabled",
 ];

@@ -60,3 +60,31 @@ async fn undo_says_which_bookings_stay_cancelled() {
     let page = undo(&club, &mut root, &page).await;
     assert!(page.words().contains("stay cancelled: 1."), "{}", page.words());
 }
+
+#[tokio::test]
+async fn undo_restores_a_priced_booking_before_the_waitlist_gets_its_room() {
+    let club = Club::with_price_list(&["anna", "boris"]).await;
+    let id = club.book("anna", &club.room, "03-03", (9, 12)).await;
+    club.wait("boris", &club.room, "03-03", true).await;
+    let mut root = admin(&club.app).await;
+    let (_, page) = block(&mut root, ("desks", &club.room)).await;
+    club.price("ROOM", "50").await;
+
+    undo(&club, &mut root, &page).await;
+
+    let booking = club.booking("anna", &id).await;
+    assert_eq!([&booking["status"], &booking["amount"]], ["active", "60.00"]);
+    assert!(club.active("boris").await.is_empty());
+}
+
+#[tokio::test]
+async fn undo_restores_a_booking_that_newer_limits_would_refuse() {
+    let club = Club::new(&["anna"]).await;
+    let id = club.book("anna", &club.desk, "03-03", (9, 13)).await;
+    club.rules(serde_json::json!({"longest_minutes": 120})).await;
+    let mut root = admin(&club.app).await;
+    let (_, page) = block(&mut root, ("desks", &club.desk)).await;
+
+    undo(&club, &mut root, &page).await;
+    assert_eq!(club.booking("anna", &id).await["status"], "active");
+}

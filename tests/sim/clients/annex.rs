@@ -4,6 +4,7 @@
 
 use mesto_booking::{
     Actor, Command, Instant, Interval, Placement,
+    model::MoveTo,
     values::{HOUR_MS, Since},
 };
 use serde_json::{Value, json};
@@ -178,6 +179,38 @@ impl Client {
         self.order(Request::new("DELETE", format!("{path}/blocks/{}", text(&block.body, "id"))))
             .await
             .map(drop)
+    }
+
+    /// A block cancels a booking. Only the pages have its Undo, so the command is made here.
+    pub(super) async fn undo_a_block(&mut self) -> Option<()> {
+        let Annex { path, desks, .. } = self.annex().await?;
+        let (_, token) = self.somebody("blocked").await?;
+        let wanted = json!({"desk": desks[0], "starts_at": instant(SLOT)});
+        let id = text(&self.body_of(post("bookings", wanted).token(&token)).await?, "id");
+        let block = json!({
+            "desks": [desks[0]], "starts_at": instant(SLOT), "ends_at": instant(SLOT + 1),
+            "cancel_bookings": true,
+        });
+        let block = self.order(Request::new("POST", format!("{path}/blocks")).body(block)).await?;
+        self.switch();
+
+        let rename = Request::new("PATCH", &path).body(json!({"name": "Annex"}));
+        let space = self.order(rename).await?.body;
+        let starts = Instant::from_ms(SLOT * HOUR_MS);
+        let interval = Interval::new(starts, starts.plus_ms(HOUR_MS)).ok()?;
+        let booking = self.body_of(call("GET", &format!("bookings/{id}")).token(&token)).await?;
+        let to = MoveTo {
+            desk: None,
+            placement: placement_in_utc(&space, interval)?,
+            placed_from: number(&booking["version"])?,
+        };
+        let undo = Command::UndoBlocks {
+            since: Since,
+            space: text(&space, "id").parse().ok()?,
+            blocks: vec![text(&block.body, "id").parse().ok()?],
+            cancelled: vec![(id.parse().ok()?, to)],
+        };
+        self.propose_as(Actor::Operator, undo).await
     }
 
     /// Cancels a booking and restores it. Then its space gets another time zone, so it is counted

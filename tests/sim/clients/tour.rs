@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use super::{Client, accounts, maintenance};
 
-const STORIES: u64 = 32;
+const STORIES: u64 = 33;
 /// The longest pause between two stories, in milliseconds.
 const PAUSE_MS: u64 = 200;
 
@@ -72,6 +72,7 @@ impl Client {
             28 => self.book_at_a_rate().await,
             29 => self.invoice_in_sequence().await,
             30 => self.teach_a_class().await,
+            31 => self.undo_a_block().await,
             _ => self.suspend_by_old_command().await,
         }
     }

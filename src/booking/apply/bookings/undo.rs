@@ -86,6 +86,7 @@ impl Applier<'_> {
         id: BookingId,
         placement: &Placement,
         placed_from: u32,
+        origin: Option<Origin>,
     ) -> Result<Outcome, Refusal> {
         check_coherent(placement)?;
         let old = own_booking(self.store, self.actor, id)?;
@@ -109,7 +110,7 @@ impl Applier<'_> {
             user_booked_for(self.store, self.actor, Some(old.user), old.desk)?;
         }
 
-        self.restore_by(self.authority()?, &old, placement).map(Outcome::Booking)
+        self.restore_by(self.authority()?, &old, placement, origin).map(Outcome::Booking)
     }
 
     /// Whether a placement has the time of a cancelled booking. New rules of its time zone may have
@@ -128,6 +129,7 @@ impl Applier<'_> {
         authority: Authority,
         old: &Booking,
         placement: &Placement,
+        origin: Option<Origin>,
     ) -> Result<Booking, Refusal> {
         if old.cancelled_at.is_none() || !self.is_own_time(old, placement) {
             return Err(Refusal::BadCommand);
@@ -135,8 +137,9 @@ impl Applier<'_> {
 
         // The place must pass the rules again, since others may have taken it meanwhile.
         let mut admission = Admission::by(self.view(), authority, old.user).returning_to(old);
-        if old.interval.starts() > self.now() && self.has_undone(old.index) {
-            admission = admission.with_origin(Origin::UndoOfTerms);
+        let undoes_terms = old.interval.starts() > self.now() && self.has_undone(old.index);
+        if let Some(origin) = origin.or(undoes_terms.then_some(Origin::UndoOfTerms)) {
+            admission = admission.with_origin(origin);
         }
         let admitted = admission.for_guest(old.is_guest()).admit(old.desk, placement)?;
         check_room_for(self.view(), old.desk, old)?;

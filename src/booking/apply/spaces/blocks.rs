@@ -10,11 +10,12 @@
 use crate::apply::Applier;
 use crate::model::{
     Block, BlockDraft, Booking, ClosedArea, EventKind, InTheWay, Limited, MAX_BLOCKS_PER_DESK,
-    MAX_IN_THE_WAY, Outcome, RecordKind, Refusal,
+    MAX_IN_THE_WAY, MAX_RESTORED_BY_UNDO, MoveTo, Outcome, RecordKind, Refusal,
 };
+use crate::rules::bookings::origin::Origin;
 use crate::store::keys;
 use crate::store::keys::block_timetable::Blocked;
-use crate::values::{Added, BlockId, DAY_MS, Interval, Notice, SpaceId, gate};
+use crate::values::{Added, BlockId, BookingId, DAY_MS, Interval, Notice, SpaceId, gate};
 
 /// How long a block is kept after its end, in milliseconds. It stays longer where no new ones come.
 const BLOCK_RETENTION_MS: u64 = 90 * DAY_MS;
@@ -188,6 +189,39 @@ impl Applier<'_> {
         let desks = block.desks;
         let interval = block.interval;
         self.record(space, EventKind::Unblocked { block: id, desks, interval });
+        Ok(Outcome::Done)
+    }
+
+    /// It writes even if it refuses, so it must run atomically.
+    pub(in crate::apply) fn undo_blocks(
+        &mut self,
+        space: SpaceId,
+        blocks: &[BlockId],
+        cancelled: &[(BookingId, MoveTo)],
+    ) -> Result<Outcome, Refusal> {
+        if cancelled.len() > MAX_RESTORED_BY_UNDO {
+            return Err(Refusal::BadCommand);
+        }
+        for block in blocks {
+            self.delete_block(space, *block)?;
+        }
+
+        for (id, to) in cancelled {
+            let restored = self.atomically(|applier| {
+                applier.restore_booking(
+                    *id,
+                    &to.placement,
+                    to.placed_from,
+                    Some(Origin::UndoOfBlock),
+                )
+            });
+            // A booking stays cancelled if its member has booked another desk, for example.
+            if let Err(refusal) = restored
+                && refusal.is_transient()
+            {
+                return Err(refusal);
+            }
+        }
         Ok(Outcome::Done)
     }
 

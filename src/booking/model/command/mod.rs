@@ -488,6 +488,14 @@ pub enum Command {
     ShiftBookings { since: Since<11>, shifts: Vec<Shift> },
     /// Sets or removes a space's [arrival instructions](crate::model::spaces::messages).
     SetArrivalInstructions { since: Since<11>, space: SpaceId, text: Option<Description> },
+    /// Deletes blocks, and restores what it can of these bookings before the waitlist gets their
+    /// places. Staff of the space.
+    UndoBlocks {
+        since: Since<12>,
+        space: SpaceId,
+        blocks: Vec<BlockId>,
+        cancelled: Vec<(BookingId, MoveTo)>,
+    },
 }
 
 impl Command {

@@ -16,6 +16,8 @@ pub const MAX_BLOCKED_DESK_DAYS: u64 = 2_048;
 pub const MAX_BLOCKS_PER_DESK: usize = 32;
 /// The most bookings in the way of a block that are named, or cancelled, at once.
 pub const MAX_IN_THE_WAY: usize = 100;
+/// The most bookings that the Undo of a block restores.
+pub const MAX_RESTORED_BY_UNDO: usize = 200;
 
 /// Desks of one space that cannot be booked for an interval.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

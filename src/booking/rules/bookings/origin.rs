@@ -32,6 +32,9 @@ pub enum Origin {
     /// A booking that a change of terms has cancelled, when that change is undone. It stood under
     /// these terms before, so only its place is judged.
     UndoOfTerms,
+    /// A booking that a block has cancelled, when that is undone. Its notice and its length were
+    /// judged when it was made.
+    UndoOfBlock,
     Import,
     /// An imported booking that has ended, at a desk that is out of service now.
     PastImport,
@@ -119,6 +122,7 @@ impl Origin {
             Self::Latecomer { by_staff: true } => (late,    Always,  Never,   Never,   false, false,  false),
             Self::Undo                         => (late,    Never,   Never,   Never,   false, false,  false),
             Self::UndoOfTerms                  => (visits,  Always,  Never,   ByRules, false, false,  false),
+            Self::UndoOfBlock                  => (late,    Always,  Never,   ByRules, false, false,  false),
             Self::Import                       => (imports, Always,  Never,   Never,   false, false,  true),
             Self::PastImport                   => (past,    Always,  Never,   Never,   false, false,  true),
             Self::Display                      => (all,     Always,  Never,   Never,   false, false,  false),

@@ -1,22 +1,24 @@
 //! The Undo of a new block removes it, and restores the bookings that it has cancelled.
 
-use mesto_booking::values::BlockId;
-use mesto_service::{Consistency, Failure};
+use mesto_booking::model::MAX_RESTORED_BY_UNDO;
+use mesto_booking::values::{BlockId, gate};
 
 use super::{list_path, outage::OTHER_PARTS};
-use crate::{
-    admin::context::StaffContext,
-    shared::{calls::with_retries, flash::Flash, form::Form},
-};
+use crate::shared::{context::PageContext, flash::Flash};
 
 /// The field that makes the removal of a block its Undo.
 pub(super) const RESTORE: &str = "restore";
-/// Each booking is restored by a write of its own, so a larger closing has no Undo.
-const MAX_RESTORED: u32 = 200;
 
 /// Adds Undo to the message about new blocks, which have cancelled so many bookings.
-pub(super) fn offer(flash: Flash, space: &str, blocks: &[BlockId], cancelled: u32) -> Flash {
-    let Some((first, others)) = blocks.split_first().filter(|_| cancelled <= MAX_RESTORED) else {
+pub(super) fn offer(
+    ctx: &PageContext,
+    flash: Flash,
+    space: &str,
+    (blocks, cancelled): (&[BlockId], u32),
+) -> Flash {
+    let can_undo =
+        cancelled as usize <= MAX_RESTORED_BY_UNDO && ctx.service().is_enabled(gate::UNDOES_BLOCKS);
+    let Some((first, others)) = blocks.split_first().filter(|_| can_undo) else {
         return flash;
     };
 
@@ -25,36 +27,14 @@ pub(super) fn offer(flash: Flash, space: &str, blocks: &[BlockId], cancelled: u3
     flash.undo(format!("{}/{first}/remove", list_path(space)), fields)
 }
 
-/// Restores the bookings of blocks that were just removed, and says how that went.
-pub(super) async fn restore_bookings(
-    StaffContext { ctx, caller, .. }: &StaffContext,
-    form: &Form,
-    blocks: &[BlockId],
-) -> Result<Flash, Failure> {
-    let service = ctx.service();
-    let mut cancelled = Vec::new();
-    for block in blocks {
-        cancelled.extend(service.cancelled_by_block(caller, *block).await?);
-    }
-
-    let mut restored = 0_usize;
-    for id in cancelled.iter().take(MAX_RESTORED as usize) {
-        let details = service.booking(caller, Consistency::LOCAL, *id).await?.value.details;
-        let write = form.write().step(id);
-        let call = || service.restore_booking(caller, &write, form.channel(), &details);
-        match with_retries(call).await {
-            Ok(_) => restored += 1,
-            // Its member may have booked another desk, or the waitlist have got this one.
-            Err(Failure::Refused(_) | Failure::NotFound(_)) => {}
-            Err(failure) => return Err(failure),
-        }
-    }
-
+/// Says how many bookings are back, and how many are not.
+pub(super) fn message(ctx: &PageContext, (restored, missing): (usize, usize)) -> Flash {
     let locale = &ctx.locale;
     let mut sentences = vec![locale.t("block-lifted")];
-    let counts = [("block-restored", restored), ("block-not-restored", cancelled.len() - restored)];
-    for (id, count) in counts.into_iter().filter(|(_, count)| *count > 0) {
-        sentences.push(locale.t_with(id, &[("count", count.into())]));
+    for (id, count) in [("block-restored", restored), ("block-not-restored", missing)] {
+        if count > 0 {
+            sentences.push(locale.t_with(id, &[("count", count.into())]));
+        }
     }
-    Ok(Flash::new(sentences.join(" ")))
+    Flash::new(sentences.join(" "))
 }

@@ -1,12 +1,17 @@
 //! Desk blocks: creating, listing and removing them, for administrators and the front desk.
 
-use mesto_booking::model::{Block, BlockDraft, EventKind, Space};
+use std::collections::BTreeSet;
+
+use mesto_booking::model::{
+    Block, BlockDraft, Booking, EventKind, MAX_RESTORED_BY_UNDO, MoveTo, Space,
+};
 use mesto_booking::query::{BlockCursor, Page};
-use mesto_booking::values::{BlockId, BookingId, TimeZoneName, ids::index_of};
+use mesto_booking::values::{BlockId, Since, TimeZoneName, ids::index_of};
 use mesto_booking::{Command, query};
 
-use crate::shared::{Caller, Consistency, Failure, Indexed, Proposed, Staff, Write, boxed};
+use crate::shared::{Consistency, Failure, Indexed, Proposed, ReadView, Staff, Write, boxed};
 use crate::use_cases::Service;
+use crate::use_cases::bookings::placement::place_own_time;
 use crate::use_cases::write::outcome;
 
 /// A block to be made.
@@ -86,26 +91,45 @@ impl Service {
         Ok(self.propose_or_replay(staff.actor(), write, command).await?.index)
     }
 
-    /// The bookings that a block has cancelled, and that have not changed since. The caller sees
-    /// only those of the spaces that they manage.
+    /// Removes new blocks, and restores the bookings that they have cancelled. Returns how many of
+    /// those are back, and how many are not.
     #[boxed]
-    pub async fn cancelled_by_block(
+    pub async fn undo_blocks(
         &self,
-        caller: &Caller,
-        block: BlockId,
-    ) -> Result<Vec<BookingId>, Failure> {
-        let index = index_of(block.number());
-        let read = self.read_own(caller, Consistency::Linearizable, |view| {
-            let cancelled =
-                query::events_of_entry(view.store, index).filter_map(|event| match event.kind {
-                    EventKind::Cancelled { booking, .. } => query::booking(view.store, booking),
-                    _ => None,
+        staff: &Staff,
+        write: &Write,
+        space: &str,
+        blocks: &[BlockId],
+    ) -> Result<(usize, usize), Failure> {
+        let prepared =
+            self.read_as_staff(staff, Consistency::Linearizable, space, |view, space| {
+                // A booking that has changed since was not cancelled by these blocks alone.
+                let unchanged =
+                    cancelled_by(view, blocks).filter(|(booking, at)| booking.index == *at);
+                let placed = unchanged.filter_map(|(booking, _)| {
+                    let placement = place_own_time(view, &booking).ok()?;
+                    Some((
+                        booking.id,
+                        MoveTo { desk: None, placement, placed_from: booking.version },
+                    ))
                 });
-            let unchanged =
-                cancelled.filter(|booking| booking.index == index && caller.manages(booking.space));
-            unchanged.map(|booking| booking.id).collect()
-        });
-        Ok(read.await?.value)
+                let cancelled = placed.take(MAX_RESTORED_BY_UNDO).collect();
+                Command::UndoBlocks {
+                    since: Since,
+                    space: space.id,
+                    blocks: blocks.into(),
+                    cancelled,
+                }
+            });
+        let command = prepared.await.map(|read| read.value);
+        let proposed = self.propose_or_replay(staff.actor(), write, command).await?;
+
+        let count = |view: &ReadView<'_>| {
+            let (back, gone): (Vec<_>, Vec<_>) =
+                cancelled_by(view, blocks).partition(|(booking, _)| booking.is_active());
+            Some((back.len(), gone.len()))
+        };
+        Ok(self.after(&proposed, count).await?.value)
     }
 
     /// Lists a space's blocks, oldest first and including recently ended ones, with the cursor of
@@ -161,4 +185,17 @@ impl Service {
             .map(|space| space.details.time_zone)
             .ok_or_else(|| Failure::NotFound("space").after())
     }
+}
+
+/// The bookings that blocks have cancelled, each with the log index at which that was.
+fn cancelled_by(view: &ReadView<'_>, blocks: &[BlockId]) -> impl Iterator<Item = (Booking, u64)> {
+    let entries: BTreeSet<u64> = blocks.iter().map(|block| index_of(block.number())).collect();
+    entries.into_iter().flat_map(move |index| {
+        query::events_of_entry(view.store, index).filter_map(move |event| match event.kind {
+            EventKind::Cancelled { booking, .. } => {
+                Some((query::booking(view.store, booking)?, index))
+            }
+            _ => None,
+        })
+    })
 }

@@ -169,7 +169,7 @@ impl Applier<'_> {
         cancelled: Option<&Booking>,
     ) -> Result<Booking, Refusal> {
         self.without_series_emails(|applier| match cancelled {
-            Some(old) => applier.restore_by(booker.authority, old, &new.placement),
+            Some(old) => applier.restore_by(booker.authority, old, &new.placement, None),
             None => applier.book_with_attendees(booker, intent, new),
         })
     }

@@ -132,7 +132,7 @@ impl Applier<'_> {
                 return Err(self.stale_schedule(series.space));
             }
 
-            match self.restore_booking(*booking, &to.placement, to.placed_from) {
+            match self.restore_booking(*booking, &to.placement, to.placed_from, None) {
                 Ok(_) => self.settle_marked(),
                 Err(refusal) if refusal.is_transient() => return Err(refusal),
                 Err(refusal) => {

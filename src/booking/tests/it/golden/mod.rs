@@ -43,6 +43,7 @@ pub(crate) mod sso;
 mod statements;
 mod suspensions;
 mod undo_and_recount;
+mod undone_block;
 mod wait_details;
 
 use mesto_booking::model::{

@@ -23,7 +23,7 @@ use crate::{
     world::{World, desk_draft, hour, import_row, moment},
 };
 
-pub(super) fn worlds() -> [(String, World); 26] {
+pub(super) fn worlds() -> [(String, World); 27] {
     [
         ("keys", keys()),
         ("guests and titles", guests()),
@@ -49,6 +49,7 @@ pub(super) fn worlds() -> [(String, World); 26] {
         ("fees in advance, credits and numbers", super::invoices::world()),
         ("a link to join", super::join_links::world()),
         ("outside customers", super::customers::world()),
+        ("the undo of a block", super::undone_block::world()),
         ("set, keep and clear", super::edits::world()),
         ("timelines and exceptions by staff", super::timelines::world()),
     ]

@@ -24,6 +24,7 @@ mod series;
 pub(crate) mod statements;
 mod timelines;
 mod trace;
+pub(crate) mod undone_block;
 mod variants;
 
 use coverage::Variants;
