@@ -305,7 +305,11 @@ pub(super) async fn preview(
             .value;
 
     let tells = ctx.service().is_enabled(gate::CLOSING_REACHES_EVERYBODY);
-    let started = ctx.locale.t(if tells { "clear-running" } else { "clear-started" });
+    let started = ctx.locale.t(if tells && ctx.service().has_mail_server() {
+        "clear-running"
+    } else {
+        "clear-started"
+    });
     let back = links::with_query("/admin/today", [("space", wanted.space.clone())]);
     let line = |listed: &ListedBooking| {
         let details = &listed.shown.details;

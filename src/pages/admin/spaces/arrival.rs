@@ -19,7 +19,8 @@ const TEXT: &str = "arrival_instructions";
 /// `saved` are the instructions as they are stored.
 pub(super) fn card(view: &SpaceView<'_>, saved: &str) -> Markup {
     let locale = &view.ctx.locale;
-    let field = Field::textarea(TEXT, locale.t("arrival-title"), 3).hint(locale.t("arrival-who"));
+    let field = Field::textarea(TEXT, locale.t("arrival-title"), 3)
+        .hint(view.ctx.email_text("arrival-who", &[]));
     let content = html! {
         (view.draft(PART).field(field, saved))
         @if view.ctx.service().is_open_to_anybody() {

@@ -70,7 +70,7 @@ pub(super) async fn warning(
     Ok(Some(html! {
         div.alert role="alert" {
             strong { (locale.t_with("time-zone-change", &[("zone", new.to_string().into())])) }
-            p { (locale.t("time-zone-change-why")) }
+            p { (admin_ctx.ctx.email_text("time-zone-change-why", &[])) }
             @if let Some([before, after]) = example {
                 p {
                     (locale.t_with(

@@ -73,6 +73,7 @@ space-hours = Öffnungszeiten
 space-hours-hint = z. B. 08:00–20:00. Trennen Sie mehrere Zeiträume mit Kommas. Lassen Sie geschlossene Tage leer. Zeiten über Nacht wie 22:00–06:00 werden um Mitternacht in zwei Zeiträume geteilt.
 time-zone-change = Zeitzone auf { $zone } ändern?
 time-zone-change-why = Noch wurde nichts gespeichert. Bestehende Buchungen und Sperren behalten ihren Zeitpunkt. Ihre Ortszeit kann sich daher ändern und außerhalb der Öffnungszeiten liegen. Nur in diesem Fall erhalten Mitglieder eine E-Mail.
+time-zone-change-why-no-mail = Noch wurde nichts gespeichert. Bestehende Buchungen und Sperren behalten ihren Zeitpunkt. Ihre Ortszeit kann sich daher ändern und außerhalb der Öffnungszeiten liegen.
 time-zone-change-example = Die Buchung für { $before } wird zum Beispiel als { $after } angezeigt.
 time-zone-change-confirm = Zeitzone ändern und speichern
 space-rules = Buchungsregeln

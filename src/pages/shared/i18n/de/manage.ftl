@@ -86,6 +86,7 @@ zone-yes = Ja
 zone-no = Nein
 arrival-title = Hinweise zur Ankunft
 arrival-who = Alle Mitglieder, Gäste und externen Kunden mit bestätigter Buchung erhalten dies per E-Mail und auf deren Seite. Teilnehmende und Kalender nicht.
+arrival-who-no-mail = Alle Mitglieder, Gäste und externen Kunden mit bestätigter Buchung erhalten dies auf deren Seite. Teilnehmende und Kalender nicht.
 arrival-open = Jeder kann sich registrieren, buchen und dies dann lesen. Tragen Sie einen Türcode nur ein, wenn die Registrierung eine Einladung erfordert.
 arrival-open-fix = Ändern, wer sich registrieren kann
 holidays-after-hours = Speichern Sie zuerst die Zeiten, dann die freien Tage.

@@ -73,6 +73,7 @@ space-hours = Opening hours
 space-hours-hint = e.g. 08:00–20:00 or 8am–8pm. Separate multiple periods with commas. Leave a day blank if closed. Overnight hours, such as 22:00–06:00, are saved as two periods, split at midnight.
 time-zone-change = Change the time zone to { $zone }?
 time-zone-change-why = Nothing has been saved yet. Existing bookings and blocks keep their moment in time, so their local times can change, and some may fall outside opening hours. Only the members of those are emailed.
+time-zone-change-why-no-mail = Nothing has been saved yet. Existing bookings and blocks keep their moment in time, so their local times can change, and some may fall outside opening hours.
 time-zone-change-example = For example, the booking for { $before } will show as { $after }.
 time-zone-change-confirm = Change time zone and save
 space-rules = Booking rules

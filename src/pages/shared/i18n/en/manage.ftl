@@ -86,6 +86,7 @@ zone-yes = Yes
 zone-no = No
 arrival-title = Arrival instructions
 arrival-who = Every member, guest and outside customer with a confirmed booking gets this, by email and on its page. Attendees and calendars do not.
+arrival-who-no-mail = Every member, guest and outside customer with a confirmed booking gets this, on its page. Attendees and calendars do not.
 arrival-open = Anybody can register and book, and then read this. Keep a door code here only if registration is by invitation.
 arrival-open-fix = Change who can register
 holidays-after-hours = Save the hours first, then edit the holidays.

@@ -73,6 +73,7 @@ space-hours = Horario de apertura
 space-hours-hint = P. ej., 08:00–20:00. Separe varios periodos con comas. Deje en blanco los días de cierre. Los horarios nocturnos, como 22:00–06:00, se guardan como dos periodos, divididos a medianoche.
 time-zone-change = ¿Cambiar la zona horaria a { $zone }?
 time-zone-change-why = Aún no se ha guardado nada. Las reservas y los bloqueos existentes conservan su instante, así que su hora local puede cambiar y quedar fuera del horario de apertura. Solo en ese caso se avisa a los miembros.
+time-zone-change-why-no-mail = Aún no se ha guardado nada. Las reservas y los bloqueos existentes conservan su instante, así que su hora local puede cambiar y quedar fuera del horario de apertura.
 time-zone-change-example = Por ejemplo, la reserva del { $before } aparecerá como { $after }.
 time-zone-change-confirm = Cambiar zona horaria y guardar
 space-rules = Normas de reserva

@@ -86,6 +86,7 @@ zone-yes = Sí
 zone-no = No
 arrival-title = Instrucciones de llegada
 arrival-who = Lo recibe todo miembro, invitado o cliente externo con una reserva confirmada, por correo y en su página. Los asistentes y los calendarios, no.
+arrival-who-no-mail = Lo recibe todo miembro, invitado o cliente externo con una reserva confirmada, en su página. Los asistentes y los calendarios, no.
 arrival-open = Cualquiera puede registrarse, reservar y luego leer esto. Pon aquí un código de puerta solo si el registro es por invitación.
 arrival-open-fix = Cambiar quién puede registrarse
 holidays-after-hours = Guarda primero el horario y luego edita los festivos.

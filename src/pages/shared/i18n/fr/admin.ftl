@@ -73,6 +73,7 @@ space-hours = Heures d’ouverture
 space-hours-hint = P. ex. 08:00–20:00. Séparez les plages par des virgules. Laissez vides les jours de fermeture. Les horaires de nuit, comme 22:00–06:00, sont enregistrés en deux plages, coupées à minuit.
 time-zone-change = Passer au fuseau horaire { $zone } ?
 time-zone-change-why = Rien n’a encore été enregistré. Les réservations et blocages existants restent au même instant : leur heure locale peut donc changer et sortir des heures d’ouverture. Les membres ne sont avertis que dans ce cas.
+time-zone-change-why-no-mail = Rien n’a encore été enregistré. Les réservations et blocages existants restent au même instant : leur heure locale peut donc changer et sortir des heures d’ouverture.
 time-zone-change-example = Par exemple, la réservation du { $before } s’affichera ainsi : { $after }.
 time-zone-change-confirm = Changer de fuseau et enregistrer
 space-rules = Règles de réservation

@@ -86,6 +86,7 @@ zone-yes = Oui
 zone-no = Non
 arrival-title = Consignes d’arrivée
 arrival-who = Tout membre, invité ou client externe dont la réservation est confirmée les reçoit, par e-mail et sur sa page. Pas les participants ni les agendas.
+arrival-who-no-mail = Tout membre, invité ou client externe dont la réservation est confirmée les reçoit, sur sa page. Pas les participants ni les agendas.
 arrival-open = N’importe qui peut s’inscrire, réserver, puis lire ceci. N’indiquez un code de porte que si l’inscription se fait sur invitation.
 arrival-open-fix = Choisir qui peut s’inscrire
 holidays-after-hours = Enregistrez d’abord les horaires, puis modifiez les fermetures.
