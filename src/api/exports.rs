@@ -132,7 +132,7 @@ fn take_date(query: &mut RawQuery, name: &str) -> Result<Option<Date>, Problem> 
 /// Times are each space's local time. Cancelled bookings and no-shows are left out. The statement is for invoicing: it has one line
 /// for each plan, allowance and pass, in hours and days. `charges` is the statement itemised by booking, and its rows add up to it.
 /// `invoices` has a row for each line that is owed, with its price. With `program`, it fits that accounting program, and is
-/// refused while a code has no price.
+/// refused while a code has no price. A filter that a list cannot heed is refused with `invalid_query`.
 #[utoipa::path(
     get,
     path = "/api/v1/admin/exports/{list}",
@@ -155,19 +155,21 @@ fn take_date(query: &mut RawQuery, name: &str) -> Result<Option<Date>, Problem> 
         (
             "space" = Option<String>,
             Query,
-            description = "Only this space, by id or slug; ignored for members and the statement",
+            description = "Only this space, by id or slug. Members belong to all spaces, and the \
+                statement and the invoices cover all",
         ),
         (
             "from" = Option<String>,
             Query,
-            description = "Bookings that start on this local date or later; from 1970 on",
+            description = "Bookings that start on this local date or later; from 1970 on. For a \
+                monthly list, the first day of its month",
             format = Date,
         ),
         (
             "until" = Option<String>,
             Query,
             description = "Bookings that start on this local date or earlier; from 1970 on, and \
-                not before `from`",
+                not before `from`. For a monthly list, the last day of its month",
             format = Date,
         ),
         (
@@ -198,8 +200,8 @@ fn take_date(query: &mut RawQuery, name: &str) -> Result<Option<Date>, Problem> 
         (
             "month" = Option<String>,
             Query,
-            description = "The month of usage, the statement or the invoices, `YYYY-MM`; the \
-                current one if left out",
+            description = "Only this month, `YYYY-MM`. Usage, the statement, the charges and the \
+                invoices are monthly lists, and for the current month if it is left out",
             pattern = "^(19[7-9][0-9]|[2-9][0-9]{3})-(0[1-9]|1[0-2])$",
         ),
     ),
@@ -230,6 +232,9 @@ pub(crate) async fn download(
     let kind = ExportKind::from_name(&list).ok_or_else(unknown)?;
 
     let ExportQuery { format, selection } = query.value;
+    let fitted = app.service.fit_selection(&admin, kind, &selection).await?;
+    let selection = fitted.map_err(|filter| bad_query(filter.name, filter.why))?;
+
     let export = app.service.export_list(&admin, kind, format, &selection).await?;
     Ok(response(export))
 }

@@ -74,7 +74,7 @@ pub use cluster_config::{
 pub use doctor::alerts::Alerts;
 pub use doctor::{Diagnosis, Finding, Severity};
 pub use exports::csv::{Csv, Dialect};
-pub use exports::{Export, ExportFormat, ExportKind, Selection};
+pub use exports::{Export, ExportFormat, ExportKind, Selection, UnusableFilter};
 pub use imports::file::{
     Column, DateOrder, DeskRow, Field, FileError, FileKind, FileTable, HolidayFile, ListedPeriod,
     MAX_HOLIDAY_FILE_BYTES, Options, RowValues, TypedDate,

@@ -5,17 +5,18 @@ pub mod csv;
 mod invoices;
 mod lists;
 mod members;
+mod selection;
 mod spreadsheet;
 mod statement;
 
 use std::sync::Arc;
 
-use jiff::civil::Date;
-use mesto_booking::model::{Payer, Program, Space};
+use mesto_booking::model::{Program, Space};
 use mesto_booking::query;
 use mesto_booking::values::Month;
 use tokio::sync::OwnedSemaphorePermit;
 
+pub use self::selection::{Selection, UnusableFilter};
 use self::spreadsheet::SpreadsheetWriter;
 use crate::shared::{Admin, Caller, Consistency, Failure, Indexed, ReadView, boxed};
 use crate::use_cases::memberships::all_spaces;
@@ -75,27 +76,6 @@ pub enum ExportFormat {
         separator: char,
     },
     Xlsx,
-}
-
-/// The rows to export. Each subject uses the parts that fit it.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Selection {
-    /// The id or slug of a space; all spaces if `None`. Not for members or the statement.
-    pub space: Option<String>,
-    /// Bookings that start on this local day or later.
-    pub from: Option<Date>,
-    /// Bookings that start on this local day or earlier.
-    pub until: Option<Date>,
-    /// The month of usage or of the statement; the current one if `None`.
-    pub month: Option<Month>,
-    /// Only this payer of the statement, of its charges or of the invoices.
-    pub payer: Option<Payer>,
-    /// Whether the invoices leave out the monthly fees.
-    pub without_fees: bool,
-    /// Only the invoices of this part, counted from 1.
-    pub part: Option<usize>,
-    /// The accounting program that the invoices are for.
-    pub program: Option<Program>,
 }
 
 /// A file to download.
