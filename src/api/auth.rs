@@ -19,7 +19,7 @@
 use std::sync::Arc;
 
 use axum::{
-    extract::FromRequestParts,
+    extract::{FromRequestParts, MatchedPath},
     http::{HeaderMap, HeaderValue, Method, header, request::Parts},
 };
 use mesto_booking::model::{Device, Scope};
@@ -105,8 +105,8 @@ impl FromRequestParts<Arc<App>> for Anyone {
         let caller = app.service.authenticate(token).await?;
         note_principal(parts, &caller.user);
 
-        // An API token without the scope `read` is not refused, but sees what strangers see.
-        if caller.is_good_for(Some(Scope::Read)) {
+        // An API token that may not read is not refused, but sees what strangers see.
+        if check_scope(parts, &caller).is_ok() {
             Ok(Self(Viewer::User(caller)))
         } else {
             Ok(Self(Viewer::Stranger))
@@ -205,6 +205,9 @@ fn check_scope(parts: &Parts, caller: &Caller) -> Result<(), Problem> {
     if caller.is_good_for(needed) {
         return Ok(());
     }
+    if caller.is_good_for(Some(Scope::AdminRead)) && reads_no_secret(parts) {
+        return Ok(());
+    }
 
     match needed {
         Some(scope) => {
@@ -218,10 +221,30 @@ fn check_scope(parts: &Parts, caller: &Caller) -> Result<(), Problem> {
     }
 }
 
+/// Whether a call only reads, and shows nothing that opens a door or another system. The scope
+/// `admin_read` is good for exactly these.
+fn reads_no_secret(parts: &Parts) -> bool {
+    /// The beginnings of routes. A webhook's URL may hold a secret, and the outbox shows it too.
+    const WITH_SECRETS: [&str; 6] = [
+        "/api/v1/admin/desks/{id}/check-in-code",
+        "/api/v1/admin/desks/{id}/qr",
+        "/api/v1/admin/spaces/{slug}/messages",
+        "/api/v1/admin/webhooks",
+        "/api/v1/admin/outbox",
+        "/api/v1/cluster",
+    ];
+
+    let Some(route) = parts.extensions.get::<MatchedPath>().map(MatchedPath::as_str) else {
+        return false;
+    };
+    let only_reads = is_read(&parts.method) || READS_BY_POST.contains(&route);
+    only_reads && !WITH_SECRETS.iter().any(|start| route.starts_with(start))
+}
+
 /// The scope that an API token needs for a call, or `None` if the call is about the account itself
 /// and needs a session.
 ///
-/// Only this function maps methods and paths to scopes. Public calls do not consult it.
+/// Beside it, only [`reads_no_secret`] lets a token in.
 pub(super) fn scope_of(method: &Method, path: &str) -> Option<Scope> {
     let is_under = |prefix: &str| {
         path.strip_prefix(prefix).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))

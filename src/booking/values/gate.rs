@@ -390,3 +390,5 @@ pub const REMEMBERS_PROVEN_AUTHORS: Gate = Gate(12);
 pub const KNOWS_CUSTOMERS: Gate = Gate(12);
 /// Whether an invitation can serve many people.
 pub const HAS_JOIN_LINKS: Gate = Gate(12);
+/// Whether an API token can have the scope `admin_read`.
+pub const HAS_READ_ONLY_ADMIN_TOKENS: Gate = Gate(12);

@@ -10,8 +10,8 @@ use mesto_api::{
     bookings::wire::check_in::qr_svg,
     problem::{Code, Problem},
 };
-use mesto_booking::model::ApiToken;
-use mesto_booking::values::{ApiTokenId, TimeZoneName};
+use mesto_booking::model::{ApiToken, Role};
+use mesto_booking::values::{ApiTokenId, TimeZoneName, gate};
 use mesto_service::Failure;
 use mesto_service::use_cases::{NewFactor, Secret};
 
@@ -29,8 +29,9 @@ use crate::{
     },
 };
 
-/// The scopes that a member's token may have, by their names in forms and messages.
-const SCOPES: [(&str, ScopeBody); 2] = [("read", ScopeBody::Read), ("book", ScopeBody::Book)];
+/// The scopes that the form offers, by their names in it. The last is only of use to staff.
+const SCOPES: [(&str, ScopeBody); 3] =
+    [("read", ScopeBody::Read), ("book", ScopeBody::Book), ("admin_read", ScopeBody::AdminRead)];
 
 /// The result of the form that was just submitted.
 #[derive(Default)]
@@ -162,13 +163,18 @@ fn tokens_card(ctx: &PageContext, tokens: &[ApiToken], result: &FormResult<'_>) 
         .value(result.refused.map_or_else(String::new, |form| form.text("name")))
         .required(true);
 
-    // A new form has every scope ticked, and a refused one keeps what was sent.
+    let [(first_scope, _), (last_scope, _), (staff_scope, _)] = SCOPES;
+    let offers_staff_scope = ctx.caller().is_some_and(|caller| caller.role != Role::Member)
+        && ctx.service().is_enabled(gate::HAS_READ_ONLY_ADMIN_TOKENS);
+
+    // A new form has a member's scopes ticked, and a refused one keeps what was sent.
     let scope_field = |scope: &str| {
         let sent = result.refused.map(|form| form.all("scope"));
-        let is_ticked = sent.is_none_or(|sent| sent.iter().any(|name| name == scope));
-        Field::checkbox("scope", locale.t(&format!("scope-{scope}")), is_ticked).value(scope)
+        let is_ticked =
+            sent.map_or(scope != staff_scope, |sent| sent.iter().any(|name| name == scope));
+        let label = locale.t(&format!("scope-{}", scope.replace('_', "-")));
+        Field::checkbox("scope", label, is_ticked).value(scope)
     };
-    let [(first_scope, _), (last_scope, _)] = SCOPES;
 
     html! {
         section.card {
@@ -196,6 +202,7 @@ fn tokens_card(ctx: &PageContext, tokens: &[ApiToken], result: &FormResult<'_>) 
                     legend { (locale.t("token-scopes")) }
                     (scope_field(first_scope).show(ctx, None))
                     (scope_field(last_scope).errors_at("/scopes").show(ctx, result.token_problem))
+                    @if offers_staff_scope { (scope_field(staff_scope).show(ctx, None)) }
                 }
                 button { (locale.t("token-make")) }
             }

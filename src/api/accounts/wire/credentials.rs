@@ -57,6 +57,8 @@ pub enum ScopeBody {
     Book,
     /// The actions that the token's user may take as an administrator or at a front desk.
     Admin,
+    /// Reading as with `read` and `admin`, but for desk codes, arrival instructions, webhooks and the cluster. It changes nothing.
+    AdminRead,
 }
 
 /// An API token without its secret.
@@ -201,6 +203,7 @@ impl From<ScopeBody> for Scope {
             ScopeBody::Read => Self::Read,
             ScopeBody::Book => Self::Book,
             ScopeBody::Admin => Self::Admin,
+            ScopeBody::AdminRead => Self::AdminRead,
         }
     }
 }
@@ -211,6 +214,7 @@ impl From<Scope> for ScopeBody {
             Scope::Read => Self::Read,
             Scope::Book => Self::Book,
             Scope::Admin => Self::Admin,
+            Scope::AdminRead => Self::AdminRead,
         }
     }
 }

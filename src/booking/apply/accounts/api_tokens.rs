@@ -29,7 +29,7 @@ impl Applier<'_> {
         if !(1..=MAX_API_TOKEN_TTL_MS).contains(&draft.ttl_ms) {
             return Err(Refusal::Invalid(Invalid::ApiTokenTtl));
         }
-        if !draft.scopes.are_valid() {
+        if !draft.scopes.are_valid(self.stamp.format) {
             return Err(Refusal::Invalid(Invalid::Scopes));
         }
 

@@ -1,6 +1,8 @@
 //! API tokens, and the one-time tokens that are sent by email.
 
-use crate::values::{Added, ApiTokenId, DAY_MS, HOUR_MS, Instant, Name, TokenHash, UserId};
+use crate::values::{
+    Added, ApiTokenId, DAY_MS, HOUR_MS, Instant, Name, TokenHash, UserId, format, gate,
+};
 use serde::{Deserialize, Serialize};
 
 /// The longest lifetime of an API token (366 days).
@@ -16,20 +18,32 @@ pub enum Scope {
     Book,
     /// The actions of administrators and the front desk.
     Admin,
+    /// The reads of administrators and the front desk, without secrets.
+    AdminRead,
 }
 
 /// A set of scopes, with one bit for each.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
 pub struct Scopes(u8);
 
+impl Serialize for Scopes {
+    fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        if self.contains(Scope::AdminRead) {
+            format::require(gate::HAS_READ_ONLY_ADMIN_TOKENS.format());
+        }
+        self.0.serialize(serializer)
+    }
+}
+
 impl Scope {
-    pub const ALL: [Scope; 3] = [Scope::Read, Scope::Book, Scope::Admin];
+    pub const ALL: [Scope; 4] = [Scope::Read, Scope::Book, Scope::Admin, Scope::AdminRead];
 
     pub const fn name(self) -> &'static str {
         match self {
             Scope::Read => "read",
             Scope::Book => "book",
             Scope::Admin => "admin",
+            Scope::AdminRead => "admin_read",
         }
     }
 
@@ -38,6 +52,7 @@ impl Scope {
             Scope::Read => 1,
             Scope::Book => 2,
             Scope::Admin => 4,
+            Scope::AdminRead => 8,
         }
     }
 }
@@ -51,9 +66,11 @@ impl Scopes {
         Scope::ALL.into_iter().filter(move |scope| self.contains(*scope))
     }
 
-    /// Whether there is at least one scope, and all are known to this version.
-    pub(crate) fn are_valid(self) -> bool {
-        self == self.iter().collect() && self.0 != 0
+    /// Whether there is at least one scope, and all are known to a format.
+    pub(crate) fn are_valid(self, format: u32) -> bool {
+        let is_too_new =
+            self.contains(Scope::AdminRead) && !gate::HAS_READ_ONLY_ADMIN_TOKENS.is_enabled(format);
+        self == self.iter().collect() && self.0 != 0 && !is_too_new
     }
 }
 
@@ -184,9 +201,11 @@ mod tests {
         assert!(some.contains(Scope::Read) && some.contains(Scope::Admin));
         assert!(!some.contains(Scope::Book));
         assert!(some.iter().eq([Scope::Read, Scope::Admin]));
-        assert!(some.are_valid());
-        assert!(!Scopes::default().are_valid());
-        assert!(!Scopes(9).are_valid());
+        assert!(some.are_valid(11));
+        assert!(!Scopes::default().are_valid(12));
+        assert!(!Scopes(9).are_valid(11));
+        assert!(Scopes(9).are_valid(12));
+        assert!(!Scopes(17).are_valid(12));
     }
 
     #[test]

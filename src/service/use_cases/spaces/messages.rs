@@ -1,6 +1,6 @@
 //! A space's arrival instructions: setting them, and showing them with a booking.
 
-use mesto_booking::model::{Booking, Registration};
+use mesto_booking::model::{Booking, Registration, Scope};
 use mesto_booking::query::Entry;
 use mesto_booking::values::{Description, Since};
 use mesto_booking::{Command, query};
@@ -46,7 +46,10 @@ impl Service {
     /// comes in with the organiser.
     pub fn instructions_for(&self, caller: &Caller, booking: &Booking) -> Option<Description> {
         let is_holder = booking.user == caller.user || caller.manages(booking.space);
-        is_holder.then(|| self.instructions_for_guest(booking)).flatten()
+
+        // They may hold a door code, which a token with only `admin_read` never gets.
+        let may_read = caller.is_good_for(Some(Scope::Read));
+        (is_holder && may_read).then(|| self.instructions_for_guest(booking)).flatten()
     }
 
     /// As [`Self::instructions_for`], for a reader who has proven by a token to be its guest.

@@ -274,6 +274,7 @@ calendar-close = Link deaktivieren
 calendar-address = Ihr Kalenderlink
 scope-read = Alles sehen, was Sie sehen können
 scope-book = Buchungen anlegen, ändern und stornieren sowie feste Plätze freigeben
+scope-admin-read = Sehen, was Sie verwalten, ohne Türcodes, und nichts ändern
 membership = Mitgliedschaft
 membership-no-plan = Kein Tarif
 membership-no-plan-why = Sie können überall buchen, wo die Regeln des Standorts es erlauben.

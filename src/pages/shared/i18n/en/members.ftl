@@ -274,6 +274,7 @@ calendar-close = Disable link
 calendar-address = Your calendar link
 scope-read = View everything you can view
 scope-book = Create, change and cancel bookings, and release assigned desks
+scope-admin-read = View what you manage, without door codes, and change nothing
 membership = Membership
 membership-no-plan = No plan
 membership-no-plan-why = You can book wherever the rules of a space allow.

@@ -271,6 +271,7 @@ calendar-close = Desactivar enlace
 calendar-address = Su enlace de calendario
 scope-read = Ver todo lo que usted puede ver
 scope-book = Crear, cambiar y cancelar reservas, y liberar puestos asignados
+scope-admin-read = Ver lo que usted administra, sin códigos de puerta, y no cambiar nada
 membership = Membresía
 membership-no-plan = Sin plan
 membership-no-plan-why = Puede reservar donde lo permitan las normas de cada espacio.

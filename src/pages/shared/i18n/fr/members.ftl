@@ -274,6 +274,7 @@ calendar-close = Désactiver le lien
 calendar-address = Votre lien de calendrier
 scope-read = Voir tout ce que vous pouvez voir
 scope-book = Créer, modifier et annuler des réservations, et libérer des postes attribués
+scope-admin-read = Voir ce que vous gérez, sans les codes de porte, et ne rien modifier
 membership = Abonnement
 membership-no-plan = Aucune formule
 membership-no-plan-why = Vous pouvez réserver partout où les règles de l’espace le permettent.
