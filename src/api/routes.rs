@@ -114,7 +114,7 @@ fn table() -> Vec<Operation> {
         reports::analytics { show }
         spaces::admin { create_hall, show_hall, put_hall, show_desk, switch_desk }
         spaces::blocks { create, list, remove }
-        accounts::admin { list, show, change, erase }
+        accounts::admin { add, list, show, change, erase }
         memberships::plans { create, list, show, change, delete }
         memberships::teams { create, list, show, change, delete, end }
         memberships::leaving { preview, end, undo }

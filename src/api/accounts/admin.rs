@@ -7,12 +7,13 @@ use axum::response::Response;
 use mesto_booking::model::Payer;
 use mesto_booking::query::{UserCursor, UserFilter};
 use mesto_service::Failure;
-use mesto_service::shared::PersonSearch;
+use mesto_service::shared::{PersonSearch, text};
 use mesto_service::use_cases::{MemberDetails, UserChange, UserSearch};
 
 use super::wire::{
     account::{NewPassword, RoleChange, UserBody},
     admin::{UserChangeRequest, parse_role, parse_user_status},
+    new_member::NewMemberRequest,
 };
 use crate::memberships::review::ReviewQuery;
 use crate::{
@@ -32,6 +33,33 @@ pub(crate) struct UserQuery {
     search: UserSearch,
     after: Option<UserCursor>,
     limit: usize,
+}
+
+/// Add a member
+///
+/// Creates an account without a password, as a row of an import does. The member sets one through the invitation, or signs in
+/// through an identity provider. A retry returns the account as it is now.
+#[utoipa::path(
+    post,
+    path = "/api/v1/admin/users",
+    tag = "admin",
+    operation_id = "add_user",
+    request_body = NewMemberRequest,
+    responses(
+        (status = 201, description = "The account", body = UserBody),
+        (status = 409, description = "`email_taken`, `full`, `month_closed`, `upgrade_pending`"),
+    ),
+)]
+pub(crate) async fn add(
+    State(app): State<Arc<App>>,
+    Administrator(admin): Administrator,
+    request: Json<NewMemberRequest>,
+) -> Result<JsonResponse<UserBody>, Problem> {
+    let new = request.value.parse()?;
+    let added = app.service.add_member(&admin, &request.write, &new).await?;
+
+    let response = JsonResponse::created(added, |user| UserBody::for_staff(&user));
+    Ok(response.at(|user| format!("/api/v1/admin/users/{}", user.id)).version(|user| user.version))
 }
 
 /// Accounts
@@ -82,6 +110,13 @@ pub(crate) struct UserQuery {
             description = "A team's id or name, or `none`",
             min_length = 1,
         ),
+        (
+            "customer_ref" = Option<String>,
+            Query,
+            description = "Exactly this customer number",
+            min_length = 1,
+            max_length = 40,
+        ),
         Paging,
     ),
     responses(
@@ -110,6 +145,7 @@ impl Parameters for UserQuery {
         ("q", false),
         ("plan", false),
         ("team", false),
+        ("customer_ref", false),
         ("cursor", false),
         ("limit", false),
     ];
@@ -126,6 +162,13 @@ impl Parameters for UserQuery {
         if words.chars().count() > PersonSearch::MAX_CHARS {
             return Err(bad_query("q", "it is longer than any name or address"));
         }
+
+        let customer_ref =
+            query
+                .one("customer_ref")
+                .map(|typed| text::parse(&typed))
+                .transpose()
+                .map_err(|error| bad_query("customer_ref", &format!("it {}", error.detail)))?;
 
         let PageOf { cursor, limit } = PageOf::<Cursor<UserCursor>>::take(query)?;
 
@@ -147,6 +190,7 @@ impl Parameters for UserQuery {
                 words: PersonSearch::new(&words),
                 plan: query.one("plan"),
                 team: query.one("team"),
+                customer_ref,
             },
             after: cursor.map(|Cursor(after)| after),
             limit,

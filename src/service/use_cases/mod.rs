@@ -80,6 +80,7 @@ pub use imports::file::{
     MAX_HOLIDAY_FILE_BYTES, Options, RowValues, TypedDate,
 };
 pub use imports::invitations::InvitationReport;
+pub use imports::one_member::NewMember;
 pub use imports::{Import, ImportFailure, ImportProgress, ImportReport, PreviewValue, StoredRow};
 pub use mail::outbox::{MailState, MailStatus, ShownEmail};
 pub use mail::{

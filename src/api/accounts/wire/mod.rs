@@ -4,5 +4,6 @@ pub mod account;
 pub mod admin;
 pub mod credentials;
 pub mod language;
+pub mod new_member;
 pub mod settings;
 pub mod sso;

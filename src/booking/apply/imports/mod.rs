@@ -32,11 +32,17 @@ impl Applier<'_> {
 
         let mut outcome = BatchOutcome::default();
         match batch {
-            Batch::Members { rows, invite, has_mail_server } => {
+            Batch::Members { rows, invite, has_mail_server, only_new } => {
                 let invite =
                     invite.then_some(Invitations { has_mail_server: has_mail_server.get() });
                 for row in rows {
-                    let result = self.import_member(row, invite, &mut outcome.invited);
+                    let is_taken = only_new.is_some()
+                        && keys::USER_BY_EMAIL.get(self.store, &row.email).is_some();
+                    let result = if is_taken {
+                        Err(Refusal::EmailTaken)
+                    } else {
+                        self.import_member(row, invite, &mut outcome.invited)
+                    };
                     outcome.rows.push(result.unwrap_or_else(RowOutcome::Refused));
                 }
             }

@@ -36,6 +36,8 @@ pub enum Batch {
         /// Whether invitations reach anybody. One that was made without a mail server does not
         /// keep a member from being invited with one.
         has_mail_server: Added<11, bool>,
+        /// Set if a row is refused when its address has an account.
+        only_new: Added<12, ()>,
     },
     /// As [`Command::ImportBookings`](super::command::Command::ImportBookings), with titles.
     Bookings {

@@ -17,7 +17,8 @@ use crate::{
 };
 
 fn members(rows: Vec<MemberRow>) -> Command {
-    Batch::Members { rows, invite: true, has_mail_server: Added(None) }.into()
+    Batch::Members { rows, invite: true, has_mail_server: Added(None), only_new: Added(None) }
+        .into()
 }
 
 fn member(email: &str, name: &str) -> MemberRow {
@@ -95,7 +96,12 @@ fn further_periods_and_the_mail_server_keep_their_bytes() {
     };
 
     let rows = vec![MemberRow { dates: Added(Some(Box::new(dates))), ..member("a@b.cd", "A") }];
-    let batch = Batch::Members { rows, invite: true, has_mail_server: Added(Some(false)) };
+    let batch = Batch::Members {
+        rows,
+        invite: true,
+        has_mail_server: Added(Some(false)),
+        only_new: Added(None),
+    };
     Golden::open("imported_periods").pin("members", Command::from(batch));
 }
 

@@ -11,7 +11,7 @@ use mesto_booking::model::{MembershipPlan, Pass, Role, Team, User, UserStatus};
 use mesto_booking::query::terms::MemberTimeline;
 use mesto_booking::query::{self, MAX_PAGE_ITEMS, Page, UserCursor, UserFilter, is_stranger};
 use mesto_booking::rules::imports::needs_invitation;
-use mesto_booking::values::{DisplayName, Email, MembershipPlanId, TeamId, UserId};
+use mesto_booking::values::{Code, DisplayName, Email, MembershipPlanId, TeamId, UserId};
 
 use super::user_list::user_named;
 use crate::shared::collation::compare;
@@ -36,6 +36,7 @@ pub struct UserSearch {
     pub plan: Option<String>,
     /// A team, named in the same way.
     pub team: Option<String>,
+    pub customer_ref: Option<Code>,
 }
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
@@ -144,7 +145,9 @@ impl<'a> Matcher<'a> {
     fn matches(&self, user: &User) -> bool {
         let has_prefix =
             |prefix: &AddressPrefix| user.email.as_ref().is_some_and(|email| prefix.matches(email));
+        let has_number = |number: &Code| user.customer_ref.as_ref() == Some(number);
         self.search.filter.takes(user)
+            && self.search.customer_ref.as_ref().is_none_or(has_number)
             && self.plan.is_none_or(|plan| user.plan.get() == plan)
             && self.team.is_none_or(|team| user.team() == team)
             && self.prefix.as_ref().is_none_or(has_prefix)
@@ -216,10 +219,12 @@ impl Service {
             ..search.filter
         };
 
-        // The store's filter knows no plans, teams or words, so such a search may read many pages
-        // to fill one.
-        let is_narrow =
-            matcher.plan.is_some() || matcher.team.is_some() || !search.words.is_empty();
+        // The store's filter knows only roles, statuses and addresses, so another search may read
+        // many pages to fill one.
+        let is_narrow = matcher.plan.is_some()
+            || matcher.team.is_some()
+            || search.customer_ref.is_some()
+            || !search.words.is_empty();
         let pages = if is_narrow { MAX_PAGES } else { 1 };
         let page_size = if is_narrow { MAX_PAGE_ITEMS } else { limit };
 

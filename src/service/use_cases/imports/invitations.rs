@@ -148,7 +148,7 @@ impl Service {
 
         let needed = rows.len();
         let has_mail_server = self.mail_server_of_batch();
-        let batch = Batch::Members { rows, invite: true, has_mail_server };
+        let batch = Batch::Members { rows, invite: true, has_mail_server, only_new: Added(None) };
         let proposed = self.propose(admin.actor(), write, batch.into()).await?;
         let Indexed { value: outcome, index } = outcome!(proposed, Batch)?;
 

@@ -179,7 +179,7 @@ impl RowResolver for MemberResolver {
 
     fn batch(&self, rows: Vec<MemberRow>) -> Batch {
         let has_mail_server = if self.invite { self.has_mail_server } else { Added(None) };
-        Batch::Members { rows, invite: self.invite, has_mail_server }
+        Batch::Members { rows, invite: self.invite, has_mail_server, only_new: Added(None) }
     }
 
     fn warning(&self, batch: &Batch, index: usize) -> Option<RowError> {

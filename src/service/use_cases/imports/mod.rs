@@ -22,6 +22,7 @@ mod member_dates;
 mod members;
 mod names;
 mod new_teams;
+pub mod one_member;
 mod places;
 mod preview;
 mod report;

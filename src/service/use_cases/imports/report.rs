@@ -6,6 +6,7 @@ use super::{
     file::{self, Field, FileKind, FileTable},
     preview::{PREVIEW_ROWS, PreviewValue, StoredRow},
 };
+use crate::shared::Failure;
 use crate::shared::{FieldError, Typed, text};
 use crate::use_cases::Review;
 
@@ -55,6 +56,12 @@ pub(super) struct RowError {
 }
 
 impl RowError {
+    /// The error of a request whose fields are named as the columns are.
+    pub(super) fn into_failure(self) -> Failure {
+        let pointer = self.field.map(|field| format!("/{}", field.name())).unwrap_or_default();
+        Failure::field(&pointer, "out_of_range", self.detail)
+    }
+
     pub(super) fn new(
         field: impl Into<Option<Field>>,
         code: &'static str,

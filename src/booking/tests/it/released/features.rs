@@ -289,7 +289,13 @@ fn imports() -> World {
         let rows = rows.to_vec();
         world.must(
             Actor::Operator,
-            Batch::Members { rows, invite, has_mail_server: Default::default() }.into(),
+            Batch::Members {
+                rows,
+                invite,
+                has_mail_server: Default::default(),
+                only_new: Added(None),
+            }
+            .into(),
         );
     }
     let gleb = query::user_by_email(&world.store, &rows[1].email).unwrap();

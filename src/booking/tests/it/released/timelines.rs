@@ -127,7 +127,12 @@ fn import_timeline(world: &mut World, plan: MembershipPlanId) -> UserId {
 
     for has_mail_server in [false, true] {
         let has_mail_server = Added(Some(has_mail_server));
-        let batch = Batch::Members { rows: vec![row.clone()], invite: true, has_mail_server };
+        let batch = Batch::Members {
+            rows: vec![row.clone()],
+            invite: true,
+            has_mail_server,
+            only_new: Added(None),
+        };
         world.must(STAFF, batch.into());
     }
     query::user_by_email(&world.store, &row.email).unwrap().id
