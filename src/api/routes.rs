@@ -123,7 +123,7 @@ fn table() -> Vec<Operation> {
         statements::usage { show }
         statements::months { show, close }
         statements::prices { list, set, remove, show_invoicing, change_invoicing }
-        statements::extras { record, list, change, remove }
+        statements::extras { record, list, show, change, remove }
         statements::customers { list, show, change, merge, erase }
         exports { download }
         bookings::feeds { of_desk }

@@ -3,23 +3,24 @@
 use std::sync::Arc;
 
 use axum::extract::State;
+use mesto_booking::model::{Invalid, MAX_EXTRAS};
 use mesto_booking::values::ExtraId;
 use mesto_service::Failure;
-use mesto_service::use_cases::NamedBuyer;
+use mesto_service::use_cases::SaleFilter;
 
 use super::wire::extra::{NewSale, SaleBody, SalePatch, buyer_of};
 use crate::App;
 use crate::extract::{
-    InPath, Json, NoBody, PageOf, Paging, Parameters, Query, RawQuery, StaffMember,
+    InPath, Json, NoBody, NoParameters, PageOf, Paging, Parameters, Query, RawQuery, StaffMember,
     address_in_query, bad_query, path,
 };
-use crate::problem::Problem;
+use crate::problem::{Code, Problem};
 use crate::response::{JsonResponse, NoContent};
 use crate::wire::ListBody;
 
 #[derive(Debug)]
 pub(crate) struct SalesQuery {
-    buyer: NamedBuyer,
+    filter: SaleFilter,
     page: PageOf<ExtraId>,
 }
 
@@ -29,17 +30,26 @@ impl Parameters for SalesQuery {
         ("team", false),
         ("booking", false),
         ("customer", false),
+        ("month", false),
         ("cursor", false),
         ("limit", false),
     ];
 
     fn take(query: &mut RawQuery) -> Result<Self, Problem> {
         let page = PageOf::take(query)?;
+        let month = crate::memberships::month(query)?;
+
         let user = query.one("user").map(|text| address_in_query(&text));
-        let (booking, customer) = (query.one("booking"), query.one("customer"));
-        let buyer = buyer_of(user, query.one("team"), booking.as_deref(), customer.as_deref())
-            .ok_or_else(|| bad_query("user", "name one of user, team, booking and customer"))?;
-        Ok(Self { buyer: buyer?, page })
+        let team = query.one("team");
+        let booking = query.one("booking");
+        let customer = query.one("customer");
+        let names_any = [&user, &team, &booking, &customer].iter().any(|name| name.is_some());
+
+        let buyer = buyer_of(user, team, booking.as_deref(), customer.as_deref());
+        if names_any && buyer.is_none() {
+            return Err(bad_query("user", "name only one of user, team, booking and customer"));
+        }
+        Ok(Self { filter: SaleFilter { buyer: buyer.transpose()?, month }, page })
     }
 }
 
@@ -56,7 +66,7 @@ impl Parameters for SalesQuery {
     responses(
         (status = 201, description = "The sale", body = SaleBody),
         (status = 404, description = "`not_found`: there is no such user, team, booking or customer"),
-        (status = 409, description = "`month_closed`, `upgrade_pending`"),
+        (status = 409, description = "`full`, `month_closed`, `upgrade_pending`"),
     ),
 )]
 pub(crate) async fn record(
@@ -65,15 +75,28 @@ pub(crate) async fn record(
     request: Json<NewSale>,
 ) -> Result<JsonResponse<SaleBody>, Problem> {
     let wanted = request.value.parse()?;
-    let recorded = app.service.record_extra(&staff, &request.write, &wanted).await?;
-    let costs =
-        app.service.with_costs(&staff, vec![recorded.value.clone()]).map_err(Failure::after)?;
-    Ok(JsonResponse::created(recorded, |_| SaleBody::show(&costs[0])))
+    let recorded = app.service.record_extra(&staff, &request.write, &wanted).await;
+    let recorded = recorded.map_err(problem_of_record)?;
+
+    let sale = app.service.written_sale(&staff, recorded.value.clone())?;
+    let response = JsonResponse::created(recorded, |_| SaleBody::show(&sale));
+    Ok(response.at(|sale| format!("/api/v1/admin/sales/{}", sale.id)))
 }
 
-/// A payer's extras
+/// The state machine refuses one sale too many as invalid, but no field of the request is wrong.
+fn problem_of_record(failure: Failure) -> Problem {
+    if !failure.is_invalid(Invalid::Extras) {
+        return failure.into();
+    }
+
+    let problem = Problem::new(Code::Full, Invalid::Extras.to_string());
+    problem.with("max", MAX_EXTRAS).with("limit", "sales")
+}
+
+/// Sales
 ///
-/// The monthly ones, and the others of the last year; oldest first. Name one of `user`, `team`, `booking` and `customer`.
+/// Extras, charges and credits, oldest first. Name at most one of `user`, `team`, `booking` and `customer`; only administrators may name
+/// none. Without `month`, a payer's list has the monthly ones, and the others of the last year.
 /// The front desk may call this where the setting `front_desk_sees_members` is on.
 #[utoipa::path(
     get,
@@ -83,8 +106,14 @@ pub(crate) async fn record(
     params(
         ("user" = Option<String>, Query, description = "A user's id or email address"),
         ("team" = Option<String>, Query, description = "A team's id or name"),
-        ("booking" = Option<String>, Query, description = "The id of a booking of the payer"),
+        ("booking" = Option<String>, Query, description = "A booking's id"),
         ("customer" = Option<String>, Query, description = "An outside customer's id"),
+        (
+            "month" = Option<String>,
+            Query,
+            description = "Those that are dated in this month, or run in it; `YYYY-MM`",
+            pattern = "^(19[7-9][0-9]|[2-9][0-9]{3})-(0[1-9]|1[0-2])$",
+        ),
         Paging,
     ),
     responses(
@@ -97,11 +126,30 @@ pub(crate) async fn list(
     StaffMember(staff): StaffMember,
     query: Query<SalesQuery>,
 ) -> Result<JsonResponse<ListBody<SaleBody>>, Problem> {
-    let SalesQuery { buyer, page } = query.value;
-    let result = app.service.extras(&staff, query.consistency, &buyer).await?;
-    let sold = result.value.sold.iter().map(|(extra, _)| extra.clone()).collect();
-    let costs = app.service.with_costs(&staff, sold)?;
-    Ok(JsonResponse::ok(result, |_| page.cut(&costs, |(extra, _)| extra.id, SaleBody::show)))
+    let SalesQuery { filter, page: PageOf { cursor, limit } } = query.value;
+    let result = app.service.sales(&staff, query.consistency, &filter, cursor, limit).await?;
+    Ok(JsonResponse::ok(result, |page| ListBody::new(&page.items, page.next, SaleBody::show)))
+}
+
+/// A sale
+///
+/// The front desk may call this where the setting `front_desk_sees_members` is on.
+#[utoipa::path(
+    get,
+    path = "/api/v1/admin/sales/{sale}",
+    tag = "admin",
+    operation_id = "show_sale",
+    params(path::Sale),
+    responses((status = 200, description = "The sale", body = SaleBody)),
+)]
+pub(crate) async fn show(
+    State(app): State<Arc<App>>,
+    StaffMember(staff): StaffMember,
+    InPath(extra): InPath<path::Sale>,
+    query: Query<NoParameters>,
+) -> Result<JsonResponse<SaleBody>, Problem> {
+    let result = app.service.sale(&staff, query.consistency, extra?).await?;
+    Ok(JsonResponse::ok(result, |sale| SaleBody::show(&sale)))
 }
 
 /// End a monthly extra
@@ -128,9 +176,8 @@ pub(crate) async fn change(
     let extra = extra?;
     let until = request.value.parse()?;
     let ended = app.service.end_extra(&staff, &request.write, extra, until).await?;
-    let costs =
-        app.service.with_costs(&staff, vec![ended.value.clone()]).map_err(Failure::after)?;
-    Ok(JsonResponse::ok(ended, |_| SaleBody::show(&costs[0])))
+    let sale = app.service.written_sale(&staff, ended.value.clone())?;
+    Ok(JsonResponse::ok(ended, |_| SaleBody::show(&sale)))
 }
 
 /// Remove an extra

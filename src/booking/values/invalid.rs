@@ -219,6 +219,8 @@ pub enum Invalid {
     MonthlyExtra,
     #[error("the next number is above the last one that an invoice has got, and at most 99999999")]
     InvoiceNumber,
+    #[error("an extra is dated at most a year from today; check the year")]
+    ExtraDate,
 }
 
 impl Invalid {
@@ -276,6 +278,7 @@ impl Invalid {
             Invalid::Prices | Invalid::Extras => "code",
             Invalid::InvoiceNumber => "next_number",
             Invalid::DueDays => "due_days",
+            Invalid::ExtraDate => "date",
             Invalid::ExtraQuantity => "quantity",
             Invalid::ExtraWithoutPayer => "booking",
             Invalid::TooLateToUndo => "change",

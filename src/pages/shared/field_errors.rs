@@ -22,9 +22,10 @@ const GAP: &str = "<!--field errors-->";
 const ERROR_TAG: &str = "<p class=\"wrong";
 
 /// The limits of the domain, with the messages that name them. They all have one error code.
-const LIMITS: [(Invalid, &str); 28] = [
+const LIMITS: [(Invalid, &str); 29] = [
     (Invalid::Prices, "limit-prices"),
     (Invalid::Extras, "limit-extras"),
+    (Invalid::ExtraDate, "limit-extra-date"),
     (Invalid::ExtraWithoutPayer, "limit-extra-without-payer"),
     (Invalid::MonthlyExtra, "limit-monthly-extra"),
     (Invalid::InvoiceNumber, "limit-invoice-number"),

@@ -1,6 +1,7 @@
 //! The error type of use cases.
 
 use mesto_booking::model::DataKeyId;
+use mesto_booking::model::Invalid;
 use mesto_booking::values::{BookingId, DeskId, TimeZoneName};
 use mesto_booking::{Interval, Refusal};
 use serde_json::{Value, json};
@@ -146,6 +147,11 @@ impl FieldError {
 }
 
 impl Failure {
+    /// Whether the state machine has refused a value for this reason.
+    pub fn is_invalid(&self, invalid: Invalid) -> bool {
+        matches!(self, Self::Refused(refused) if refused.refusal == Refusal::Invalid(invalid))
+    }
+
     /// Returns the failure for one invalid field.
     pub fn field(pointer: &str, code: &'static str, detail: impl Into<String>) -> Self {
         Self::Fields(vec![FieldError::new(pointer, code, detail)])

@@ -143,6 +143,7 @@ pub use statements::own_invoice::{OwnInvoice, OwnLine};
 pub use statements::prices::{PriceRequest, Prices};
 pub use statements::read::{PayerStatement, Statement};
 pub use statements::row::StatementRow;
+pub use statements::sales::{Sale, SaleFilter};
 pub use statements::time_prices::{TimePrice, TimePrices};
 pub use statements::turnover::{MemberTurn, Turnover};
 pub use statements::usage::{MemberUsage, TeamUsage, Usage};

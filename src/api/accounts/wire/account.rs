@@ -16,6 +16,7 @@ use super::{
 };
 use crate::memberships::wire::review::DatesBody;
 use crate::statements::wire::billing::BillingBody;
+use crate::statements::wire::extra::SaleBody;
 use crate::{
     bookings::wire::{
         booking::{BookingBody, optional},
@@ -269,6 +270,8 @@ pub struct ExportBody {
     pub plan: Option<PlanTermsBody>,
     /// The user's passes.
     pub passes: Vec<PassBody>,
+    /// The extras, charges and credits that were recorded for the user.
+    pub sales: Vec<SaleBody>,
     /// The name of the user's team; `null` without one.
     pub team: Option<String>,
     /// The invitations of teams to the user's address.
@@ -499,6 +502,7 @@ impl ExportBody {
             waitlist: export.waits.iter().map(WaitBody::show).collect(),
             plan: export.plan.as_ref().map(PlanTermsBody::show),
             passes: export.passes.iter().map(PassBody::show).collect(),
+            sales: export.sales.iter().map(SaleBody::show).collect(),
             team: export.team.as_ref().map(ToString::to_string),
             declined: export.declined.iter().map(BookingBody::show).collect(),
             attending: export.attending.iter().map(BookingBody::show).collect(),

@@ -1,10 +1,10 @@
 //! Request and response bodies of extras.
 
-use mesto_booking::model::{Cost, Extra, ExtraDates};
+use mesto_booking::model::ExtraDates;
 use mesto_booking::values::{Change, LocalDate, Title};
 use mesto_service::Failure;
 use mesto_service::shared::money;
-use mesto_service::use_cases::{ExtraRequest, NamedBuyer};
+use mesto_service::use_cases::{ExtraRequest, NamedBuyer, Sale};
 use serde::{Deserialize, Serialize};
 use serde_json::Number;
 use utoipa::ToSchema;
@@ -81,6 +81,8 @@ pub struct SaleBody {
     pub code: String,
     /// The text of its invoice line, if it has one.
     pub description: Option<String>,
+    /// `false` while its code has no price, which may mean that the code is mistyped.
+    pub has_price: bool,
     /// The net price of one, as a decimal string. It is left out without a price, and for the front
     /// desk unless the extra belongs to a booking.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -190,7 +192,7 @@ impl SalePatch {
 }
 
 impl SaleBody {
-    pub fn show((extra, cost): &(Extra, Option<Cost>)) -> Self {
+    pub fn show(Sale { extra, has_price, cost }: &Sale) -> Self {
         let (date, from, until) = match extra.dates {
             ExtraDates::Once(date) => (Some(date), None, None),
             ExtraDates::Monthly { from, until } => (None, Some(from), until),
@@ -200,6 +202,7 @@ impl SaleBody {
             payer: extra.payer.to_string(),
             code: extra.code.to_string(),
             description: text_of(extra.name.as_ref()),
+            has_price: *has_price,
             unit_amount: cost.map(|cost| cost.currency.text(cost.unit_amount)),
             amount: cost.map(|cost| cost.currency.text(cost.amount)),
             booking: text_of(extra.booking.get()),

@@ -78,6 +78,35 @@ pub fn sold_in(store: &dyn Store, payer: Payer, month: Month) -> Vec<Extra> {
     ids.into_iter().filter_map(|id| keys::EXTRA.get(store, id)).collect()
 }
 
+/// A payer's monthly extras, and those that were bought once in these months; oldest first.
+pub fn of_payer(
+    store: &dyn Store,
+    payer: Payer,
+    months: impl Iterator<Item = Month>,
+) -> Vec<Extra> {
+    let mut all = monthly(store, payer);
+    all.extend(months.flat_map(|month| sold_in(store, payer, month)));
+    all.sort_by_key(|extra| extra.id);
+    all
+}
+
+pub fn by_id(store: &dyn Store, id: ExtraId) -> Option<Extra> {
+    keys::EXTRA.get(store, id)
+}
+
+/// At most `limit` extras of any payer, oldest first.
+pub fn after(store: &dyn Store, after: Option<ExtraId>, limit: usize) -> Vec<Extra> {
+    keys::EXTRA.list(store, after, limit)
+}
+
+/// Whether an extra is dated in a month, or is owed for some of its days.
+pub fn is_in(store: &dyn Store, extra: &Extra, month: Month) -> bool {
+    match period(store, extra) {
+        Some(period) => period.touches(month) && !period.ends_before(extra.dates.first()),
+        None => Month::of(extra.dates.first()) == month,
+    }
+}
+
 /// The extras that belong to a booking, oldest first.
 pub fn of_booking(store: &dyn Store, booking: BookingId) -> Vec<Extra> {
     let ids = keys::EXTRA_OF_BOOKING.all_of(store, booking);

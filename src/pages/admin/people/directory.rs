@@ -85,6 +85,7 @@ impl Params {
     fn search(&self) -> UserSearch {
         let given = |text: &String| Some(text.clone()).filter(|text| !text.is_empty());
         UserSearch {
+            customer_ref: None,
             filter: UserFilter {
                 role: parse_role(&self.role),
                 status: parse_user_status(&self.status),

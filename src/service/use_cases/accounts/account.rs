@@ -28,6 +28,7 @@ use crate::shared::{
 use crate::use_cases::bookings::history::page;
 use crate::use_cases::meetings::visitors;
 use crate::use_cases::memberships::assignments::desks_of;
+use crate::use_cases::statements::sales::{Sale, sales_of_member};
 use crate::use_cases::write::outcome;
 use crate::use_cases::{AssignedDesk, Listing, Service, ShownVisitor};
 
@@ -64,6 +65,7 @@ pub struct AccountExport {
     pub waits: Vec<WaitlistPosition>,
     pub plan: Option<MembershipPlan>,
     pub passes: Vec<Pass>,
+    pub sales: Vec<Sale>,
     /// The name of the team.
     pub team: Option<Name>,
     pub team_invitations: Vec<TeamInvitation>,
@@ -446,6 +448,7 @@ fn export_without_bookings(view: &ReadView<'_>, user: User) -> AccountExport {
         waits: query::waits_of_user(view.store, user.id),
         plan: query::plan_of_user(view.store, user.id),
         passes: query::passes(view.store, user.id),
+        sales: sales_of_member(view, &user),
         team: user.team().and_then(|id| query::team(view.store, id)).map(|team| team.name),
         attending: attending.iter().map(show).collect(),
         declined: declined.iter().map(show).collect(),

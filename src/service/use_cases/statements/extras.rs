@@ -1,7 +1,7 @@
 //! Extras, charges and credits: staff record, list, end and remove them.
 
 use mesto_booking::model::{
-    Actor, Buyer, Cost, Extra, ExtraDates, NewExtra, OwnPrice, Payer, Period, Role,
+    Actor, Buyer, Extra, ExtraDates, Invalid, NewExtra, OwnPrice, Payer, Period, Role,
     StatementCommand, Team, User,
 };
 use mesto_booking::query;
@@ -21,7 +21,7 @@ use crate::use_cases::write::outcome;
 use crate::use_cases::{RequestedDates, Service};
 
 /// No extra can be recorded for a month that is further away, so no list looks further.
-const MAX_MONTHS_AWAY: u32 = 13;
+pub(crate) const MAX_MONTHS_AWAY: u32 = 13;
 
 /// Who an extra is for, as a request names them.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -88,14 +88,7 @@ impl Service {
             let (payer, name) = extras::payer_of(view.store, buyer)
                 .map_err(|refusal| Failure::refused(refusal, view.index))?;
 
-            let current = Month::of(today).number();
-            let first = Month::from_number(current.saturating_sub(MAX_MONTHS_AWAY)).next();
-            let months = first.up_to(Month::from_number(current + MAX_MONTHS_AWAY));
-
-            let mut all = extras::monthly(view.store, payer);
-            all.extend(months.flat_map(|month| extras::sold_in(view.store, payer, month)));
-            all.sort_by_key(|extra| extra.id);
-
+            let mut all = extras::of_payer(view.store, payer, months_around(today));
             let shows_amounts = view.caller.is_none_or(|caller| caller.role == Role::Admin);
             all.retain(|extra| shows_amounts || extra.own_price.is_none());
 
@@ -138,27 +131,6 @@ impl Service {
         let proposed = self.propose_or_replay(staff.actor(), write, command).await;
         let proposed = proposed.map_err(|failure| at_field(failure, request.dates))?;
         outcome!(proposed, Extra).map(|recorded| recorded.map(|extra| *extra))
-    }
-
-    /// Extras with their amounts, as far as the caller may see those: the front desk sees what
-    /// belongs to a booking. That of a monthly extra is for a whole month.
-    pub fn with_costs(
-        &self,
-        staff: &Staff,
-        extras: Vec<Extra>,
-    ) -> Result<Vec<(Extra, Option<Cost>)>, Failure> {
-        let read = self.read_local(|view| {
-            let prices = Prices::read(view);
-            let is_admin = is_admin(view, staff);
-            let with_cost = |extra: Extra| {
-                let month = extra.first_month().max(prices.current);
-                let cost = extras::cost(view.store, &prices.list, &extra, month);
-                let cost = cost.filter(|_| is_admin || extra.booking.is_some());
-                (extra, cost)
-            };
-            extras.into_iter().map(with_cost).collect()
-        });
-        Ok(read?.value)
     }
 
     /// The team that is invoiced for what a member buys on a date, in this node's state.
@@ -256,8 +228,15 @@ pub(crate) fn is_without_plan(view: &ReadView<'_>, user: &User, date: LocalDate)
     access == PlanAccess::Nothing && !user.is_paused_on(date)
 }
 
+/// The last year, and the months for which an extra can be recorded ahead.
+pub(super) fn months_around(today: LocalDate) -> impl Iterator<Item = Month> {
+    let current = Month::of(today).number();
+    let first = Month::from_number(current.saturating_sub(MAX_MONTHS_AWAY)).next();
+    first.up_to(Month::from_number(current + MAX_MONTHS_AWAY))
+}
+
 /// Finds a buyer, and the date that their extra has unless it names one.
-fn resolve(
+pub(super) fn resolve(
     view: &ReadView<'_>,
     buyer: &NamedBuyer,
     today: LocalDate,
@@ -292,6 +271,13 @@ fn resolve(
 
 /// Points a refusal of an extra's dates at their field.
 fn at_field(failure: Failure, dates: Option<ExtraDates>) -> Failure {
+    // The refusal's own text is about the dates of a membership, which reach further.
+    if failure.is_invalid(Invalid::DateOutOfRange) {
+        let is_monthly = matches!(dates, Some(ExtraDates::Monthly { .. }));
+        let pointer = if is_monthly { "/from" } else { "/date" };
+        return Failure::field(pointer, "out_of_range", Invalid::ExtraDate.to_string());
+    }
+
     match dates {
         Some(ExtraDates::Once(date)) => RequestedDates { from: Some(date), until: Change::Keep }
             .at_field(failure, ("/date", "/date")),

@@ -14,6 +14,7 @@ pub mod own_invoice;
 pub mod prices;
 pub mod read;
 pub mod row;
+pub(crate) mod sales;
 pub mod time_prices;
 pub mod turnover;
 pub mod usage;

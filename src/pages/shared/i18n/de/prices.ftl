@@ -104,5 +104,6 @@ field-not-a-month = Geben Sie einen Monat ein, z. B. 2027-05.
 field-currency-malformed = Geben Sie die drei Buchstaben einer Währung ein, z. B. EUR oder CHF.
 limit-prices = Die Preisliste ist voll. Sie fasst 2.000 Preise, frühere eingeschlossen.
 limit-extras = Ein Zahler kann 200 Extras im Monat und 200 monatliche haben.
+limit-extra-date = Das Datum darf höchstens ein Jahr von heute entfernt sein. Prüfen Sie das Jahr.
 limit-extra-without-payer = Diese Buchung nennt niemanden mehr, dem sich etwas berechnen ließe.
 limit-monthly-extra = Nur Extras von Mitgliedern oder Teams können monatlich sein.

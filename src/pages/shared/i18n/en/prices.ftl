@@ -104,5 +104,6 @@ field-not-a-month = Enter a month, e.g. 2027-05.
 field-currency-malformed = Enter the three letters of a currency, e.g. EUR or USD.
 limit-prices = The price list is full. It holds 2,000 prices, earlier ones included.
 limit-extras = A payer can have 200 extras in a month, and 200 monthly ones.
+limit-extra-date = The date can be a year from today at most. Check the year.
 limit-extra-without-payer = This booking no longer names anybody who could be invoiced.
 limit-monthly-extra = Only an extra of a member or a team can be monthly.

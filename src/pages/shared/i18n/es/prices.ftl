@@ -104,5 +104,6 @@ field-not-a-month = Escriba un mes, p. ej. 2027-05.
 field-currency-malformed = Escriba las tres letras de una moneda, p. ej. EUR o USD.
 limit-prices = La lista está llena. Admite 2000 precios, incluidos los anteriores.
 limit-extras = Un pagador puede tener 200 extras en un mes y 200 mensuales.
+limit-extra-date = La fecha puede estar como máximo a un año de hoy. Compruebe el año.
 limit-extra-without-payer = Esta reserva ya no nombra a nadie a quien facturar.
 limit-monthly-extra = Solo el extra de un miembro o de un equipo puede ser mensual.

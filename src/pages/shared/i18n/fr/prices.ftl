@@ -104,5 +104,6 @@ field-not-a-month = Saisissez un mois, p. ex. 2027-05.
 field-currency-malformed = Saisissez les trois lettres d’une devise, p. ex. EUR ou CHF.
 limit-prices = La liste est pleine. Elle contient 2 000 prix au plus, anciens compris.
 limit-extras = Un payeur peut avoir 200 suppléments dans un mois, et 200 mensuels.
+limit-extra-date = La date peut être à un an d’aujourd’hui au plus. Vérifiez l’année.
 limit-extra-without-payer = Cette réservation ne désigne plus personne à facturer.
 limit-monthly-extra = Seul le supplément d’un membre ou d’une équipe peut être mensuel.
