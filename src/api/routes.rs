@@ -122,6 +122,7 @@ fn table() -> Vec<Operation> {
         memberships::passes { give, list, remove, take_back }
         statements::usage { show }
         statements::months { show, close }
+        statements::invoices { list }
         statements::prices { list, set, remove, show_invoicing, change_invoicing }
         statements::extras { record, list, show, change, remove }
         statements::customers { list, show, change, merge, erase }

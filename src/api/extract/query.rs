@@ -84,6 +84,10 @@ impl RawQuery {
         self.0.remove(name).and_then(|mut values| values.pop())
     }
 
+    pub fn has(&self, name: &str) -> bool {
+        self.0.contains_key(name)
+    }
+
     /// Takes a parameter that is `true` or `false`; `false` if it is left out.
     pub fn flag(&mut self, name: &str) -> Result<bool, Problem> {
         match self.one(name).as_deref() {

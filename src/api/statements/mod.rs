@@ -2,6 +2,7 @@
 
 pub(crate) mod customers;
 pub(crate) mod extras;
+pub(crate) mod invoices;
 pub(crate) mod months;
 pub(crate) mod prices;
 pub(crate) mod usage;

@@ -1,6 +1,6 @@
 //! Draft invoices as a file. Each accounting program is one table of columns.
 
-use mesto_booking::model::{Invoicing, Program};
+use mesto_booking::model::Program;
 use mesto_booking::values::{Code, Name};
 
 use self::Value as V;
@@ -178,9 +178,8 @@ fn write_draft(
     draft: &Draft<'_>,
     columns: &[(&str, Value)],
 ) -> Result<(), Failure> {
-    let Invoicing { currency, due_days, .. } = statement.prices.invoicing.of(statement.month);
-    let date = statement.month.dates().last().ok_or(Failure::NotFound("month"))?;
-    let due_date = date.plus_days(due_days.into()).unwrap_or(date);
+    let currency = statement.prices.invoicing.of(statement.month).currency;
+    let (date, due_date) = statement.invoice_dates().ok_or(Failure::NotFound("month"))?;
 
     for row in &draft.rows {
         let text = |value: Value| match value {

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use mesto_booking::model::{Billing, Line, Owed, Payer, PriceList};
-use mesto_booking::values::{Amount, Code, DisplayName, Email, Month};
+use mesto_booking::values::{Amount, Code, DisplayName, Email, LocalDate, Month};
 
 use super::read::{PayerStatement, Statement};
 
@@ -85,6 +85,13 @@ impl Statement {
             prices.apply_to(self.month, &mut entry.figures);
         }
         self.prices = prices;
+    }
+
+    /// The date of its invoices, which is the month's last day, and their due date.
+    pub fn invoice_dates(&self) -> Option<(LocalDate, LocalDate)> {
+        let date = self.month.dates().last()?;
+        let due_days = self.prices.invoicing.of(self.month).due_days;
+        Some((date, date.plus_days(due_days.into()).unwrap_or(date)))
     }
 
     /// An invoice for each recipient of a line, in the order of the statement.
