@@ -32,7 +32,7 @@ pub struct NewWebhookBody {
     /// The event kinds, of those in `EventKind`. If omitted or `null`, it gets the events of spaces, including future kinds. Those about accounts, plans, teams,
     /// passes, settings and months must be named.
     #[serde(default)]
-    #[schema(min_items = 1, max_items = 64, example = json!(["booked", "moved", "cancelled"]))]
+    #[schema(min_items = 1, max_items = 128, example = json!(["booked", "moved", "cancelled"]))]
     pub events: Option<Vec<String>>,
 }
 
@@ -49,7 +49,7 @@ pub struct WebhookPatch {
     #[schema(
         value_type = Option<Vec<String>>,
         min_items = 1,
-        max_items = 64,
+        max_items = 128,
         example = json!(["booked", "moved", "cancelled"]),
     )]
     pub events: Change<Vec<String>>,

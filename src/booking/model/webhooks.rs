@@ -38,7 +38,7 @@ pub const MAX_URL_BYTES: usize = 512;
 
 /// The event kinds that a webhook can subscribe to. New ones go to the end: their positions are
 /// stored.
-const KINDS: [&str; 69] = [
+const KINDS: [&str; 79] = [
     "booked",
     "moved",
     "cancelled",
@@ -108,6 +108,16 @@ const KINDS: [&str; 69] = [
     "membership_resumed",
     "assignment_dates_changed",
     "next_team_set",
+    "extra_saved",
+    "extra_removed",
+    "price_changed",
+    "invoicing_changed",
+    "billing_changed",
+    "customer_ref_changed",
+    "customer_changed",
+    "customers_merged",
+    "customer_erased",
+    "handed_over",
 ];
 
 /// A non-empty set of event kinds that a webhook can subscribe to. Bit `n` stands for `KINDS[n]`.
@@ -116,11 +126,12 @@ const KINDS: [&str; 69] = [
 pub struct EventKinds(u128);
 
 /// Each format that added kinds, and how many of [`KINDS`] it has.
-const KINDS_OF_FORMAT: [(u32, usize); 4] = [
+const KINDS_OF_FORMAT: [(u32, usize); 5] = [
     (format::OLDEST, 19),
     (gate::HAS_ALLOWANCES.format(), 29),
     (gate::REPORTS_EVERY_CHANGE.format(), 63),
-    (gate::NAMES_DATES_IN_EVENTS.format(), KINDS.len()),
+    (gate::NAMES_DATES_IN_EVENTS.format(), 69),
+    (gate::REPORTS_SALES.format(), KINDS.len()),
 ];
 
 impl Serialize for EventKinds {

@@ -70,6 +70,11 @@ pub fn show_kind(kind: &EventKind, zone: &TimeZoneName) -> Value {
         | EventKind::AttendeeEmailDue { booking, .. } => {
             json!({"booking": booking.to_string()})
         }
+        EventKind::HandedOver { booking, from, to, .. } => json!({
+            "booking": booking.to_string(),
+            "from_user": from.to_string(),
+            "to_user": to.to_string(),
+        }),
         EventKind::AttendeeArrived { booking, number }
         | EventKind::AttendeeDeclined { booking, number, .. } => {
             json!({"booking": booking.to_string(), "attendee": number})
@@ -146,9 +151,10 @@ fn show_account_event(event: &AccountEvent, zone: &TimeZoneName) -> Value {
             }
             shown
         }
-        AccountEvent::PriceChanged { from, amount, .. } => {
+        AccountEvent::PriceChanged { from, amount, code, .. } => {
             let amount = amount.map(|(amount, currency)| currency.text(amount));
-            json!({"from": from.to_string(), "amount": amount})
+            let code = code.as_ref().map(ToString::to_string);
+            json!({"code": code, "from": from.to_string(), "amount": amount})
         }
         AccountEvent::InvoicingChanged { from, .. } => json!({"from": from.to_string()}),
         AccountEvent::BillingChanged { payer, .. } => json!({"payer": payer.to_string()}),

@@ -32,7 +32,7 @@ pub(crate) fn check(
 ) -> Result<(), String> {
     let mut replay = Replay::default();
     for record in records {
-        match record.event.kind {
+        match record.event.kind.clone() {
             EventKind::Identity(what) => replay.take(what)?,
             EventKind::Booked { booking, desk, interval } => {
                 let user = bookings[&booking].user;

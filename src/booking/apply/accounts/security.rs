@@ -11,9 +11,9 @@ impl Applier<'_> {
     /// Records a change of an account's security, and ends what the table says. The session `keep`
     /// stays open.
     pub(in crate::apply) fn secure(&mut self, what: AccountEvent, keep: Option<SessionId>) {
-        self.note(what);
         let (event, user) =
             SecurityEvent::of_change(&what, self.actor).expect("the table has a row for it");
+        self.note(what);
         self.end_credentials(user, event, keep);
     }
 

@@ -8,7 +8,7 @@ use crate::model::{Actor, Booking, BookingInfo, EventKind, Taken, Topic};
 use crate::rules::memberships::settlement::SettlementCause;
 use crate::store::keys;
 use crate::store::keys::user_timetable::Stay;
-use crate::values::{Added, BookingId, Instant, LocalStart, SpaceId, UserId, gate};
+use crate::values::{Added, BookingId, Instant, LocalStart, Since, SpaceId, UserId, gate};
 
 /// The effect of a change on the desk and time that a booking takes.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -210,6 +210,7 @@ impl Applier<'_> {
             Transition::Moves => self.record_move(old, new),
             _ => self.record_details_changed(new),
         }
+        self.record_handover(old, new);
     }
 
     /// Stores an upcoming booking for another user. It must be lifted or cancelled.
@@ -236,6 +237,19 @@ impl Applier<'_> {
         keys::BOOKING.save(self.store, new);
         self.forget_move(new.id);
         self.record_details_changed(new);
+        self.record_handover(old, new);
+    }
+
+    fn record_handover(&mut self, old: &Booking, new: &Booking) {
+        if old.user != new.user && self.is_enabled(gate::REPORTS_SALES) {
+            let event = EventKind::HandedOver {
+                since: Since,
+                booking: new.id,
+                from: old.user,
+                to: new.user,
+            };
+            self.record(new.space, event);
+        }
     }
 
     /// Cancels a lifted booking that never took place for its user.

@@ -85,7 +85,7 @@ impl Applier<'_> {
         for month in std::iter::once(EVERY_MONTH).chain(first.up_to(last)) {
             for extra in extras::sold_in(self.store, payer, month) {
                 if extra.own_price.is_some() {
-                    keys::EXTRA.save(self.store, &Extra { name: None, ..extra });
+                    self.save_changed_extra(&Extra { name: None, ..extra });
                 }
             }
         }

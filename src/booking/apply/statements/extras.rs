@@ -122,7 +122,7 @@ impl Applier<'_> {
 
         for extra in extras::of_booking(self.store, booking.id) {
             keys::EXTRA_OF_BOOKING.remove(self.store, (booking.id, extra.id));
-            keys::EXTRA.save(self.store, &Extra { booking: Added(None), ..extra });
+            self.save_changed_extra(&Extra { booking: Added(None), ..extra });
         }
     }
 
@@ -200,7 +200,7 @@ impl Applier<'_> {
             let until = extras::period(self.store, &extra).and_then(|period| period.until);
             let until = until.map_or(last_day, |until| until.min(last_day));
             extra.dates = ExtraDates::Monthly { from, until: Some(until) };
-            keys::EXTRA.save(self.store, &extra);
+            self.save_changed_extra(&extra);
         }
     }
 
@@ -226,6 +226,15 @@ impl Applier<'_> {
     fn check_month_is_open(&self, date: LocalDate) -> Result<(), Refusal> {
         let month = Month::of(date);
         if self.is_closed(month) { Err(Refusal::MonthClosed(Since, month)) } else { Ok(()) }
+    }
+
+    /// Stores an extra that changes with something else. Older formats have no event for that.
+    pub(super) fn save_changed_extra(&mut self, extra: &Extra) {
+        if !self.is_enabled(gate::REPORTS_SALES) {
+            keys::EXTRA.save(self.store, extra);
+        } else if keys::EXTRA.get(self.store, extra.id).as_ref() != Some(extra) {
+            self.save_extra(extra);
+        }
     }
 
     fn save_extra(&mut self, extra: &Extra) {

@@ -10,7 +10,7 @@ use crate::model::{
 use crate::rules::statements::pricing::key_of;
 use crate::store::keys;
 use crate::store::keys::pending_work::AffectedUsers;
-use crate::values::{Amount, Code, Month, Since};
+use crate::values::{Added, Amount, Code, Month, Since, gate};
 
 /// A first month that is further ahead has a mistyped year.
 const MAX_MONTHS_AHEAD: u32 = 120;
@@ -130,6 +130,10 @@ impl Applier<'_> {
 
     /// Stores or deletes the price under a key.
     fn store_price(&mut self, from: Month, code: [u8; 32], price: Option<&Price>) {
+        let described = price.cloned().or_else(|| keys::PRICE.get(self.store, (from, code)));
+        let name = described.map(|price| price.code);
+        let name = Added(name.filter(|_| self.is_enabled(gate::REPORTS_SALES)));
+
         match price {
             Some(price) => keys::PRICE.put(self.store, (from, code), price),
             None => keys::PRICE.delete(self.store, (from, code)),
@@ -137,7 +141,7 @@ impl Applier<'_> {
 
         let settings = keys::INVOICING.get_or_default(self.store).of(from.max(self.month()));
         let amount = price.map(|price| (price.amount, settings.currency));
-        self.note(AccountEvent::PriceChanged { since: Since, from, amount });
+        self.note(AccountEvent::PriceChanged { since: Since, from, amount, code: name });
     }
 
     pub(super) fn change_invoicing(

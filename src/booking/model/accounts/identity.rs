@@ -1,18 +1,18 @@
 //! Audit log events about accounts, memberships, settings and invitations.
 //!
-//! They hold only ids, never a name or an address.
+//! They name people by id, never by a name or an address.
 
 use super::account::Role;
 use crate::model::{Payer, Period};
 use crate::values::named::named;
 use crate::values::{
-    Added, Amount, ApiTokenId, Currency, CustomerId, DeskId, ExtraId, Interval, InviteId, KeyId,
-    LocalDate, MembershipPlanId, Month, PassId, ProviderId, SessionId, Since, TeamId,
+    Added, Amount, ApiTokenId, Code, Currency, CustomerId, DeskId, ExtraId, Interval, InviteId,
+    KeyId, LocalDate, MembershipPlanId, Month, PassId, ProviderId, SessionId, Since, TeamId,
     TeamInvitationId, UserId,
 };
 use serde::{Deserialize, Serialize};
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum AccountEvent {
     Registered {
         user: UserId,
@@ -276,6 +276,7 @@ pub enum AccountEvent {
         since: Since<11>,
         from: Month,
         amount: Option<(Amount, Currency)>,
+        code: Added<12, Code>,
     },
     InvoicingChanged {
         since: Since<11>,

@@ -389,6 +389,13 @@ pub enum EventKind {
         /// The local start that it had, if it could not keep it.
         lost: Option<LocalStart>,
     },
+    /// A booking has another user. The event of its change comes just before.
+    HandedOver {
+        since: Since<12>,
+        booking: BookingId,
+        from: UserId,
+        to: UserId,
+    },
 }
 
 /// The reason for an email about a waitlist entry that goes on waiting.
@@ -451,6 +458,7 @@ named! { EventKind:
     EventKind::WaitEmailDue { .. } => "wait_email_due",
     EventKind::UserEmailDue { .. } => "user_email_due",
     EventKind::TimeZoneRulesChanged { .. } => "time_zone_rules_changed",
+    EventKind::HandedOver { .. } => "handed_over",
     ;
     EventKind::Identity(what) => what.name(),
     EventKind::Webhook(event) => event.what.name(),
@@ -495,6 +503,7 @@ impl EventKind {
                 | EventKind::WaitEmailDue { .. }
                 | EventKind::UserEmailDue { .. }
                 | EventKind::TimeZoneRulesChanged { .. }
+                | EventKind::HandedOver { .. }
                 | EventKind::Exception { .. }
         )
     }
@@ -553,6 +562,7 @@ impl EventKind {
             | EventKind::Exception { .. }
             | EventKind::UserEmailDue { .. }
             | EventKind::TimeZoneRulesChanged { .. }
+            | EventKind::HandedOver { .. }
             | EventKind::ReminderDue { .. } => None,
         }
     }
@@ -585,6 +595,7 @@ impl EventKind {
             | EventKind::AttendeeDeclined { booking, .. }
             | EventKind::UserEmailDue { booking, .. }
             | EventKind::TimeZoneRulesChanged { booking, .. }
+            | EventKind::HandedOver { booking, .. }
             | EventKind::ReminderDue { booking, .. } => Some(*booking),
             EventKind::WaitJoined { .. }
             | EventKind::WaitLeft { .. }

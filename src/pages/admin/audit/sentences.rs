@@ -188,8 +188,10 @@ fn value(ctx: &PageContext, shown: &ShownRecord, spaces: &[Space]) -> Option<Str
         EventKind::Identity(AccountEvent::MonthClosed { month }) => {
             Some(crate::memberships::month_name(locale, *month))
         }
-        EventKind::Identity(AccountEvent::PriceChanged { amount, .. }) => {
-            amount.map(|(amount, currency)| locale.money(amount, currency))
+        EventKind::Identity(AccountEvent::PriceChanged { amount, code, .. }) => {
+            let code = code.as_ref().map(ToString::to_string);
+            let amount = amount.map(|(amount, currency)| locale.money(amount, currency));
+            code.into_iter().chain(amount).reduce(|code, amount| format!("{code} · {amount}"))
         }
         EventKind::Exception { what: Exception::RulesOverridden(_, rules), .. } => {
             Some(overrides::in_words(locale, *rules))

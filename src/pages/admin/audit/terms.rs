@@ -8,12 +8,12 @@ use crate::shared::locale::Locale;
 
 /// Describes a dated change, without the name of its member or team. `None` for other events.
 pub(super) fn in_words(locale: &Locale, shown: &ShownRecord) -> Option<String> {
-    let EventKind::Identity(event) = shown.record.event.kind else {
+    let EventKind::Identity(event) = &shown.record.event.kind else {
         return None;
     };
     let words = Words { locale, shown };
 
-    Some(match event {
+    Some(match *event {
         AccountEvent::MembershipDatesChanged { from, term, .. } => match term.get() {
             Some(NewTerm::Plan { plan, until }) => words.during(words.plan(plan), from, until),
             Some(NewTerm::Team { team, until }) => words.during(words.team(team), from, until),

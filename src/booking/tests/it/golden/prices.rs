@@ -91,7 +91,12 @@ fn prices_and_extras_keep_their_bytes() {
     golden.pin("paying_months", Added::<11, _>(Some(PayingMonths(vec![from, from.next()]))));
 
     let events = vec![
-        AccountEvent::PriceChanged { since: Since, from, amount: Some((Amount(10_500), currency)) },
+        AccountEvent::PriceChanged {
+            since: Since,
+            from,
+            amount: Some((Amount(10_500), currency)),
+            code: Added(None),
+        },
         AccountEvent::InvoicingChanged { since: Since, from },
         AccountEvent::ExtraSaved { since: Since, extra: id, payer },
         AccountEvent::ExtraRemoved { since: Since, extra: id, payer },

@@ -107,6 +107,7 @@ impl Story {
                 | EventKind::WaitEmailDue { .. }
                 | EventKind::UserEmailDue { .. }
                 | EventKind::TimeZoneRulesChanged { .. }
+                | EventKind::HandedOver { .. }
                 | EventKind::ApprovalRequested { .. }
                 | EventKind::Approved { .. }
                 | EventKind::Declined { .. }

@@ -131,6 +131,7 @@ kind-approved = Anfrage angenommen
 kind-declined = Anfrage abgelehnt oder verfallen
 kind-staff-email-due = E-Mail an das Personal
 kind-details-changed = Antworten oder Teilnehmende geändert
+kind-handed-over = Buchung übergeben
 kind-attendee-email-due = E-Mail an Teilnehmende
 kind-attendee-arrived = Teilnehmende Person angekommen
 kind-visitor-expected = Besuch angemeldet

@@ -135,6 +135,7 @@ kind-approved = Request approved
 kind-declined = Request declined or expired
 kind-staff-email-due = Email to staff
 kind-details-changed = Answers or attendees changed
+kind-handed-over = Booking handed over
 kind-attendee-email-due = Email to an attendee
 kind-attendee-arrived = Attendee arrived
 kind-visitor-expected = Visitor announced

@@ -131,6 +131,7 @@ kind-approved = Solicitud aprobada
 kind-declined = Solicitud rechazada o caducada
 kind-staff-email-due = Correo al personal
 kind-details-changed = Respuestas o asistentes cambiados
+kind-handed-over = Reserva traspasada
 kind-attendee-email-due = Correo a un asistente
 kind-attendee-arrived = Llegó un asistente
 kind-visitor-expected = Visita anunciada

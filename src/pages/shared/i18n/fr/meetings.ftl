@@ -132,6 +132,7 @@ kind-approved = Demande approuvée
 kind-declined = Demande refusée ou expirée
 kind-staff-email-due = E-mail à l’équipe
 kind-details-changed = Réponses ou participants modifiés
+kind-handed-over = Réservation transférée
 kind-attendee-email-due = E-mail à un participant
 kind-attendee-arrived = Participant arrivé
 kind-visitor-expected = Visiteur annoncé

@@ -131,6 +131,7 @@ kind-approved = Заявка одобрена
 kind-declined = Заявка отклонена или истекла
 kind-staff-email-due = Письмо сотруднику
 kind-details-changed = Изменены ответы или участники
+kind-handed-over = Бронь передана
 kind-attendee-email-due = Письмо участнику встречи
 kind-attendee-arrived = Участник встречи пришёл
 kind-visitor-expected = Ожидается посетитель
