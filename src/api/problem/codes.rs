@@ -50,6 +50,7 @@ codes! {
     InvalidQuery = "invalid_query", BAD_REQUEST, false, "The query string is not valid";
     InvalidHeader = "invalid_header", BAD_REQUEST, false, "A header is not valid";
     InvalidCursor = "invalid_cursor", BAD_REQUEST, false, "The cursor is not valid";
+    CursorExpired = "cursor_expired", GONE, false, "The cursor is from before a restore";
     /// A request that HTTP does not allow.
     BadRequest = "bad_request", BAD_REQUEST, false, "The request is not valid";
     InvalidFields = "invalid_fields", UNPROCESSABLE_ENTITY, false, "Some fields are not valid";

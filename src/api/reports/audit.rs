@@ -5,24 +5,39 @@ use std::sync::Arc;
 use axum::extract::State;
 use mesto_booking::model::{EventKind, Walked};
 use mesto_booking::query::LedgerPosition;
-use mesto_service::use_cases::{ActorFilter, AuditQuery};
+use mesto_service::Indexed;
+use mesto_service::use_cases::{ActorFilter, AuditQuery, ResumePoint};
 
-use super::wire::audit::{AuditRecordBody, ProofBody};
+use super::wire::audit::{AuditPageBody, AuditRecordBody, ProofBody};
 use crate::{
     App,
     extract::{
         Administrator, LOG_INDEXES, PageOf, Paging, Parameters, Query, RawQuery, address_in_query,
         bad_query,
     },
-    problem::Problem,
+    problem::{Code, Problem},
     response::JsonResponse,
-    wire::{Cursor, ListBody},
+    wire::Cursor,
 };
+
+/// The filter of a list of records, with its order.
+#[derive(Debug)]
+pub(crate) struct AuditList {
+    wanted: AuditQuery,
+    order: Order,
+}
+
+#[derive(Debug)]
+enum Order {
+    Newest,
+    Oldest { after: Option<ResumePoint> },
+}
 
 /// The audit trail
 ///
-/// Every change, newest first: the actor, the time, the event and its log index. A page may hold fewer than `limit`, even none,
-/// though more follow: go by `next_cursor`. Nothing is ever removed from it.
+/// Every change: the actor, the time, the event and its log index. A page may hold fewer than `limit`, even none,
+/// though more follow: go by `next_cursor`. Nothing is ever removed from it. To follow changes, store `resume_cursor`, and
+/// send it later as the `cursor` of `order=oldest`.
 #[utoipa::path(
     get,
     path = "/api/v1/admin/audit",
@@ -57,22 +72,52 @@ use crate::{
         ("kind" = Option<String>, Query, description = "Of this kind"),
         ("from" = Option<u64>, Query, description = "From this log index on", minimum = 0),
         ("to" = Option<u64>, Query, description = "Up to this log index", minimum = 0),
+        (
+            "order" = Option<String>,
+            Query,
+            description = "`newest` first, also if left out, or `oldest` first",
+            pattern = "^(newest|oldest)$",
+        ),
         Paging,
     ),
-    responses((status = 200, description = "A page of records", body = ListBody<AuditRecordBody>)),
+    responses(
+        (status = 200, description = "A page of records", body = AuditPageBody),
+        (
+            status = 410,
+            description = "`cursor_expired`: the data was restored since; read everything again",
+        ),
+    ),
 )]
 pub(crate) async fn list(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    query: Query<AuditQuery>,
-) -> Result<JsonResponse<ListBody<AuditRecordBody>>, Problem> {
-    let result = app.service.audit(&admin, query.consistency, &query.value).await?;
-    Ok(JsonResponse::ok(result, |page| {
-        ListBody::new(&page.items, page.next.map(Cursor), AuditRecordBody::show)
+    query: Query<AuditList>,
+) -> Result<JsonResponse<AuditPageBody>, Problem> {
+    let AuditList { wanted, order } = query.value;
+
+    let Order::Oldest { after } = order else {
+        let result = app.service.audit_with_end(&admin, query.consistency, &wanted).await?;
+        return Ok(JsonResponse::ok(result, |(page, end)| AuditPageBody {
+            items: page.items.iter().map(AuditRecordBody::show).collect(),
+            next_cursor: page.next.map(|next| Cursor(next).to_string()),
+            resume_cursor: Cursor(end).to_string(),
+        }));
+    };
+
+    let Indexed { value, index } =
+        app.service.changes(&admin, query.consistency, &wanted, after).await?;
+    let why = "the data was restored after this cursor was given; read everything again";
+    let changes = value.ok_or_else(|| Problem::new(Code::CursorExpired, why))?;
+
+    let cursor = Cursor(changes.resume).to_string();
+    Ok(JsonResponse::ok(Indexed { value: changes, index }, |changes| AuditPageBody {
+        items: changes.records.iter().map(AuditRecordBody::show).collect(),
+        next_cursor: changes.has_more.then(|| cursor.clone()),
+        resume_cursor: cursor,
     }))
 }
 
-impl Parameters for AuditQuery {
+impl Parameters for AuditList {
     const NAMES: &'static [(&'static str, bool)] = &[
         ("space", false),
         ("actor", false),
@@ -81,6 +126,7 @@ impl Parameters for AuditQuery {
         ("kind", false),
         ("from", false),
         ("to", false),
+        ("order", false),
         ("cursor", false),
         ("limit", false),
     ];
@@ -110,19 +156,22 @@ impl Parameters for AuditQuery {
 
         let from = query.number("from", LOG_INDEXES)?;
         let to = query.number("to", LOG_INDEXES)?;
-        let PageOf { cursor, limit } = PageOf::<Cursor<LedgerPosition>>::take(query)?;
 
-        Ok(Self {
-            space,
-            actor,
-            booking,
-            account,
-            kind,
-            from,
-            to,
-            before: cursor.map(|Cursor(place)| place),
-            limit,
-        })
+        // The order decides which kind of cursor the page takes.
+        let (order, before, limit) = match query.one("order").as_deref() {
+            None | Some("newest") => {
+                let PageOf { cursor, limit } = PageOf::<Cursor<LedgerPosition>>::take(query)?;
+                (Order::Newest, cursor.map(|Cursor(place)| place), limit)
+            }
+            Some("oldest") => {
+                let PageOf { cursor, limit } = PageOf::<Cursor<ResumePoint>>::take(query)?;
+                (Order::Oldest { after: cursor.map(|Cursor(point)| point) }, None, limit)
+            }
+            Some(_) => return Err(bad_query("order", "it must be newest or oldest")),
+        };
+
+        let wanted = AuditQuery { space, actor, booking, account, kind, from, to, before, limit };
+        Ok(Self { wanted, order })
     }
 }
 

@@ -86,6 +86,52 @@ pub fn audit(
     Page { items, next: Some(cursor) }
 }
 
+/// The records that match a filter, oldest first, after the one at `after`.
+///
+/// Also returns the last record that the page has passed, whether it matched or not. A later call
+/// goes on after that one, even if this page is the last.
+pub fn audit_after(
+    store: &dyn Store,
+    filter: &AuditFilter,
+    after: LedgerPosition,
+    limit: usize,
+) -> (Page<LedgerRecord, ()>, Option<LedgerRecord>) {
+    let limit = limit.clamp(1, MAX_PAGE_ITEMS);
+    let mut start = following(after).max((filter.from.unwrap_or(0), 0));
+    let mut passed = keys::ledger::before(store, start, 1).pop();
+
+    let mut items = Vec::new();
+    for _ in 0..MAX_EXAMINED / CHUNK {
+        let chunk = keys::ledger::from(store, start, CHUNK);
+        let is_last = chunk.len() < CHUNK;
+        for record in chunk {
+            if filter.to.is_some_and(|to| record.event.index > to) {
+                return (Page { items, next: None }, passed);
+            }
+            if items.len() == limit {
+                return (Page { items, next: Some(()) }, passed);
+            }
+
+            start = following((record.event.index, record.event.ordinal));
+            if filter.takes(store, &record) {
+                items.push(record.clone());
+            }
+            passed = Some(record);
+        }
+        if is_last {
+            return (Page { items, next: None }, passed);
+        }
+    }
+    (Page { items, next: Some(()) }, passed)
+}
+
+const fn following((index, ordinal): LedgerPosition) -> LedgerPosition {
+    match ordinal.checked_add(1) {
+        Some(ordinal) => (index, ordinal),
+        None => (index.saturating_add(1), 0),
+    }
+}
+
 /// Continues a walk, recomputing the chain over at most `limit` records. Returns the new position
 /// and whether it is the end, which is checked against the head.
 pub fn walk(store: &dyn Store, from: Walked, limit: usize) -> Result<(Walked, bool), Break> {

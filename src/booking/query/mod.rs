@@ -45,7 +45,9 @@ pub use accounts::{
     lockout_ended, one_time_token, one_time_tokens_of_user, requested_email, second_factor,
     session, session_by_token, sessions_of_user, signing_key, signing_keys, token_owner, users,
 };
-pub use audit::{AuditFilter, LedgerPosition, MAX_WALKED, audit, last_record_upto, walk};
+pub use audit::{
+    AuditFilter, LedgerPosition, MAX_WALKED, audit, audit_after, last_record_upto, walk,
+};
 pub use bookings::{
     booking_on_timetable, bookings_of_user, group, group_interval, groups_of_organiser, stays,
 };

@@ -114,6 +114,7 @@ pub use memberships::team_members::TeamMembers;
 pub use memberships::teams::{MembershipRequest, TeamRequest};
 pub use reports::analytics::{Analytics, AnalyticsQuery, DeskUsage, Utilisation, ZoneUsage};
 pub use reports::audit::{ActorFilter, AuditQuery, Proof, ShownRecord};
+pub use reports::changes::{Changes, ResumePoint};
 pub use review::{
     AffectedBooking, AffectedSeries, BookingEffect, DryRun, MonthChange, PayerChange, Review,
     Reviewed, TimelineChange, UndoToken, Warning,

@@ -7,12 +7,25 @@ use mesto_booking::model::{Break, ChainHash, Walked};
 use mesto_booking::query::LedgerPosition;
 use mesto_booking::values::{TimeZoneName, codec};
 use mesto_service::shared::json::show_kind;
-use mesto_service::use_cases::{Proof, ShownRecord};
+use mesto_service::use_cases::{Proof, ResumePoint, ShownRecord};
 use serde::Serialize;
 use serde_json::Value;
 use utoipa::ToSchema;
 
 use crate::wire::{Cursor, CursorError, show_utc};
+
+/// A page of the audit trail.
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = ListBody_AuditRecordBody)]
+pub struct AuditPageBody {
+    /// The items of this page.
+    #[schema(inline)]
+    pub items: Vec<AuditRecordBody>,
+    /// The cursor of the next page; `null` on the last page.
+    pub next_cursor: Option<String>,
+    /// The cursor with which `order=oldest` goes on later: after this page, or in the other order after the newest record of all.
+    pub resume_cursor: String,
+}
 
 /// Something that was done.
 #[derive(Debug, Serialize, ToSchema)]
@@ -100,6 +113,30 @@ impl FromStr for Cursor<LedgerPosition> {
     fn from_str(text: &str) -> Result<Self, CursorError> {
         let (index, ordinal) = text.split_once('.').ok_or(CursorError)?;
         Ok(Self((number(index)?, number(ordinal)?)))
+    }
+}
+
+/// `<index>.<ordinal>.<cluster>.<chain>`.
+impl fmt::Display for Cursor<ResumePoint> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let ResumePoint { position, cluster, chain } = self.0;
+        write!(f, "{}.{cluster}.{chain}", Cursor(position))
+    }
+}
+
+impl FromStr for Cursor<ResumePoint> {
+    type Err = CursorError;
+
+    fn from_str(text: &str) -> Result<Self, CursorError> {
+        let parts: Vec<&str> = text.split('.').collect();
+        let [index, ordinal, cluster, chain] = parts[..] else {
+            return Err(CursorError);
+        };
+        Ok(Self(ResumePoint {
+            position: (number(index)?, number(ordinal)?),
+            cluster: number(cluster)?,
+            chain: number(chain)?,
+        }))
     }
 }
 

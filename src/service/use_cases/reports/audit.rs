@@ -119,11 +119,19 @@ impl Service {
     }
 }
 
-fn list(
+pub(super) fn list(
     view: &ReadView<'_>,
     admin: &Admin,
     wanted: &AuditQuery,
 ) -> Result<Page<ShownRecord, LedgerPosition>, Failure> {
+    let filter = filter_of(view, wanted)?;
+    let page = query::audit(view.store, &filter, wanted.before, wanted.limit);
+    let items = page.items.into_iter().map(|record| show(view, admin, record)).collect();
+    Ok(Page { items, next: page.next })
+}
+
+/// Looks up the space and the people that a query names.
+pub(super) fn filter_of(view: &ReadView<'_>, wanted: &AuditQuery) -> Result<AuditFilter, Failure> {
     let space = match &wanted.space {
         None => None,
         Some(name) => {
@@ -145,7 +153,7 @@ fn list(
         Some(name) => Some(user_named(view, name).ok_or(Failure::NotFound("user"))?.id),
     };
 
-    let filter = AuditFilter {
+    Ok(AuditFilter {
         account,
         space,
         actor,
@@ -153,15 +161,11 @@ fn list(
         kind: wanted.kind.clone(),
         from: wanted.from,
         to: wanted.to,
-    };
-
-    let page = query::audit(view.store, &filter, wanted.before, wanted.limit);
-    let items = page.items.into_iter().map(|record| show(view, admin, record)).collect();
-    Ok(Page { items, next: page.next })
+    })
 }
 
 /// Adds the current state of everything that a record refers to.
-fn show(view: &ReadView<'_>, admin: &Admin, record: LedgerRecord) -> ShownRecord {
+pub(super) fn show(view: &ReadView<'_>, admin: &Admin, record: LedgerRecord) -> ShownRecord {
     let space =
         record.event.space.and_then(|id| query::space(view.store, id)).map(|space| space.details);
     let user = match record.event.actor {

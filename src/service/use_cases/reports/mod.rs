@@ -3,4 +3,5 @@
 pub mod analytics;
 pub mod audit;
 mod capacity;
+pub(crate) mod changes;
 pub mod minutes;
