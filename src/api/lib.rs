@@ -10,9 +10,8 @@
 //!       └──── problem ◀─────────┴──▶ response (wire)
 //! ```
 //!
-//! No cross-origin requests are allowed: there is no CORS header, and the pages are served from the
-//! same origin. They have their own route table ([`Pages`]) behind the same middleware. A client
-//! that asked for HTML gets errors as pages.
+//! The pages are served from the same origin, and have their own route table ([`Pages`]) behind the
+//! same middleware. A client that asked for HTML gets errors as pages.
 
 pub mod accounts;
 mod auth;

@@ -15,6 +15,7 @@
 
 pub(crate) mod admission;
 pub mod compression;
+mod cors;
 pub mod etag;
 pub mod metrics;
 pub(crate) mod request_log;
@@ -40,7 +41,7 @@ use mesto_service::shared::limits;
 use mesto_service::{AdmissionPermit, Context};
 use tracing::Instrument;
 
-use self::upload::UploadSlot;
+use self::{cors::CrossOrigin, upload::UploadSlot};
 use crate::{
     App, ErrorPage, READS_BY_POST,
     cluster::health::check_serving,
@@ -91,6 +92,7 @@ pub async fn handle(State(app): State<Arc<App>>, request: Request, next: Next) -
     let method = head.method.clone();
     let route = matched_route(&head);
     let error_page = app.pages.error_page(&head);
+    let cross_origin = CrossOrigin::of(&app, &head, &route);
     note_untrusted_proxy(&app, &head);
 
     // The extractors find these in the request.
@@ -132,6 +134,9 @@ pub async fn handle(State(app): State<Arc<App>>, request: Request, next: Next) -
 
     let only_reads = is_read(&method) || READS_BY_POST.contains(&&*route);
     let mut response = render_failure(response, &request_id, only_reads, error_page.as_deref());
+    if let Some(cross_origin) = cross_origin {
+        response = cross_origin.finish(response);
+    }
     add_common_headers(&app, &mut response, &request_id);
 
     let status = response.status();

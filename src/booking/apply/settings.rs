@@ -2,12 +2,12 @@
 
 use super::{Applier, accounts::check_wrapped, check_version};
 use crate::model::{
-    ADMIN_TABLE, AccountEvent, Actor, ConfigChange, Language, LegalLinksChange, Outcome, Refusal,
-    Registration, RetentionChange, Settings,
+    ADMIN_TABLE, AccountEvent, Actor, ConfigChange, Invalid, Language, LegalLinksChange,
+    MAX_ORIGINS, Outcome, Refusal, Registration, RetentionChange, Settings,
 };
 use crate::query;
 use crate::store::keys;
-use crate::values::{Added, Change, MAX_VALUE_BYTES, MembershipPlanId, codec, gate};
+use crate::values::{Added, Change, MAX_VALUE_BYTES, MembershipPlanId, WebAddress, codec, gate};
 
 /// A change of the settings. `None` or `Keep` leaves a setting as it is.
 pub(super) struct SettingsChange {
@@ -19,6 +19,7 @@ pub(super) struct SettingsChange {
     pub(super) retention: RetentionChange,
     pub(super) default_plan: Change<MembershipPlanId>,
     pub(super) legal_links: LegalLinksChange,
+    pub(super) allowed_origins: Option<Vec<WebAddress>>,
 }
 
 impl SettingsChange {
@@ -30,6 +31,7 @@ impl SettingsChange {
         };
         let retention = self.retention;
         let old_links = old.legal_links.cloned().unwrap_or_default();
+        let origins = self.allowed_origins.or_else(|| old.allowed_origins.cloned());
 
         Ok(Settings {
             registration,
@@ -57,8 +59,24 @@ impl SettingsChange {
                 retention.invoice_names_days.or(old.invoice_names_days.get()),
             ),
             legal_links: Added(old_links.changed(self.legal_links)),
+            allowed_origins: Added(origins.filter(|origins| !origins.is_empty())),
         })
     }
+}
+
+/// The longest domains and links nearly fill the record, so the origins get only what is left.
+fn check_origins(settings: &Settings) -> Result<(), Refusal> {
+    /// What a former default plan and a higher version may add afterwards.
+    const SPARE_BYTES: usize = 32;
+
+    let Some(origins) = settings.allowed_origins.as_ref() else {
+        return Ok(());
+    };
+    let is_too_large = codec::encode(settings).len() + SPARE_BYTES > MAX_VALUE_BYTES;
+    if origins.len() > MAX_ORIGINS || is_too_large {
+        return Err(Refusal::Invalid(Invalid::Origins));
+    }
+    Ok(())
 }
 
 impl Applier<'_> {
@@ -75,6 +93,7 @@ impl Applier<'_> {
             self.membership_plan(plan)?;
         }
         let mut new = change.applied_to(&old)?;
+        check_origins(&new)?;
 
         // If the new default plan begins only with the next month, this month keeps its own.
         let has_new_default_plan = new.default_plan != old.default_plan;

@@ -161,7 +161,7 @@ pub use reply::{MAX_IMPORT_REFUSALS, Outcome, Reply};
 pub use rotation::{MAX_REWRAPPED, Rewrapped, RotationCommand};
 pub use settings::{
     ANONYMIZE_AFTER_DAYS, DEFAULT_GUEST_RETENTION_DAYS, GUEST_RETENTION_DAYS, INVOICE_NAMES_DAYS,
-    Language, Registration, RetentionChange, Settings, USUAL_INVOICE_NAMES_DAYS,
+    Language, MAX_ORIGINS, Registration, RetentionChange, Settings, USUAL_INVOICE_NAMES_DAYS,
 };
 pub use spaces::block::{
     Block, BlockDraft, ClosedArea, InTheWay, MAX_BLOCKED_DESK_DAYS, MAX_BLOCKS_PER_DESK,

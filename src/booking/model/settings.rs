@@ -4,12 +4,16 @@
 
 use crate::model::{Invalid, LegalLinks};
 pub use crate::values::language::Language;
-use crate::values::{Added, AddedFlag, Change, Email, MailDomain, MembershipPlanId, Month};
+use crate::values::{
+    Added, AddedFlag, Change, Email, MailDomain, MembershipPlanId, Month, WebAddress,
+};
 use serde::{Deserialize, Serialize};
 use std::ops::RangeInclusive;
 
 /// The most domains that registering may be restricted to.
 pub const MAX_DOMAINS: usize = 20;
+/// The most websites that may read from a browser.
+pub const MAX_ORIGINS: usize = 20;
 /// After how many days a guest's data is erased, unless set.
 pub const DEFAULT_GUEST_RETENTION_DAYS: u16 = 30;
 /// The allowed range of the guest retention period.
@@ -50,6 +54,9 @@ pub struct Settings {
     pub invoice_names_days: Added<9, u16>,
     /// Unset if there is no link.
     pub legal_links: Added<10, LegalLinks>,
+    /// The origins of the websites that may read public spaces, as browsers send them. Unset if
+    /// there is none.
+    pub allowed_origins: Added<12, Vec<WebAddress>>,
 }
 
 /// A change of how long personal data is kept. A `None` or `Keep` leaves its setting unchanged.
@@ -89,6 +96,7 @@ impl Default for Settings {
             former_default_plan: Added(None),
             invoice_names_days: Added(None),
             legal_links: Added(None),
+            allowed_origins: Added(None),
         }
     }
 }

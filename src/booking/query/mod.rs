@@ -221,6 +221,13 @@ pub fn bookings_oldest(store: &dyn Store, after: BookingId, limit: usize) -> Vec
     keys::BOOKING.list(store, Some(after), limit)
 }
 
+/// Whether the website with this origin may read public spaces from a browser.
+pub fn allows_origin(store: &dyn Store, origin: &str) -> bool {
+    keys::settings::read(store, |settings| {
+        settings.allowed_origins.iter().flatten().any(|allowed| allowed.as_str() == origin)
+    })
+}
+
 pub fn branding(store: &dyn Store) -> Branding {
     keys::BRANDING.get_or_default(store)
 }

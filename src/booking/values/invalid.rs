@@ -221,6 +221,8 @@ pub enum Invalid {
     InvoiceNumber,
     #[error("an extra is dated at most a year from today; check the year")]
     ExtraDate,
+    #[error("at most 20 websites can be named, and fewer beside very long domains and links")]
+    Origins,
 }
 
 impl Invalid {
@@ -279,6 +281,7 @@ impl Invalid {
             Invalid::InvoiceNumber => "next_number",
             Invalid::DueDays => "due_days",
             Invalid::ExtraDate => "date",
+            Invalid::Origins => "allowed_origins",
             Invalid::ExtraQuantity => "quantity",
             Invalid::ExtraWithoutPayer => "booking",
             Invalid::TooLateToUndo => "change",

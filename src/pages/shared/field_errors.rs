@@ -22,10 +22,11 @@ const GAP: &str = "<!--field errors-->";
 const ERROR_TAG: &str = "<p class=\"wrong";
 
 /// The limits of the domain, with the messages that name them. They all have one error code.
-const LIMITS: [(Invalid, &str); 29] = [
+const LIMITS: [(Invalid, &str); 30] = [
     (Invalid::Prices, "limit-prices"),
     (Invalid::Extras, "limit-extras"),
     (Invalid::ExtraDate, "limit-extra-date"),
+    (Invalid::Origins, "limit-origins"),
     (Invalid::ExtraWithoutPayer, "limit-extra-without-payer"),
     (Invalid::MonthlyExtra, "limit-monthly-extra"),
     (Invalid::InvoiceNumber, "limit-invoice-number"),

@@ -9,7 +9,7 @@ use mesto_booking::model::{
 };
 use mesto_booking::query;
 use mesto_booking::values::gate::Gate;
-use mesto_booking::values::{Added, AddedChange, Change, gate};
+use mesto_booking::values::{Added, AddedChange, Change, WebAddress, gate};
 
 use crate::shared::{Admin, Consistency, Failure, Indexed, ReadView, Write, boxed};
 use crate::use_cases::write::outcome;
@@ -34,6 +34,8 @@ pub struct SettingsChange {
     pub retention: RetentionChange,
     /// The links to the owner's privacy notice, imprint and house rules.
     pub legal_links: LegalLinksChange,
+    /// The websites that may read public spaces from now on.
+    pub allowed_origins: Option<Vec<WebAddress>>,
     /// Only if the settings still have this version.
     pub expected_version: Option<u32>,
 }
@@ -59,6 +61,12 @@ impl Service {
     pub fn is_by_invitation(&self) -> bool {
         let read =
             self.read_local(|view| self.settings_in(view).registration == Registration::Invitation);
+        read.is_ok_and(|indexed| indexed.value)
+    }
+
+    /// Whether the owner has named the website with this origin, as this node knows.
+    pub fn allows_origin(&self, origin: &str) -> bool {
+        let read = self.read_local(|view| query::allows_origin(view.store, origin));
         read.is_ok_and(|indexed| indexed.value)
     }
 
@@ -106,6 +114,11 @@ impl Service {
         let retention = self.retention_to_send(change.retention).await?;
         let legal_links = self.legal_links_to_send(change.legal_links).await?;
 
+        // An empty list of websites is like a switch that is off.
+        let names_origins = change.allowed_origins.as_ref().map(|origins| !origins.is_empty());
+        let switch = self.switch_to_send(gate::HAS_ALLOWED_ORIGINS, names_origins).await?;
+        let allowed_origins = switch.and(change.allowed_origins);
+
         let default_plan = match &change.default_plan {
             Change::Set(name) => {
                 Change::Set(self.plan_for_user(admin, "/default_plan", name).await?)
@@ -124,6 +137,7 @@ impl Service {
             default_plan: AddedChange(default_plan),
             front_desk_sees_members: Added(front_desk_sees_members),
             legal_links: Added(legal_links),
+            allowed_origins: Added(allowed_origins),
             registration: change.registration,
             verify_email: change.verify_email,
             language: change.language,

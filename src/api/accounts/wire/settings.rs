@@ -4,10 +4,10 @@ use mesto_booking::model::{
     Invite, LegalLinksChange, LegalPage, MAX_INVITE_TTL_MS, MAX_INVITE_USES, Registration,
     RetentionChange, Settings,
 };
-use mesto_booking::values::{Added, Change, DAY_MS, MailDomain};
+use mesto_booking::values::{Added, Change, DAY_MS, MailDomain, WebAddress};
 use mesto_service::Failure;
 use mesto_service::shared::INVITE_DAYS_DEFAULT;
-use mesto_service::shared::text::parse_link;
+use mesto_service::shared::text::{parse_link, parse_origin};
 use mesto_service::use_cases::{NewInvite, RequestedPlan, Secret, SettingsChange};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -46,6 +46,8 @@ pub struct SettingsBody {
     pub imprint_url: Option<String>,
     /// The link to the owner's house rules; `null` without one.
     pub house_rules_url: Option<String>,
+    /// The origins of the websites whose pages may read public spaces and their availability; empty at first.
+    pub allowed_origins: Vec<String>,
     /// Counts changes, from 0; also the `ETag`.
     pub version: u32,
 }
@@ -97,6 +99,10 @@ pub struct SettingsPatch {
     #[serde(default)]
     #[schema(value_type = Option<String>, max_length = 500)]
     pub house_rules_url: Change<String>,
+    /// All websites whose pages may read public spaces and their availability from now on. Of a page's URL, the origin is kept.
+    #[serde(default)]
+    #[schema(example = json!(["https://example.com"]), max_items = 20)]
+    pub allowed_origins: Option<Vec<String>>,
 }
 
 /// The policy for self-registration. An invitation admits its holder under every policy.
@@ -216,6 +222,7 @@ impl SettingsBody {
         };
 
         let link = |page| Some(settings.legal_links.as_ref()?.get(page)?.to_string());
+        let origins = settings.allowed_origins.iter().flatten();
 
         Self {
             registration: RegistrationBody { policy, domains },
@@ -230,6 +237,7 @@ impl SettingsBody {
             privacy_url: link(LegalPage::Privacy),
             imprint_url: link(LegalPage::Imprint),
             house_rules_url: link(LegalPage::HouseRules),
+            allowed_origins: origins.map(ToString::to_string).collect(),
             version: settings.version,
         }
     }
@@ -239,6 +247,7 @@ impl SettingsPatch {
     pub fn parse(self, expected_version: Option<u32>) -> Result<SettingsChange, Failure> {
         let mut fields = Fields::new();
         let legal_links = self.legal_links(&mut fields);
+        let allowed_origins = self.allowed_origins.as_ref().map(|it| origins(&mut fields, it));
         let registration = match self.registration {
             None => Some(None),
             Some(body) => body.parse(&mut fields).map(Some),
@@ -257,6 +266,7 @@ impl SettingsPatch {
                 invoice_names_days: Added(self.invoice_names_days),
             },
             legal_links,
+            allowed_origins,
             expected_version,
         });
         fields.finish(change)
@@ -279,6 +289,18 @@ impl SettingsPatch {
         }
         change
     }
+}
+
+/// Parses the field `allowed_origins`, into a sorted list that has each origin once.
+fn origins(fields: &mut Fields, typed: &[String]) -> Vec<WebAddress> {
+    let mut all = Vec::new();
+    for (number, text) in typed.iter().enumerate() {
+        all.extend(fields.checked(&format!("/allowed_origins/{number}"), parse_origin(text)));
+    }
+
+    all.sort_unstable();
+    all.dedup();
+    all
 }
 
 impl RegistrationBody {

@@ -21,6 +21,7 @@ impl Applier<'_> {
                 front_desk_sees_members,
                 default_plan,
                 legal_links,
+                allowed_origins,
             } => {
                 let change = SettingsChange {
                     registration,
@@ -31,6 +32,7 @@ impl Applier<'_> {
                     retention: retention.unwrap_or_default(),
                     default_plan: default_plan.0,
                     legal_links: legal_links.into_inner().unwrap_or_default(),
+                    allowed_origins: allowed_origins.into_inner(),
                 };
                 self.change_settings(change, expected_version)
             }

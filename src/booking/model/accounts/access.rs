@@ -12,7 +12,7 @@ use super::{
 use crate::model::{Language, LegalLinksChange, Registration, RetentionChange, Wrappable};
 use crate::values::{
     Added, AddedChange, AddedFlag, ApiTokenId, Email, InviteId, MembershipPlanId, Name,
-    PasswordHash, SessionId, Since, TokenHash, TotpSecret, UserId,
+    PasswordHash, SessionId, Since, TokenHash, TotpSecret, UserId, WebAddress,
 };
 use serde::{Deserialize, Serialize};
 
@@ -33,6 +33,8 @@ pub enum AccessCommand {
         front_desk_sees_members: Added<8, bool>,
         default_plan: AddedChange<8, MembershipPlanId>,
         legal_links: Added<10, LegalLinksChange>,
+        /// The whole list from now on.
+        allowed_origins: Added<12, Vec<WebAddress>>,
     },
     /// Makes an invitation. Operator and admins.
     CreateInvite {

@@ -112,6 +112,7 @@ fn only_a_cluster_whose_first_account_has_format_7_refuses_common_passwords() {
     }
     let change = AccessCommand::ChangeSettings {
         legal_links: Default::default(),
+        allowed_origins: Default::default(),
         front_desk_sees_members: Default::default(),
         retention: Default::default(),
         registration: None,

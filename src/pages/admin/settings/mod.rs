@@ -190,16 +190,21 @@ pub(super) async fn save(
     }
 }
 
+/// The entries of a field that takes one on each line, or with commas between them.
+fn list(form: &Form, name: &str) -> Vec<String> {
+    let typed = form.text(name);
+    let entries = typed.split(|letter: char| letter.is_whitespace() || ",;".contains(letter));
+    entries.filter(|entry| !entry.is_empty()).map(str::to_owned).collect()
+}
+
 /// The patch of every setting that the form has. The domains count only under their own policy.
 pub(super) fn patch_of(form: &Form) -> Result<SettingsPatch, Failure> {
     let sent = form.text("policy");
     let policy = POLICIES.iter().find(|(name, _)| *name == sent);
     let registration = policy.map(|(_, policy)| {
-        let typed = form.text("registration/domains");
-        let domains = typed
-            .split(|c: char| c.is_whitespace() || c == ',' || c == ';')
-            .filter(|name| !name.is_empty() && *policy == PolicyBody::Domains);
-        RegistrationBody { policy: *policy, domains: domains.map(str::to_owned).collect() }
+        let has_domains = *policy == PolicyBody::Domains;
+        let domains = if has_domains { list(form, "registration/domains") } else { Vec::new() };
+        RegistrationBody { policy: *policy, domains }
     });
 
     // A form from before a setting has neither its box nor its first value, and must not turn it
@@ -226,6 +231,7 @@ pub(super) fn patch_of(form: &Form) -> Result<SettingsPatch, Failure> {
         privacy_url: link(LegalPage::Privacy),
         imprint_url: link(LegalPage::Imprint),
         house_rules_url: link(LegalPage::HouseRules),
+        allowed_origins: form.has("allowed_origins").then(|| list(form, "allowed_origins")),
         invoice_names_days: names_days.and_then(|days| days.or(had_names_days.then_some(0))),
         guest_retention_days: guest_days.map(|days| days.unwrap_or(DEFAULT_GUEST_RETENTION_DAYS)),
         anonymize_after_days,

@@ -26,23 +26,29 @@ pub(super) enum Subject {
     FrontDesk,
     Language,
     LegalLinks,
+    Websites,
     Retention,
 }
 
 impl Subject {
-    const ALL: [Self; 6] = [
+    const ALL: [Self; 7] = [
         Self::Joining,
         Self::DefaultPlan,
         Self::FrontDesk,
         Self::Language,
         Self::LegalLinks,
+        Self::Websites,
         Self::Retention,
     ];
 
     /// The subjects that the cluster's format can store.
     pub(super) fn offered(ctx: &PageContext) -> Vec<Self> {
-        let has_links = ctx.service().is_enabled(gate::HAS_LEGAL_LINKS);
-        Self::ALL.into_iter().filter(|subject| has_links || *subject != Self::LegalLinks).collect()
+        let is_stored = |subject: &Self| match subject {
+            Self::LegalLinks => ctx.service().is_enabled(gate::HAS_LEGAL_LINKS),
+            Self::Websites => ctx.service().is_enabled(gate::HAS_ALLOWED_ORIGINS),
+            _ => true,
+        };
+        Self::ALL.into_iter().filter(is_stored).collect()
     }
 
     pub(super) const fn id(self) -> &'static str {
@@ -52,6 +58,7 @@ impl Subject {
             Self::FrontDesk => "front-desk",
             Self::Language => "email-language",
             Self::LegalLinks => "legal-links",
+            Self::Websites => "websites",
             Self::Retention => "retention",
         }
     }
@@ -63,6 +70,7 @@ impl Subject {
             Self::FrontDesk => "role-front-desk",
             Self::Language => "subject-language",
             Self::LegalLinks => "subject-legal-links",
+            Self::Websites => "subject-websites",
             Self::Retention => "subject-retention",
         }
     }
@@ -82,6 +90,8 @@ impl Subject {
                 locale.t_with("language-state", &[("language", name.into())])
             }
             Self::LegalLinks => legal_links_state(view),
+            Self::Websites if body.allowed_origins.is_empty() => locale.t("websites-none"),
+            Self::Websites => body.allowed_origins.join(" · "),
             Self::Retention => retention_state(view.ctx, &body),
         }
     }
@@ -116,6 +126,11 @@ impl Subject {
             ),
             Self::Language => language_field(view, draft),
             Self::LegalLinks => legal_fields(view, draft),
+            Self::Websites => {
+                let field = Field::textarea("allowed_origins", locale.t("websites-which"), 2)
+                    .hint(locale.t("websites-hint"));
+                draft.field(field, &body.allowed_origins.join("\n"))
+            }
             Self::Retention => retention_fields(view, &body, draft),
         }
     }

@@ -1,4 +1,4 @@
-//! Links that an owner types.
+//! Links and websites that an owner types.
 
 use mesto_booking::values::{TextError, WebAddress};
 use url::Url;
@@ -22,6 +22,20 @@ pub fn parse_link(typed: &str) -> Result<Option<WebAddress>, FieldError> {
             Err(FieldError::new("", "malformed", why))
         }
     }
+}
+
+/// Reads a website as its origin, in the form that browsers send. An owner may type only its name,
+/// or paste the address of one of its pages.
+pub fn parse_origin(typed: &str) -> Result<WebAddress, FieldError> {
+    let typed = clean(typed);
+    let link = if typed.contains("://") { typed } else { format!("https://{typed}") };
+
+    let url = parse_link(&link).ok().flatten().and_then(|link| Url::parse(link.as_str()).ok());
+    let origin = url.map(|url| url.origin().ascii_serialization());
+    let origin = origin.filter(|origin| !origin.contains('*')).and_then(|it| it.parse().ok());
+
+    let why = "must be one website, such as https://example.com; name each one, without a *";
+    origin.ok_or_else(|| FieldError::new("", "malformed", why))
 }
 
 /// The link as it was typed if that can be stored, or else in the form that browsers send.

@@ -33,7 +33,7 @@ pub use self::{
     address::{ascii_host, ascii_mailbox, ascii_url},
     amenities::{has_amenity, parse_amenity, stored_amenity},
     encoding::{EncodingError, decode_body, decode_file, line_and_column, syntax_hint},
-    link::parse_link,
+    link::{parse_link, parse_origin},
     names::{Search, named},
     person_search::PersonSearch,
     slug::{LATIN_SPELLINGS, suggest_slug},

@@ -43,6 +43,7 @@ pub(crate) fn commands(first: u64) -> Vec<(&'static str, Actor, Command)> {
             operator,
             AccessCommand::ChangeSettings {
                 legal_links: Default::default(),
+                allowed_origins: Default::default(),
                 front_desk_sees_members: Default::default(),
                 retention: Default::default(),
                 registration: Some(Registration::Domains(vec!["example.com".parse().unwrap()])),

@@ -148,6 +148,7 @@ pub(super) fn world() -> World {
     };
     let settings = AccessCommand::ChangeSettings {
         legal_links: Default::default(),
+        allowed_origins: Default::default(),
         registration: None,
         verify_email: None,
         language: None,

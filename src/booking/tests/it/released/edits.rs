@@ -390,6 +390,7 @@ fn site_settings(world: &mut World, plan: MembershipPlanId) {
             front_desk_sees_members: Added(None),
             default_plan: AddedChange(step.of(plan)),
             legal_links: Added(None),
+            allowed_origins: Added(None),
         };
         world.must(STAFF, change.into());
     }

@@ -265,6 +265,7 @@ fn settings(line: &Line<'_>) -> AccessCommand {
     });
     AccessCommand::ChangeSettings {
         legal_links: Default::default(),
+        allowed_origins: Default::default(),
         front_desk_sees_members: Default::default(),
         retention: Default::default(),
         registration,

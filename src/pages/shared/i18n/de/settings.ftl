@@ -3,6 +3,7 @@
 subject-joining = Registrierung
 subject-language = Sprache
 subject-legal-links = Rechtliches
+subject-websites = Ihre Website
 subject-retention = Datenschutz
 joining-open = Alle können ein Konto anlegen.
 joining-invitation = Nur Eingeladene können ein Konto anlegen.
@@ -13,6 +14,11 @@ front-desk-sees-all = Kann alle Mitglieder suchen und ihre Seiten öffnen.
 front-desk-sees-bookings = Sieht nur Mitglieder, die am eigenen Standort buchen.
 language-state = { $language }, für E-Mails an alle ohne eigene Wahl.
 legal-links-none = Datenschutzerklärung, Impressum und Hausordnung sind nicht verlinkt.
+websites-none = Keine andere Website zeigt, was frei ist.
+websites-which = Websites, die freie Plätze und Ihre Preise zeigen dürfen
+websites-hint = Eine pro Zeile. Mit und ohne www zählen sie als zwei. Private Standorte bleiben verborgen.
+field-allowed-origins-malformed = Geben Sie jede Website mit ihrer Adresse an, etwa https://example.com, ohne *.
+limit-origins = Sie können höchstens 20 Websites angeben.
 retention-guests = Gäste werden nach { $days ->
         [one] { $days } Tag
        *[other] { $days } Tagen

@@ -3,6 +3,7 @@
 subject-joining = Joining
 subject-language = Language
 subject-legal-links = Legal links
+subject-websites = Your website
 subject-retention = Privacy
 joining-open = Anyone can create an account.
 joining-invitation = Only invited people can create an account.
@@ -13,6 +14,11 @@ front-desk-sees-all = Can search all members and open their pages.
 front-desk-sees-bookings = Sees only the members who book in its space.
 language-state = { $language }, for emails to those who have chosen none.
 legal-links-none = No privacy notice, imprint or house rules are linked.
+websites-none = No other website shows what is free.
+websites-which = Websites that may show what is free, and your rates
+websites-hint = One on each line. With and without www, they count as two. Private spaces stay hidden.
+field-allowed-origins-malformed = Enter each website's address, such as https://example.com, without a *.
+limit-origins = You can name 20 websites at most.
 retention-guests = Guests are erased after { $days ->
         [one] { $days } day.
        *[other] { $days } days.

@@ -3,6 +3,7 @@
 subject-joining = Registro
 subject-language = Idioma
 subject-legal-links = Enlaces legales
+subject-websites = Su sitio web
 subject-retention = Privacidad
 joining-open = Cualquiera puede crear una cuenta.
 joining-invitation = Solo las personas invitadas pueden crear una cuenta.
@@ -13,6 +14,11 @@ front-desk-sees-all = Puede buscar a todos los miembros y abrir sus páginas.
 front-desk-sees-bookings = Solo ve a los miembros que reservan en su espacio.
 language-state = { $language }, en los correos a quien no haya elegido otro.
 legal-links-none = No hay enlaces a la política de privacidad, el aviso legal ni las normas.
+websites-none = Ningún otro sitio web muestra lo que está libre.
+websites-which = Sitios web que pueden mostrar lo que está libre y sus tarifas
+websites-hint = Uno por línea. Con y sin www cuentan como dos. Los espacios privados siguen ocultos.
+field-allowed-origins-malformed = Escriba la dirección de cada sitio web, como https://example.com, sin *.
+limit-origins = Puede indicar 20 sitios web como máximo.
 retention-guests = Los invitados se borran tras { $days ->
         [one] { $days } día.
        *[other] { $days } días.

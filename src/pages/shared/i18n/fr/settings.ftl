@@ -3,6 +3,7 @@
 subject-joining = Inscription
 subject-language = Langue
 subject-legal-links = Liens juridiques
+subject-websites = Votre site web
 subject-retention = Confidentialité
 joining-open = Tout le monde peut créer un compte.
 joining-invitation = Seules les personnes invitées peuvent créer un compte.
@@ -13,6 +14,11 @@ front-desk-sees-all = Peut rechercher tous les membres et ouvrir leurs pages.
 front-desk-sees-bookings = Ne voit que les membres qui réservent dans son espace.
 language-state = { $language }, pour les e-mails aux personnes qui n’en ont pas choisi.
 legal-links-none = Aucun lien vers la confidentialité, les mentions légales ou le règlement.
+websites-none = Aucun autre site web n’affiche les disponibilités.
+websites-which = Sites web autorisés à afficher les disponibilités et vos tarifs
+websites-hint = Un par ligne. Avec et sans www, ils comptent pour deux. Les espaces privés restent masqués.
+field-allowed-origins-malformed = Saisissez l’adresse de chaque site, comme https://example.com, sans *.
+limit-origins = Vous pouvez indiquer 20 sites web au plus.
 retention-guests = Les invités sont effacés après { $days ->
         [one] { $days } jour.
        *[other] { $days } jours.

@@ -3,6 +3,7 @@
 subject-joining = Регистрация
 subject-language = Язык
 subject-legal-links = Документы
+subject-websites = Ваш сайт
 subject-retention = Личные данные
 joining-open = Создать аккаунт может любой.
 joining-invitation = Создать аккаунт можно только по приглашению.
@@ -13,6 +14,11 @@ front-desk-sees-all = Может искать всех участников и �
 front-desk-sees-bookings = Видит только тех, кто бронирует в этом коворкинге.
 language-state = { $language } — для писем тем, кто не выбрал язык.
 legal-links-none = Нет ссылок на политику конфиденциальности, реквизиты и правила.
+websites-none = Другие сайты не показывают свободные места.
+websites-which = Сайты, которым можно показывать свободные места и ваши тарифы
+websites-hint = По одному в строке. С www и без него — это два сайта. Закрытые пространства остаются скрытыми.
+field-allowed-origins-malformed = Укажите адрес каждого сайта, например https://example.com, без *.
+limit-origins = Можно указать не больше 20 сайтов.
 retention-guests = Данные гостей удаляются через { $days ->
         [one] { $days } день.
         [few] { $days } дня.
