@@ -11,7 +11,7 @@ use mesto_booking::model::MAX_CAPACITY;
 use mesto_booking::values::{Amenity, DAY_MINUTES, LocalDate};
 use mesto_service::Viewer;
 use mesto_service::shared::{MAX_FILTER_FEATURES, text};
-use mesto_service::use_cases::{Availability, AvailabilityQuery};
+use mesto_service::use_cases::{Availability, AvailabilityQuery, TimePrices};
 
 use super::wire::{AvailabilityBody, parse_minute};
 use crate::{
@@ -105,8 +105,9 @@ pub(crate) async fn show(
 ) -> Result<Response, Problem> {
     let wanted = &query.value;
     // The service caches the serialised body with its hash, and calls this only on a miss.
-    let show =
-        |free: &Availability| to_json(&AvailabilityBody::show(free, wanted.date.to_string()));
+    let show = |free: &Availability, prices: Option<&TimePrices>| {
+        to_json(&AvailabilityBody::show(free, prices, wanted.date.to_string()))
+    };
     let result = app.service.availability(viewer, query.consistency, &space, wanted, show).await?;
     let body = result.value;
 

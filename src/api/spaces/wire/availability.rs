@@ -2,7 +2,7 @@
 
 use mesto_booking::model::Desk;
 use mesto_service::shared::Slot;
-use mesto_service::use_cases::Availability;
+use mesto_service::use_cases::{Availability, TimePrice, TimePrices};
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -60,10 +60,37 @@ pub struct FreeDeskBody {
     pub capacity: Option<u16>,
     /// The free slots, as zero-based indexes into `slots`.
     pub free: Vec<usize>,
+    /// What somebody without a plan pays for it on that date; left out without a price.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub rate: Option<DeskRateBody>,
+}
+
+/// The price of an hour or a day.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct DeskRateBody {
+    /// The net price, as a decimal string.
+    #[schema(example = "20.00")]
+    pub amount: String,
+    /// The code of its currency; `null` until the owner names one.
+    #[schema(example = "EUR")]
+    pub currency: Option<String>,
+    /// `hours` or `days`, of which it is the price of one.
+    #[schema(example = "hours")]
+    pub unit: String,
+}
+
+impl DeskRateBody {
+    fn show(TimePrice { unit, amount, currency }: TimePrice) -> Self {
+        Self {
+            amount: currency.text(amount),
+            currency: currency.code().map(str::to_owned),
+            unit: unit.name().to_owned(),
+        }
+    }
 }
 
 impl AvailabilityBody {
-    pub fn show(availability: &Availability, date: String) -> Self {
+    pub fn show(availability: &Availability, prices: Option<&TimePrices>, date: String) -> Self {
         let space = &availability.whole.space;
         let zone = &space.details.time_zone;
 
@@ -81,6 +108,7 @@ impl AvailabilityBody {
             kind: desk.kind().name().to_owned(),
             capacity: desk.capacity.get(),
             free: free.to_vec(),
+            rate: prices.and_then(|prices| prices.of_desk(desk)).map(DeskRateBody::show),
         };
 
         Self {

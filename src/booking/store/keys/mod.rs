@@ -81,8 +81,8 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use smallvec::SmallVec;
 
-/// The mark of all layout keys: spaces, halls, desks, rules and blocks. They change seldom, so one
-/// mark serves all spaces.
+/// The mark of all layout keys: spaces, halls, desks, rules, blocks and prices. They change seldom,
+/// so one mark serves all spaces.
 pub(crate) const LAYOUT_MARK: &[u8] = &[SPACE.kind];
 
 /// The change mark of a key, if it has one. A cache uses marks to learn that the data behind a
@@ -96,7 +96,8 @@ pub fn mark(key: &[u8]) -> Option<&[u8]> {
     // The kinds of spaces, halls, desks and zone rules have consecutive bytes.
     let is_layout = (SPACE.kind..=zone_rules::TABLE.kind).contains(&kind)
         || kind == block_timetable::TABLE.kind;
-    is_layout.then_some(LAYOUT_MARK)
+    let is_price = [PRICE.kind, INVOICING.kind, PRICING.kind, RATE_CHANGE.kind].contains(&kind);
+    (is_layout || is_price).then_some(LAYOUT_MARK)
 }
 
 /// The space that a stored pair belongs to, if it belongs to one.

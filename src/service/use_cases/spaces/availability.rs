@@ -12,7 +12,9 @@ use std::{
 };
 
 use mesto_booking::model::{Desk, DeskKind, Hall, RulesKey, Space};
-use mesto_booking::values::{Amenity, DAY_MINUTES, HallId, LocalDate, MINUTE_MS, ZoneId};
+use mesto_booking::values::{
+    Amenity, DAY_MINUTES, HallId, LocalDate, MINUTE_MS, Month, UserId, ZoneId,
+};
 use mesto_booking::{Instant, Interval, query};
 use quick_cache::{Weighter, sync::Cache};
 
@@ -23,7 +25,7 @@ use crate::shared::text::has_amenity;
 use crate::shared::{
     Cached, CachedBody, Consistency, Failure, Indexed, ReadView, Schedule, Slot, Validity, Viewer,
 };
-use crate::use_cases::Service;
+use crate::use_cases::{Service, TimePrices};
 
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct AvailabilityQuery {
@@ -166,7 +168,7 @@ impl Service {
         consistency: Consistency,
         space: &str,
         wanted: &AvailabilityQuery,
-        show: impl FnOnce(&Availability) -> Vec<u8>,
+        show: impl FnOnce(&Availability, Option<&TimePrices>) -> Vec<u8>,
     ) -> Result<Indexed<CachedBody>, Failure> {
         let key = (space.to_owned(), wanted.clone());
         let indexed = self
@@ -179,7 +181,11 @@ impl Service {
 
                 let whole = self.whole_space(view, query::space_id(view.store, space)?)?;
                 let found = find_availability(view, whole, wanted);
-                Some(found.map(|(free, validity)| CacheLookup::New(free, validity)))
+
+                // Whoever reads a space's website would pay as an outside customer does.
+                let prices = TimePrices::read(view, Some(UserId::NOBODY), Month::of(wanted.date));
+                let prices = prices.map(Box::new);
+                Some(found.map(|(free, validity)| CacheLookup::New(free, prices, validity)))
             })
             .await?;
 
@@ -187,8 +193,8 @@ impl Service {
             CacheLookup::Cached(text) => text,
             // It is cached after the read, because only then is it certain that all of the state
             // could be read.
-            CacheLookup::New(free, validity) => {
-                let text = CachedBody::from(show(&free));
+            CacheLookup::New(free, prices, validity) => {
+                let text = CachedBody::from(show(&free, prices.as_deref()));
                 let cached = Cached { text: text.clone(), validity };
                 self.availability_cache.0.insert(key, cached);
                 text
@@ -200,7 +206,7 @@ impl Service {
 
 enum CacheLookup {
     Cached(CachedBody),
-    New(Availability, Validity),
+    New(Availability, Option<Box<TimePrices>>, Validity),
 }
 
 /// The space as it was named, and the query.

@@ -38,19 +38,7 @@ impl Service {
     /// The prices for a member, for an outside customer ([`UserId::NOBODY`]), or without `user` the
     /// standard ones. `None` in a month without amounts.
     pub fn time_prices(&self, user: Option<UserId>, month: Month) -> Option<TimePrices> {
-        let read = self.read_local(|view| {
-            Pricing::of_month(view.store, month).filter(|pricing| pricing.has_prices)?;
-            let list = PriceList::get(view.store);
-            let member = user.filter(|user| *user != UserId::NOBODY);
-            let allowances = member.map(|member| allowances_of(view, &list, member, month));
-            Some(TimePrices {
-                list,
-                month,
-                is_customer: user == Some(UserId::NOBODY),
-                allowances: allowances.unwrap_or_default(),
-            })
-        });
-        read.ok()?.value
+        self.read_local(|view| TimePrices::read(view, user, month)).ok()?.value
     }
 
     /// The currency of a month's amounts, in this node's state.
@@ -61,6 +49,21 @@ impl Service {
 }
 
 impl TimePrices {
+    /// See [`Service::time_prices`].
+    pub(crate) fn read(view: &ReadView<'_>, user: Option<UserId>, month: Month) -> Option<Self> {
+        Pricing::of_month(view.store, month).filter(|pricing| pricing.has_prices)?;
+        let list = PriceList::get(view.store);
+        let member = user.filter(|user| *user != UserId::NOBODY);
+        let allowances = member.map(|member| allowances_of(view, &list, member, month));
+
+        Some(Self {
+            list,
+            month,
+            is_customer: user == Some(UserId::NOBODY),
+            allowances: allowances.unwrap_or_default(),
+        })
+    }
+
     /// The price of a kind of place; `None` if it is free, has no price, or has a hard limit.
     pub fn of_kind(&self, kind: DeskKind) -> Option<TimePrice> {
         self.choose(kind, None, 100)
