@@ -7,12 +7,12 @@ use super::accounts::sso;
 use super::imports::BatchOutcome;
 use super::refusal::Refusal;
 use crate::model::{
-    ApiToken, Block, Booking, Draw, Extra, Feed, Group, Invite, MembershipPlan, Pass, RemovalState,
-    Series, Settings, Team, TeamInvitation, User, Wait, Webhook,
+    ApiToken, Block, Booking, Draw, Extra, Feed, Group, Invite, MembershipPlan, Pass, Price,
+    RemovalState, Series, Settings, Team, TeamInvitation, User, Wait, Webhook,
 };
 use crate::values::{
-    DeskId, DeviceId, HallId, Instant, KeyId, MessageId, SessionId, SpaceId, UserId, VisitorId,
-    ZoneId, codec,
+    DeskId, DeviceId, HallId, Instant, KeyId, MessageId, SessionId, Since, SpaceId, UserId,
+    VisitorId, ZoneId, codec,
 };
 use serde::{Deserialize, Serialize};
 
@@ -168,4 +168,5 @@ pub enum Outcome {
     Visitor(VisitorId),
     Device(DeviceId),
     Extra(Box<Extra>),
+    Price(Since<12>, Box<Price>),
 }

@@ -397,3 +397,5 @@ pub const HAS_READ_ONLY_ADMIN_TOKENS: Gate = Gate(12);
 pub const REPORTS_SALES: Gate = Gate(12);
 /// Whether the settings can name websites that may read availability.
 pub const HAS_ALLOWED_ORIGINS: Gate = Gate(12);
+/// Whether the reply to a new price holds that price, so that a retry gets the same.
+pub const REPLIES_WITH_PRICES: Gate = Gate(12);

@@ -42,10 +42,10 @@ impl Applier<'_> {
                 self.atomically(|applier| applier.amend_booking(&amendment)).map(Outcome::Booking)
             }
             StatementCommand::SetPrice { price } => {
-                self.set_price(&price, false).map(|()| Outcome::Done)
+                self.set_price(&price, false).map(|()| self.outcome_of_price(price))
             }
             StatementCommand::CorrectPrice { price, .. } => {
-                self.set_price(&price, true).map(|()| Outcome::Done)
+                self.set_price(&price, true).map(|()| self.outcome_of_price(price))
             }
             StatementCommand::SetRates { from, rates, .. } => {
                 self.set_rates(from, rates).map(|()| Outcome::Done)

@@ -5,7 +5,7 @@ use crate::model::memberships::allowance;
 use crate::model::statements::rates::{PriceChange, PriceHistory, UnitPrice};
 use crate::model::{
     AccountEvent, ClosedMonths, Invalid, Invoicing, InvoicingChange, InvoicingHistory,
-    MAX_DUE_DAYS, MAX_PRICES, Price, PriceList, Pricing, RecordKind, Refusal,
+    MAX_DUE_DAYS, MAX_PRICES, Outcome, Price, PriceList, Pricing, RecordKind, Refusal,
 };
 use crate::rules::statements::pricing::key_of;
 use crate::store::keys;
@@ -67,6 +67,14 @@ impl Applier<'_> {
         self.store_price(price.from, key_of(&price.code), Some(price));
         self.record_price(key_of(&price.code), price.from, Some(price), is_correction);
         Ok(())
+    }
+
+    pub(super) fn outcome_of_price(&self, price: Price) -> Outcome {
+        if self.is_enabled(gate::REPLIES_WITH_PRICES) {
+            Outcome::Price(Since, Box::new(price))
+        } else {
+            Outcome::Done
+        }
     }
 
     /// Whether anything may have been booked or sold at another price, since the last correction.

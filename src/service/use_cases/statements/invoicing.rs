@@ -3,7 +3,7 @@
 use mesto_booking::model::{AccountingChange, InvoicingChange, Rate, StatementCommand};
 use mesto_booking::values::{Month, Since};
 
-use super::prices::Prices;
+use super::prices::{Prices, far_month_at};
 use crate::shared::{Admin, Failure, Indexed, Write, boxed, currencies};
 use crate::use_cases::Service;
 
@@ -86,7 +86,11 @@ impl Service {
         self.check_currency(change)?;
 
         let command = StatementCommand::ChangeInvoicing { since: Since, from, change };
-        let index = self.propose(admin.actor(), write, command.into()).await?.index;
+        let proposed = self.propose(admin.actor(), write, command.into()).await;
+
+        let is_first_month_later = change.first_month.is_some_and(|first| first > from);
+        let pointer = if is_first_month_later { "/first_month" } else { "/from" };
+        let index = proposed.map_err(|failure| far_month_at(failure, pointer))?.index;
 
         let after = self.read_as_admin(admin, Prices::read).await.map_err(Failure::after)?;
         Ok(Indexed { value: (after.value, from), index })
@@ -125,7 +129,8 @@ impl Service {
         let before = self.read_as_admin(admin, Prices::read).await?.value;
         let from = from.unwrap_or(before.current);
         let command = StatementCommand::SetRates { since: Since, from, rates };
-        let index = self.propose(admin.actor(), write, command.into()).await?.index;
+        let proposed = self.propose(admin.actor(), write, command.into()).await;
+        let index = proposed.map_err(|failure| far_month_at(failure, "/from"))?.index;
 
         let after = self.read_as_admin(admin, Prices::read).await.map_err(Failure::after)?;
         Ok(Indexed { value: (after.value, from), index })

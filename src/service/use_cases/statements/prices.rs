@@ -3,14 +3,14 @@
 use std::collections::BTreeSet;
 
 use mesto_booking::model::{
-    ClosedMonths, Codes, Desk, DeskKind, PassOffer, Price, PriceList, PricePeriod, Pricing, Rate,
-    RateHistory, StatementCommand,
+    ClosedMonths, Codes, Desk, DeskKind, Invalid, PassOffer, Price, PriceList, PricePeriod,
+    Pricing, Rate, RateHistory, StatementCommand,
 };
 use mesto_booking::rules::statements::price_book::codes_of_plan;
 use mesto_booking::values::{
     Added, Change, Code, Currency, MembershipPlanId, Month, Name, Since, Title, gate,
 };
-use mesto_booking::{Store, query};
+use mesto_booking::{Outcome, Store, query};
 
 use crate::shared::{Admin, Consistency, Failure, Indexed, ReadView, Write, boxed, money};
 use crate::use_cases::Service;
@@ -184,16 +184,25 @@ impl Service {
         request: &PriceRequest,
     ) -> Result<Indexed<(Price, Currency)>, Failure> {
         let prices = self.read_as_admin(admin, Prices::read).await?.value;
-        let price = prices.price_for(request)?;
-        let currency = prices.currency_of(&price.code, price.from);
+        let price = prices.price_for(request);
 
-        let command = if prices.is_corrected_by(request) {
-            StatementCommand::CorrectPrice { since: Since, price: price.clone() }
-        } else {
-            StatementCommand::SetPrice { price: price.clone() }
+        let command = price.clone().map(|price| {
+            if prices.is_corrected_by(request) {
+                StatementCommand::CorrectPrice { since: Since, price }.into()
+            } else {
+                StatementCommand::SetPrice { price }.into()
+            }
+        });
+        let proposed = self.propose_or_replay(admin.actor(), write, command).await;
+        let proposed = proposed.map_err(|failure| far_month_at(failure, "/from"))?;
+
+        // The list has changed since the first attempt, so a retry would work out another price.
+        let price = match proposed.outcome {
+            Outcome::Price(_, stored) => *stored,
+            _ => price?,
         };
-        let index = self.propose(admin.actor(), write, command.into()).await?.index;
-        Ok(Indexed { value: (price, currency), index })
+        let currency = prices.currency_of(&price.code, price.from);
+        Ok(Indexed { value: (price, currency), index: proposed.index })
     }
 
     /// Removes the price of a code that begins in a month.
@@ -227,6 +236,14 @@ impl Service {
         });
         Ok(read.await?.value)
     }
+}
+
+/// Points the refusal of a month that is too far ahead at its field.
+pub(super) fn far_month_at(failure: Failure, pointer: &str) -> Failure {
+    if failure.is_invalid(Invalid::DateOutOfRange) {
+        return Failure::field(pointer, "out_of_range", Invalid::DateOutOfRange.to_string());
+    }
+    failure
 }
 
 /// The codes of all plans and teams, and of their allowances.

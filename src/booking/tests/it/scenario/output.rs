@@ -299,6 +299,7 @@ impl Story {
             Outcome::Visitor(visitor) => format!("visitor {visitor}"),
             Outcome::Device(device) => format!("device {device}"),
             Outcome::Extra(extra) => format!("extra {}", extra.id),
+            Outcome::Price(_, price) => format!("price {}", price.code),
             Outcome::Provider(provider) => format!("provider {}", provider.settings.name),
             Outcome::Message(message) => format!("message {}", message.origin().0),
             Outcome::Desks(ids) => format!("desks {}", ids.len()),
