@@ -107,7 +107,7 @@ pub(crate) use stored_keys::stored_key;
 pub use stored_keys::stored_keys;
 pub use waitlist::{
     WaitlistPosition, outdated_lists, outdated_waits, wait, wait_record, waiting, waits_of_space,
-    waits_of_user,
+    waits_of_user, waits_with_positions,
 };
 pub use webhooks::{webhook, webhooks, webhooks_page};
 

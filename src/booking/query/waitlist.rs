@@ -1,10 +1,13 @@
 //! Waitlist queries: entries with their positions, and lists to re-resolve.
 
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+
 use crate::model::{Actor, MAX_RESOLVED, MAX_WAITS_PER_SPACE, Space, Wait, WaitDetails};
 use crate::rules::authorization::authority;
 use crate::store::keys::wait_of_space::ListedWait;
 use crate::store::{Store, keys};
-use crate::values::{DeskId, Interval, SpaceId, TimeZoneName, UserId, WaitId};
+use crate::values::{DeskId, Interval, SpaceId, TimeZoneName, UserId, WaitId, ZoneId};
 
 /// An entry of a waitlist, and how many come before it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -44,18 +47,55 @@ pub fn wait(store: &dyn Store, id: WaitId, reader: Actor) -> Option<WaitlistPosi
 
 /// An entry with its position; `None` if this state does not have its space.
 pub fn waiting(store: &dyn Store, wait: Wait, reader: Actor) -> Option<WaitlistPosition> {
-    let space = keys::SPACE.get(store, wait.space)?;
+    Some(Waitlist::of_space(store, wait.space)?.position_of(wait, reader))
+}
 
-    let zone_of = |desk: DeskId| keys::DESK.get(store, desk)?.zone;
-    let competes = |listed: &ListedWait| {
-        let overlaps = listed.interval.overlaps(wait.placements.interval());
-        overlaps && listed.wanted.competes(&wait.wanted, zone_of)
+/// These entries of one space with their positions. The space's list is read once for all of them.
+pub fn waits_with_positions(
+    store: &dyn Store,
+    space: SpaceId,
+    ids: impl Iterator<Item = WaitId>,
+    reader: Actor,
+) -> Vec<WaitlistPosition> {
+    let Some(list) = Waitlist::of_space(store, space) else {
+        return Vec::new();
     };
+    let waits = ids.filter_map(|id| keys::WAIT.get(store, id));
+    waits.map(|wait| list.position_of(wait, reader)).collect()
+}
 
-    let before = keys::wait_of_space::before(store, wait.space, wait.id).into_iter();
-    let position = before.filter(|(_, listed)| competes(listed)).count() + 1;
-    let details = details(store, &wait, reader);
-    Some(WaitlistPosition { position, time_zone: space.details.time_zone, details, wait })
+/// The list of one space, in its order.
+struct Waitlist<'a> {
+    store: &'a dyn Store,
+    entries: Vec<(WaitId, ListedWait)>,
+    time_zone: TimeZoneName,
+    /// The zones of the desks that have been looked up.
+    zones: RefCell<BTreeMap<DeskId, Option<ZoneId>>>,
+}
+
+impl<'a> Waitlist<'a> {
+    fn of_space(store: &'a dyn Store, space: SpaceId) -> Option<Self> {
+        let time_zone = keys::SPACE.get(store, space)?.details.time_zone;
+        let entries = keys::wait_of_space::after(store, space, None, usize::MAX);
+        Some(Self { store, entries, time_zone, zones: RefCell::default() })
+    }
+
+    fn position_of(&self, wait: Wait, reader: Actor) -> WaitlistPosition {
+        let competes = |listed: &ListedWait| {
+            let overlaps = listed.interval.overlaps(wait.placements.interval());
+            overlaps && listed.wanted.competes(&wait.wanted, |desk| self.zone_of(desk))
+        };
+
+        let before = self.entries.iter().take_while(|(id, _)| *id < wait.id);
+        let position = before.filter(|(_, listed)| competes(listed)).count() + 1;
+        let details = details(self.store, &wait, reader);
+        WaitlistPosition { position, time_zone: self.time_zone.clone(), details, wait }
+    }
+
+    fn zone_of(&self, desk: DeskId) -> Option<ZoneId> {
+        let look_up = || keys::DESK.get(self.store, desk)?.zone;
+        *self.zones.borrow_mut().entry(desk).or_insert_with(look_up)
+    }
 }
 
 /// An entry's details are for its user and for staff of its space, as those of a booking are. Only

@@ -45,10 +45,3 @@ pub(crate) fn after(
 ) -> Vec<(WaitId, ListedWait)> {
     TABLE.entries_of(store, space, after, limit)
 }
-
-/// All entries that come before the entry `id`, in order.
-pub(crate) fn before(store: &dyn Store, space: SpaceId, id: WaitId) -> Vec<(WaitId, ListedWait)> {
-    let mut all = after(store, space, None, usize::MAX);
-    all.retain(|(other, _)| *other < id);
-    all
-}

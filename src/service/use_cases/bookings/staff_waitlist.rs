@@ -35,8 +35,8 @@ impl Service {
 
             let last = ids.get(limit.saturating_sub(1)).map(|(id, _)| *id);
             let next = if ids.len() > limit { last } else { None };
-            let page = ids.into_iter().take(limit);
-            (page.filter_map(|(id, _)| query::wait(view.store, id, staff.actor())).collect(), next)
+            let page = ids.into_iter().take(limit).map(|(id, _)| id);
+            (query::waits_with_positions(view.store, space.id, page, staff.actor()), next)
         })
         .await
     }
@@ -50,9 +50,9 @@ pub(super) fn waits_of_day(
     day: Interval,
 ) -> Vec<ListedWait> {
     let of_day = query::waits_of_space(view.store, space).filter(|(_, time)| time.overlaps(day));
-    let waits =
-        of_day.take(MAX_WAITS_OF_DAY).filter_map(|(id, _)| query::wait(view.store, id, reader));
-    waits
+    let ids = of_day.take(MAX_WAITS_OF_DAY).map(|(id, _)| id);
+    query::waits_with_positions(view.store, space, ids, reader)
+        .into_iter()
         .map(|waiting| ListedWait { user: query::user(view.store, waiting.wait.user), waiting })
         .collect()
 }
