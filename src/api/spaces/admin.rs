@@ -6,8 +6,8 @@ use axum::extract::State;
 use axum::response::Response;
 use mesto_booking::model::RoomChange;
 use mesto_booking::values::{Change, SpaceId};
-use mesto_service::Failure;
 use mesto_service::use_cases::Channel;
+use mesto_service::{Consistency, Failure};
 
 use super::wire::{
     AdminSpaceBody, DeskBody, DeskSwitch, FloorDocument, HallBody, SpaceBody, SpaceChange,
@@ -234,7 +234,15 @@ pub(crate) async fn put_hall(
     if_match: IfMatch,
     LargeJson(request): LargeJson<FloorDocument>,
 ) -> Result<JsonResponse<HallBody>, Problem> {
-    let floor = request.value.parse(earliest_today(&app.service))?;
+    // A hall that is not found is reported by the write, where a retry still gets its response.
+    let mut document = request.value;
+    match app.service.floor(&admin, Consistency::Linearizable, &space, &hall).await {
+        Ok(stored) => document.keep_guest_limits(&stored.value.zone_rules),
+        Err(Failure::NotFound(_)) => {}
+        Err(failure) => return Err(failure.into()),
+    }
+
+    let floor = document.parse(earliest_today(&app.service))?;
     let version = if_match.version()?;
 
     let place = (space.as_str(), Some(hall.as_str()));

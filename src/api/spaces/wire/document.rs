@@ -276,7 +276,8 @@ impl ZoneDocument {
         let name = fields.name(&format!("{at}/name"), &self.name);
         let kind = fields.tag(&format!("{at}/kind"), &self.kind);
         let rules = self.rules.parse(fields, &format!("{at}/rules"), today);
-        Some(ZonePlan { name: name?, kind: kind?, rules: rules? })
+        let keeps_guests = self.rules.guests_per_member.is_none();
+        Some(ZonePlan { name: name?, kind: kind?, rules: rules?, keeps_guests })
     }
 }
 

@@ -1,9 +1,11 @@
 //! The request body of one hall with its zones and desks, as the floor plan editor sends it.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
-use mesto_booking::model::{FloorDesk, FloorDraft, HallDraft, Invalid, MAX_ZONES, ZoneDraft};
-use mesto_booking::values::LocalDate;
+use mesto_booking::model::{
+    FloorDesk, FloorDraft, HallDraft, Invalid, MAX_ZONES, ZoneDraft, ZoneRules,
+};
+use mesto_booking::values::{LocalDate, ZoneId};
 use mesto_service::Failure;
 use serde::Deserialize;
 use utoipa::ToSchema;
@@ -65,6 +67,15 @@ impl FloorDocument {
             fields.refuse(&pointer, "out_of_range", invalid);
         }
         fields.finish(floor)
+    }
+
+    /// Gives each zone that does not name its limit of guests the one that it has.
+    pub fn keep_guest_limits(&mut self, stored: &BTreeMap<ZoneId, ZoneRules>) {
+        for zone in &mut self.zones {
+            let id = zone.id.as_ref().and_then(|id| id.parse().ok());
+            let limit = id.and_then(|id| stored.get(&id)?.guests_per_member.get());
+            zone.rules.guests_per_member.get_or_insert(limit);
+        }
     }
 
     fn parse_zones(&self, fields: &mut Fields, today: LocalDate) -> Option<Vec<ZoneDraft>> {

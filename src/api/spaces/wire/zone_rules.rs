@@ -1,9 +1,12 @@
 //! The rules that a zone or a room has in place of inherited ones, in requests and responses.
 
-use mesto_booking::model::{Desk, Length, Lengths, RoomLimits, Rules, ZoneRules};
+use mesto_booking::model::{
+    Desk, Length, Lengths, MAX_GUESTS_PER_MEMBER, RoomLimits, Rules, ZoneRules,
+};
 use mesto_booking::values::{Added, AddedChange, Change, LocalDate};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use utoipa::openapi::{ObjectBuilder, OneOfBuilder, Type};
 
 use super::{
     closures::{ClosureBody, parse_closures},
@@ -118,11 +121,11 @@ own_rules! {
         #[serde(skip_serializing_if = "Option::is_none", deserialize_with = "given")]
         #[schema(value_type = Option<u16>)]
         pub hours_per_week: Option<Option<u16>>,
-        /// As the space's. The member's guests in the whole space count towards it.
+        /// Described by [`guests_schema`].
         #[serde(skip_serializing_if = "Option::is_none", deserialize_with = "given")]
-        #[schema(value_type = u16, required = false, maximum = 100)]
-        pub guests_per_member: Option<u16>,
-        /// The length of the zone's slots; 1440 is from opening to closing. Unlike the other rules, it stays as it is if it is left
+        #[schema(schema_with = guests_schema)]
+        pub guests_per_member: Option<Option<u16>>,
+        /// The length of the zone's slots; 1440 is from opening to closing. It too stays as it is if it is left
         /// out; `null` is the space's.
         #[serde(skip_serializing_if = "Option::is_none", deserialize_with = "given")]
         #[schema(value_type = Option<u16>, minimum = 15, maximum = 1440)]
@@ -152,6 +155,21 @@ own_rules! {
         #[schema(value_type = Vec<ClosureBody>, required = false)]
         pub closures: Option<Vec<ClosureBody>>,
     }
+}
+
+/// A zone's `guests_per_member`. Only a request may have `null`, because released clients expect a
+/// number in a response.
+fn guests_schema() -> OneOfBuilder {
+    let number = ObjectBuilder::new()
+        .schema_type(Type::Integer)
+        .minimum(Some(0))
+        .maximum(Some(MAX_GUESTS_PER_MEMBER));
+    let inherited = ObjectBuilder::new().schema_type(Type::Null).write_only(true);
+
+    OneOfBuilder::new().item(number).item(inherited).description(Some(
+        "As the space's. The member's guests in the whole space count towards it. It stays as it is \
+         if it is left out; `null` is the space's.",
+    ))
 }
 
 impl RoomRulesBody {
@@ -193,7 +211,7 @@ impl ZoneRulesBody {
             days_ahead: self.days_ahead,
             open_bookings_per_user: self.open_bookings_per_user,
             hours_per_week: self.hours_per_week,
-            guests_per_member: Added(self.guests_per_member),
+            guests_per_member: Added(self.guests_per_member.flatten()),
             slot_minutes: Added(self.slot_minutes),
             book_running_slot: Added(self.book_running_slot),
             approval: Added(self.approval),
@@ -219,7 +237,7 @@ impl ZoneRulesBody {
             days_ahead: rules.days_ahead,
             open_bookings_per_user: rules.open_bookings_per_user,
             hours_per_week: rules.hours_per_week,
-            guests_per_member: rules.guests_per_member.get(),
+            guests_per_member: rules.guests_per_member.map(Some),
             slot_minutes: rules.slot_minutes.get(),
             book_running_slot: rules.book_running_slot.get(),
             approval: rules.approval.get(),

@@ -299,7 +299,7 @@ impl ZoneRules {
 
     /// The rules to store when a request replaces `old` with these. A field that came with format 7
     /// or later keeps its old value if the request does not name it, because older clients do not
-    /// know it. `guests_per_member` is always replaced.
+    /// know it. `guests_per_member` cannot tell an omission from a removal, so the caller keeps it.
     pub fn over(self, old: Option<&ZoneRules>) -> ZoneRules {
         /// Takes the new value if there is one, and else the old. `Some(None)` means the space's
         /// rule, and is stored as `None`.

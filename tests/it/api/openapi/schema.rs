@@ -28,6 +28,7 @@ pub(super) struct Schema {
     #[serde(rename = "enum")]
     values: Option<Vec<Value>>,
     format: Option<Format>,
+    write_only: bool,
 
     minimum: Option<f64>,
     maximum: Option<f64>,
@@ -149,6 +150,9 @@ impl<'a> Check<'a> {
     /// Checks a value against one of the schemas that apply to it. `declared` has a flag for each
     /// field of an object, which is set if this schema declares the field.
     fn part(&mut self, schema: &Schema, value: &Value, place: &Place<'_>, declared: &mut [bool]) {
+        if schema.write_only {
+            self.invalid.push(format!("{place} is only for requests"));
+        }
         if let Some(types) = &schema.types
             && !types.allow(value)
         {

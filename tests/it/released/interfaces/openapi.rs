@@ -81,6 +81,10 @@ impl<'a> Walk<'a> {
 
     /// The parts of `allOf`, `oneOf` and `anyOf` all count as the schema itself.
     fn schema(&mut self, at: &str, schema: &'a Value, direction: Direction) {
+        if schema["writeOnly"] == true && matches!(direction, Direction::Response) {
+            return;
+        }
+
         self.surface.offer(at);
         if let Some(reference) = schema["$ref"].as_str() {
             if !self.ancestors.contains(&reference) {

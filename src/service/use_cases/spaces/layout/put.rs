@@ -114,6 +114,19 @@ pub struct ZonePlan {
     pub kind: Slug,
     /// Its own rules: these, and no others that it may have now.
     pub rules: ZoneRules,
+    /// Whether its limit of guests stays as it is. Its rules cannot say that.
+    pub keeps_guests: bool,
+}
+
+impl ZonePlan {
+    /// The rules to store in place of `old`.
+    fn rules_over(&self, old: Option<&ZoneRules>) -> ZoneRules {
+        let mut rules = self.rules.clone().over(old);
+        if let Some(old) = old.filter(|_| self.keeps_guests) {
+            rules.guests_per_member = old.guests_per_member;
+        }
+        rules
+    }
 }
 
 /// A desk as it should be. It has no id, because it is matched by its label; its zone is matched by
@@ -163,7 +176,7 @@ impl HallPlan {
                 id: id_of(&zone.name),
                 name: zone.name.clone(),
                 kind: zone.kind.clone(),
-                rules: zone.rules.clone().over(id_of(&zone.name).map(&rules_of).as_ref()),
+                rules: zone.rules_over(id_of(&zone.name).map(&rules_of).as_ref()),
             })
             .collect();
 
