@@ -55,9 +55,10 @@ impl Client {
         self.order(post(&merge, json!({"into": class["customer"]}))).await?;
         self.switch();
 
-        let merged = self.order(call("GET", &format!("bookings/{}", text(&single, "id")))).await?;
-        if merged.body["customer"] != class["customer"] {
-            self.clients.shared.fail(CHECK, format!("a merge has left out {}", merged.body));
+        let merged = call("GET", &format!("bookings/{}", text(&single, "id"))).token(&as_clerk);
+        let merged = self.body_of(merged).await?;
+        if merged["customer"] != class["customer"] {
+            self.clients.shared.fail(CHECK, format!("a merge has left out {merged}"));
         }
         if self.takes_step() {
             self.order(call("DELETE", &kept)).await?;
