@@ -96,12 +96,24 @@ fn a_zones_own_notice_refuses_only_a_running_booking_from_outside() {
 fn the_spaces_notice_refuses_a_new_booking_but_not_a_running_one_that_moves() {
     let rules = Rules { minimum_notice_minutes: 60, ..Rules::default() };
     let mut office = Office::with_zone(rules, with_own_notice(0));
-    let Office { anna, boris, desks, zone_desks, .. } = office;
-    let booking = office.book(anna, zone_desks[0], hours(9, 17)).unwrap();
+    let Office { anna, boris, desks, .. } = office;
+    let booking = office.book(anna, desks[1], hours(9, 17)).unwrap();
     office.world.now = at(11, 20);
 
     assert_eq!(office.book(boris, desks[0], hours(12, 17)), Err(Refusal::TooShortNotice));
     assert_eq!(office.move_to(anna, booking, desks[0], hours(11, 17)), Ok(()));
+}
+
+#[test]
+fn a_running_booking_cannot_leave_its_zone_for_a_place_with_a_longer_notice() {
+    let rules = Rules { minimum_notice_minutes: 60, ..Rules::default() };
+    let mut office = Office::with_zone(rules, with_own_notice(0));
+    let Office { anna, desks, zone_desks, .. } = office;
+    let booking = office.book(anna, zone_desks[0], hours(9, 17)).unwrap();
+    office.world.now = at(11, 20);
+
+    let moved = office.move_to(anna, booking, desks[0], hours(11, 17));
+    assert_eq!(moved, Err(Refusal::TooShortNotice));
 }
 
 #[test]
