@@ -76,6 +76,8 @@ pub(super) fn rules(on: &BTreeSet<Feature>) -> Value {
         "days_ahead": pick(Feature::BookingWindow, 1.into(), 60.into()),
         "longest_slots": limit(Feature::LongestBooking, 3),
         "shortest_slots": limit(Feature::ShortestBooking, SHORTEST_SLOTS),
+        "longest_minutes": limit(Feature::LongestBooking, 3 * 60),
+        "shortest_minutes": limit(Feature::ShortestBooking, SHORTEST_SLOTS * 60),
         "open_bookings_per_user": limit(Feature::OpenBookings, 2),
         "hours_per_day": limit(Feature::DailyHours, 4),
         "hours_per_week": limit(Feature::WeeklyHours, 6),
