@@ -548,10 +548,12 @@ impl Mailer {
         let began = Instant::now();
         let mut sent = 0;
         let mut settled = Vec::new();
+        let mut told = BTreeSet::new();
         for _ in 0..BATCH_EMAILS {
-            let Some(Retry { id, .. }) = term.retries.pop_front() else {
+            let Some(retry) = term.retries.pop_front() else {
                 break;
             };
+            let id = retry.id;
 
             // An administrator may have discarded it since the scan.
             let Some((failed, email)) = self.service.retried_email(id)? else {
@@ -566,6 +568,15 @@ impl Mailer {
             let is_limited = self.throttled(&email).is_some();
             if is_limited || !term.has_connection_for(&email.to) {
                 continue;
+            }
+
+            // Retries are not in the ledger's order, so a cancellation may just have made this
+            // email untrue. The state shows that only once the batch is recorded.
+            if let Some(booking) = email.event.kind.booking()
+                && !told.insert((booking, email.to.address.clone()))
+            {
+                term.retries.push_front(retry);
+                break;
             }
 
             if is_probe {
