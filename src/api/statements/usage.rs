@@ -73,7 +73,7 @@ impl Parameters for UsageQuery {
         (
             "by" = Option<String>,
             Query,
-            description = "`team` adds the sums by team to the JSON; `member` if left out",
+            description = "`team` adds the sums by team, as JSON only; `member` if left out",
             pattern = "^(member|team)$",
         ),
         (
@@ -98,9 +98,13 @@ pub(crate) async fn show(
     query: Query<UsageQuery>,
 ) -> Result<Response, Problem> {
     let UsageQuery { month, space, as_csv, by_team } = query.value;
-    let result = app.service.usage(&admin, query.consistency, month, space.as_deref()).await?;
+    let as_csv = as_csv.unwrap_or_else(|| accepts_csv(&headers));
+    if as_csv && by_team {
+        return Err(bad_query("by", "the CSV is by member; the JSON has the sums by team"));
+    }
 
-    Ok(if as_csv.unwrap_or_else(|| accepts_csv(&headers)) {
+    let result = app.service.usage(&admin, query.consistency, month, space.as_deref()).await?;
+    Ok(if as_csv {
         download(&result, Dialect::Api).into_response()
     } else {
         JsonResponse::ok(result, |usage| MonthlyUsageBody::show(&usage, by_team)).into_response()
