@@ -36,10 +36,9 @@ impl Applier<'_> {
         }
         self.check_extra_dates(payer, new.dates)?;
 
+        let knows_booking = self.is_enabled(gate::PRICES_BOOKINGS);
         let booking = match (new.buyer, new.dates) {
-            (Buyer::Booking(id), ExtraDates::Once(_)) if self.is_enabled(gate::PRICES_BOOKINGS) => {
-                Some(id)
-            }
+            (Buyer::Booking(id), ExtraDates::Once(_)) if knows_booking => Some(id),
             _ => None,
         };
         let month = Month::of(new.dates.first());
@@ -56,6 +55,7 @@ impl Applier<'_> {
             space: space.filter(|_| matches!(payer, Payer::Customer(_))),
             booking: Added(booking),
             own_price: Added(own_price),
+            knows_booking: Added(knows_booking.then_some(())),
         };
         if extras::sold_in(self.store, payer, extra.listed_in()).len() >= MAX_EXTRAS {
             return Err(Refusal::Invalid(Invalid::Extras));
@@ -122,7 +122,8 @@ impl Applier<'_> {
 
         for extra in extras::of_booking(self.store, booking.id) {
             keys::EXTRA_OF_BOOKING.remove(self.store, (booking.id, extra.id));
-            self.save_changed_extra(&Extra { booking: Added(None), ..extra });
+            // An event here would tie the payer to the booking for good, in the audit log.
+            keys::EXTRA.save(self.store, &Extra { booking: Added(None), ..extra });
         }
     }
 

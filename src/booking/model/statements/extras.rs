@@ -6,8 +6,8 @@ use serde::{Deserialize, Serialize};
 
 use super::line::Payer;
 use crate::values::{
-    Added, Amount, BookingId, Code, CustomerId, ExtraId, LocalDate, Month, Since, SpaceId, TeamId,
-    Title, UserId,
+    Added, AddedFlag, Amount, BookingId, Code, CustomerId, ExtraId, LocalDate, Month, Since,
+    SpaceId, TeamId, Title, UserId,
 };
 
 /// In hundredths.
@@ -34,6 +34,8 @@ pub struct Extra {
     pub booking: Added<12, BookingId>,
     /// Set for a charge, and negative for a credit.
     pub own_price: Added<12, Amount>,
+    /// Whether `booking` can be trusted. An older extra may have been sold with any booking.
+    pub knows_booking: AddedFlag<12>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -1,14 +1,14 @@
 //! Reading extras, charges and credits with their amounts, for the API.
 
-use mesto_booking::model::{Cost, Extra, Payer, Role, User};
+use mesto_booking::model::{Buyer, Cost, Extra, ExtraDates, Payer, Role, User};
 use mesto_booking::query::{MAX_EXAMINED, Page};
 use mesto_booking::rules::statements::extras;
-use mesto_booking::values::{ExtraId, LocalDate, Month};
+use mesto_booking::values::{BookingId, ExtraId, LocalDate, Month};
 
 use super::extras::{MAX_MONTHS_AWAY, is_admin, months_around, resolve};
 use super::prices::Prices;
 use crate::shared::{Consistency, Failure, Indexed, ReadView, Staff, boxed};
-use crate::use_cases::accounts::directory::require_directory;
+use crate::use_cases::accounts::directory::{member_named, require_directory};
 use crate::use_cases::{NamedBuyer, Service};
 
 /// An extra with its amount. That of a monthly one is for a whole month.
@@ -55,7 +55,8 @@ impl Service {
                 next = found.last().map(|extra| extra.id);
             }
 
-            Ok(Page { items: with_costs(view, found, is_admin(view, staff)), next })
+            let items = with_costs(view, found, filter.month, is_admin(view, staff));
+            Ok(Page { items, next })
         };
         self.read(staff, consistency, reader).await?.transpose()
     }
@@ -91,7 +92,7 @@ pub(crate) fn sales_of_member(view: &ReadView<'_>, user: &User) -> Vec<Sale> {
     let last = Month::from_number(Month::in_utc_at(view.now).number() + MAX_MONTHS_AWAY);
 
     let all = extras::of_payer(view.store, Payer::Member(user.id), first.next().up_to(last));
-    with_costs(view, all, true)
+    with_costs(view, all, None, true)
 }
 
 /// The extras among which a page is found, with a cursor if there are more of them.
@@ -114,18 +115,45 @@ fn candidates(
         return Ok(Page { items, next });
     };
 
-    let (buyer, _) = resolve(view, named, today)?;
-    if let NamedBuyer::Booking(booking) = named {
-        return Ok(Page { items: extras::of_booking(view.store, *booking), next: None });
-    }
+    let payer = match named {
+        // What was sold to an erased account is still invoiced.
+        NamedBuyer::User(name) => Payer::Member(member_named(view, name)?.id),
+        NamedBuyer::Booking(booking) => {
+            let (_, date) = resolve(view, named, today)?;
+            return Ok(Page { items: sold_with(view, *booking, date), next: None });
+        }
+        NamedBuyer::Team(_) | NamedBuyer::Customer(_) => {
+            let (buyer, _) = resolve(view, named, today)?;
+            let found = extras::payer_of(view.store, buyer);
+            found.map_err(|refusal| Failure::refused(refusal, view.index))?.0
+        }
+    };
 
-    let (payer, _) = extras::payer_of(view.store, buyer)
-        .map_err(|refusal| Failure::refused(refusal, view.index))?;
     let items = match filter.month {
         Some(month) => extras::of_payer(view.store, payer, std::iter::once(month)),
         None => extras::of_payer(view.store, payer, months_around(today)),
     };
     Ok(Page { items, next: None })
+}
+
+/// The extras of a booking on `date`.
+///
+/// Those from before format 12 name no booking. An outside customer's were sold with one, and a
+/// member's are taken for those of the booking on their day.
+fn sold_with(view: &ReadView<'_>, booking: BookingId, date: LocalDate) -> Vec<Extra> {
+    let mut found = extras::of_booking(view.store, booking);
+    let Ok((payer, _)) = extras::payer_of(view.store, Buyer::Booking(booking)) else {
+        return found;
+    };
+
+    let is_customer = matches!(payer, Payer::Customer(_));
+    let may_belong = |extra: &Extra| {
+        extra.knows_booking.is_none() && (is_customer || extra.dates == ExtraDates::Once(date))
+    };
+    let of_payer = extras::of_payer(view.store, payer, months_around(date));
+    found.extend(of_payer.into_iter().filter(may_belong));
+    found.sort_by_key(|extra| extra.id);
+    found
 }
 
 /// The front desk reads no charges or credits, and of outside customers only what its space sold.
@@ -139,8 +167,15 @@ fn may_read(view: &ReadView<'_>, extra: &Extra) -> bool {
     extra.own_price.is_none() && !is_of_other_space
 }
 
-fn with_costs(view: &ReadView<'_>, all: Vec<Extra>, shows_all: bool) -> Vec<Sale> {
+/// Monthly extras get the price of `month`, or else the current one.
+fn with_costs(
+    view: &ReadView<'_>,
+    all: Vec<Extra>,
+    month: Option<Month>,
+    shows_all: bool,
+) -> Vec<Sale> {
     let prices = Prices::read(view);
+    let prices = Prices { current: month.unwrap_or(prices.current), ..prices };
     all.into_iter().map(|extra| with_cost(view, &prices, extra, shows_all)).collect()
 }
 

@@ -52,6 +52,7 @@ fn prices_and_extras_keep_their_bytes() {
         Extra {
             booking: Added(None),
             own_price: Added(None),
+            knows_booking: Added(None),
             since: Since,
             id,
             payer,
