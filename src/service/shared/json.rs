@@ -66,15 +66,11 @@ pub fn show_kind(kind: &EventKind, zone: &TimeZoneName) -> Value {
         | EventKind::StaffEmailDue { booking, .. }
         | EventKind::DetailsChanged { booking }
         | EventKind::Exception { booking, .. }
+        | EventKind::HandedOver { booking, .. }
         | EventKind::SeriesEmailDue { booking, .. }
         | EventKind::AttendeeEmailDue { booking, .. } => {
             json!({"booking": booking.to_string()})
         }
-        EventKind::HandedOver { booking, from, to, .. } => json!({
-            "booking": booking.to_string(),
-            "from_user": from.to_string(),
-            "to_user": to.to_string(),
-        }),
         EventKind::AttendeeArrived { booking, number }
         | EventKind::AttendeeDeclined { booking, number, .. } => {
             json!({"booking": booking.to_string(), "attendee": number})

@@ -242,13 +242,7 @@ impl Applier<'_> {
 
     fn record_handover(&mut self, old: &Booking, new: &Booking) {
         if old.user != new.user && self.is_enabled(gate::REPORTS_SALES) {
-            let event = EventKind::HandedOver {
-                since: Since,
-                booking: new.id,
-                from: old.user,
-                to: new.user,
-            };
-            self.record(new.space, event);
+            self.record(new.space, EventKind::HandedOver { since: Since, booking: new.id });
         }
     }
 

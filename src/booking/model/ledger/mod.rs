@@ -389,12 +389,11 @@ pub enum EventKind {
         /// The local start that it had, if it could not keep it.
         lost: Option<LocalStart>,
     },
-    /// A booking has another user. The event of its change comes just before.
+    /// A booking has another user. The event of its change comes just before. It names neither user,
+    /// because the booking may become anonymous.
     HandedOver {
         since: Since<12>,
         booking: BookingId,
-        from: UserId,
-        to: UserId,
     },
 }
 
