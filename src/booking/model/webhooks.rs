@@ -38,7 +38,7 @@ pub const MAX_URL_BYTES: usize = 512;
 
 /// The event kinds that a webhook can subscribe to. New ones go to the end: their positions are
 /// stored.
-const KINDS: [&str; 79] = [
+const KINDS: [&str; 80] = [
     "booked",
     "moved",
     "cancelled",
@@ -118,6 +118,7 @@ const KINDS: [&str; 79] = [
     "customers_merged",
     "customer_erased",
     "handed_over",
+    "membership_updated",
 ];
 
 /// A non-empty set of event kinds that a webhook can subscribe to. Bit `n` stands for `KINDS[n]`.

@@ -393,7 +393,7 @@ pub const HAS_JOIN_LINKS: Gate = Gate(12);
 /// Whether an API token can have the scope `admin_read`.
 pub const HAS_READ_ONLY_ADMIN_TOKENS: Gate = Gate(12);
 /// Whether webhooks can be told of sales, prices and customers, a price's event names its code, and
-/// a handover and every change of a sale have an event.
+/// a handover and every change of a sale or a membership have an event.
 pub const REPORTS_SALES: Gate = Gate(12);
 /// Whether the settings can name websites that may read availability.
 pub const HAS_ALLOWED_ORIGINS: Gate = Gate(12);

@@ -4,7 +4,7 @@
 //! would have the same effect.
 
 use crate::apply::Applier;
-use crate::model::{AccountEvent, MembershipDates, NewTerm, Status};
+use crate::model::{AccountEvent, MembershipDates, NewTerm, Status, User};
 use crate::values::{Added, LocalDate, Since, UserId, gate};
 
 impl Applier<'_> {
@@ -29,6 +29,22 @@ impl Applier<'_> {
         }
         for event in events {
             self.note(event);
+        }
+    }
+
+    /// Stores a change that no command has asked for. It gets an event if it has made none itself,
+    /// so that whoever follows the audit log reads the account again.
+    pub(super) fn update_membership(
+        &mut self,
+        user: &mut User,
+        change: impl FnOnce(&mut Self, &mut User),
+    ) {
+        let first_event = self.next_event;
+        change(self, user);
+        self.save_user(user);
+
+        if self.next_event == first_event && self.is_enabled(gate::REPORTS_SALES) {
+            self.note(AccountEvent::MembershipUpdated { since: Since, user: user.id });
         }
     }
 }

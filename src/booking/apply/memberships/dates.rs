@@ -227,8 +227,7 @@ impl Applier<'_> {
     pub(in crate::apply) fn take_membership_step(&mut self, id: UserId) {
         let mut user = keys::USER.get(self.store, id).expect("accounts are never removed");
         if let Some(dates) = user.dates.as_deref().cloned() {
-            self.follow_dates(&mut user, dates);
-            self.save_user(&mut user);
+            self.update_membership(&mut user, |applier, user| applier.follow_dates(user, dates));
         }
     }
 

@@ -202,21 +202,23 @@ impl Applier<'_> {
     pub(in crate::apply) fn begin_next_plan(&mut self, id: UserId) {
         let mut user = keys::USER.get(self.store, id).expect("accounts are never removed");
         let next = user.next_plan.expect("the timer is removed with the next plan");
-        self.store_next_plan(&mut user, None);
-        if self.set_plan_from(&mut user, next.plan, next.from)
-            && let Some(last) = next.from.dates().next().and_then(LocalDate::previous)
-        {
-            self.end_plan(id, last);
-        }
-        self.save_user(&mut user);
+        self.update_membership(&mut user, |applier, user| {
+            applier.store_next_plan(user, None);
+            if applier.set_plan_from(user, next.plan, next.from)
+                && let Some(last) = next.from.dates().next().and_then(LocalDate::previous)
+            {
+                applier.end_plan(id, last);
+            }
+        });
     }
 
     /// Makes a user's next team the present one.
     pub(in crate::apply) fn begin_next_team(&mut self, id: UserId) {
         let mut user = keys::USER.get(self.store, id).expect("accounts are never removed");
         let next = user.next_team.expect("the timer is removed with the next team");
-        self.store_next_team(&mut user, None);
-        self.set_team_from(&mut user, next.team, next.is_manager.then_some(true), next.from);
-        self.save_user(&mut user);
+        self.update_membership(&mut user, |applier, user| {
+            applier.store_next_team(user, None);
+            applier.set_team_from(user, next.team, next.is_manager.then_some(true), next.from);
+        });
     }
 }

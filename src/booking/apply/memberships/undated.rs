@@ -174,8 +174,9 @@ impl Applier<'_> {
         if user.dates_in(from).is_none() {
             let mut user = user.clone();
             let dates = self.dates_of(&user);
-            self.store_dates(&mut user, dates, from);
-            self.save_user(&mut user);
+            self.update_membership(&mut user, |applier, user| {
+                applier.store_dates(user, dates, from);
+            });
         }
     }
 }

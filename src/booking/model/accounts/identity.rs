@@ -311,6 +311,11 @@ pub enum AccountEvent {
         since: Since<12>,
         customer: CustomerId,
     },
+    /// A membership has changed with a date that came, or with its team, and no other event says so.
+    MembershipUpdated {
+        since: Since<12>,
+        user: UserId,
+    },
 }
 
 /// A member's plan or team, or the lack of one, with its last day.
@@ -346,6 +351,7 @@ named! { AccountEvent:
     AccountEvent::MembershipDatesChanged { .. } => "membership_dates_changed",
     AccountEvent::MembershipPaused { .. } => "membership_paused",
     AccountEvent::MembershipResumed { .. } => "membership_resumed",
+    AccountEvent::MembershipUpdated { .. } => "membership_updated",
     AccountEvent::MembershipEnded { .. } => "membership_ended",
     AccountEvent::AssignmentDatesChanged { .. } => "assignment_dates_changed",
     AccountEvent::CustomerRefChanged { .. } => "customer_ref_changed",
@@ -412,6 +418,7 @@ impl AccountEvent {
             | AccountEvent::MembershipEnded { user, .. }
             | AccountEvent::MembershipPaused { user, .. }
             | AccountEvent::MembershipResumed { user, .. }
+            | AccountEvent::MembershipUpdated { user, .. }
             | AccountEvent::AssignmentDatesChanged { user, .. }
             | AccountEvent::CustomerRefChanged { user, .. }
             | AccountEvent::PassGiven { user, .. }

@@ -11,6 +11,7 @@ history-desk-changed = Zuweisung von { $desk } geändert
 history-no-dates = Ohne ersten und letzten Tag
 kind-membership-paused = Mitgliedschaft pausiert
 kind-membership-resumed = Mitgliedschaft fortgesetzt
+kind-membership-updated = Mitgliedschaft automatisch aktualisiert
 
 ## Invitations
 invite-first-day-hint = Leer lassen für den Tag der Registrierung. Vor dem ersten Tag gilt der Standardtarif; gibt es keinen, gilt keine Grenze.

@@ -11,6 +11,7 @@ history-desk-changed = Assignment of { $desk } changed
 history-no-dates = No first or last day
 kind-membership-paused = Membership paused
 kind-membership-resumed = Membership resumed
+kind-membership-updated = Membership updated automatically
 
 ## Invitations
 invite-first-day-hint = Leave blank for the day on which they join. Before the first day they have the default plan, or no limit if there is none.

@@ -11,6 +11,7 @@ history-desk-changed = Asignación de { $desk } cambiada
 history-no-dates = Sin primer ni último día
 kind-membership-paused = Membresía en pausa
 kind-membership-resumed = Membresía reanudada
+kind-membership-updated = Membresía actualizada automáticamente
 
 ## Invitations
 invite-first-day-hint = Déjelo vacío para el día del registro. Antes del primer día se aplica el plan predeterminado o, si no lo hay, ningún límite.

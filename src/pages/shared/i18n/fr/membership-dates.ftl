@@ -11,6 +11,7 @@ history-desk-changed = Attribution de { $desk } modifiée
 history-no-dates = Sans premier ni dernier jour
 kind-membership-paused = Adhésion en pause
 kind-membership-resumed = Adhésion reprise
+kind-membership-updated = Adhésion mise à jour automatiquement
 
 ## Invitations
 invite-first-day-hint = Laissez vide pour le jour de l’inscription. Avant le premier jour, la formule par défaut s’applique ou, à défaut, aucune limite.

@@ -11,6 +11,7 @@ history-desk-changed = Закрепление стола { $desk } измене�
 history-no-dates = Без первого и последнего дня
 kind-membership-paused = Членство приостановлено
 kind-membership-resumed = Членство возобновлено
+kind-membership-updated = Членство обновлено автоматически
 
 ## Invitations
 invite-first-day-hint = Оставьте пустым для дня регистрации. До первого дня действует тариф по умолчанию, а если его нет — ограничений нет.
