@@ -84,6 +84,11 @@ impl RawQuery {
         self.0.remove(name).and_then(|mut values| values.pop())
     }
 
+    /// Reads a parameter, and leaves it to be taken.
+    pub fn peek(&self, name: &str) -> Option<&str> {
+        self.0.get(name)?.last().map(String::as_str)
+    }
+
     pub fn has(&self, name: &str) -> bool {
         self.0.contains_key(name)
     }

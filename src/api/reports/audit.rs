@@ -160,6 +160,14 @@ impl Parameters for AuditList {
         // The order decides which kind of cursor the page takes.
         let (order, before, limit) = match query.one("order").as_deref() {
             None | Some("newest") => {
+                let is_resumed = query
+                    .peek("cursor")
+                    .is_some_and(|it| it.parse::<Cursor<ResumePoint>>().is_ok());
+                if is_resumed {
+                    let why = "this cursor goes with order=oldest";
+                    return Err(Problem::new(Code::InvalidCursor, why));
+                }
+
                 let PageOf { cursor, limit } = PageOf::<Cursor<LedgerPosition>>::take(query)?;
                 (Order::Newest, cursor.map(|Cursor(place)| place), limit)
             }
