@@ -268,7 +268,8 @@ mod tests {
     fn keys_that_affect_availability_are_marked() {
         let layout: Vec<u8> =
             (0..=u8::MAX).filter(|kind| mark(&[*kind; 21]) == Some(LAYOUT_MARK)).collect();
-        assert_eq!(layout, [0x10, 0x11, 0x12, 0x13, 0x14, 0x15, 0x16, 0x25]);
+        let expected = [0x10, 0x11, 0x12, 0x13, 0x14, 0x15, 0x16, 0x1c, 0x1d, 0x25, 0x55, 0x56];
+        assert_eq!(layout, expected);
         let space = SpaceId::from_number(1);
         let day = UtcDay::from_number(2);
         let prefix = desk_timetable::day_prefix(space, day);
