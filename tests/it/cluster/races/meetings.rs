@@ -1,6 +1,6 @@
 //! Races about meetings through all nodes of a real cluster: each has one winner.
 
-use std::{collections::BTreeSet, fs, time::Duration};
+use std::{fs, time::Duration};
 
 use jiff::{SignedDuration, Timestamp, ToSpan};
 use mesto_testing::folders;
@@ -33,20 +33,20 @@ fn path(booking: &Value, suffix: &str) -> String {
     format!("/bookings/{}{suffix}", booking["id"].as_str().expect("an id"))
 }
 
-/// The tokens in the emails that the nodes have written to files.
-fn emailed_tokens(cluster: &Cluster) -> BTreeSet<String> {
+/// The token in an email to this address that a node has written to a file.
+fn emailed_token(cluster: &Cluster, address: &str) -> Option<String> {
     let folders =
         cluster.ids().into_iter().map(|id| cluster.data(id).join("mail")).filter(|it| it.is_dir());
     let token = |file| {
         let text = fs::read_to_string(file).ok()?.replace("=\r\n", "").replace("=3D", "=");
+        let text = Some(text).filter(|text| text.contains(address))?;
         Some(text.split_once("token=")?.1.split_once(char::is_whitespace)?.0.to_owned())
     };
     folders
         .flat_map(|it| folders::files(&it))
         // A draft is renamed when it is complete, and may be missed by the next look.
         .filter(|file| file.extension().is_some_and(|it| it == "eml"))
-        .filter_map(token)
-        .collect()
+        .find_map(token)
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -56,7 +56,6 @@ async fn requests_and_decisions_have_one_winner() {
     let nodes = cluster.ids();
     let nothing = json!({});
     let cells = cluster.cells("house", 2, &anna).await;
-    let mut used = BTreeSet::new();
     for round in 0..9 {
         let one = nodes[round % 3];
         let other = nodes[round / 3];
@@ -84,12 +83,13 @@ async fn requests_and_decisions_have_one_winner() {
                 .await;
             assert_eq!(asked.expect("a response").status, 202);
         }
+        // An email of an earlier round may be sent again, so links are found by their address.
+        let link_of = |name| emailed_token(&cluster, &format!("{name}{round}@example.org"));
+        let find_links = || ["first", "second"].map(link_of);
         cluster
-            .until("both links are sent", || async {
-                emailed_tokens(&cluster).len() == used.len() + 2
-            })
+            .until("both links are sent", || async { find_links().iter().all(Option::is_some) })
             .await;
-        let links = Vec::from_iter(emailed_tokens(&cluster).difference(&used).cloned());
+        let links = find_links().map(|link| link.expect("a link"));
         let confirm = async |node, token: &str| {
             let link = json!({"token": token});
             cluster
@@ -100,7 +100,6 @@ async fn requests_and_decisions_have_one_winner() {
         let (a, b) = tokio::join!(confirm(other, &links[0]), confirm(one, &links[1]));
         let (won, lost) = if a.status == 201 { (a, b) } else { (b, a) };
         assert!(won.status == 201 && lost.code() == "slot_taken", "{won:?} {lost:?}");
-        used.extend(links);
     }
 }
 
