@@ -16,6 +16,7 @@ mod fairness;
 pub(crate) mod fixture;
 mod idempotency;
 pub(crate) mod imports;
+mod integrations;
 mod lagging_node;
 pub(crate) mod mail;
 pub(crate) mod meetings;

@@ -112,6 +112,29 @@ async fn a_backup_that_is_taken_under_load_becomes_a_new_cluster() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn a_client_that_follows_changes_begins_again_after_a_restore() {
+    let mut cluster = Cluster::prepare(1, "").begin().await;
+    cluster.space("house", 2).await;
+    let newest = cluster.get(1, "/admin/audit", OPERATOR).await.body;
+    let follow = format!("/admin/audit?order=oldest&cursor={}", part(&newest, "resume_cursor"));
+    let file = cluster.folder().join("mesto.backup");
+    cluster.done(&["backup", text(&file)]);
+
+    cluster.terminate(1);
+    cluster.spawn(1);
+    cluster.ready().await;
+    assert_eq!(cluster.get(1, &follow, OPERATOR).await.status, 200, "a restart is no restore");
+
+    // The backup has the cursor's record, but the client may have read later data.
+    cluster.terminate(1);
+    fs::remove_dir_all(cluster.data(1)).expect("its folder");
+    cluster.done(&["restore", text(&file)]);
+    cluster.spawn(1);
+    cluster.ready().await;
+    assert_eq!(cluster.get(1, &follow, OPERATOR).await.code(), "cursor_expired");
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn a_container_restores_its_own_node_from_a_pipe() {
     let source = Cluster::prepare(1, "").begin().await;
     let file = source.folder().join("mesto.backup");

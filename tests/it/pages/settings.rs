@@ -36,13 +36,13 @@ async fn saving_one_subject_leaves_all_settings_as_they_are() {
         "registration": {"policy": "invitation"}, "verify_email": true, "language": "de",
         "refuse_common_passwords": true, "front_desk_sees_members": true, "default_plan": "Flex",
         "guest_retention_days": 9, "anonymize_after_days": 400, "invoice_names_days": 50,
-        "privacy_url": "https://owner.example/privacy",
+        "privacy_url": "https://owner.example/privacy", "allowed_origins": ["https://owner.example"],
     });
     app.succeeds(patch(API).token(OPERATOR).json(&unusual)).await;
     let before = settings(&app).await;
 
     let subjects = root.open(PAGE).await.forms(PAGE).len();
-    assert_eq!(subjects, 6);
+    assert_eq!(subjects, 7);
     for number in 0..subjects {
         let form = ticked_forms(&root.open(PAGE).await, PAGE).remove(number);
         let saved = root.submit(&form).await;

@@ -42,7 +42,17 @@ impl Client {
         let token = text(&session, "access_token");
         let own = self.body_of(Request::new("GET", "/api/v1/bookings").token(&token)).await?;
         let cancel = format!("/api/v1/bookings/{}/cancel", own["items"][0]["id"].as_str()?);
-        self.body_of(Request::new("POST", cancel).token(&token)).await.map(drop)
+        self.body_of(Request::new("POST", cancel).token(&token)).await?;
+
+        self.add_member_twice().await
+    }
+
+    /// Adds a member in one call, which may be retried. Any node then refuses to add them again.
+    async fn add_member_twice(&mut self) -> Option<()> {
+        let member = json!({"email": format!("added-{}@example.com", self.key())});
+        let add = Request::new("POST", "/api/v1/admin/users").body(member);
+        self.order(add.clone()).await?;
+        self.expect_refusal(add.token(OPERATOR), "email_taken", "a member who was added").await
     }
 
     pub(super) async fn import_desks(&mut self) -> Option<()> {

@@ -55,6 +55,17 @@ async fn a_teammate_gets_the_upcoming_dates_and_the_series_rolls_on_for_them() {
 }
 
 #[tokio::test]
+async fn each_date_that_is_handed_over_has_an_event_that_names_no_user() {
+    let (club, series) = meeting().await;
+    let date = club.active("anna").await.pop().expect("a date");
+    succeeded(hand_over(&club, &series, "m1").await);
+
+    let id = date["id"].as_str().expect("an id");
+    let records = club.read(&format!("audit?kind=handed_over&booking={id}")).await;
+    assert_eq!(records["items"][0]["what"], json!({"type": "handed_over", "booking": id}));
+}
+
+#[tokio::test]
 async fn attendees_reply_to_the_new_host_even_if_the_meeting_was_running() {
     let (club, series) = meeting().await;
     let running = club.active("anna").await.pop().expect("a date");

@@ -105,6 +105,10 @@ impl Document {
 
     /// A request that is no operation of the API must get a problem.
     fn without_operation(&self, method: &Method, response: &Response) -> Vec<String> {
+        // A browser's preflight is part of the operation that it asks about.
+        if method == Method::OPTIONS && response.status == 204 {
+            return Vec::new();
+        }
         if content_type(response) != PROBLEM {
             return vec!["the operation is not declared".to_owned()];
         }

@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use crate::api::{
     club::{Club, email, hours, local, succeeded, with_overage},
-    fixture::{OPERATOR, get, post},
+    fixture::{OPERATOR, get, post, put},
 };
 
 async fn last_text(club: &Club, name: &str) -> String {
@@ -180,4 +180,37 @@ async fn without_check_in_a_closed_day_costs_nothing_and_a_shorter_day_is_charge
         assert_eq!(club.booking("anna", booking).await["status"], status);
     }
     assert_eq!(club.balances("anna", "03").await, "plan 0/0+16");
+}
+
+#[tokio::test]
+async fn a_zone_keeps_its_limit_of_guests_until_a_request_names_it() {
+    let club = crate::api::club::Club::new(&[]).await;
+    let stored = async || {
+        club.read("spaces/berlin/halls/Loft").await["zones"][0]["rules"]["guests_per_member"].take()
+    };
+    let put_space = async |rules: Value| {
+        let zones = json!([{"name": "Quiet", "kind": "quiet", "rules": rules}]);
+        club.edit_space(|space| space["halls"][0]["zones"] = zones).await;
+    };
+    let put_hall = async |rules: Value| {
+        let mut hall = club.read("spaces/berlin/halls/Loft").await;
+        hall["zones"][0]["rules"] = rules;
+        let floor =
+            json!({"name": "Loft", "plan": hall["plan"], "zones": hall["zones"], "desks": []});
+        club.app
+            .succeeds(put("/api/v1/admin/spaces/berlin/halls/Loft").token(OPERATOR).json(&floor))
+            .await;
+    };
+
+    put_space(json!({"guests_per_member": 2})).await;
+    put_space(json!({"days_ahead": 7})).await;
+    put_hall(json!({})).await;
+    assert_eq!(stored().await, 2);
+
+    put_space(json!({"guests_per_member": null})).await;
+    assert_eq!(stored().await, Value::Null);
+    put_hall(json!({"guests_per_member": 0})).await;
+    assert_eq!(stored().await, 0);
+    put_hall(json!({"guests_per_member": null})).await;
+    assert_eq!(stored().await, Value::Null);
 }

@@ -20,6 +20,7 @@ mod date_events;
 mod dates;
 mod file;
 mod guests;
+mod integrations;
 mod invitations;
 mod invited_plans;
 mod invoices;
