@@ -11,6 +11,7 @@ mod administration;
 mod bookings;
 mod changes;
 mod charges;
+mod copies;
 mod coverage;
 mod customers;
 mod dates;
@@ -69,6 +70,7 @@ enum Law {
     Totals,
     Rights,
     Webhooks,
+    Copies,
     /// No call ends in a server error.
     NoServerError,
 }
@@ -135,6 +137,7 @@ impl Scenario {
                 action(&mut world).await,
                 charges::recount(&mut world),
                 meetings::check_approvals(&mut world),
+                copies::follow(&mut world).await,
             ];
             for violation in results.into_iter().filter_map(Result::err) {
                 let kind = violation.kind.clone();
@@ -199,6 +202,12 @@ async fn the_laws_hold_with_random_features_and_calls() {
 #[ignore = "long; scripts/verify runs it"]
 async fn a_full_run_keeps_the_laws_and_reaches_everything() {
     check_laws(1, FULL_STEPS).await;
+}
+
+/// In this scenario, the emails about a change and about its cancellation both wait for their turn.
+#[tokio::test(start_paused = true)]
+async fn no_change_is_emailed_after_its_cancellation() {
+    check_laws(186, STEPS_PER_SCENARIO).await;
 }
 
 async fn check_laws(first: u64, steps: u64) {

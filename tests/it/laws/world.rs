@@ -54,6 +54,7 @@ pub(super) struct World {
     pub(super) inbox: Inbox,
     /// The bookings as an integrator knows them, by id.
     pub(super) mirror: BTreeMap<String, Value>,
+    pub(super) copy: super::copies::Mirror,
     pub(super) credentials: Vec<Credential>,
     pub(super) invitations: Vec<Invitation>,
     pub(super) history: History,
@@ -129,6 +130,7 @@ impl World {
             log: Vec::new(),
             inbox: Inbox::default(),
             mirror: BTreeMap::new(),
+            copy: super::copies::Mirror::default(),
             credentials: Vec::new(),
             invitations: Vec::new(),
             history: History::default(),
