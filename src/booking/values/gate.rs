@@ -399,3 +399,5 @@ pub const REPORTS_SALES: Gate = Gate(12);
 pub const HAS_ALLOWED_ORIGINS: Gate = Gate(12);
 /// Whether the reply to a new price holds that price, so that a retry gets the same.
 pub const REPLIES_WITH_PRICES: Gate = Gate(12);
+/// Whether an Undo restores a desk that was assigned to somebody who had already left.
+pub const RESTORES_DESKS_OF_LEAVERS: Gate = Gate(12);

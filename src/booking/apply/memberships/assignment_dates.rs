@@ -7,8 +7,8 @@
 use crate::apply::Applier;
 use crate::model::{
     AccountEvent, AssignmentPeriod, DayStart, Desk, DeskChange, Limited, LostAssignment,
-    MAX_ASSIGNED_DESKS, MAX_STEPS, Outcome, PeriodChange, RecordKind, Refusal, SalesPeriod, Span,
-    Status, Timeline, Vacated,
+    MAX_ASSIGNED_DESKS, MAX_STEPS, Outcome, Period, PeriodChange, RecordKind, Refusal, SalesPeriod,
+    Span, Status, Timeline, Vacated,
 };
 use crate::query;
 use crate::rules::memberships::access::is_own_desk;
@@ -366,19 +366,27 @@ impl Applier<'_> {
         Ok(())
     }
 
-    /// Gives a desk the owners that it had, as far as they are still members.
-    pub(super) fn restore_owners(&mut self, id: DeskId, mut owners: Owners) -> Result<(), Refusal> {
+    /// Gives a desk the owners that it had before the log entry `index`, as far as they are still
+    /// members.
+    pub(super) fn restore_owners(
+        &mut self,
+        id: DeskId,
+        mut owners: Owners,
+        index: u64,
+    ) -> Result<(), Refusal> {
         let desk = self.desk(id)?;
         if sales::is_archived(self.store, &desk) {
             return Err(Refusal::Archived(RecordKind::Desk));
         }
 
         let ahead = owners.spans().filter(|span| !span.is_over(self.now()));
-        let ahead: Vec<_> = ahead.filter_map(|span| Some((span.status.id()?, span.end))).collect();
-        for (owner, own_end) in ahead {
+        let ahead: Vec<_> =
+            ahead.filter_map(|span| Some((span.status.id()?, span.period()))).collect();
+        for (owner, period) in ahead {
             self.check_new_owner(owner, id)?;
             if let Some(end) = self.end_of_membership(owner)
-                && own_end.is_none()
+                && period.until.is_none()
+                && !self.was_given_after_leaving(owner, period, end, index)
             {
                 take_from(&mut owners, owner, id, end);
             }
@@ -386,6 +394,20 @@ impl Applier<'_> {
 
         let present = self.owners_of(&desk);
         self.check_and_store_owners(desk, &present, &owners)
+    }
+
+    /// Whether an assignment was made for somebody who had already left at the log entry `index`.
+    fn was_given_after_leaving(
+        &self,
+        owner: UserId,
+        assignment: Period,
+        end: DayStart,
+        index: u64,
+    ) -> bool {
+        let last_change = keys::LAST_MEMBERSHIP_CHANGE.get(self.store, owner);
+        let has_left_since = last_change.is_some_and(|it| it.endings.iter().any(|it| *it > index));
+        let begins_after = assignment.from.is_some_and(|from| from >= end.date);
+        begins_after && !has_left_since && self.is_enabled(gate::RESTORES_DESKS_OF_LEAVERS)
     }
 
     fn check_and_store_owners(

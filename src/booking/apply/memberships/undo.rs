@@ -100,7 +100,7 @@ impl Applier<'_> {
             }
             (Subject::LastChange(id), _) => keys::LAST_MEMBERSHIP_CHANGE.delete(self.store, id),
             (Subject::Desk(id), Some(SubjectTerms::Desk(owners))) => {
-                self.restore_owners(id, owners)?;
+                self.restore_owners(id, owners, index)?;
             }
             (_, Some(SubjectTerms::Team { team, this_month })) => {
                 self.restore_team(team, this_month)?;

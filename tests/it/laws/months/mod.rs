@@ -34,6 +34,12 @@ async fn a_full_run_keeps_every_month_and_reaches_every_case() {
     check_months(1, FULL_SEEDS).await;
 }
 
+/// In this scenario, a former member is given a desk, and its next assignment is undone.
+#[tokio::test(start_paused = true)]
+async fn an_undo_keeps_the_desk_of_a_former_member() {
+    check_months(502, 1).await;
+}
+
 async fn check_months(first: u64, seeds: u64) {
     let mut seen = std::collections::BTreeSet::new();
     for seed in first..first + seeds {
