@@ -149,14 +149,20 @@ pub(super) async fn change_desk(world: &mut World) -> Checked {
     if desks.is_empty() || slot_ms(&booking).is_none() {
         return Ok(());
     }
-    let body = json!({"desk": world.rng.pick(&desks).id.to_string()});
+    let target = world.rng.pick(&desks).clone();
+    let body = json!({"desk": target.id.to_string()});
     let response = change(world, who, &booking, merged(body, span(booking.interval))).await?;
     let code = text(&response.body["code"]);
     let is_about_time = ["quota_exceeded", "too_short_notice", "too_far_ahead"].contains(&code);
     // Time at one's own desk counts towards no allowance, so at another desk it is new.
     let leaves_own_desk = booking.is_at_own_desk.is_some() && code == "quota_exceeded";
-    let adds_time =
-        leaves_own_desk || (booking.is_running(world.now()) && world.has(Feature::WholeDaySlots));
+    // So are the further hours of a room that counts more of them.
+    let counts_more = target.id != booking.desk
+        && target.charge_percent().unwrap_or(100) > booking.charge_percent.get().unwrap_or(100)
+        && response.body["quota"]["kind"] == "allowance";
+    let adds_time = leaves_own_desk
+        || counts_more
+        || (booking.is_running(world.now()) && world.has(Feature::WholeDaySlots));
     let holds = !is_about_time || adds_time || response.body["quota"]["kind"] == "guests";
     Law::GivingBack.require(
         holds,
