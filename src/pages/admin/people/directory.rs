@@ -11,6 +11,7 @@ use mesto_booking::query::UserFilter;
 use mesto_booking::values::TimeZoneName;
 use mesto_service::Failure;
 use mesto_service::shared::PersonSearch;
+use mesto_service::use_cases::accounts::directory::earlier_start;
 use mesto_service::use_cases::{DirectoryRange, ExportKind, MemberDirectory, SortKey, UserSearch};
 
 use super::{PATH, bulk};
@@ -281,7 +282,8 @@ fn table(
                 tbody {
                     @for (user, needs_invitation) in &directory.rows {
                         @let name = super::name(ctx, user);
-                        @let joined = dates::local_date(user.created_at, zone);
+                        @let registered = dates::local_date(user.created_at, zone);
+                        @let joined = earlier_start(user).map_or(registered, |day| day.date);
                         tr id=(user.id) {
                             @if can_select {
                                 td.select {

@@ -7,11 +7,11 @@
 
 use std::cmp::Ordering;
 
-use mesto_booking::model::{MembershipPlan, Pass, Role, Team, User, UserStatus};
+use mesto_booking::model::{DayStart, MembershipPlan, Pass, Role, Team, User, UserStatus};
 use mesto_booking::query::terms::MemberTimeline;
 use mesto_booking::query::{self, MAX_PAGE_ITEMS, Page, UserCursor, UserFilter, is_stranger};
 use mesto_booking::rules::imports::needs_invitation;
-use mesto_booking::values::{Code, DisplayName, Email, MembershipPlanId, TeamId, UserId};
+use mesto_booking::values::{Code, DisplayName, Email, Instant, MembershipPlanId, TeamId, UserId};
 
 use super::user_list::user_named;
 use crate::shared::collation::compare;
@@ -456,7 +456,17 @@ pub(crate) fn shown_name<'a>(view: &ReadView<'_>, user: &'a User) -> Option<&'a 
     if is_shown { user.display_name.as_ref() } else { None }
 }
 
-/// Compares two users by a sort key, and then by id, which is the order in which they joined.
+/// The first day of a membership that began before its account was made, as an imported one may.
+pub fn earlier_start(user: &User) -> Option<DayStart> {
+    let dates = user.dates.as_deref()?;
+    let of_plan = dates.plans.steps().iter().find(|step| step.status.id().is_some());
+    let of_team = dates.teams.steps().iter().find(|step| step.status.id().is_some());
+
+    let days = of_plan.map(|step| step.day).into_iter().chain(of_team.map(|step| step.day));
+    days.filter(|day| day.at < user.created_at).min_by_key(|day| day.at)
+}
+
+/// Compares two users by a sort key, and then by id, which is the order in which they registered.
 fn compare_by(sort: SortKey, plans: &[MembershipPlan], one: &User, other: &User) -> Ordering {
     let plan_name = |user: &User| {
         let plan = plans.iter().find(|plan| Some(plan.id) == user.plan.get());
@@ -468,9 +478,13 @@ fn compare_by(sort: SortKey, plans: &[MembershipPlan], one: &User, other: &User)
         SortKey::Email => address(one).cmp(address(other)),
         SortKey::Plan => compare(plan_name(one), plan_name(other))
             .then_with(|| compare(one.name(), other.name())),
-        SortKey::Joined => Ordering::Equal,
+        SortKey::Joined => joined_at(one).cmp(&joined_at(other)),
     };
     by_key.then(one.id.cmp(&other.id))
+}
+
+fn joined_at(user: &User) -> Instant {
+    earlier_start(user).map_or(user.created_at, |day| day.at)
 }
 
 /// Keeps the first `count` users in an order, and sorts only those.

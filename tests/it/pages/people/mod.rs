@@ -155,3 +155,18 @@ async fn the_front_desk_reads_members_only_where_the_setting_is_on() {
         assert_eq!(desk.submit(&form).await.status, 404);
     }
 }
+
+#[tokio::test]
+async fn an_imported_member_has_joined_on_their_first_day() {
+    let app = Fixture::with_space().await;
+    let mut root = super::admin::admin(&app).await;
+    app.succeeds(post("/api/v1/admin/plans").token(OPERATOR).json(&json!({"name": "Flex"}))).await;
+    let file =
+        "email,plan,start_date\nnew@example.com,Flex,2026-01-15\nold@example.com,Flex,2024-05-01\n";
+    assert_eq!(send(&app, OPERATOR, "members", file.as_bytes()).await.body["created"], 2);
+
+    let page = root.open("/admin/users?sort=joined").await;
+    let dates = page.text.split("<time datetime=\"").skip(1);
+    let dates: Vec<_> = dates.map(|rest| &rest[..10]).collect();
+    assert_eq!(dates, ["2024-05-01", "2026-01-15", "2026-03-02"]);
+}
