@@ -30,6 +30,7 @@ pub(crate) fn routes() -> Router<Arc<App>> {
         .get("/admin/setup/bookings", setup::bookings)
         .get("/admin/setup/access", setup::access::show)
         .post("/admin/setup/access", setup::access::save)
+        .get("/admin/setup/first-booking", setup::first_booking::show)
         .get("/admin/imports", imports::overview)
         .get("/admin/imports/invitations", imports::invitations::show)
         .post("/admin/imports/invitations", imports::invitations::send)

@@ -202,7 +202,7 @@ async function setUp(page, link, bookings) {
   await check(page, "access");
   await hand.press("Save");
 
-  assert.equal(await page.locator(".checklist .ticked").count(), 6);
+  assert.equal(await page.locator(".checklist .ticked").count(), 7);
   await check(page, "ready");
   await hand.press("View floor plan");
   return hand.clicks;

@@ -52,6 +52,7 @@ const PAGES: &[&str] = &[
     "/admin/users/anna@example.com/membership/resume",
     "/admin/users/anna@example.com/membership/end",
     "/admin/setup/plans",
+    "/admin/setup/first-booking",
     "/admin/setup/access",
     "/admin/imports/invitations",
     "/admin/spaces/nevsky/statistics",

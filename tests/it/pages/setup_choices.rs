@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use super::{admin::admin, branding::with_file, browser::Browser};
 use crate::api::{
     branding::png,
-    fixture::{Fixture, OPERATOR, get, patch, post},
+    fixture::{Fixture, OPERATOR, Response, get, patch, post},
     imports::send,
 };
 
@@ -100,14 +100,75 @@ async fn the_guide_takes_the_currency_and_a_plan() {
     assert!(root.open("/admin/plans").await.words().contains("£120"));
 }
 
-#[tokio::test]
-async fn today_leads_back_to_the_guide_until_its_last_step_is_done() {
+async fn today_leads_to_the_guide(root: &mut Browser<'_>) -> bool {
+    root.open("/admin/today").await.links("/admin/setup") == ["/admin/setup"]
+}
+
+/// Saves the step before the last, and returns the page that it leads to.
+async fn choose_access(root: &mut Browser<'_>) -> Response {
     const ACCESS: &str = "/admin/setup/access";
+    let access = root.open(ACCESS).await.form(ACCESS).fill("policy", "invitation");
+    let saved = root.submit(&access).await;
+    root.follow(&saved).await
+}
+
+/// Sets the rate of desks on a page of the guide, and returns that page again.
+async fn set_desk_rate(root: &mut Browser<'_>, step: &Response) -> Response {
+    let rate = step.form("/admin/rates/desk").fill("amount", "25").fill("currency", "EUR");
+    let saved = root.submit(&rate).await;
+    root.follow(&saved).await
+}
+
+/// Follows the last step's link, and books tomorrow for a customer.
+async fn book_from(root: &mut Browser<'_>, step: &Response) -> Response {
+    const SHEET: &str = "/admin/spaces/nevsky/book";
+    let link = step.links(SHEET).remove(0);
+    let sheet = root.open(&format!("{link}&date=2026-03-03")).await.form(SHEET);
+    let booked = root.submit(&sheet.fill("guest/name", "Quokka Ltd")).await;
+    root.follow(&booked).await
+}
+
+#[tokio::test]
+async fn today_leads_back_to_the_guide_until_a_first_priced_booking() {
     let app = Fixture::with_space().await;
     let mut root = admin(&app).await;
-    assert_eq!(root.open("/admin/today").await.links("/admin/setup"), ["/admin/setup"]);
+    assert!(today_leads_to_the_guide(&mut root).await);
 
-    let access = root.open(ACCESS).await.form(ACCESS).fill("policy", "invitation");
-    assert_eq!(root.submit(&access).await.status, 303);
-    assert!(root.open("/admin/today").await.links("/admin/setup").is_empty());
+    let step = choose_access(&mut root).await;
+    let step = set_desk_rate(&mut root, &step).await;
+    assert!(today_leads_to_the_guide(&mut root).await);
+
+    let done = book_from(&mut root, &step).await;
+    assert!(done.words().contains("Your first booking is made"), "{}", done.words());
+    assert_eq!(read(&app, "admin/bookings").await["items"][0]["amount"], "25.00");
+    assert!(!today_leads_to_the_guide(&mut root).await);
+}
+
+#[tokio::test]
+async fn a_free_booking_ends_the_guide_only_where_there_is_no_rate() {
+    let app = Fixture::with_space().await;
+    let mut root = admin(&app).await;
+    let step = choose_access(&mut root).await;
+
+    book_from(&mut root, &step).await;
+    assert!(!today_leads_to_the_guide(&mut root).await);
+
+    set_desk_rate(&mut root, &step).await;
+    assert!(today_leads_to_the_guide(&mut root).await);
+}
+
+#[tokio::test]
+async fn a_cancelled_first_booking_does_not_bring_the_guide_back() {
+    let app = Fixture::with_space().await;
+    let mut root = admin(&app).await;
+    let step = choose_access(&mut root).await;
+    let step = set_desk_rate(&mut root, &step).await;
+    book_from(&mut root, &step).await;
+
+    let bookings = read(&app, "admin/bookings").await;
+    let path =
+        format!("/admin/bookings/{}/cancel", bookings["items"][0]["id"].as_str().expect("an id"));
+    let form = root.open(&path).await.form(&path);
+    assert_eq!(root.submit(&form).await.status, 303);
+    assert!(!today_leads_to_the_guide(&mut root).await);
 }

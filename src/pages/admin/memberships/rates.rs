@@ -27,7 +27,7 @@ use crate::shared::{alert::alert, context::PageContext, draft::Draft, field::Fie
 /// The most places whose own price a sentence names.
 const MAX_NAMED: usize = 5;
 
-pub(super) struct RatesCard<'a> {
+pub(in crate::admin) struct RatesCard<'a> {
     pub(super) ctx: &'a PageContext,
     pub(super) prices: &'a Prices,
     pub(super) places: &'a [Desk],
@@ -57,8 +57,17 @@ pub(in crate::admin) fn later_start(ctx: &PageContext, prices: &Prices) -> Optio
     (first > prices.current).then(|| ctx.locale.t_with("rates-begin", &[("month", month.into())]))
 }
 
-impl RatesCard<'_> {
-    pub(super) fn show(&self) -> Markup {
+impl<'a> RatesCard<'a> {
+    /// The card for a page without plans.
+    pub(in crate::admin) fn new(
+        ctx: &'a PageContext,
+        prices: &'a Prices,
+        places: &'a [Desk],
+    ) -> Self {
+        Self { ctx, prices, places, open_plan: None, sent: None }
+    }
+
+    pub(in crate::admin) fn show(&self) -> Markup {
         let Self { ctx, prices, places, .. } = *self;
         if !are_offered(ctx) {
             return html! {};

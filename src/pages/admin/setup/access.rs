@@ -7,7 +7,7 @@ use maud::html;
 use mesto_api::{accounts::wire::settings::SettingsBody, problem::Problem};
 use mesto_booking::model::Registration;
 
-use super::{SetupStep, language, page, space_in};
+use super::{SetupProgress, SetupStep, language, page, space_in};
 use crate::{
     PageResult,
     admin::{
@@ -107,7 +107,10 @@ pub(crate) async fn save(admin_ctx: AdminContext, form: Form) -> PageResult {
     match saved.await {
         Ok(SettingsSaved::NotYet(review)) => Ok(review),
         Ok(SettingsSaved::Yes(_)) => {
-            Ok(redirect(&SetupStep::Access.next_link(&form.text("space")), Vec::new()))
+            // An owner who has imported bookings has nothing left to do in the last step.
+            let has_booked = SetupProgress::read(&admin_ctx).await?.has_first_booking;
+            let last_done = if has_booked { SetupStep::FirstBooking } else { SetupStep::Access };
+            Ok(redirect(&last_done.next_link(&form.text("space")), Vec::new()))
         }
         Err(failure) => {
             let problem = form.problem(ctx, failure)?;

@@ -5,6 +5,7 @@
 
 pub(crate) mod access;
 pub(crate) mod brand;
+pub(crate) mod first_booking;
 pub(crate) mod halls;
 pub(super) mod language;
 pub(crate) mod plans;
@@ -48,10 +49,11 @@ pub(super) enum SetupStep {
     Members,
     Bookings,
     Access,
+    FirstBooking,
 }
 
 impl SetupStep {
-    const ALL: [Self; 7] = [
+    const ALL: [Self; 8] = [
         Self::Brand,
         Self::Space,
         Self::Halls,
@@ -59,6 +61,7 @@ impl SetupStep {
         Self::Members,
         Self::Bookings,
         Self::Access,
+        Self::FirstBooking,
     ];
 
     /// The last segment of the step's path, and the messages of its title and its summary.
@@ -71,6 +74,7 @@ impl SetupStep {
             Self::Members => ("members", "files-members", "setup-members-summary"),
             Self::Bookings => ("bookings", "files-bookings", "setup-bookings-summary"),
             Self::Access => ("access", "setup-access", "setup-access-summary"),
+            Self::FirstBooking => ("first-booking", "setup-first", "setup-first-summary"),
         }
     }
 
@@ -105,6 +109,7 @@ struct SetupProgress {
     totals: Totals,
     has_settings: bool,
     has_plans_or_currency: bool,
+    has_first_booking: bool,
 }
 
 impl SetupProgress {
@@ -126,9 +131,11 @@ impl SetupProgress {
         let plans = service.plans(admin, Consistency::LOCAL).await?.value;
         let prices = service.prices(admin, Consistency::LOCAL).await?.value;
         let has_currency = prices.list.currency(prices.current).code().is_some();
+        let has_first_booking = first_booking::is_made(ctx, admin, totals.value, &prices).await?;
 
         Ok(totals.map(|totals| Self {
             has_plans_or_currency: has_currency || !plans.is_empty(),
+            has_first_booking,
             has_settings: language::has_chosen_settings(&settings),
             totals,
             branding: service.local_branding(),
@@ -145,14 +152,16 @@ impl SetupProgress {
             SetupStep::Members => self.totals.users > 1,
             SetupStep::Bookings => self.totals.bookings > 0,
             SetupStep::Access => self.has_settings,
+            SetupStep::FirstBooking => self.has_first_booking,
         }
     }
 
     /// The step to suggest: the one after the last that is done, since those before it were
     /// skipped.
     fn next(&self) -> Option<SetupStep> {
-        let after_last_done =
-            SetupStep::ALL.into_iter().rev().take_while(|step| !self.is_done(*step)).last();
+        // A booking can be made at any time, so it does not show that the steps before were seen.
+        let others = SetupStep::ALL.into_iter().filter(|step| *step != SetupStep::FirstBooking);
+        let after_last_done = others.rev().take_while(|step| !self.is_done(*step)).last();
         if after_last_done == Some(SetupStep::Brand) {
             return after_last_done;
         }
@@ -160,7 +169,8 @@ impl SetupProgress {
         // Nothing can be booked without these two, so they are suggested even if they were skipped.
         let needed =
             [SetupStep::Space, SetupStep::Halls].into_iter().find(|step| !self.is_done(*step));
-        needed.or(after_last_done)
+        let last = (!self.has_first_booking).then_some(SetupStep::FirstBooking);
+        needed.or(after_last_done).or(last)
     }
 }
 

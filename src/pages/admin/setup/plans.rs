@@ -1,4 +1,4 @@
-//! The step of the setup guide that asks for the currency and the membership plans.
+//! The step of the setup guide that asks for the currency, the standard rates and the plans.
 //!
 //! Its forms are those of "Invoicing" and "Plans and prices", which lead back here.
 
@@ -6,12 +6,12 @@ use axum::extract::RawQuery;
 use maud::{Markup, html};
 use mesto_service::Consistency;
 
-use super::{SetupStep, page, space_in};
+use super::{SetupStep, first_booking::has_rate, page, space_in};
 use crate::{
     PageResult,
     admin::{
         context::AdminContext,
-        memberships::plans,
+        memberships::{plans, rates::RatesCard},
         statements::{invoicing, price_fields},
     },
     shared::{calls::read, context::PageContext, field::Field},
@@ -22,6 +22,7 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
     let service = ctx.service();
     let saved = read(|consistency| service.plans(admin, consistency)).await?.indexed.value;
     let prices = service.prices(admin, Consistency::LOCAL).await?.value;
+    let places = service.places_in_use(admin, Consistency::LOCAL).await?.value;
     let currency = prices.list.currency(prices.current);
 
     let locale = &ctx.locale;
@@ -30,6 +31,7 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
         p.lead { (locale.t("setup-prices-why")) }
         @if let Some(code) = currency.code() {
             p { (locale.t("currency")) ": " a href=(invoicing::PATH) { (code) } }
+            (RatesCard::new(ctx, &prices, &places).show())
         } @else if price_fields::are_offered(ctx) {
             (currency_form(ctx))
         }
@@ -43,10 +45,9 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
             }
         }
         (plans::form_of_new_plan(&admin_ctx, &prices, saved.is_empty()).await?)
-        p.hint { a href=(plans::PATH) { (locale.t("setup-rates-hint")) } }
 
         // A main button beside a form that is still empty would seem to save it.
-        @if saved.is_empty() {
+        @if saved.is_empty() && !has_rate(&prices) {
             (SetupStep::Plans.skip_link(ctx, &space))
         } @else {
             p.actions {

@@ -84,3 +84,13 @@ setup-access = Wer beitreten darf
 setup-access-summary = Bis Sie wählen, kann sich jeder registrieren und buchen.
 setup-access-hint = Importierte und eingeladene Mitglieder können sich immer anmelden. Ohne Tarif gibt es kein Monatslimit.
 setup-domains-hint = Zum Beispiel example.com. Mitglieder müssen ihre Adresse dann vor dem Buchen bestätigen.
+
+# The last step of the guide
+setup-first = Erste Buchung
+setup-first-summary = Für einen Kunden buchen und den Preis sehen
+setup-first-why = Prüfen Sie Ihre Preise und buchen Sie für einen Kunden. Das Formular zeigt den Preis, bevor Sie bestätigen. Sie können einen erfundenen Namen verwenden und danach stornieren.
+setup-first-free = Ohne Standardpreis ist die Buchung kostenlos.
+setup-first-room = Raum buchen
+setup-first-desk = Platz buchen
+setup-first-parking = Parkplatz buchen
+setup-first-done = Ihre erste Buchung steht. „Heute“ zeigt, wer kommt, und „Monatsabschluss“, was abzurechnen ist.

@@ -84,3 +84,13 @@ setup-access = Who may join
 setup-access-summary = Until you choose, anybody can register and book.
 setup-access-hint = Imported and invited members can always sign in. A member without a plan has no monthly limit.
 setup-domains-hint = Such as example.com. Members must then verify their address before they book.
+
+# The last step of the guide
+setup-first = First booking
+setup-first-summary = Book for a customer, and see the price
+setup-first-why = Check your rates, and book for a customer. The form shows the price before you confirm. You can use a made-up name, and cancel afterwards.
+setup-first-free = Without a rate, the booking is free.
+setup-first-room = Book a room
+setup-first-desk = Book a desk
+setup-first-parking = Book a parking space
+setup-first-done = Your first booking is made. Today shows who is coming, and Month’s end what to invoice.

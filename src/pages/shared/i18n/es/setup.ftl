@@ -84,3 +84,13 @@ setup-access = Quién puede unirse
 setup-access-summary = Hasta que elijas, cualquiera puede registrarse y reservar.
 setup-access-hint = Los miembros importados e invitados siempre pueden entrar. Sin plan no hay límite mensual.
 setup-domains-hint = Por ejemplo, example.com. Los miembros deberán verificar su dirección antes de reservar.
+
+# The last step of the guide
+setup-first = Primera reserva
+setup-first-summary = Reserve para un cliente y vea el precio
+setup-first-why = Revise sus tarifas y reserve para un cliente. El formulario muestra el precio antes de confirmar. Puede usar un nombre inventado y cancelar después.
+setup-first-free = Sin tarifa, la reserva es gratuita.
+setup-first-room = Reservar una sala
+setup-first-desk = Reservar un puesto
+setup-first-parking = Reservar una plaza de aparcamiento
+setup-first-done = Su primera reserva está hecha. «Hoy» muestra quién viene, y «Cierre de mes», qué facturar.

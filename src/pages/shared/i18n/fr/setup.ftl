@@ -84,3 +84,13 @@ setup-access = Qui peut s’inscrire
 setup-access-summary = Tant que vous n’avez pas choisi, tout le monde peut s’inscrire et réserver.
 setup-access-hint = Les membres importés et invités peuvent toujours se connecter. Sans formule, il n’y a pas de limite mensuelle.
 setup-domains-hint = Par exemple example.com. Les membres devront vérifier leur adresse avant de réserver.
+
+# The last step of the guide
+setup-first = Première réservation
+setup-first-summary = Réservez pour un client et voyez le prix
+setup-first-why = Vérifiez vos tarifs, puis réservez pour un client. Le formulaire affiche le prix avant la confirmation. Vous pouvez utiliser un nom inventé et annuler ensuite.
+setup-first-free = Sans tarif, la réservation est gratuite.
+setup-first-room = Réserver une salle
+setup-first-desk = Réserver un poste
+setup-first-parking = Réserver une place de parking
+setup-first-done = Votre première réservation est faite. « Aujourd’hui » montre qui vient, et « Clôture du mois » ce qu’il faut facturer.
