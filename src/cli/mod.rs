@@ -330,8 +330,9 @@ fn execute(command: Command) -> anyhow::Result<ExitCode> {
 
 async fn demo(args: &DemoArgs) -> anyhow::Result<ExitCode> {
     let client = args.cluster.client()?;
+    let other_data = demo::other_data(&client).await?;
     if !args.force
-        && let Some(found) = demo::other_data(&client).await?
+        && let Some(found) = &other_data
     {
         let refusal =
             format!("the cluster is in use (it has {found}), so the example was not added");
@@ -344,9 +345,20 @@ async fn demo(args: &DemoArgs) -> anyhow::Result<ExitCode> {
     }
 
     let mut lines = demo::fill(&client).await?;
+    let config = args.cluster.load_config().ok();
+    let mailbox = config.and_then(|config| demo::Mailbox::of(config.mail_folders()));
+    // The emails of a cluster in use are those of real people. With `--server`, the configuration
+    // may be that of another cluster.
+    if other_data.is_none()
+        && args.cluster.server.is_empty()
+        && let Some(mailbox) = &mailbox
+    {
+        match mailbox.show_in_browser() {
+            Ok(()) => lines.push("its emails are under Manage → Example emails".to_owned()),
+            Err(error) => lines.push(format!("its emails cannot be shown in the browser: {error}")),
+        }
+    }
     if args.large {
-        let config = args.cluster.load_config().ok();
-        let mailbox = config.as_ref().and_then(demo::Mailbox::of);
         lines.extend(demo::large::fill(&client, mailbox, args.scale.into()).await?);
     }
 

@@ -241,6 +241,17 @@ impl Config {
             .map_or_else(|| node.data.clone(), |value| expand_home(value.into()))
     }
 
+    /// The folder to which the node with this data directory writes emails, unless it has a mail
+    /// server.
+    pub fn mail_folder(&self, data_dir: &Path) -> PathBuf {
+        self.mail.spool.clone().unwrap_or_else(|| data_dir.join("mail"))
+    }
+
+    /// That folder of each node.
+    pub fn mail_folders(&self) -> Vec<PathBuf> {
+        self.nodes.iter().map(|node| self.mail_folder(&self.data_dir(node))).collect()
+    }
+
     /// The secret that nodes authenticate each other with: from the environment, or its file.
     pub fn cluster_secret(&self) -> Result<Secret, SecretError> {
         Secret::load(CLUSTER_SECRET_VARIABLE, &self.security.secret_file)

@@ -4,10 +4,13 @@
 
 use std::collections::BTreeSet;
 use std::fs;
+use std::io;
 use std::path::PathBuf;
 use std::time::{Duration, Instant};
 
-use crate::config::Config;
+use mesto_service::use_cases::mail::mark_as_example;
+
+use super::ADMIN;
 
 /// How long a node may take to write an email. A node that has a mail server never writes one.
 const DELIVERY_TIMEOUT: Duration = Duration::from_secs(10);
@@ -23,12 +26,14 @@ pub struct Mailbox {
 impl Mailbox {
     /// `None` unless this process can read the folder of every node, since any node may get a
     /// request.
-    pub fn of(config: &Config) -> Option<Self> {
-        let spool = &config.mail.spool;
-        let folder = |node| spool.clone().unwrap_or(config.data_dir(node).join("mail"));
-        let folders: Vec<PathBuf> = config.nodes.iter().map(folder).collect();
+    pub fn of(folders: Vec<PathBuf>) -> Option<Self> {
         let is_readable = folders.iter().all(|path| fs::read_dir(path).is_ok());
         is_readable.then_some(Self { folders })
+    }
+
+    /// Lets the example's administrator read the emails in the browser.
+    pub fn show_in_browser(&self) -> io::Result<()> {
+        self.folders.iter().try_for_each(|folder| mark_as_example(folder, ADMIN.0))
     }
 
     /// The files of all emails so far.

@@ -105,8 +105,16 @@ async fn prepare(client: &Client, config: &Config, large: bool) -> anyhow::Resul
 
     if demo::other_data(client).await?.is_none() {
         demo::fill(client).await?;
+
+        // `MESTO_DATA_DIR` does not reach these nodes, and may name a node of a real cluster.
+        let folders = config.nodes.iter().map(|node| config.mail_folder(&node.data));
+        let mailbox = demo::Mailbox::of(folders.collect());
+        if let Some(mailbox) = &mailbox {
+            mailbox.show_in_browser().context("cannot write to the folder for emails")?;
+        }
+
         if large {
-            demo::large::fill(client, demo::Mailbox::of(config), 1).await?;
+            demo::large::fill(client, mailbox, 1).await?;
         }
     }
     Ok(demo::exists(client, demo::ADMIN.0).await?)

@@ -303,7 +303,7 @@ impl Layers<'_> {
     }
 
     fn file_route(&self, config: &Config, from: &Sender) -> Result<Route, FieldError> {
-        let folder = config.mail.spool.clone().unwrap_or_else(|| self.local.data_dir.join("mail"));
+        let folder = config.mail_folder(&self.local.data_dir);
         let open = |path: PathBuf, kind| {
             FileTransport::open(&path, kind, from.clone(), MAIL_FOLDER_EMAILS).map_err(|why| {
                 let detail = format!("cannot open the folder for emails: {why}");

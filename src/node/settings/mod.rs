@@ -284,6 +284,11 @@ impl Configurator for LiveSettings {
         self.current().config.webhooks.allowed_networks.clone()
     }
 
+    fn mail_folders(&self) -> Vec<PathBuf> {
+        let writes_files = matches!(self.current().route, Route::Files { .. });
+        if writes_files { self.local.config.mail_folders() } else { Vec::new() }
+    }
+
     fn send_now<'a>(&'a self, email: &'a Email) -> BoxFuture<'a, Result<String, String>> {
         async move {
             let current = self.current();

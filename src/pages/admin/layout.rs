@@ -4,7 +4,7 @@ use maud::{Markup, html};
 use mesto_booking::model::{Role, Space};
 use mesto_booking::values::{SpaceId, gate};
 
-use super::{settings, spaces::first::ANY_SPACE};
+use super::{mailbox, settings, spaces::first::ANY_SPACE};
 use crate::admin::statements::way_back;
 use crate::shared::{
     context::PageContext,
@@ -25,6 +25,7 @@ pub(super) enum Section {
     Usage,
     Statement,
     Audit,
+    Mailbox,
     Spaces,
     Places,
     Plans,
@@ -46,7 +47,7 @@ struct Entry {
 /// A section, with the path of its first page and its message.
 type Tab = (Section, &'static str, &'static str);
 
-const DAILY_WORK: [Entry; 5] = [
+const DAILY_WORK: [Entry; 6] = [
     Entry {
         message: "admin-today",
         icon: "clock",
@@ -83,6 +84,11 @@ const DAILY_WORK: [Entry; 5] = [
             (Section::Usage, "/admin/usage", "usage"),
             (Section::Audit, "/admin/audit", "admin-audit"),
         ],
+    },
+    Entry {
+        message: "mailbox",
+        icon: "mail",
+        tabs: &[(Section::Mailbox, mailbox::PATH, "mailbox")],
     },
 ];
 
@@ -137,6 +143,7 @@ fn may_open(ctx: &PageContext, section: Section) -> bool {
         Section::Today | Section::Requests | Section::Bookings => true,
         Section::Users => sees_members(ctx),
         Section::Customers => ctx.service().is_enabled(gate::KNOWS_CUSTOMERS),
+        Section::Mailbox => mailbox::may_open(ctx),
         Section::Prices | Section::Invoicing if !ctx.service().is_enabled(gate::HAS_PRICES) => {
             false
         }

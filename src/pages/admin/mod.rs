@@ -26,6 +26,7 @@ mod inputs;
 mod invites;
 mod layout;
 pub(crate) mod mail;
+pub(crate) mod mailbox;
 mod meetings;
 mod memberships;
 mod outbox;

@@ -7,9 +7,9 @@ use mesto_api::App;
 
 use super::{
     audit, blocks, book_for, bookings, branding, bulk_cancel, cancel, cluster, customers,
-    desk_codes, editor, imports, invites, mail, meetings, memberships, outbox, people, places,
-    removal, review, room_rules, settings, setup, spaces, statements, statistics, today, undo,
-    webhooks,
+    desk_codes, editor, imports, invites, mail, mailbox, meetings, memberships, outbox, people,
+    places, removal, review, room_rules, settings, setup, spaces, statements, statistics, today,
+    undo, webhooks,
 };
 use crate::shared::route_table::RouteTable;
 
@@ -187,6 +187,7 @@ pub(crate) fn routes() -> Router<Arc<App>> {
         .get("/admin/mail", mail::show)
         .post("/admin/mail", mail::save)
         .post("/admin/mail/test", mail::test)
+        .get("/admin/mailbox", mailbox::show)
         .get("/admin/letters", outbox::list)
         .post("/admin/letters/{id}/{action}", outbox::decide)
         // Single sign-on.

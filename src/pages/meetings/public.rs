@@ -17,6 +17,7 @@ use mesto_service::use_cases::{NewRequest, PublicRoom, PublicRooms};
 use super::questions;
 use crate::{
     PageError, PageResult,
+    admin::mailbox,
     memberships::amounts,
     shared::{
         alert::alert,
@@ -103,7 +104,7 @@ async fn page(
     let title = locale.t_with("request-title", &[("space", all.name.to_string().into())]);
     let main = html! {
         h1 { (title) }
-        @if !ctx.service().has_mail_server() { p.alert { (locale.t("request-no-mail")) } }
+        @if !can_confirm(ctx) { p.alert { (locale.t("request-no-mail")) } }
         @if let Some(room) = chosen {
             section.narrow.roomy {
                 h2 { (room.desk.label) }
@@ -326,12 +327,23 @@ pub(crate) async fn create(
 
 /// The page after a request was sent, which says to look for the email.
 pub(crate) async fn sent(ctx: PageContext) -> PageResult {
-    let (title, why) = if ctx.service().has_mail_server() {
+    let (title, why) = if can_confirm(&ctx) {
         ("request-sent", "request-sent-why")
     } else {
         ("problem-mail-off", "request-no-mail")
     };
     let title = ctx.locale.t(title);
-    let main = html! { section.narrow { h1 { (title) } p.lead { (ctx.locale.t(why)) } } };
+    let main = html! {
+        section.narrow {
+            h1 { (title) }
+            p.lead { (ctx.locale.t(why)) }
+            @if ctx.service().has_example_emails() { (mailbox::note(&ctx)) }
+        }
+    };
     Ok(Page::new(title, NavItem::Elsewhere, main).show(&ctx))
+}
+
+/// Whether the email that confirms a request can be read anywhere.
+pub(crate) fn can_confirm(ctx: &PageContext) -> bool {
+    ctx.service().has_mail_server() || ctx.service().has_example_emails()
 }

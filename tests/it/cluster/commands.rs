@@ -63,6 +63,33 @@ async fn demo_runs_twice_until_the_cluster_is_in_use() {
     run(&cluster, &["demo", "--force"], 0);
 }
 
+/// Whether `demo` has marked the node's emails as those of an example.
+fn shows_emails(cluster: &Cluster) -> bool {
+    cluster.data(1).join("mail/.example").exists()
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn demo_shows_the_emails_of_an_unused_cluster() {
+    let cluster = Cluster::prepare(1, "").begin().await;
+    // The configuration need not be that of the server.
+    run(&cluster, &["demo", "--server", &cluster.address(1)], 0);
+    assert!(!shows_emails(&cluster));
+
+    run(&cluster, &["demo"], 0);
+    assert!(shows_emails(&cluster));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn demo_never_shows_the_emails_of_a_cluster_in_use() {
+    let cluster = Cluster::prepare(1, "").begin().await;
+    cluster.person("anna").await;
+
+    for flag in ["--if-unused", "--force"] {
+        run(&cluster, &["demo", flag], 0);
+        assert!(!shows_emails(&cluster), "{flag}");
+    }
+}
+
 #[tokio::test(flavor = "multi_thread")]
 async fn an_unoptimised_node_says_so_once_and_load_names_it() {
     let cluster = Cluster::prepare(1, "").begin().await;

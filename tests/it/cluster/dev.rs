@@ -147,6 +147,22 @@ async fn the_cluster_fails_over_stops_whole_and_keeps_its_data() {
 }
 
 #[test]
+fn only_its_own_emails_are_marked_as_an_example() {
+    let folder = tempfile::tempdir().expect("a temporary directory");
+    let dir = folder.path().join("dev");
+    let dev_emails = dir.join("node-1/mail");
+    Dev::start(&dir, &["--nodes", "1", "--port", &free_ports(4).to_string()]).stop("TERM");
+    fs::remove_file(dev_emails.join(".example")).expect("the first run has marked them");
+
+    // `MESTO_DATA_DIR` now names the directory of another node.
+    let other_emails = dir.join("shared/mail");
+    fs::create_dir_all(&other_emails).expect("the folder is writable");
+    Dev::start(&dir, &[]).stop("TERM");
+    assert!(dev_emails.join(".example").exists());
+    assert!(!other_emails.join(".example").exists());
+}
+
+#[test]
 fn no_node_outlives_a_killed_dev() {
     let folder = tempfile::tempdir().expect("a temporary directory");
     let port = free_ports(1);

@@ -2,7 +2,11 @@
 //!
 //! They use a node's real settings and a mock mail server.
 
-use std::{collections::BTreeSet, path::Path, sync::Arc};
+use std::{
+    collections::BTreeSet,
+    path::{Path, PathBuf},
+    sync::Arc,
+};
 
 use axum::http::StatusCode;
 use futures_util::{FutureExt, future::BoxFuture};
@@ -69,6 +73,10 @@ impl Configurator for Settings {
 
     fn callable_networks(&self) -> Vec<IpNetwork> {
         self.live.callable_networks()
+    }
+
+    fn mail_folders(&self) -> Vec<PathBuf> {
+        self.live.mail_folders()
     }
 
     fn send_now<'a>(&'a self, email: &'a Email) -> BoxFuture<'a, Result<String, String>> {

@@ -29,6 +29,7 @@ mod limits;
 mod links;
 mod lived_week;
 pub(crate) mod mail;
+mod mailbox;
 mod members;
 mod membership_dates;
 mod memberships;

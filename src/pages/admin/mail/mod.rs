@@ -17,6 +17,7 @@ use self::provider::{MailProvider, overriding_nodes, value};
 use super::{
     context::AdminContext,
     layout::{Section, page},
+    mailbox,
 };
 use crate::{
     PageResult,
@@ -56,6 +57,9 @@ pub(crate) fn not_set_up(ctx: &PageContext) -> Markup {
                     " " (ctx.locale.t("mail-not-set-up-why"))
                 }
                 a.button.small href=(PATH) { (ctx.locale.t("mail-set-up")) }
+                @if mailbox::may_open(ctx) {
+                    a.button.small href=(mailbox::PATH) { (ctx.locale.t("mailbox")) }
+                }
             }
         }
     }

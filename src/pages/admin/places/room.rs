@@ -125,7 +125,7 @@ fn public_link(view: &PlaceView<'_>, room: &ShownRoom) -> Markup {
         @if room.is_open_to_requests {
             div.fold-content {
                 (link.show(ctx, None))
-                @if !ctx.service().has_mail_server() {
+                @if !public::can_confirm(ctx) {
                     p.alert {
                         (locale.t("room-public-no-mail")) " "
                         a href="/admin/letters" { (locale.t("letters")) }

@@ -8,6 +8,7 @@ mod stored;
 
 use std::{
     collections::{BTreeMap, BTreeSet},
+    path::PathBuf,
     sync::Arc,
 };
 
@@ -56,6 +57,12 @@ pub trait Configurator: Send + Sync + 'static {
     fn origin(&self) -> StatedOrigin;
 
     fn callable_networks(&self) -> Vec<IpNetwork>;
+
+    /// The folders to which the cluster's nodes write emails, as if all were on this machine. There
+    /// are none unless this node writes emails to files.
+    fn mail_folders(&self) -> Vec<PathBuf> {
+        Vec::new()
+    }
 
     /// Sends an email at once. Returns the server's reply, or why it was not sent.
     fn send_now<'a>(&'a self, email: &'a Email) -> BoxFuture<'a, Result<String, String>>;

@@ -84,3 +84,10 @@ field-public-url-malformed = Geben Sie eine Adresse ohne Pfad ein, etwa https://
 field-smtp-password-malformed = Geben Sie eine Zeile mit höchstens 2048 Zeichen ein.
 field-smtp-oauth-client-secret-malformed = { field-smtp-password-malformed }
 field-smtp-oauth-client-id-malformed = Geben Sie eine Zeile mit höchstens 512 Zeichen ein.
+
+# The emails of an example cluster
+mailbox = Beispiel-E-Mails
+mailbox-why = Dieses Beispiel hat keinen Mailserver. Deshalb stehen hier die E-Mails, die es senden würde, die neueste zuerst. Ihre Links funktionieren.
+mailbox-empty = Noch wurde keine E-Mail geschrieben. Buchen Sie einen Platz, dann erscheint hier die Bestätigung.
+mailbox-to = An { $address }
+mailbox-note = Dies ist ein Beispiel, deshalb wird die E-Mail nicht gesendet. Melden Sie sich als Administrator an, um sie zu lesen:

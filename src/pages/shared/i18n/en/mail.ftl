@@ -84,3 +84,10 @@ field-public-url-malformed = Enter an address without a path, such as https://de
 field-smtp-password-malformed = Enter one line of at most 2,048 characters.
 field-smtp-oauth-client-secret-malformed = { field-smtp-password-malformed }
 field-smtp-oauth-client-id-malformed = Enter one line of at most 512 characters.
+
+# The emails of an example cluster
+mailbox = Example emails
+mailbox-why = This example has no mail server, so the emails that it would send are here, newest first. Their links work.
+mailbox-empty = No email has been written yet. Book a desk, and its confirmation appears here.
+mailbox-to = To { $address }
+mailbox-note = This is an example, so the email is not sent. Sign in as its administrator to read it:

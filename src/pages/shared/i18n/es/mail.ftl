@@ -84,3 +84,10 @@ field-public-url-malformed = Escriba una dirección sin ruta, como https://desks
 field-smtp-password-malformed = Introduzca una línea de 2048 caracteres como máximo.
 field-smtp-oauth-client-secret-malformed = { field-smtp-password-malformed }
 field-smtp-oauth-client-id-malformed = Introduzca una línea de 512 caracteres como máximo.
+
+# The emails of an example cluster
+mailbox = Correos del ejemplo
+mailbox-why = Este ejemplo no tiene servidor de correo, así que aquí están los correos que enviaría, del más reciente al más antiguo. Sus enlaces funcionan.
+mailbox-empty = Aún no se ha escrito ningún correo. Reserve un puesto y la confirmación aparecerá aquí.
+mailbox-to = Para { $address }
+mailbox-note = Esto es un ejemplo, así que el correo no se envía. Inicie sesión como administrador para leerlo:

@@ -84,3 +84,10 @@ field-public-url-malformed = Saisissez une adresse sans chemin, comme https://de
 field-smtp-password-malformed = Saisissez une ligne de 2048 caractères au plus.
 field-smtp-oauth-client-secret-malformed = { field-smtp-password-malformed }
 field-smtp-oauth-client-id-malformed = Saisissez une ligne de 512 caractères au plus.
+
+# The emails of an example cluster
+mailbox = E-mails de l’exemple
+mailbox-why = Cet exemple n’a pas de serveur de messagerie. Voici donc les e-mails qu’il enverrait, du plus récent au plus ancien. Leurs liens fonctionnent.
+mailbox-empty = Aucun e-mail n’a encore été écrit. Réservez un poste, et sa confirmation apparaîtra ici.
+mailbox-to = À { $address }
+mailbox-note = Ceci est un exemple, l’e-mail n’est donc pas envoyé. Connectez-vous comme administrateur pour le lire :

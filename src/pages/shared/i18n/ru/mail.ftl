@@ -84,3 +84,10 @@ field-public-url-malformed = Введите адрес без пути, напр
 field-smtp-password-malformed = Введите одну строку не длиннее 2048 символов.
 field-smtp-oauth-client-secret-malformed = { field-smtp-password-malformed }
 field-smtp-oauth-client-id-malformed = Введите одну строку не длиннее 512 символов.
+
+# The emails of an example cluster
+mailbox = Письма примера
+mailbox-why = У этого примера нет почтового сервера, поэтому письма, которые он отправил бы, собраны здесь, начиная с новых. Ссылки в них работают.
+mailbox-empty = Писем пока нет. Забронируйте стол, и здесь появится подтверждение.
+mailbox-to = Кому: { $address }
+mailbox-note = Это пример, поэтому письмо не отправляется. Чтобы прочитать его, войдите как администратор:
