@@ -222,7 +222,7 @@ struct DemoArgs {
     /// Succeed without doing anything if the cluster has other accounts or spaces
     #[arg(long, conflicts_with = "force")]
     if_unused: bool,
-    /// Also add a second space of a real size: 300 members, 200 desks, rooms, a year of bookings and a busy today
+    /// Also add a second space of a real size: 300 members, 200 desks, rooms, prices, months of bookings and a busy today
     #[arg(long)]
     large: bool,
     /// With --large: multiply its members and desks

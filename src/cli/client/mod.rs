@@ -11,6 +11,7 @@
 
 mod args;
 mod failover;
+mod page_form;
 pub(super) mod probe;
 mod transport;
 
@@ -27,6 +28,7 @@ use thiserror::Error;
 
 pub use args::ClusterArgs;
 pub(super) use failover::{NodeFailure, RequestAttempts};
+pub(super) use page_form::PageSession;
 pub use reqwest::Method;
 pub(super) use transport::NO_TLS;
 pub use transport::{Server, TlsArgs, Transport};

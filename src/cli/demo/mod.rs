@@ -6,14 +6,22 @@
 //! The passwords are public. `mesto demo` is the only way to these accounts; no node creates them
 //! by itself, and the command refuses a cluster that is in use.
 
+mod accounts;
 mod bookings;
+mod building;
+mod calendar;
+mod customers;
 mod floor_plan;
+mod front_desk;
 mod imports;
 pub mod large;
 mod mailbox;
 mod members;
 mod memberships;
+mod pictures;
+mod prices;
 mod requests;
+mod sessions;
 
 use serde_json::{Value, json};
 
@@ -52,7 +60,7 @@ pub async fn other_data(client: &Client) -> Result<Option<String>, ClientError> 
 
     let spaces = first_page(client, "/api/v1/admin/spaces").await?;
     let is_other = |space: &&Value| {
-        [(SPACE, SPACE_NAME), (large::SPACE, large::NAME)]
+        [(SPACE, SPACE_NAME), (building::SPACE, building::NAME)]
             .iter()
             .all(|(slug, name)| space["slug"] != *slug || space["name"] != *name)
     };
@@ -116,10 +124,10 @@ async fn add_memberships(client: &Client, space: &Value) -> Result<Vec<String>, 
     ];
 
     // Only she can agree to be shown. Her password may have been changed since an earlier run.
-    if let Some(admin) = large::sign_in(client, ADMIN).await? {
+    if let Some(admin) = sessions::sign_in(client, ADMIN).await? {
         let body = json!({ "show_on_plan": true });
         admin.expect(Method::PATCH, "/api/v1/me", Some(&body)).await?;
-        large::sign_out(&admin).await?;
+        sessions::sign_out(&admin).await?;
         lines.push(format!("{} is shown on the plan when she books", ADMIN.0));
     }
     Ok(lines)

@@ -3,17 +3,18 @@
 //! A refused request is left out, because a cluster that is in use may have settings or bookings
 //! that forbid it.
 
-use jiff::{ToSpan, ZonedDateTime};
 use serde_json::{Value, json};
 
 use super::{
     Mailbox,
-    bookings::{EVENING, Hours, LUNCH},
-    large::SPACE,
+    bookings::{EVENING, LUNCH},
+    building::SPACE,
+    calendar::{Calendar, Hours},
 };
 use crate::cli::{Client, Method};
 
-/// A request expires at its start, so each lies some days ahead.
+/// A request expires at its start, so each lies some days ahead. Those at the same hours are three days
+/// apart, because one that falls on a weekend moves to Monday.
 pub(super) struct DemoRequest {
     days_ahead: i32,
     hours: Hours,
@@ -39,23 +40,18 @@ pub(super) fn rules() -> Value {
     json!({ "slot_minutes": 30, "approval": true, "public_requests": true, "questions": [purpose] })
 }
 
-/// The room that needs approval, and the present in its time zone.
+/// The room that needs approval.
 pub(super) struct Boardroom<'a> {
     pub(super) id: &'a str,
-    pub(super) now: &'a ZonedDateTime,
+    pub(super) calendar: &'a Calendar,
 }
 
 impl Boardroom<'_> {
     fn body(&self, request: &DemoRequest) -> anyhow::Result<Value> {
-        let date = self.now.date().saturating_add(request.days_ahead.days());
-        let at = |hour| {
-            let time = date.at(hour, 0, 0, 0).to_zoned_datetime(self.now.time_zone().clone());
-            time.map(|zoned| zoned.timestamp().to_string())
-        };
-        Ok(json!({
-            "desk": self.id, "starts_at": at(request.hours.0)?, "ends_at": at(request.hours.1)?,
-            "answers": { "purpose": request.purpose },
-        }))
+        let date = self.calendar.working_day(request.days_ahead);
+        let mut body = self.calendar.booking(self.id, date, request.hours)?;
+        body["answers"] = json!({ "purpose": request.purpose });
+        Ok(body)
     }
 
     /// Returns whether the request was accepted.

@@ -43,7 +43,7 @@ pub(super) struct DevArgs {
     /// The port of the first node of a new cluster; the others take the next ones, and peer ports begin 100 higher [default: 8101]
     #[arg(long, value_name = "P", value_parser = value_parser!(u16).range(1..))]
     port: Option<u16>,
-    /// Also add a second example space of a real size, with 300 members and a year of bookings
+    /// Also add a second example space of a real size, with 300 members, prices and months of bookings
     #[arg(long)]
     large: bool,
 }

@@ -38,6 +38,12 @@ const toast = (page, text) => page.locator(".toast", { hasText: text });
 /** Waits until the sheet shows the node's answer to its present values. */
 const settled = (page) => page.locator("#sheet[data-current]:not([aria-busy])").waitFor();
 
+/** Confirms what a desk costs. The example has no rates if an earlier journey has chosen a currency, and then nothing is asked. */
+async function confirmAmount(page) {
+  const { rates } = await api("GET", "/admin/invoicing", { token: await token(ADMIN) });
+  if (rates.length) await page.getByRole("button", { name: "Confirm for €24.00" }).click();
+}
+
 /** Removes the spaces of other journeys, and cancels the example member's bookings of the coming days, as in a new cluster. */
 async function tidy() {
   const [admin, member] = [await token(ADMIN), await token(MEMBER)];
@@ -185,6 +191,7 @@ export const alone = {
     assert.ok(await onFirstScreen(page.locator("#walk-in")));
     await page.fill("[name='guest/name']", "Walter Walk-in");
     await page.getByRole("button", { name: "Seat guest" }).click();
+    await confirmAmount(page);
     await toast(page, /Walter Walk-in is seated at [GFS]-\d+/).waitFor();
     assert.ok(await onFirstScreen(page.locator(".toast")));
 
@@ -214,7 +221,7 @@ export const alone = {
     const page = await open(ADMIN);
     const [{ id }] = (await api("GET", "/admin/users?q=farid.fischer", { token: await token(ADMIN) })).items;
     await page.goto(`/admin/users/${id}`);
-    await page.locator("#passes > details summary").click();
+    await page.click("#passes details:has([name=unit]) > summary");
     await page.selectOption("#passes [name=kinds]", "room");
     assert.equal(await page.inputValue("#passes [name=unit]"), "hours");
     await page.locator("#passes form:has([name=unit]) button").click();
@@ -283,6 +290,7 @@ export const alone = {
     await session.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
     assert.ok((await width()) > 2 * before, "two fingers zoom the plan");
     await page.getByRole("button", { name: "Book any free desk" }).click();
+    await confirmAmount(page);
     await page.waitForURL(/\/bookings\/.*done=booked/);
     clean(page);
   },
