@@ -211,7 +211,7 @@ clear-on = Есть ещё: продолжить с { $at }
 
 ## Люди
 user-role = Роль
-user-since = Дата регистрации
+user-since = С нами с
 user-unproven = Адрес не подтверждён
 user-give-role = Изменить
 user-bar = Закрыть доступ
