@@ -10,12 +10,11 @@ const ahead = [2, 3, 4, 5, 6, 7, 8].find((days) => new Date(day(days)).getUTCDay
 
 /**
  * @param {string} desk
- * @param {number} days after the day of the pictures
  * @param {number} from hour
  * @param {number} to hour
  */
-function booking(desk, days, from, to) {
-  const at = (/** @type {number} */ hour) => `${day(ahead + days)}T${hour}:00:00+03:00`;
+function booking(desk, from, to) {
+  const at = (/** @type {number} */ hour) => `${day(ahead)}T${hour}:00:00+03:00`;
   return { desk, starts_at: at(from), ends_at: at(to) };
 }
 
@@ -27,31 +26,6 @@ function firstOfMonth(months) {
 
 /** @param {Date} date */
 const dateOf = (date) => date.toISOString().slice(0, 10);
-
-/** Gives the large example's plans, and their overage, codes and prices. */
-async function addPrices() {
-  const admin = await token(ADMIN);
-  await api("PATCH", "/admin/invoicing", { token: admin, body: { currency: "EUR" } });
-
-  const fees = { "Flex 40": "120", "Flex 100": "190", "Ten days": "150", Unlimited: "290" };
-  const prices = { "DESK-HOURS": "3", "DESK-DAYS": "20", "ROOM-HOURS": "18", TEAM: "80", MEMBER: "240" };
-  const withCode = (/** @type {{ kinds: string[], unit: string }} */ allowance) => ({
-    ...allowance,
-    code: `${allowance.kinds[0]}-${allowance.unit}`.toUpperCase(),
-  });
-
-  for (const [list, usualCode] of [["plans", "MEMBER"], ["teams", "TEAM"]]) {
-    const { items } = await api("GET", `/admin/${list}`, { token: admin });
-    for (const { id, name, allowances } of items) {
-      const code = name in fees ? name.toUpperCase().replace(" ", "-") : usualCode;
-      await api("PATCH", `/admin/${list}/${id}`, { token: admin, body: { code, allowances: allowances.map(withCode) } });
-    }
-  }
-
-  for (const [name, amount] of Object.entries({ ...fees, ...prices })) {
-    await api("PUT", `/admin/prices/${name.toUpperCase().replace(" ", "-")}`, { token: admin, body: { amount } });
-  }
-}
 
 /**
  * Gives a member of the large example a desk, and a later change of plan.
@@ -83,7 +57,7 @@ async function reviewPause(page, member, suffix) {
 }
 
 /**
- * Books a third of the first hall's desks, and gives the member a hold, a series and a booking.
+ * Books a third of the first hall's desks.
  * @returns {Promise<string>} the hall's id
  */
 async function fill() {
@@ -91,16 +65,9 @@ async function fill() {
   const [hall] = (await api("GET", "/spaces/nevsky", { token: member })).halls;
   const desks = hall.desks.map((/** @type {{ id: string }} */ desk) => desk.id);
   for (let at = 0; at < desks.length; at += 3) {
-    const body = booking(desks[at], 0, 10 + Math.floor((at % 7) / 5), 12 + (at % 7));
+    const body = booking(desks[at], 10 + Math.floor((at % 7) / 5), 12 + (at % 7));
     await api("POST", "/bookings", { token: await token(await somebody()), body });
   }
-  await api("POST", "/bookings", { token: member, body: booking(desks[1], 0, 14, 18) });
-  const series = { ...booking(desks[2], 2, 10, 18), every: "week", until: day(ahead + 16) };
-  await api("POST", "/bookings/series", { token: member, body: series });
-  const [other, wanted] = [await token(await somebody()), booking(desks[4], 1, 10, 14)];
-  const taken = await api("POST", "/bookings", { token: other, body: wanted });
-  await api("POST", "/waitlist", { token: member, body: { ...wanted, hold: true } });
-  await api("POST", `/bookings/${taken.id}/cancel`, { token: other });
   return hall.id;
 }
 
@@ -158,6 +125,8 @@ async function planMeeting(page, title) {
 }
 
 const { error } = await travel("pictures", async () => {
+  // It comes before anybody registers, because in a cluster in use it closes no month.
+  await addLargeExample();
   await prepare();
   const hall = await fill();
   for (const [language, suffix] of [["en", ""], ["ru", ".ru"]]) {
@@ -183,14 +152,13 @@ const { error } = await travel("pictures", async () => {
     await save(phone, `phone${suffix}`);
   }
 
-  await addLargeExample();
-  await addPrices();
   const member = await memberWithPlans();
   for (const [language, suffix] of [["en", ""], ["ru", ".ru"]]) {
     const admin = await person({ language });
     await admin.setViewportSize({ width: 1366, height: 800 });
     await signIn(admin, ADMIN);
-    const pages = { today: "/admin/today?space=foundry", people: "/admin/users", statement: "/admin/statement", rooms: "/admin/spaces/foundry/places" };
+    const statement = `/admin/statement?month=${dateOf(firstOfMonth(-1)).slice(0, 7)}`;
+    const pages = { today: "/admin/today?space=foundry", people: "/admin/users", statement, rooms: "/admin/spaces/foundry/places" };
     for (const [name, path] of Object.entries(pages)) {
       await admin.goto(path);
       await save(admin, name + suffix);
