@@ -51,9 +51,8 @@ pub async fn fill(
         return Ok(vec![format!("the space {SPACE} exists")]);
     }
 
-    // A cluster in use keeps its own prices, and none of its months is closed, which is for good.
-    let sets_prices = !prices::are_in_use(client).await?;
-    let closes_month = sets_prices && other_data(client).await?.is_none();
+    // Prices hold for every space and member, and a month is closed for good.
+    let sets_prices = other_data(client).await?.is_none() && !prices::are_in_use(client).await?;
 
     avoid_turn_of_month(scale).await?;
     let calendar = Calendar::in_late_morning(now()?)?;
@@ -69,8 +68,6 @@ pub async fn fill(
     if sets_prices {
         prices::enter(client, building, *first_invoiced).await?;
         prices::invoice_example_member(client, *first_invoiced).await?;
-    }
-    if closes_month {
         customers::keep_names(client).await?;
     }
 
@@ -88,7 +85,7 @@ pub async fn fill(
         None => 0,
     };
     example.act_as_staff().await?;
-    if closes_month {
+    if sets_prices {
         prices::close_first_month(client, calendar).await?;
     }
 
@@ -111,8 +108,8 @@ pub async fn fill(
                 .to_owned(),
         );
     }
-    if !closes_month {
-        lines.push("the cluster is in use, so no month was closed".to_owned());
+    if !sets_prices {
+        lines.push("the cluster is in use, so no price was entered and no month closed".to_owned());
     }
     Ok(lines)
 }

@@ -67,9 +67,15 @@ pub(super) async fn first_open_day(
     Ok(calendar.month(0))
 }
 
-/// Whether somebody has chosen a currency. The example then leaves the prices to them.
+/// Whether somebody has entered a currency, a price or invoice numbers, which the example would
+/// replace.
 pub(super) async fn are_in_use(client: &Client) -> Result<bool, ClientError> {
-    Ok(!client.expect(Method::GET, INVOICING, None).await?["currency"].is_null())
+    let settings = client.expect(Method::GET, INVOICING, None).await?;
+    let has_setting =
+        ["currency", "number_prefix", "next_number"].iter().any(|name| !settings[name].is_null());
+
+    let prices = client.expect(Method::GET, "/api/v1/admin/prices", None).await?;
+    Ok(has_setting || !prices["items"][0].is_null())
 }
 
 /// Enters the price list and the standard rates. They come before the bookings, which keep the

@@ -38,12 +38,6 @@ const toast = (page, text) => page.locator(".toast", { hasText: text });
 /** Waits until the sheet shows the node's answer to its present values. */
 const settled = (page) => page.locator("#sheet[data-current]:not([aria-busy])").waitFor();
 
-/** Confirms what a desk costs. The example has no rates if an earlier journey has chosen a currency, and then nothing is asked. */
-async function confirmAmount(page) {
-  const { rates } = await api("GET", "/admin/invoicing", { token: await token(ADMIN) });
-  if (rates.length) await page.getByRole("button", { name: "Confirm for €24.00" }).click();
-}
-
 /** Removes the spaces of other journeys, and cancels the example member's bookings of the coming days, as in a new cluster. */
 async function tidy() {
   const [admin, member] = [await token(ADMIN), await token(MEMBER)];
@@ -58,8 +52,15 @@ async function tidy() {
 export const alone = {
   async "the example is added, and only once"() {
     await tidy();
-    await addLargeExample();
+    await register(await person());
     const admin = await token(ADMIN);
+    const money = () => Promise.all(["invoicing", "prices"].map((name) => api("GET", `/admin/${name}`, { token: admin })));
+    const owners = await money();
+    await addLargeExample();
+    assert.deepEqual((await money())[0], owners[0], "a cluster in use keeps its currency, rates and numbers");
+    const priced = ({ items }) => items.filter(({ amount }) => amount);
+    assert.deepEqual(priced((await money())[1]), priced(owners[1]), "and its prices");
+
     const lists = ["bookings?space=foundry", "devices", "teams", "plans"];
     const ids = () => Promise.all(lists.map(async (list) => (await api("GET", `/admin/${list}`, { token: admin })).items.map(({ id }) => id)));
     const before = await ids();
@@ -191,7 +192,6 @@ export const alone = {
     assert.ok(await onFirstScreen(page.locator("#walk-in")));
     await page.fill("[name='guest/name']", "Walter Walk-in");
     await page.getByRole("button", { name: "Seat guest" }).click();
-    await confirmAmount(page);
     await toast(page, /Walter Walk-in is seated at [GFS]-\d+/).waitFor();
     assert.ok(await onFirstScreen(page.locator(".toast")));
 
@@ -290,7 +290,6 @@ export const alone = {
     await session.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
     assert.ok((await width()) > 2 * before, "two fingers zoom the plan");
     await page.getByRole("button", { name: "Book any free desk" }).click();
-    await confirmAmount(page);
     await page.waitForURL(/\/bookings\/.*done=booked/);
     clean(page);
   },
