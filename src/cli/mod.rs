@@ -344,12 +344,13 @@ async fn demo(args: &DemoArgs) -> anyhow::Result<ExitCode> {
         return Ok(ExitCode::SUCCESS);
     }
 
+    let is_new = other_data.is_none() && !demo::exists(&client, demo::ADMIN.0).await?;
     let mut lines = demo::fill(&client).await?;
     let config = args.cluster.load_config().ok();
     let mailbox = config.and_then(|config| demo::Mailbox::of(config.mail_folders()));
     // The emails of a cluster in use are those of real people. With `--server`, the configuration
     // may be that of another cluster.
-    if other_data.is_none()
+    if is_new
         && args.cluster.server.is_empty()
         && let Some(mailbox) = &mailbox
     {

@@ -44,33 +44,44 @@ const ASSIGNED_DESK: &str = "B-16";
 
 /// Names an account or a space that is not the example's, if the cluster has one.
 pub async fn other_data(client: &Client) -> Result<Option<String>, ClientError> {
-    // The example comes first in a cluster that it has filled, so the first page of each list
-    // decides.
-    let users = first_page(client, "/api/v1/admin/users").await?;
-    let is_other = |user: &&Value| {
+    let is_other = |user: &Value| {
         let email = user["email"].as_str().unwrap_or_default();
         email != ADMIN.0 && email != MEMBER.0 && !email.ends_with(members::DOMAIN)
     };
-    if let Some(user) = users.iter().find(is_other) {
+    if let Some(user) = find_in_list(client, "/api/v1/admin/users", is_other).await? {
         return Ok(Some(match user["email"].as_str() {
             Some(email) => format!("the account {email}"),
             None => "an erased account".to_owned(),
         }));
     }
 
-    let spaces = first_page(client, "/api/v1/admin/spaces").await?;
-    let is_other = |space: &&Value| {
+    let is_other = |space: &Value| {
         [(SPACE, SPACE_NAME), (building::SPACE, building::NAME)]
             .iter()
             .all(|(slug, name)| space["slug"] != *slug || space["name"] != *name)
     };
-    let other = spaces.iter().find(is_other);
+    let other = find_in_list(client, "/api/v1/admin/spaces", is_other).await?;
     Ok(other.map(|space| format!("the space {}", space["name"])))
 }
 
-async fn first_page(client: &Client, path: &str) -> Result<Vec<Value>, ClientError> {
-    let page = client.expect(Method::GET, path, None).await?;
-    Ok(page["items"].as_array().cloned().unwrap_or_default())
+/// Reads a list page by page, up to the first item that is wanted.
+async fn find_in_list(
+    client: &Client,
+    path: &str,
+    is_wanted: impl Fn(&Value) -> bool,
+) -> Result<Option<Value>, ClientError> {
+    let mut address = format!("{path}?limit=100");
+    loop {
+        let page = client.expect(Method::GET, &address, None).await?;
+        let found = page["items"].as_array().into_iter().flatten().find(|item| is_wanted(item));
+
+        match page["next_cursor"].as_str() {
+            Some(cursor) if found.is_none() => {
+                address = format!("{path}?limit=100&cursor={cursor}")
+            }
+            _ => return Ok(found.cloned()),
+        }
+    }
 }
 
 /// Creates the missing example data, and returns lines of text that describe the actions.

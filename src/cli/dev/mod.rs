@@ -104,12 +104,13 @@ async fn prepare(client: &Client, config: &Config, large: bool) -> anyhow::Resul
     client.expect(Method::POST, upgrade::PATH, Some(&json!({}))).await?;
 
     if demo::other_data(client).await?.is_none() {
+        let is_new = !demo::exists(client, demo::ADMIN.0).await?;
         demo::fill(client).await?;
 
         // `MESTO_DATA_DIR` does not reach these nodes, and may name a node of a real cluster.
         let folders = config.nodes.iter().map(|node| config.mail_folder(&node.data));
         let mailbox = demo::Mailbox::of(folders.collect());
-        if let Some(mailbox) = &mailbox {
+        if is_new && let Some(mailbox) = &mailbox {
             mailbox.show_in_browser().context("cannot write to the folder for emails")?;
         }
 

@@ -71,12 +71,32 @@ fn shows_emails(cluster: &Cluster) -> bool {
 #[tokio::test(flavor = "multi_thread")]
 async fn demo_shows_the_emails_of_an_unused_cluster() {
     let cluster = Cluster::prepare(1, "").begin().await;
-    // The configuration need not be that of the server.
-    run(&cluster, &["demo", "--server", &cluster.address(1)], 0);
-    assert!(!shows_emails(&cluster));
-
     run(&cluster, &["demo"], 0);
     assert!(shows_emails(&cluster));
+
+    // Whoever has turned that off keeps it so.
+    fs::remove_file(cluster.data(1).join("mail/.example")).expect("the marker");
+    run(&cluster, &["demo"], 0);
+    assert!(!shows_emails(&cluster));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn demo_shows_no_emails_where_the_configuration_may_be_anothers() {
+    let cluster = Cluster::prepare(1, "").begin().await;
+    run(&cluster, &["demo", "--server", &cluster.address(1)], 0);
+    assert!(!shows_emails(&cluster));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn demo_finds_a_real_account_behind_many_of_the_example() {
+    let cluster = Cluster::prepare(1, "").begin().await;
+    for number in 0..101 {
+        let member = serde_json::json!({"email": format!("{number}@foundry.example")});
+        assert_eq!(cluster.post(1, "/admin/users", OPERATOR, &member).await.status, 201);
+    }
+
+    let anna = cluster.person("anna").await;
+    assert!(stderr(&run(&cluster, &["demo"], 1)).contains(&anna.email));
 }
 
 #[tokio::test(flavor = "multi_thread")]

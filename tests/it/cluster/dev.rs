@@ -153,8 +153,11 @@ fn only_its_own_emails_are_marked_as_an_example() {
     let dev_emails = dir.join("node-1/mail");
     Dev::start(&dir, &["--nodes", "1", "--port", &free_ports(4).to_string()]).stop("TERM");
     fs::remove_file(dev_emails.join(".example")).expect("the first run has marked them");
+    Dev::start(&dir, &[]).stop("TERM");
+    assert!(!dev_emails.join(".example").exists(), "only a new example is marked");
 
-    // `MESTO_DATA_DIR` now names the directory of another node.
+    // The example is made anew, while `MESTO_DATA_DIR` names the directory of another node.
+    fs::remove_dir_all(dir.join("node-1")).expect("the node's directory");
     let other_emails = dir.join("shared/mail");
     fs::create_dir_all(&other_emails).expect("the folder is writable");
     Dev::start(&dir, &[]).stop("TERM");

@@ -76,6 +76,16 @@ async fn another_administrator_of_the_example_reads_no_emails() {
 }
 
 #[tokio::test]
+async fn an_email_to_another_administrator_is_not_shown() {
+    let (app, _folder) = example("", |_| {}).await;
+    let mut root = admin(&app).await;
+    app.admin("anna@example.com").await;
+
+    let page = root.open(PAGE).await;
+    assert!(page.status.is_success() && !page.text.contains("s3cret"), "{page:?}");
+}
+
+#[tokio::test]
 async fn a_marker_without_its_administrator_makes_no_example() {
     let (app, folder) = node("", |_| {}).await;
     mark_as_example(folder.path(), "admin@example.com").expect("the folder is writable");

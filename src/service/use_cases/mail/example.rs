@@ -12,12 +12,12 @@ use std::{
     time::UNIX_EPOCH,
 };
 
-use mesto_booking::model::User;
+use mesto_booking::model::{Role, User};
 use mesto_booking::query;
 use mesto_booking::values::{Email, Instant, UserId};
 
 use super::mime_reader::{self, EmailText};
-use crate::shared::{Admin, Caller, Consistency, Failure, Indexed, boxed};
+use crate::shared::{Admin, Caller, Consistency, Failure, Indexed, ReadView, boxed};
 use crate::use_cases::Service;
 
 const MARKER_FILE: &str = ".example";
@@ -72,11 +72,15 @@ impl Service {
         let Indexed { index, .. } = self.read_as_admin_at(admin, consistency, |_| ()).await?;
         let user = admin.caller().map(|caller| caller.user);
         let mailbox = self.example_mailbox().filter(|mailbox| Some(mailbox.reader) == user);
-        let folders = mailbox.ok_or(Failure::NotFound("page"))?.folders;
+        let ExampleMailbox { reader, folders } = mailbox.ok_or(Failure::NotFound("page"))?;
 
         let read = tokio::task::spawn_blocking(move || newest_emails(&folders)).await;
-        let value = read.map_err(|_| Failure::Internal("the emails cannot be read"))?;
-        Ok(Indexed { value, index })
+        let emails = read.map_err(|_| Failure::Internal("the emails cannot be read"))?;
+
+        let readable = self.read_local(|view| {
+            Vec::from_iter(emails.into_iter().filter(|email| may_read(view, reader, email)))
+        })?;
+        Ok(Indexed { value: readable.value, index })
     }
 
     /// `None` once the cluster is in real use: it has a mail server, or the example's administrator
@@ -94,6 +98,15 @@ impl Service {
         folders.retain(|folder| marked_for(folder).as_ref() == Some(&address));
         Some(ExampleMailbox { reader: reader.id, folders })
     }
+}
+
+/// The example's password is published, so it must not lead to the account of another administrator.
+fn may_read(view: &ReadView<'_>, reader: UserId, email: &ExampleEmail) -> bool {
+    let Ok(address) = email.content.to.parse() else {
+        return false;
+    };
+    let recipient = query::user_by_email(view.store, &address);
+    recipient.is_none_or(|user| user.id == reader || user.role != Role::Admin)
 }
 
 /// Leaves out a file that cannot be read, because its node may remove it at any time.
