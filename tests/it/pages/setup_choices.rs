@@ -123,7 +123,8 @@ async fn set_desk_rate(root: &mut Browser<'_>, step: &Response) -> Response {
 async fn book_from(root: &mut Browser<'_>, step: &Response) -> Response {
     const SHEET: &str = "/admin/spaces/nevsky/book";
     let link = step.links(SHEET).remove(0);
-    let sheet = root.open(&format!("{link}&date=2026-03-03")).await.form(SHEET);
+    assert!(link.ends_with("date=2026-03-03"), "{link}");
+    let sheet = root.open(&link).await.form(SHEET);
     let booked = root.submit(&sheet.fill("guest/name", "Quokka Ltd")).await;
     root.follow(&booked).await
 }
@@ -171,4 +172,16 @@ async fn a_cancelled_first_booking_does_not_bring_the_guide_back() {
     let form = root.open(&path).await.form(&path);
     assert_eq!(root.submit(&form).await.status, 303);
     assert!(!today_leads_to_the_guide(&mut root).await);
+}
+
+#[tokio::test]
+async fn no_button_continues_past_a_currency_that_is_not_saved() {
+    let app = Fixture::with_space().await;
+    let mut root = admin(&app).await;
+    app.succeeds(post("/api/v1/admin/plans").token(OPERATOR).json(&json!({"name": "Flex"}))).await;
+    assert!(!root.open("/admin/setup/plans").await.words().contains("Continue"));
+
+    let currency = json!({"currency": "EUR"});
+    app.succeeds(patch("/api/v1/admin/invoicing").token(OPERATOR).json(&currency)).await;
+    assert!(root.open("/admin/setup/plans").await.words().contains("Continue"));
 }

@@ -3,8 +3,8 @@
 use axum::extract::RawQuery;
 use maud::{Markup, html};
 use mesto_booking::model::{BookingStatus, Desk, DeskKind, Space, Totals};
-use mesto_booking::values::Amount;
-use mesto_service::shared::ShownBooking;
+use mesto_booking::values::{Amount, Instant, LocalDate};
+use mesto_service::shared::{Schedule, ShownBooking};
 use mesto_service::use_cases::{BookingList, ListOrder, Prices};
 use mesto_service::{Admin, Consistency, Failure};
 
@@ -18,6 +18,8 @@ use crate::{
 
 /// A site with more bookings than this is in use, whatever they cost.
 const MAX_TRIAL_BOOKINGS: usize = 20;
+/// How far ahead an open day is looked for.
+const DAYS_TO_SEARCH: u32 = 14;
 
 /// Whether a booking has had a price. Without a standard rate, any booking will do.
 pub(super) async fn is_made(
@@ -76,6 +78,7 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
     let main = html! {
         @if progress.is_done(SetupStep::FirstBooking) {
             p.lead { (locale.t("setup-first-done")) }
+            p { (locale.t("setup-first-trial")) " " a href="/admin/bookings" { (locale.t("admin-bookings")) } }
             p.actions {
                 a.button.main href="/admin/today" { (locale.t("admin-today")) }
                 a.button href="/admin/statement" { (locale.t("statement")) }
@@ -110,11 +113,12 @@ fn booking_links(ctx: &PageContext, space: &Space, places: &[Desk], prices: &Pri
         kinds.retain(|kind| prices.rate(*kind).is_some());
     }
 
+    let date = next_open_day(ctx, space);
     html! {
         @if !is_priced { p.hint { (ctx.locale.t("setup-first-free")) } }
         p.actions {
             @for (number, kind) in kinds.into_iter().enumerate() {
-                a.button.main[is_priced && number == 0] href=(sheet_link(slug, kind)) {
+                a.button.main[is_priced && number == 0] href=(sheet_link(slug, kind, date)) {
                     (ctx.locale.t(label_of(kind)))
                 }
             }
@@ -122,12 +126,21 @@ fn booking_links(ctx: &PageContext, space: &Space, places: &[Desk], prices: &Pri
     }
 }
 
-fn sheet_link(slug: &str, kind: DeskKind) -> String {
-    let query = [
+/// A trial booking of today may have begun already, and would be invoiced.
+fn next_open_day(ctx: &PageContext, space: &Space) -> Option<LocalDate> {
+    let schedule = Schedule::of(space).ok()?;
+    let today = schedule.date_of(Instant::from_ms(ctx.service().now_ms()))?;
+    let mut coming = (1..=DAYS_TO_SEARCH).filter_map(|days| today.plus_days(days));
+    coming.find(|date| !schedule.slots(*date).is_empty())
+}
+
+fn sheet_link(slug: &str, kind: DeskKind, date: Option<LocalDate>) -> String {
+    let mut query = vec![
         ("for", "customer".to_owned()),
         ("kind", kind.name().to_owned()),
         (BACK, SetupStep::FirstBooking.link(slug)),
     ];
+    query.extend(date.map(|date| ("date", date.to_string())));
     links::with_query(&format!("/admin/spaces/{slug}/book"), query)
 }
 

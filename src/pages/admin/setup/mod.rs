@@ -150,7 +150,8 @@ impl SetupProgress {
             SetupStep::Plans => self.has_plans_or_currency,
             // One account is the administrator's own.
             SetupStep::Members => self.totals.users > 1,
-            SetupStep::Bookings => self.totals.bookings > 0,
+            // One booking is that of the last step.
+            SetupStep::Bookings => self.totals.bookings > 1,
             SetupStep::Access => self.has_settings,
             SetupStep::FirstBooking => self.has_first_booking,
         }
@@ -310,7 +311,13 @@ fn checklist(ctx: &PageContext, progress: &SetupProgress, space: &str) -> Markup
                     @let (_, title, summary) = step.names();
                     a href=(step.link(space)) {
                         (badge(ctx, number, progress.is_done(step)))
-                        span { strong { (locale.t(title)) } span.fine { (locale.t(summary)) } }
+                        span {
+                            strong { (locale.t(title)) }
+                            // It warns of what holds until the choice is made.
+                            @if step != SetupStep::Access || !progress.is_done(step) {
+                                span.fine { (locale.t(summary)) }
+                            }
+                        }
                         (icon("right"))
                     }
                 }

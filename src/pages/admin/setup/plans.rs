@@ -25,6 +25,8 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
     let places = service.places_in_use(admin, Consistency::LOCAL).await?.value;
     let currency = prices.list.currency(prices.current);
 
+    let asks_for_currency = currency.code().is_none() && price_fields::are_offered(ctx);
+
     let locale = &ctx.locale;
     let space = space_in(query.as_deref());
     let main = html! {
@@ -32,7 +34,7 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
         @if let Some(code) = currency.code() {
             p { (locale.t("currency")) ": " a href=(invoicing::PATH) { (code) } }
             (RatesCard::new(ctx, &prices, &places).show())
-        } @else if price_fields::are_offered(ctx) {
+        } @else if asks_for_currency {
             (currency_form(ctx))
         }
 
@@ -46,8 +48,8 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
         }
         (plans::form_of_new_plan(&admin_ctx, &prices, saved.is_empty()).await?)
 
-        // A main button beside a form that is still empty would seem to save it.
-        @if saved.is_empty() && !has_rate(&prices) {
+        // A main button beside a form that is not saved would seem to save it.
+        @if asks_for_currency || (saved.is_empty() && !has_rate(&prices)) {
             (SetupStep::Plans.skip_link(ctx, &space))
         } @else {
             p.actions {

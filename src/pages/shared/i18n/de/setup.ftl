@@ -94,3 +94,4 @@ setup-first-room = Raum buchen
 setup-first-desk = Platz buchen
 setup-first-parking = Parkplatz buchen
 setup-first-done = Ihre erste Buchung steht. „Heute“ zeigt, wer kommt, und „Monatsabschluss“, was abzurechnen ist.
+setup-first-trial = War sie nur ein Test, stornieren Sie sie, sonst wird sie abgerechnet.

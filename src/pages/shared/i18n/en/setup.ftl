@@ -94,3 +94,4 @@ setup-first-room = Book a room
 setup-first-desk = Book a desk
 setup-first-parking = Book a parking space
 setup-first-done = Your first booking is made. Today shows who is coming, and Month’s end what to invoice.
+setup-first-trial = If it was only a trial, cancel it, or it will be invoiced.

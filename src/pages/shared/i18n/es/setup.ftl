@@ -94,3 +94,4 @@ setup-first-room = Reservar una sala
 setup-first-desk = Reservar un puesto
 setup-first-parking = Reservar una plaza de aparcamiento
 setup-first-done = Su primera reserva está hecha. «Hoy» muestra quién viene, y «Cierre de mes», qué facturar.
+setup-first-trial = Si solo era una prueba, cancélela, o se facturará.

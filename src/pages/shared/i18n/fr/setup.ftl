@@ -94,3 +94,4 @@ setup-first-room = Réserver une salle
 setup-first-desk = Réserver un poste
 setup-first-parking = Réserver une place de parking
 setup-first-done = Votre première réservation est faite. « Aujourd’hui » montre qui vient, et « Clôture du mois » ce qu’il faut facturer.
+setup-first-trial = Si ce n’était qu’un essai, annulez-la, sinon elle sera facturée.
