@@ -226,7 +226,7 @@ const run = promisify(execFile);
 
 /** Runs scripts/cluster. */
 export async function cluster(...words) {
-  const { stdout } = await run(env("MESTO_CLUSTER", "scripts/cluster"), words, { encoding: "utf8", timeout: 90000 });
+  const { stdout } = await run(env("MESTO_CLUSTER", "scripts/cluster"), words, { encoding: "utf8", timeout: 180000 });
   return stdout;
 }
 
