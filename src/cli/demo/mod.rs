@@ -77,7 +77,7 @@ async fn find_in_list(
 
         match page["next_cursor"].as_str() {
             Some(cursor) if found.is_none() => {
-                address = format!("{path}?limit=100&cursor={cursor}")
+                address = format!("{path}?limit=100&cursor={cursor}");
             }
             _ => return Ok(found.cloned()),
         }

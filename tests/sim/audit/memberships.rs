@@ -33,7 +33,7 @@ pub(crate) fn check(
     let mut replay = Replay::default();
     for record in records {
         match record.event.kind.clone() {
-            EventKind::Identity(what) => replay.take(what)?,
+            EventKind::Identity(what) => replay.take(&what)?,
             EventKind::Booked { booking, desk, interval } => {
                 let user = bookings[&booking].user;
                 replay.booked.insert(booking, (user, desk, interval));
@@ -62,8 +62,8 @@ pub(crate) fn check(
 }
 
 impl Replay {
-    fn take(&mut self, what: AccountEvent) -> Result<(), String> {
-        match what {
+    fn take(&mut self, what: &AccountEvent) -> Result<(), String> {
+        match *what {
             AccountEvent::PlanSet { user, plan: None } => {
                 self.with_plan.remove(&user);
             }
