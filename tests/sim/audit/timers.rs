@@ -128,8 +128,8 @@ impl Timers {
         let is_step =
             |due, kind| due == now_ms && [PENDING_WORK, meetings::INDEX_STAFF].contains(&kind);
         match self.0.iter().find(|it| !is_step(it.0, it.1)) {
-            Some(&(due, ..)) if due <= now_ms => {
-                Err(format!("at {now_ms} something due at {due} waits"))
+            Some(&(due, kind, _)) if due <= now_ms => {
+                Err(format!("at {now_ms} a timer of kind {kind} that was due at {due} waits"))
             }
             _ => Ok(()),
         }

@@ -28,6 +28,8 @@ impl Client {
 
         let mut class = booking_at(SLOT + 19, &school);
         class["rrule"] = "FREQ=WEEKLY;COUNT=3".into();
+        // The check of the emails reads the final state, which cannot tell when an address came.
+        class["guest"]["email"] = format!("mistyped-{}@example.org", self.key()).into();
         let class = self.body_of(post("bookings/series", class).token(&as_clerk)).await?;
         self.switch();
 
