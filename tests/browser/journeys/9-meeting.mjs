@@ -56,8 +56,8 @@ export const alone = {
     await outsider.getByLabel("Purpose").fill("Workshop");
     await looked(outsider, PHONE, "public-request");
     await outsider.getByRole("button", { name: "Send the request" }).click();
-    // This cluster writes its emails to files.
-    await outsider.getByRole("heading", { name: "Email is turned off" }).waitFor();
+    // This cluster is an example, whose emails can be read in the browser.
+    await outsider.getByRole("heading", { name: "Check your email" }).waitFor();
     await outsider.waitForLoadState();
     await until(emailedLink, "the link is sent");
     await outsider.goto(emailedLink());
