@@ -29,7 +29,7 @@ const SHOWN: usize = 12;
 /// Enough for a busy, unoptimised cluster to add 300 members.
 const TIME_FOR_ACCOUNTS: Duration = Duration::from_secs(30);
 
-/// What the steps of the loading share.
+/// The data that the steps of the loading share.
 struct Example<'a> {
     client: &'a Client,
     calendar: Calendar,

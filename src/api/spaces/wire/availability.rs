@@ -60,7 +60,7 @@ pub struct FreeDeskBody {
     pub capacity: Option<u16>,
     /// The free slots, as zero-based indexes into `slots`.
     pub free: Vec<usize>,
-    /// What an outside customer pays for it on that date; left out without a price.
+    /// The rate for an outside customer on that date; left out without a price.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub rate: Option<DeskRateBody>,
 }

@@ -10,7 +10,7 @@ use quoted_printable::ParseMode;
 const WORD_START: &str = "=?utf-8?b?";
 const WORD_END: &str = "?=";
 
-/// What a person reads of an email. Its `Debug` shows nothing, because the text may hold a token.
+/// The readable parts of an email. Its `Debug` shows nothing, because the text may hold a token.
 pub struct EmailText {
     pub to: String,
     pub subject: String,
