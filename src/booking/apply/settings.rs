@@ -66,7 +66,7 @@ impl SettingsChange {
 
 /// The longest domains and links nearly fill the record, so the origins get only what is left.
 fn check_origins(settings: &Settings) -> Result<(), Refusal> {
-    /// What a former default plan and a higher version may add afterwards.
+    /// Later changes can add a former default plan and a higher version, which must still fit.
     const SPARE_BYTES: usize = 32;
 
     let Some(origins) = settings.allowed_origins.as_ref() else {

@@ -11,7 +11,7 @@ const SESSION_COOKIE: &str = "__Host-mesto_access";
 /// A small page that has a form, and with it the token that every form needs.
 const PAGE_WITH_FORM: &str = "/admin/branding";
 
-/// What a browser has after it has opened a page.
+/// The cookies and the form token that a browser has after it has opened a page.
 pub(crate) struct PageSession<'a> {
     client: &'a Client,
     node: &'a Address,

@@ -139,8 +139,11 @@ impl Applier<'_> {
     /// Stores or deletes the price under a key.
     fn store_price(&mut self, from: Month, code: [u8; 32], price: Option<&Price>) {
         let described = price.cloned().or_else(|| keys::PRICE.get(self.store, (from, code)));
-        let name = described.map(|price| price.code);
-        let name = Added(name.filter(|_| self.is_enabled(gate::REPORTS_SALES)));
+        let name = if self.is_enabled(gate::REPORTS_SALES) {
+            Added(described.map(|price| price.code))
+        } else {
+            Added(None)
+        };
 
         match price {
             Some(price) => keys::PRICE.put(self.store, (from, code), price),

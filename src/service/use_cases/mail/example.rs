@@ -78,7 +78,7 @@ impl Service {
         let emails = read.map_err(|_| Failure::Internal("the emails cannot be read"))?;
 
         let readable = self.read_local(|view| {
-            Vec::from_iter(emails.into_iter().filter(|email| may_read(view, reader, email)))
+            emails.into_iter().filter(|email| may_read(view, reader, email)).collect()
         })?;
         Ok(Indexed { value: readable.value, index })
     }

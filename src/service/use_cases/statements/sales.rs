@@ -184,5 +184,6 @@ fn with_cost(view: &ReadView<'_>, prices: &Prices, extra: Extra, shows_all: bool
     let cost = extras::cost(view.store, &prices.list, &extra, month);
 
     let is_shown = shows_all || extra.booking.is_some();
-    Sale { extra, has_price: cost.is_some(), cost: cost.filter(|_| is_shown) }
+    let has_price = cost.is_some();
+    Sale { extra, has_price, cost: if is_shown { cost } else { None } }
 }

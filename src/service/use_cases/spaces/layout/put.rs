@@ -122,7 +122,9 @@ impl ZonePlan {
     /// The rules to store in place of `old`.
     fn rules_over(&self, old: Option<&ZoneRules>) -> ZoneRules {
         let mut rules = self.rules.clone().over(old);
-        if let Some(old) = old.filter(|_| self.keeps_guests) {
+        if self.keeps_guests
+            && let Some(old) = old
+        {
             rules.guests_per_member = old.guests_per_member;
         }
         rules
