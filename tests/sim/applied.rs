@@ -4,12 +4,12 @@
 //! the command, the replicated time and the reply; every other node, and the same one after each
 //! restart, must come to the same.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 use std::sync::Arc;
 
 use mesto_booking::decode_reply;
-use mesto_booking::model::{Command, DedupKey, Envelope, Reply, RotationCommand};
+use mesto_booking::model::{Command, DedupKey, Envelope, Refusal, Reply, RotationCommand};
 use mesto_booking::values::gate;
 use mesto_raft::{App, NodeId, Stamp};
 use mesto_storage::Transaction;
@@ -35,6 +35,8 @@ struct Entries {
     entries: BTreeMap<u64, Entry>,
     /// Where each command's key was met first.
     keys: BTreeMap<DedupKey, u64>,
+    /// The indexes at which a command was decided, and so saw the state.
+    decided: BTreeSet<u64>,
 }
 
 /// The entries applied in a run.
@@ -58,6 +60,12 @@ impl AppliedLog {
     pub(crate) fn time_ms(&self) -> u64 {
         let book = self.book.lock();
         book.entries.last_key_value().map_or(0, |(_, entry)| entry.now_ms)
+    }
+
+    /// Whether a command was decided at this index. An empty command, a replayed reply and a
+    /// refusal while timers catch up decide nothing.
+    pub(crate) fn has_decided(&self, index: u64) -> bool {
+        self.book.lock().decided.contains(&index)
     }
 
     fn enter(&self, node: NodeId, stamp: Stamp, command: &[u8], reply: &[u8]) {
@@ -113,6 +121,9 @@ impl AppliedLog {
         };
         if replayed {
             return self.shared.count(Event::AnsweredFromMemory);
+        }
+        if !matches!(command, Command::Noop) && !matches!(result, Err(Refusal::CatchingUp)) {
+            book.decided.insert(index);
         }
         if let Command::ChangeConfig { change, .. } = &command
             && let Err(what) = self.shared.config.lock().decide(change, &result)

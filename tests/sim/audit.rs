@@ -46,12 +46,13 @@ use self::statistics::Place;
 use self::timers::Timers;
 use self::wait_details::WaitDetails;
 use self::waitlist::{Promoted, Waits};
+use crate::applied::AppliedLog;
 use crate::checker::history::{Action, History, Outcome, Record, Refusal};
 use crate::clients::FIRST_SLOT;
 use crate::clients::rules::RULES_ZONE;
 use crate::coverage::Event;
 use crate::machine::Running;
-use crate::shared::Shared;
+use crate::shared::{Shared, note};
 use crate::world::World;
 
 pub(crate) type Pairs = Vec<(Vec<u8>, Vec<u8>)>;
@@ -162,22 +163,31 @@ pub(crate) fn audit(world: &World) {
 }
 
 /// Audits the bookings of one node in the middle of the run.
-pub(crate) fn look_at(shared: &Shared, id: NodeId, running: &Running) {
+pub(crate) fn look_at(shared: &Shared, log: &AppliedLog, id: NodeId, running: &Running) {
     // A state that cannot be read is damaged, which others look after.
     let Ok((pairs, now_ms)) = everything(running) else {
         return;
     };
+    let has_decided = log.has_decided(running.node.vitals().applied);
+
     let found = Stored::read(&pairs).and_then(|stored_state| {
         stored_state.check_overlaps()?;
         stored_state.check_timetables()?;
         stored_state.check_rules()?;
         statistics::check(&stored_state.counts, stored_state.bookings.values())?;
+        stored_state.groups_and_series.check(&stored_state.bookings)?;
+        stored_state.ledger.check(&stored_state.bookings)?;
+
+        // After a jump of the clock more timers can be due than one entry fires. No command may see
+        // that state, and the final checks demand that the rest fire soon.
+        if !has_decided && stored_state.timers.overdue(now_ms).is_some() {
+            note!(shared, "node {id} is catching up with its timers");
+            return Ok(());
+        }
         stored_state.meetings.check(&stored_state, now_ms)?;
         stored_state.check_timers(now_ms)?;
         stored_state.check_waits(now_ms)?;
-        stored_state.check_reminders(shared, now_ms)?;
-        stored_state.groups_and_series.check(&stored_state.bookings)?;
-        stored_state.ledger.check(&stored_state.bookings)
+        stored_state.check_reminders(shared, now_ms).map(drop)
     });
     if let Err(what) = found {
         shared.fail("audit", format!("on node {id}: {what}"));

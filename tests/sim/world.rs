@@ -295,7 +295,7 @@ impl World {
         if let Some((id, machine)) = up.get(turn % up.len().max(1))
             && let Some(running) = machine.running()
         {
-            audit::look_at(&self.shared, **id, &running);
+            audit::look_at(&self.shared, &self.site.applied_log, **id, &running);
         }
     }
 

@@ -124,15 +124,21 @@ impl Timers {
         if head.next_due.map(Instant::as_ms) != first {
             return Err("the head does not know which timer is due first".to_owned());
         }
+        match self.overdue(now_ms) {
+            Some((due, kind)) => {
+                Err(format!("at {now_ms} a timer of kind {kind} that was due at {due} waits"))
+            }
+            None => Ok(()),
+        }
+    }
+
+    /// The due time and kind of the first timer that should have fired by now.
+    pub(crate) fn overdue(&self, now_ms: u64) -> Option<(u64, u8)> {
         // Pending work and the index of staff are done in steps, each of which is due at once.
         let is_step =
             |due, kind| due == now_ms && [PENDING_WORK, meetings::INDEX_STAFF].contains(&kind);
-        match self.0.iter().find(|it| !is_step(it.0, it.1)) {
-            Some(&(due, kind, _)) if due <= now_ms => {
-                Err(format!("at {now_ms} a timer of kind {kind} that was due at {due} waits"))
-            }
-            _ => Ok(()),
-        }
+        let &(due, kind, _) = self.0.iter().find(|(due, kind, _)| !is_step(*due, *kind))?;
+        (due <= now_ms).then_some((due, kind))
     }
 }
 
