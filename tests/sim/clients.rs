@@ -38,7 +38,6 @@ mod waitlist;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use mesto_raft::NodeId;
@@ -180,7 +179,6 @@ impl Client {
                 self.ask_elsewhere().await;
             }
         }
-        self.clients.final_reads_done.store(true, Ordering::Relaxed);
     }
 
     /// A node whose disk is lost may never answer.

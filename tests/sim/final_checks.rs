@@ -13,6 +13,7 @@ use serde_json::json;
 
 use crate::audit;
 use crate::checker::{self, Verdict};
+use crate::clients::Client;
 use crate::clients::state::{Clients, Received};
 use crate::coverage::Event;
 use crate::http::Request;
@@ -40,6 +41,8 @@ const MOST_HOURS: u64 = 20;
 const HOUR_MS: i64 = 3_600_000;
 /// How many things that are due one after the other are waited for.
 const DUE_IN_TURN: usize = 8;
+/// The number of the latecomers' client. Idempotency keys contain it, so no other client has it.
+const LATECOMERS: u64 = 1_000;
 
 /// A failure that finds nothing: the checker could not tell.
 const OUT_OF_BUDGET: &str = "the checker's budget";
@@ -264,6 +267,15 @@ impl World {
             };
             self.pass(due_ms);
         }
+
+        // The fault phase is seldom long enough for a check-in to close, so latecomers come now.
+        let latecomers = Client::new(&self.clients, LATECOMERS).bring_latecomers();
+        let latecomers = self.client_runtime.spawn(latecomers);
+        if !self.run_until(LIVENESS_MS, |_| latecomers.is_finished()) {
+            let what = format!("latecomers had no answers within {LIVENESS_MS} ms");
+            self.shared.fail("liveness", what);
+        }
+
         for _ in 0..HOURS {
             self.pass(HOUR_MS);
         }

@@ -329,10 +329,8 @@ impl World {
         }
         self.expect_convergence("after everything was healed", 30_000);
         let client = Client::new(&self.clients, 0);
-        self.client_runtime.spawn(client.final_reads());
-        let final_reads_done =
-            |world: &Self| world.clients.final_reads_done.load(Ordering::Relaxed);
-        if !self.run_until(FINAL_READS_MS, final_reads_done) {
+        let reads = self.client_runtime.spawn(client.final_reads());
+        if !self.run_until(FINAL_READS_MS, |_| reads.is_finished()) {
             self.shared.fail(
                 "liveness",
                 format!("a client did not get all answers within {FINAL_READS_MS} ms of healing"),

@@ -14,6 +14,9 @@ use super::placement::{number, placement_in_utc};
 use super::{Client, SPACE, instant, view};
 use crate::coverage::Event;
 
+/// Each latecomer signs in, which is slow, and the booking that they ask for is running out.
+const MAX_LATECOMERS: usize = 5;
+
 impl Client {
     /// One member ends a booking at once, and another, who waits for the desk, confirms its rest.
     pub(super) async fn hand_over_a_desk(&mut self) -> Option<()> {
@@ -47,12 +50,23 @@ impl Client {
         Some(())
     }
 
-    /// Asks for a booking of the check-in hall back, after its check-in was refused as too late.
+    /// Those who have lost a desk of the check-in hall as no-shows come after all.
+    pub(crate) async fn bring_latecomers(mut self) {
+        let bookings = self.clients.check_in_bookings.lock().clone();
+        for (user, booking) in bookings.into_iter().take(MAX_LATECOMERS) {
+            self.come_late(user, &booking).await;
+        }
+    }
+
+    /// Asks for a booking of the check-in hall back, if it was released as a no-show.
     pub(super) async fn come_late(&mut self, user: u64, booking: &str) -> Option<()> {
         let token = self.session(user).await?.access;
         let shown = self.body_of(call("GET", &format!("bookings/{booking}")).token(&token)).await?;
-        let space = self.body_of(call("GET", &format!("spaces/{SPACE}")).token(&token)).await?;
+        if shown["no_show"] != true {
+            return None;
+        }
 
+        let space = self.body_of(call("GET", &format!("spaces/{SPACE}")).token(&token)).await?;
         self.propose_late_check_in(&space, &shown).await?;
         self.clients.count(Event::CheckedInLate);
         Some(())

@@ -11,6 +11,7 @@ use parking_lot::Mutex;
 use tokio::runtime::Runtime;
 use tokio::sync::mpsc::UnboundedReceiver;
 use tokio::sync::oneshot;
+use tokio::task::JoinHandle;
 
 use crate::checker::history::{Answer, History, Id, Record};
 use crate::coverage::Event;
@@ -62,8 +63,6 @@ pub(crate) struct Clients {
     pub(crate) closing: AtomicBool,
     /// Clients that have ended.
     pub(crate) left: Mutex<u64>,
-    /// Whether every read of the final state has had a response.
-    pub(crate) final_reads_done: AtomicBool,
     /// Nodes that were seen to serve, since the liveness of a quorum was asked for.
     pub(crate) proven: Mutex<BTreeSet<NodeId>>,
 }
@@ -175,7 +174,6 @@ impl Clients {
             rotated_data_key: Mutex::default(),
             closing: AtomicBool::new(false),
             left: Mutex::default(),
-            final_reads_done: AtomicBool::new(false),
             proven: Mutex::default(),
         }
     }
@@ -308,8 +306,8 @@ impl ClientRuntime {
         Self { runtime, began, run_us: 0, shared: Arc::clone(&clients.shared) }
     }
 
-    pub(crate) fn spawn(&self, life: impl Future<Output = ()> + Send + 'static) {
-        self.runtime.spawn(life);
+    pub(crate) fn spawn(&self, life: impl Future<Output = ()> + Send + 'static) -> JoinHandle<()> {
+        self.runtime.spawn(life)
     }
 
     /// Lets everybody go on for so long.
