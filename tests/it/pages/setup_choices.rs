@@ -100,6 +100,23 @@ async fn the_guide_takes_the_currency_and_a_plan() {
     assert!(root.open("/admin/plans").await.words().contains("£120"));
 }
 
+#[tokio::test]
+async fn a_mistyped_currency_is_corrected_in_the_guide() {
+    const STEP: &str = "/admin/setup/plans?space=nevsky";
+    let app = Fixture::with_space().await;
+    let mut root = admin(&app).await;
+
+    let currency = root.open(STEP).await.form("/admin/invoicing").fill("currency", "Pounds");
+    let refused = root.submit(&currency).await;
+    assert_eq!(refused.status, 422, "{refused:?}");
+    assert!(refused.text.contains("value=\"Pounds\""), "{refused:?}");
+    assert!(!refused.links("/admin/setup/members?space=nevsky").is_empty(), "{refused:?}");
+
+    let saved = root.submit(&refused.form("/admin/invoicing").fill("currency", "GBP")).await;
+    assert!(saved.header("location").starts_with(STEP), "{saved:?}");
+    assert!(root.follow(&saved).await.words().contains("GBP"));
+}
+
 async fn today_leads_to_the_guide(root: &mut Browser<'_>) -> bool {
     root.open("/admin/today").await.links("/admin/setup") == ["/admin/setup"]
 }

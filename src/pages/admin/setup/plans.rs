@@ -2,8 +2,8 @@
 //!
 //! Its forms are those of "Invoicing" and "Plans and prices", which lead back here.
 
-use axum::extract::RawQuery;
 use maud::{Markup, html};
+use mesto_api::problem::Problem;
 use mesto_service::Consistency;
 
 use super::{SetupStep, first_booking::has_rate, page, space_in};
@@ -14,11 +14,26 @@ use crate::{
         memberships::{plans, rates::RatesCard},
         statements::{invoicing, price_fields},
     },
-    shared::{calls::read, context::PageContext, field::Field},
+    shared::{
+        alert::alert, calls::read, context::PageContext, draft::Draft, field::Field, form::Form,
+    },
 };
 
-pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
-    let AdminContext { ctx, admin, .. } = &admin_ctx;
+pub(crate) async fn show(admin_ctx: AdminContext) -> PageResult {
+    step_page(&admin_ctx, None).await
+}
+
+/// Whether the form of this request stands on this step.
+pub(in crate::admin) fn has_sent_form(ctx: &PageContext) -> bool {
+    ctx.back().starts_with(&SetupStep::Plans.link(""))
+}
+
+/// `refused` is the form of the currency, if it was refused.
+pub(in crate::admin) async fn step_page(
+    admin_ctx: &AdminContext,
+    refused: Option<(&Form, &Problem)>,
+) -> PageResult {
+    let AdminContext { ctx, admin, .. } = admin_ctx;
     let service = ctx.service();
     let saved = read(|consistency| service.plans(admin, consistency)).await?.indexed.value;
     let prices = service.prices(admin, Consistency::LOCAL).await?.value;
@@ -28,14 +43,14 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
     let asks_for_currency = currency.code().is_none() && price_fields::are_offered(ctx);
 
     let locale = &ctx.locale;
-    let space = space_in(query.as_deref());
+    let space = space_in(ctx.back().split_once('?').map(|(_, query)| query));
     let main = html! {
         p.lead { (locale.t("setup-prices-why")) }
         @if let Some(code) = currency.code() {
             p { (locale.t("currency")) ": " a href=(invoicing::PATH) { (code) } }
             (RatesCard::new(ctx, &prices, &places).show())
         } @else if asks_for_currency {
-            (currency_form(ctx))
+            (currency_form(ctx, Draft::new(ctx, refused)))
         }
 
         h2 { (locale.t("membership-plans")) }
@@ -46,7 +61,7 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
                 }
             }
         }
-        (plans::form_of_new_plan(&admin_ctx, &prices, saved.is_empty()).await?)
+        (plans::form_of_new_plan(admin_ctx, &prices, saved.is_empty()).await?)
 
         // A main button beside a form that is not saved would seem to save it.
         @if asks_for_currency || (saved.is_empty() && !has_rate(&prices)) {
@@ -60,10 +75,11 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
         }
     };
 
-    Ok(page(&admin_ctx, SetupStep::Plans, &space, locale.t("menu-plans"), &main).await?.show(ctx))
+    let page = page(admin_ctx, SetupStep::Plans, &space, locale.t("menu-plans"), &main).await?;
+    Ok(page.status_of(refused.map(|(_, problem)| problem)).show(ctx))
 }
 
-fn currency_form(ctx: &PageContext) -> Markup {
+fn currency_form(ctx: &PageContext, draft: Draft<'_>) -> Markup {
     let field = Field::text("currency", ctx.locale.t("currency"))
         .attribute("placeholder", "EUR")
         .required(true);
@@ -71,7 +87,8 @@ fn currency_form(ctx: &PageContext) -> Markup {
     html! {
         form.card.stack method="post" action=(invoicing::PATH) data-send {
             (ctx.hidden_fields())
-            (field.show(ctx, None))
+            (alert(ctx, draft.problem()))
+            (draft.field(field, ""))
             button { (ctx.locale.t("save")) }
         }
     }

@@ -16,6 +16,7 @@ use crate::admin::{
     context::AdminContext,
     layout::{Section, page},
     rows::{self, Fold},
+    setup,
 };
 use crate::shared::{alert::alert, calls::read, context::PageContext, draft::Draft, form::Form};
 
@@ -94,7 +95,11 @@ async fn finish(
         Ok(response) => Ok(response),
         Err(failure) => {
             let problem = form.problem(&admin_ctx.ctx, failure)?;
-            settings_page(admin_ctx, Some((form, &problem))).await
+            let sent = Some((form, &problem));
+            if setup::plans::has_sent_form(&admin_ctx.ctx) {
+                return setup::plans::step_page(admin_ctx, sent).await;
+            }
+            settings_page(admin_ctx, sent).await
         }
     }
 }
