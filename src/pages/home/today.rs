@@ -4,7 +4,7 @@ use maud::{Markup, html};
 use mesto_booking::model::{Desk, DeskKind};
 use mesto_booking::{Instant, Interval};
 use mesto_service::Failure;
-use mesto_service::use_cases::BookingWithPlace;
+use mesto_service::use_cases::{AssignedDesk, BookingWithPlace};
 
 use super::{
     choice::{Hours, Seat},
@@ -41,8 +41,8 @@ pub(super) async fn cards(home: &Home<'_>, seats: Option<&Seats<'_>>) -> Result<
 
     let instead = if booked.iter().any(is_today) {
         html! {}
-    } else if let Some(sentence) = memberships::own_desk(home.ctx).await?
-        && let Some(own) = home.assigned.first()
+    } else if let Some(own) = assigned_desk(home)
+        && let Some(sentence) = memberships::desk_sentence(home.ctx, own).await
     {
         assigned(home, &own.desk, &sentence)
     } else if let Some(seats) = seats {
@@ -52,6 +52,13 @@ pub(super) async fn cards(home: &Home<'_>, seats: Option<&Seats<'_>>) -> Result<
     };
 
     Ok(html! { @for placed in booked { (booking(home, placed)) } (instead) })
+}
+
+/// The member's desk in the space that Home shows, or else any desk of theirs.
+fn assigned_desk<'a>(home: &'a Home<'_>) -> Option<&'a AssignedDesk> {
+    let shown = home.days.first().map(|day| day.space.id);
+    let here = home.assigned.iter().find(|own| Some(own.space.id) == shown);
+    here.or(home.assigned.first())
 }
 
 fn booking(home: &Home<'_>, placed: &BookingWithPlace) -> Markup {

@@ -447,16 +447,18 @@ pub(crate) async fn own_desk(ctx: &PageContext) -> Result<Option<String>, Failur
         return Ok(None);
     };
     let desks = ctx.service().own_desks(caller, Consistency::LOCAL).await?.value;
-    let Some(AssignedDesk { desk, space, releases }) = desks.first() else {
-        return Ok(None);
-    };
+    match desks.first() {
+        Some(own) => Ok(desk_sentence(ctx, own).await),
+        None => Ok(None),
+    }
+}
 
+/// The sentence that names an assigned desk, if it is its member's all day.
+pub(crate) async fn desk_sentence(ctx: &PageContext, own: &AssignedDesk) -> Option<String> {
+    let AssignedDesk { desk, space, releases } = own;
     let slug = space.details.slug.as_str();
-    let Ok(Indexed { value: day, .. }) =
-        ctx.service().day(Some(caller), Consistency::LOCAL, slug, WhichDay::Next, None).await
-    else {
-        return Ok(None);
-    };
+    let day = ctx.service().day(ctx.caller(), Consistency::LOCAL, slug, WhichDay::Next, None);
+    let Indexed { value: day, .. } = day.await.ok()?;
 
     let mut cells =
         day.desks.iter().filter(|(other, _)| other.id == desk.id).flat_map(|(_, cells)| cells);
@@ -467,8 +469,8 @@ pub(crate) async fn own_desk(ctx: &PageContext) -> Result<Option<String>, Failur
             .iter()
             .any(|slot| releases.iter().any(|release| release.overlaps(slot.interval)));
     if is_gone {
-        return Ok(None);
+        return None;
     }
 
-    Ok(Some(ctx.locale.t_with("own-desk-waits", &[("desk", desk.label.to_string().into())])))
+    Some(ctx.locale.t_with("own-desk-waits", &[("desk", desk.label.to_string().into())]))
 }

@@ -275,6 +275,22 @@ async fn an_assigned_desk_is_not_offered_for_booking() {
 }
 
 #[tokio::test]
+async fn of_two_assigned_desks_the_one_in_the_chosen_space_is_shown() {
+    let club = Club::new(&["anna"]).await;
+    let call = put("/api/v1/admin/spaces/nevsky").token(OPERATOR);
+    let other = club.app.succeeds(call.json(&nevsky())).await;
+    let desk = &other["halls"][0]["desks"][1];
+    for id in [club.desk.as_str(), desk["id"].as_str().expect("an id")] {
+        club.change(&format!("desks/{id}"), json!({"assigned_to": email("anna")})).await;
+    }
+
+    let mut anna = browser_of(&club, "anna").await;
+    let label = desk["label"].as_str().expect("a label");
+    says(&anna.open("/?space=nevsky").await, &format!("{label} is yours, with no need to book."));
+    says(&anna.open("/?space=berlin").await, "D is yours, with no need to book.");
+}
+
+#[tokio::test]
 async fn a_hold_shows_behind_any_number_of_bookings() {
     let club = Club::new(&["anna", "boris"]).await;
     for date in ["03-03", "03-04", "03-05"] {
