@@ -4,7 +4,7 @@ use jiff::civil::{Date, Weekday};
 use rand::{RngExt, SeedableRng, rngs::StdRng, seq::SliceRandom};
 
 use super::{
-    MEMBER,
+    ADMIN, MEMBER,
     building::{BOARDROOM, DISPLAY_ROOM, ROOMS},
     calendar::{Calendar, Hours, opening_hours},
     members::{DAYS_PLAN, DemoMember, LARGE_PLAN, MEDIUM_PLAN, TEAM_PLAN, managers},
@@ -34,6 +34,8 @@ const OWN_DESK_DAYS: [i32; 8] = [-15, -13, -8, -6, -2, -1, 4, 6];
 const OWN_DESK_HOURS: Hours = (9, 17);
 /// The example member's weekly meeting, in the room with the display.
 const OWN_MEETING_DAYS: [i32; 4] = [-14, -7, 0, 7];
+/// The days that the administrator has booked her desk.
+const ADMIN_DESK_DAYS: [i32; 2] = [4, 6];
 
 const HEADER: &str = "email,desk,start,end,title\n";
 
@@ -87,6 +89,13 @@ pub(super) fn of_example_member(calendar: &Calendar, desk: &str) -> String {
         file += &row(MEMBER.0, DISPLAY_ROOM, calendar.day(days), hours, "Weekly review");
     }
     file
+}
+
+/// The import file of the administrator. Her pages open on the space that she books most.
+pub(super) fn of_administrator(calendar: &Calendar, desk: &str) -> String {
+    let rows =
+        ADMIN_DESK_DAYS.map(|days| row(ADMIN.0, desk, calendar.day(days), OWN_DESK_HOURS, ""));
+    HEADER.to_owned() + &rows.concat()
 }
 
 /// The import file of all other members. The same arguments always give the same file.

@@ -3,14 +3,17 @@
 use jiff::Timestamp;
 use serde_json::{Value, json};
 
-use super::{building::SPACE, calendar::Calendar, members::DemoMember};
+use super::building::{Place, SPACE};
+use super::{calendar::Calendar, members::DemoMember};
 use crate::cli::{Client, ClientError, Method};
 
 const VISITORS: [&str; 2] = ["Imogen Hart", "Tobias Lund"];
+const CANCELLATIONS: usize = 4;
 
 /// Checks in most of those whose booking has started. The others are late.
 pub(super) async fn check_in(admin: &Client, calendar: &Calendar) -> Result<(), ClientError> {
-    for (number, booking) in running_bookings(admin, calendar).await?.iter().enumerate() {
+    let running = bookings_at(admin, calendar.now.timestamp()).await?;
+    for (number, booking) in running.iter().enumerate() {
         let is_late = number % 16 == 5;
         if is_late {
             continue;
@@ -22,9 +25,28 @@ pub(super) async fn check_in(admin: &Client, calendar: &Calendar) -> Result<(), 
     Ok(())
 }
 
-async fn running_bookings(admin: &Client, calendar: &Calendar) -> Result<Vec<Value>, ClientError> {
-    // The bookings that overlap the present second.
-    let second = calendar.now.timestamp().as_second();
+/// Cancels a few of the afternoon's desks, for members who have called.
+pub(super) async fn cancel_some(
+    admin: &Client,
+    calendar: &Calendar,
+    desks: &[Place],
+) -> anyhow::Result<()> {
+    let mut afternoon =
+        bookings_at(admin, calendar.instant(calendar.today(), 15)?.parse()?).await?;
+    afternoon.retain(|booking| desks.iter().any(|desk| booking["desk"] == desk.id));
+
+    // The list is ordered by start, and only a booking that has not begun can be cancelled.
+    for booking in afternoon.iter().rev().take(CANCELLATIONS) {
+        let path =
+            format!("/api/v1/bookings/{}/cancel", booking["id"].as_str().unwrap_or_default());
+        admin.send(Method::POST, &path, None).await?;
+    }
+    Ok(())
+}
+
+/// The bookings that overlap the second of an instant, ordered by their start.
+async fn bookings_at(admin: &Client, instant: Timestamp) -> Result<Vec<Value>, ClientError> {
+    let second = instant.as_second();
     let from = Timestamp::from_second(second).unwrap_or_default();
     let to = Timestamp::from_second(second + 1).unwrap_or_default();
     let path =

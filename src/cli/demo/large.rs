@@ -8,7 +8,7 @@
 
 use std::time::Duration;
 
-use anyhow::Context as _;
+use anyhow::bail;
 use jiff::{Timestamp, civil::Date};
 use mesto_service::shared::{Clock as _, SystemClock};
 use serde_json::json;
@@ -159,22 +159,35 @@ impl Example<'_> {
         Ok(sessions)
     }
 
-    /// Imports the bookings, and returns their number. The first desk that is not assigned is the
-    /// example member's usual one.
+    /// Imports the bookings, and returns their number. After the members' assigned desks come the
+    /// example member's usual one, and the administrator's.
     async fn book(&self) -> anyhow::Result<u64> {
         let Self { client, calendar, building, .. } = self;
-        let labels: Vec<_> = building.desks.iter().map(|desk| desk.label.as_str()).collect();
-        let (usual, labels) = labels[ASSIGNED..].split_first().context("there are no desks")?;
+        let [usual, of_admin, others @ ..] = &building.desks[ASSIGNED..] else {
+            bail!("the example has too few desks");
+        };
+        let labels: Vec<_> = others.iter().map(|desk| desk.label.as_str()).collect();
         let (flexible, _) = self.split_members();
 
         let list = format!("bookings?space={SPACE}");
-        let file = bookings::of_members(calendar, flexible, labels);
-        let booked = imports::all(client, &list, &file).await?;
+        let file = bookings::of_members(calendar, flexible, &labels);
+        let mut booked = imports::all(client, &list, &file).await?;
 
-        // A row is refused if he has booked that time in the small example.
-        let file = bookings::of_example_member(calendar, usual);
-        let own = imports::upload(client, &list, file).await?;
-        Ok(booked + own["created"].as_u64().unwrap_or(0))
+        // The two accounts of the small example may be gone, or have booked these times there, so
+        // a refusal is no error.
+        let path = format!("/api/v1/admin/desks/{}", of_admin.id);
+        let assignment = json!({ "assigned_to": ADMIN.0 });
+        client.send(Method::PATCH, &path, Some(&assignment)).await?;
+
+        let files = [
+            bookings::of_example_member(calendar, &usual.label),
+            bookings::of_administrator(calendar, &of_admin.label),
+        ];
+        for file in files {
+            let report = imports::upload(client, &list, file).await?;
+            booked += report["created"].as_u64().unwrap_or(0);
+        }
+        Ok(booked)
     }
 
     /// Does what needs the administrator's session, unless her password has been changed.
@@ -188,6 +201,7 @@ impl Example<'_> {
         building.add_pictures(&admin).await?;
         front_desk::invite(&admin).await?;
         front_desk::check_in(&admin, calendar).await?;
+        front_desk::cancel_some(&admin, calendar, &building.desks).await?;
         front_desk::expect_visitors(&admin, calendar, members).await?;
         customers::book(&admin, calendar, building, *first_invoiced).await?;
         Ok(sign_out(&admin).await?)
