@@ -226,6 +226,24 @@ export const alone = {
     }
   },
 
+  async "both accounts start in the busy space"() {
+    for (const account of [MEMBER, ADMIN]) {
+      const page = await open(account);
+      await page.locator("header").getByRole("link", { name: "Desks" }).click();
+      await page.waitForURL(/spaces\/foundry/);
+    }
+  },
+
+  async "the top menu fits a tablet"() {
+    for (const language of ["de", "fr", "ru"]) {
+      const page = await open(ADMIN, { language });
+      for (const width of [641, 780, 897]) {
+        await page.setViewportSize({ width, height: 1024 });
+        assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), width, language);
+      }
+    }
+  },
+
   async "its steps lead to a month's invoices and past a killed leader"() {
     const reader = new Reader();
     await asMember(reader);
