@@ -130,10 +130,20 @@ pub(crate) fn check(
     let mut failed = 0;
     // The threads that a later email has served. The ledger is read from its end.
     let mut served = BTreeSet::new();
+    // The bookings that are released later, and then taken back by a latecomer. Their waiting
+    // emails were dropped while they were no-shows.
+    let mut taken_back = BTreeSet::new();
     for record in query::ledger(&store, (0, 0), usize::MAX).iter().rev() {
         let event = &record.event;
         let thread = Thread::of(&event.kind);
-        let is_overtaken = thread.is_some_and(|it| served.contains(&it));
+        let is_overtaken = thread.is_some_and(|it| served.contains(&it))
+            || event.kind.booking().is_some_and(|booking| taken_back.contains(&booking));
+        if let EventKind::NoShow { booking, .. } = event.kind
+            && query::booking(&store, booking).is_some_and(|booking| booking.released_at.is_none())
+        {
+            taken_back.insert(booking);
+        }
+
         let name = EmailId::assigned(event.index, event.ordinal).to_string();
         if emails.contains_key(&name) || notification::notification(&store, event, now).is_some() {
             served.extend(thread);

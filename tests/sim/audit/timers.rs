@@ -57,11 +57,19 @@ impl Timers {
         let mut came_at_device = BTreeSet::new();
         let mut carried_over = BTreeSet::new();
         let mut present = BTreeSet::new();
+        let mut released = BTreeSet::new();
+        let mut came_late = BTreeSet::new();
         for LedgerRecord { event, .. } in records {
             match event.kind {
                 EventKind::DeviceUsed { .. } => device_used_at = Some(event.index),
                 EventKind::CheckedIn { booking, .. } if device_used_at == Some(event.index) => {
                     came_at_device.insert(booking);
+                }
+                EventKind::NoShow { booking, .. } => {
+                    released.insert(booking);
+                }
+                EventKind::CheckedIn { booking, .. } if released.remove(&booking) => {
+                    came_late.insert(booking);
                 }
                 _ => {}
             }
@@ -82,7 +90,11 @@ impl Timers {
         }
         for booking in bookings.values() {
             let is_carried_over = carried_over.contains(&booking.id);
-            check_booking(booking, came_at_device.contains(&booking.id), is_carried_over)?;
+            if came_late.contains(&booking.id) && booking.check_in.is_none() {
+                check_latecomer(booking)?;
+            } else {
+                check_booking(booking, came_at_device.contains(&booking.id), is_carried_over)?;
+            }
             if booking.is_pending() {
                 // A change that waits expires at the earlier of its two starts.
                 let approved = booking.approved_as.iter().map(|it| it.interval.starts());
@@ -140,6 +152,15 @@ impl Timers {
         let &(due, kind, _) = self.0.iter().find(|(due, kind, _)| !is_step(*due, *kind))?;
         (due <= now_ms).then_some((due, kind))
     }
+}
+
+/// A latecomer's booking goes on from the running slot, whose check-in has closed already.
+fn check_latecomer(booking: &Booking) -> Result<(), String> {
+    let is_present = booking.checked_in_at.is_some_and(|came| booking.interval.contains(came));
+    if !is_present || booking.released_at.is_some() {
+        return Err(format!("the latecomer to {} is not checked in to it", booking.id));
+    }
+    Ok(())
 }
 
 fn check_booking(
