@@ -210,8 +210,10 @@ export const alone = {
 
     await page.fill("#today-search [name=q]", "G-01");
     await page.locator("#today-assigned", { hasText: "G-01" }).waitFor();
-    await page.fill("#today-search [name=q]", "anna admin");
-    await page.locator("#today-others", { hasText: "Anna Admin" }).waitFor();
+    const absent = { email: "absent@foundry.example", password: "not-here-today-at-all", display_name: "Abel Absent" };
+    await api("POST", "/users", { body: absent });
+    await page.fill("#today-search [name=q]", "abel absent");
+    await page.locator("#today-others", { hasText: "Abel Absent" }).waitFor();
     await page.click("#today-day > summary");
     await page.getByRole("link", { name: "Tomorrow" }).click();
     await page.getByRole("heading", { level: 1, name: "Tomorrow" }).waitFor();
