@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 
 use super::{HOOKS, Leader, Receiver, Taken, make, settled, text};
 use crate::api::{
-    club::{Club, local, succeeded},
+    club::{Club, email, local, succeeded},
     fixture::{OPERATOR, delete, patch, post},
 };
 use mesto_booking::values::MessageId;
@@ -60,6 +60,51 @@ async fn an_event_about_an_account_names_its_user() {
     leader.end().await;
     assert_eq!(receiver.taken.lock()[1].json()["data"]["role"], "admin");
     assert!(receiver.taken.lock().iter().all(|it| it.json()["data"]["user"] == anna["id"]));
+}
+
+#[tokio::test]
+async fn a_handover_names_each_upcoming_date() {
+    let club = Club::new(&["anna", "boris"]).await;
+    club.two_weeks_ahead(json!({})).await;
+    club.team(&["anna", "boris"], &[]).await;
+    let series = club.rolling(json!({})).await;
+    let receiver = Receiver::start().await;
+    make(&club.app, json!({"url": receiver.url, "events": ["handed_over"]})).await;
+
+    let path = format!("/api/v1/bookings/series/{}", series["id"].as_str().expect("an id"));
+    succeeded(club.call("anna", patch(&path).json(&json!({"user": email("boris")}))).await);
+    let leader = Leader::begin(&club.app);
+    receiver.has_taken(2).await;
+    leader.end().await;
+
+    // The window of two weeks holds the Tuesdays 3 and 10 March.
+    let dates = club.active("boris").await;
+    let messages: Vec<_> = receiver.taken.lock().iter().map(Taken::json).collect();
+    assert_eq!((dates.len(), messages.len()), (2, 2));
+    for date in dates {
+        assert!(messages.iter().any(|it| it["data"]["booking"] == date["id"]), "{messages:?}");
+    }
+}
+
+#[tokio::test]
+async fn the_first_day_of_a_pause_names_its_member() {
+    let club = Club::new(&["anna"]).await;
+    club.plan("anna", &[]).await;
+    let path = format!("users/{}", email("anna"));
+    let pause = json!({"from": "2026-04-01", "until": "2026-05-31"});
+    succeeded(club.admin_post(&format!("{path}/membership/pause"), &pause).await);
+    let receiver = Receiver::start().await;
+    make(&club.app, json!({"url": receiver.url, "events": ["membership_updated"]})).await;
+
+    club.go_to("04-01", 12).await;
+    club.fire_all_timers().await;
+    let leader = Leader::begin(&club.app);
+    receiver.has_taken(1).await;
+    leader.end().await;
+
+    let message = receiver.taken.lock()[0].json();
+    assert_eq!(receiver.kinds(), ["membership_updated"]);
+    assert_eq!(message["data"]["user"], club.read(&path).await["id"]);
 }
 
 #[tokio::test]
