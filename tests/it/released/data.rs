@@ -263,6 +263,7 @@ async fn the_disk_of_a_killed_node_is_served_with_the_commands_in_its_log() {
 }
 
 #[tokio::test]
+#[ignore = "long; scripts/verify runs it"]
 async fn the_disks_are_served_after_compaction() {
     for (release, name) in releases().flat_map(|it| [(it, "stopped"), (it, "killed")]) {
         let cluster = quiet_cluster(release);
@@ -321,6 +322,7 @@ async fn the_backup_is_restored_whole_and_is_served() {
 }
 
 #[tokio::test]
+#[ignore = "long; scripts/verify runs it"]
 async fn the_archives_are_sound_and_are_restored_to_a_moment() {
     for release in releases().filter(|release| release.format >= 7) {
         let identity = release.path("archive-identity.txt");

@@ -28,6 +28,7 @@ const ADDED_TYPES: [&str; 11] = [
 ];
 
 #[tokio::test]
+#[ignore = "long; scripts/verify runs it"]
 async fn webhook_bodies_keep_their_fields() {
     for release in releases() {
         assert_bodies(release).await;

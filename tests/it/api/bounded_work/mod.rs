@@ -169,6 +169,7 @@ fn a_planted_field_lacks_a_request() {
 }
 
 #[test]
+#[ignore = "long; scripts/verify runs it"]
 fn extreme_values_in_the_api_are_refused_or_cheap() {
     let operations = operations(&document());
     run(async |trials| {

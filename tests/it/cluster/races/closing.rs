@@ -161,6 +161,7 @@ async fn numbering_has_begun(cluster: &Cluster, node: u64, last: u64) {
 
 /// `MESTO_CLOSING_MEMBERS` chooses the number of members.
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "long; scripts/verify runs it"]
 async fn invoice_numbers_survive_the_loss_of_the_leader() {
     let members = std::env::var("MESTO_CLOSING_MEMBERS")
         .map_or(640, |text| text.parse().expect("a valid value"));

@@ -36,6 +36,7 @@ async fn a_full_run_keeps_every_month_and_reaches_every_case() {
 
 /// In this scenario, a former member is given a desk, and its next assignment is undone.
 #[tokio::test(start_paused = true)]
+#[ignore = "long; scripts/verify runs it"]
 async fn an_undo_keeps_the_desk_of_a_former_member() {
     check_months(502, 1).await;
 }

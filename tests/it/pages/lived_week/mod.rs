@@ -251,6 +251,7 @@ async fn live_week(has_whole_days: bool, expected: &[&str]) {
 }
 
 #[tokio::test]
+#[ignore = "long; scripts/verify runs it"]
 async fn a_week_with_hourly_slots() {
     let expected = ["a check-in is carried over", "somebody stays longer", "somebody walks in"];
     live_week(false, &expected).await;

@@ -191,6 +191,7 @@ async fn each_change_on_a_page_equals_its_review_and_can_be_undone() {
 }
 
 #[tokio::test]
+#[ignore = "long; scripts/verify runs it"]
 async fn the_statement_does_not_depend_on_when_a_fact_was_entered() {
     let seed = seed();
     let facts = Facts::new(seed);
