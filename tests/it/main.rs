@@ -20,3 +20,7 @@ mod text;
 mod verify_script;
 
 use mesto_testing::{checker, rng};
+
+/// Most tests run a whole service in this process, so they use the allocator of the binary.
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
