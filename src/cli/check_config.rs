@@ -4,7 +4,7 @@
 //! are tried with the rights of the user who runs the command. The content of a store is left to
 //! `mesto verify`.
 
-use std::fs::{self, File, TryLockError};
+use std::fs;
 use std::io::{self, ErrorKind, Write as _};
 use std::net::{TcpListener, TcpStream, ToSocketAddrs as _};
 use std::path::{Path, PathBuf};
@@ -13,6 +13,7 @@ use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
 use clap::Args;
+use mesto_storage::DataDir;
 use rustix::fs::{Access, access};
 use rustix::io::Errno;
 
@@ -133,7 +134,7 @@ fn check_smtp_password(config: &Config) -> anyhow::Result<()> {
          {variable}, or store it in the cluster with `mesto config set {key}=-`"
     );
     // This is the check of a reload, which must not fail for a password that the cluster has.
-    let is_node_running = |node| is_running(&config.data_dir(node));
+    let is_node_running = |node| DataDir::is_in_use(&config.data_dir(node));
     ensure!(
         config.nodes.iter().any(is_node_running),
         "{advice}. This command cannot see the cluster, so then move mail.smtp_user there too"
@@ -169,7 +170,7 @@ fn check_node(config: &Config, node: &NodeSettings) -> Vec<anyhow::Result<()>> {
     ];
 
     // A running node holds its own addresses.
-    if !is_running(&data) {
+    if !DataDir::is_in_use(&data) {
         checks.extend([node.http_listen(), node.peer_listen()].map(check_address));
     }
     checks
@@ -200,12 +201,6 @@ fn check_content(folder: &Path) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Whether a process holds the lock of the data directory.
-fn is_running(data: &Path) -> bool {
-    let lock = File::open(data.join("lock"));
-    lock.is_ok_and(|lock| matches!(lock.try_lock_shared(), Err(TryLockError::WouldBlock)))
-}
-
 fn check_address(address: &Address) -> anyhow::Result<()> {
     let checked = match bind(address) {
         // A service manager can grant the node a low port that this user may not have.
@@ -232,7 +227,7 @@ fn check_without_binding(address: &Address) -> io::Result<()> {
 }
 
 fn warn_of_privileged_ports(config: &Config, nodes: &[&NodeSettings]) {
-    let stopped = nodes.iter().filter(|node| !is_running(&config.data_dir(node)));
+    let stopped = nodes.iter().filter(|node| !DataDir::is_in_use(&config.data_dir(node)));
     for address in stopped.flat_map(|node| [node.http_listen(), node.peer_listen()]) {
         if bind(address).is_err_and(|error| error.kind() == ErrorKind::PermissionDenied) {
             print_error(&format!(

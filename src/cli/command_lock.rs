@@ -1,10 +1,11 @@
 //! The lock that keeps two commands from setting up or changing one folder at the same time.
 
 use std::fs::{self, DirBuilder, File, TryLockError};
-use std::os::unix::fs::{DirBuilderExt as _, MetadataExt as _};
+use std::os::unix::fs::DirBuilderExt as _;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, bail};
+use mesto_storage::FileLock;
 
 /// Another process holds the lock.
 #[derive(Debug, thiserror::Error)]
@@ -14,7 +15,8 @@ pub(super) struct InUse(String);
 /// A held lock. Dropping it removes the file and the folder if `take` created them, the folder only
 /// if it is empty.
 pub(super) struct CommandLock {
-    _file: File,
+    /// `None` on a file system without locks, which still serves a single command.
+    _lock: Option<FileLock>,
     new_file: Option<PathBuf>,
     new_folder: Option<PathBuf>,
 }
@@ -34,13 +36,13 @@ impl CommandLock {
             .and_then(|()| File::options().create(true).append(true).open(&path))
             .with_context(|| format!("cannot write to {place}, and nothing was changed"))?;
 
-        // A file system without locks still serves a single command.
-        let is_held = matches!(file.try_lock(), Err(TryLockError::WouldBlock));
+        let lock = FileLock::exclusive(file);
+        let is_held = matches!(lock, Err(TryLockError::WouldBlock));
         // The last holder may have removed the file since it was opened here.
-        if is_held || file.metadata().is_ok_and(|found| found.nlink() == 0) {
+        if is_held || lock.as_ref().is_ok_and(FileLock::is_removed) {
             bail!(InUse(format!("{place} is in use, and nothing was changed: {advice}")));
         }
-        Ok(Self { _file: file, new_file, new_folder })
+        Ok(Self { _lock: lock.ok(), new_file, new_folder })
     }
 }
 

@@ -2,9 +2,6 @@
 //!
 //! That is the sign of a volume that is bound to the wrong machine.
 
-use std::fs::{File, TryLockError};
-use std::path::Path;
-
 use mesto_storage::DataDir;
 
 use crate::config::{Config, NodeSettings, read_own_member_list};
@@ -26,13 +23,8 @@ pub fn foreign_data_owner(config: &Config, own: &NodeSettings) -> Option<u64> {
         // A store without a member list is freshly restored, or empty. Two empty ones must not wait
         // for each other.
         let counts = !has_run_here || read_own_member_list(&sibling).is_some();
-        counts && !is_in_use(&sibling)
+        // A directory is in use when several nodes share one machine.
+        counts && !DataDir::is_in_use(&sibling)
     };
     config.nodes.iter().find(is_beside).map(|owner| owner.id)
-}
-
-/// Whether a node runs on the directory, as when several nodes share one machine.
-fn is_in_use(folder: &Path) -> bool {
-    File::open(folder.join("lock"))
-        .is_ok_and(|lock| matches!(lock.try_lock_shared(), Err(TryLockError::WouldBlock)))
 }

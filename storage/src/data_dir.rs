@@ -47,7 +47,7 @@ use crate::marker::{MARKER_FILE, Marker, check_writable, read_marker, write_mark
 use crate::presence::lost_error;
 use crate::snapshot_files::{DirSnapshots, SnapshotFiles};
 use crate::util::{remove_directory, sync_directory};
-use crate::{Engine, Order, StorageError, Tree};
+use crate::{Engine, FileLock, Order, StorageError, Tree};
 
 const LOCK_FILE: &str = "lock";
 const UNFINISHED_FILE: &str = "mesto.unfinished";
@@ -81,7 +81,7 @@ pub struct DataDir {
     created: bool,
     engine: Arc<DiskEngine>,
     snapshots: Arc<GuardedSnapshots>,
-    _lock: File,
+    _lock: FileLock,
 }
 
 impl DataDir {
@@ -105,6 +105,12 @@ impl DataDir {
     /// Returns whether a store was ever created in `path`.
     pub fn exists(path: &Path) -> bool {
         path.join(MARKER_FILE).exists()
+    }
+
+    /// Returns whether a process has the store in `path` open.
+    pub fn is_in_use(path: &Path) -> bool {
+        let file = File::open(path.join(LOCK_FILE));
+        file.is_ok_and(|file| matches!(FileLock::shared(file), Err(TryLockError::WouldBlock)))
     }
 
     /// Returns the id of the store in `path`, if it has a readable marker.
@@ -167,7 +173,7 @@ impl DataDir {
     fn open_locked(
         path: &Path,
         options: &DataDirOptions,
-        lock: File,
+        lock: FileLock,
     ) -> Result<DataDir, StorageError> {
         let database = path.join(DATABASE);
         let marker = read_marker(path)?;
@@ -352,7 +358,7 @@ fn refuse_unless_empty(path: &Path) -> Result<(), StorageError> {
 }
 
 /// Locks the directory against every other process.
-pub(crate) fn lock(path: &Path) -> Result<File, StorageError> {
+pub(crate) fn lock(path: &Path) -> Result<FileLock, StorageError> {
     let lock_path = path.join(LOCK_FILE);
     let file = File::options()
         .create(true)
@@ -361,8 +367,8 @@ pub(crate) fn lock(path: &Path) -> Result<File, StorageError> {
         .open(&lock_path)
         .map_err(|error| StorageError::file("open", &lock_path, error))?;
 
-    match file.try_lock() {
-        Ok(()) => Ok(file),
+    match FileLock::exclusive(file) {
+        Ok(lock) => Ok(lock),
         Err(TryLockError::WouldBlock) => {
             Err(StorageError::Locked { path: Arc::from(path.display().to_string()) })
         }

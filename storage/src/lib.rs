@@ -51,6 +51,7 @@ mod data_dir;
 mod disk_engine;
 mod engine;
 mod error;
+mod file_lock;
 mod frame;
 #[doc(hidden)]
 pub mod fuzzing;
@@ -75,6 +76,7 @@ pub use engine::{
     Engine, EngineLayer, EngineStats, KeyValue, MAX_KEY_BYTES, MAX_VALUE_BYTES, Order, Tree, Value,
 };
 pub use error::StorageError;
+pub use file_lock::FileLock;
 pub use log::{
     Done, Log, LogOptions, LogStats, LogWriter, MAX_RECORD_BYTES, Record, SYNC_BOUNDS_US, SyncTimes,
 };

@@ -6,6 +6,7 @@ use std::net::{Ipv4Addr, TcpListener};
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, bail, ensure};
+use mesto_storage::FileLock;
 
 use super::{DEFAULT_NODES, DEFAULT_PORT, DevArgs};
 use crate::config::{Config, create_secret_file};
@@ -21,7 +22,7 @@ const PEER_PORT_OFFSET: u16 = 100;
 pub(super) struct DevDirectory {
     pub(super) path: PathBuf,
     pub(super) config: Config,
-    _lock: File,
+    _lock: FileLock,
 }
 
 impl DevDirectory {
@@ -78,12 +79,12 @@ fn config_file(directory: &Path) -> PathBuf {
     directory.join("cluster.toml")
 }
 
-fn lock(path: &Path) -> anyhow::Result<File> {
+fn lock(path: &Path) -> anyhow::Result<FileLock> {
     let unusable = || format!("cannot use {} as a directory", path.display());
     fs::create_dir_all(path).with_context(unusable)?;
     let directory = File::open(path).with_context(unusable)?;
-    match directory.try_lock() {
-        Ok(()) => Ok(directory),
+    match FileLock::exclusive(directory) {
+        Ok(lock) => Ok(lock),
         Err(TryLockError::WouldBlock) => {
             bail!("another `mesto dev` is running in {}", path.display())
         }

@@ -69,7 +69,9 @@ fn directory_cannot_be_opened_twice() {
     let first = open(root.path()).expect("the directory opens");
     assert!(matches!(open(root.path()), Err(StorageError::Locked { .. })));
     assert!(matches!(verify(root.path()), Err(StorageError::Locked { .. })));
+    assert!(DataDir::is_in_use(root.path()));
     drop(first);
+    assert!(!DataDir::is_in_use(root.path()));
     assert!(open(root.path()).is_ok());
 }
 
