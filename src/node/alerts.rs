@@ -20,6 +20,8 @@ use crate::archive::{BackupMetrics, show_second};
 
 /// How long an alert may take to be sent.
 const SEND_TIMEOUT: Duration = Duration::from_secs(20);
+/// The least time that a node leaves to the sender before it: to send, and to tell the others.
+const MIN_TURN: Duration = SEND_TIMEOUT.saturating_add(Duration::from_secs(10));
 
 /// Keeps this node's report up to date for the other members, and saves its notes.
 pub(super) async fn publish_report(
@@ -51,6 +53,7 @@ pub(super) async fn email_alerts(
 ) {
     let mut alerts = Alerts::new(notes.lock().alerts.clone());
     let mut retry_at = Instant::now();
+    let mut senders = Senders::default();
     loop {
         notes.lock().alerts.clone_from(alerts.counters());
         tick(2 * CHECK_INTERVAL).await;
@@ -69,17 +72,19 @@ pub(super) async fn email_alerts(
             finding.detail = format!("{}: {}", describe_sender(&node, &view), finding.detail);
         }
 
+        let delay = Duration::from_secs(current.config.mail.alert_after_s);
+        senders.note(&reports, settle_time(delay), Instant::now());
         let position = if current.is_copy() {
             // A drill must not alarm anybody about its own machines.
             findings.retain(|finding| finding.kind == COPY_IN_USE);
-            let position = reports.keys().position(|id| *id == view.node);
+            let position = senders.routes.keys().position(|id| *id == view.node);
             current.copy_alarm_server.as_ref().and(position)
         } else {
-            position_among_senders(view.node, &reports)
+            senders.position(view.node)
         };
 
-        let delay = Duration::from_secs(current.config.mail.alert_after_s);
-        let turn = settle_time(delay) * u32::try_from(position.unwrap_or(0)).unwrap_or(0);
+        let senders_before = u32::try_from(position.unwrap_or(0)).unwrap_or(0);
+        let turn = settle_time(delay).max(MIN_TURN) * senders_before;
         let due = alerts.observe(&findings, &view, delay, turn);
         let may_send = position.is_some() && !delay.is_zero() && retry_at <= Instant::now();
         if !may_send {
@@ -124,12 +129,54 @@ fn describe_sender(node: &Node, view: &ClusterView) -> String {
     format!("from the server at {address}, whose cluster {origin}")
 }
 
-/// The position of the node `own` among those that send alerts: the nodes with a mail server or, if
-/// there is none, those that write files.
-fn position_among_senders(own: u64, reports: &BTreeMap<u64, NodeReport>) -> Option<usize> {
-    let has_server = reports.values().any(|report| report.mail == MailRoute::Smtp);
-    let route = if has_server { MailRoute::Smtp } else { MailRoute::File };
+/// The nodes that may send an alert.
+#[derive(Default)]
+struct Senders {
+    /// Each node's mail route, and when its report was last seen.
+    routes: BTreeMap<u64, (MailRoute, Instant)>,
+}
 
-    let mut senders = reports.iter().filter(|(_, report)| report.mail == route);
-    senders.position(|(id, _)| *id == own)
+impl Senders {
+    /// Takes note of the present reports. A silent node keeps its place for a while: after a stall
+    /// of this node, all others seem silent until they are polled again.
+    fn note(&mut self, reports: &BTreeMap<u64, NodeReport>, settle: Duration, now: Instant) {
+        self.routes.extend(reports.iter().map(|(id, report)| (*id, (report.mail, now))));
+
+        // A stall longer than `settle` restarts the wait for every alert, so twice that is enough.
+        self.routes.retain(|_, (_, seen_at)| now - *seen_at <= 2 * settle);
+    }
+
+    /// The position of the node `own` among the nodes with a mail server or, if there is none,
+    /// among those that write files.
+    fn position(&self, own: u64) -> Option<usize> {
+        let has_server = self.routes.values().any(|(route, _)| *route == MailRoute::Smtp);
+        let wanted = if has_server { MailRoute::Smtp } else { MailRoute::File };
+
+        let mut senders = self.routes.iter().filter(|(_, (route, _))| *route == wanted);
+        senders.position(|(id, _)| *id == own)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn reports(nodes: &[u64]) -> BTreeMap<u64, NodeReport> {
+        let report = NodeReport { mail: MailRoute::Smtp, ..NodeReport::default() };
+        nodes.iter().map(|id| (*id, report.clone())).collect()
+    }
+
+    #[test]
+    fn a_silent_sender_keeps_its_place_for_a_while() {
+        let settle = Duration::from_secs(2);
+        let start = Instant::now();
+        let mut senders = Senders::default();
+        senders.note(&reports(&[1, 2]), settle, start);
+
+        senders.note(&reports(&[2]), settle, start + Duration::from_secs(2));
+        assert_eq!(senders.position(2), Some(1));
+
+        senders.note(&reports(&[2]), settle, start + Duration::from_secs(5));
+        assert_eq!(senders.position(2), Some(0));
+    }
 }

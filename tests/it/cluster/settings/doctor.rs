@@ -1,10 +1,12 @@
 //! `mesto doctor`, the same findings in `mesto cluster status`, and alerts by email.
 
 use std::fs;
+use std::time::Duration;
 
 use serde_json::{Value, json};
 
 use super::{Cluster, MockServer, count, mail_to};
+use crate::api::mail::mock_server::HOLD;
 
 const BEGAN: &str = "Subject: Your booking system needs attention";
 const ENDED: &str = "Subject: Resolved";
@@ -16,6 +18,14 @@ fn kinds(diagnosis: &Value) -> Vec<&str> {
         .map(|it| it["kind"].as_str().expect("a kind"))
         .filter(|kind| *kind != "stalling")
         .collect()
+}
+
+/// Waits until the node has saved that a `member_down` alert was sent.
+async fn await_noted_alert(cluster: &Cluster, node: u64) {
+    let notes = cluster.data(node).join("notes.json");
+    let has_heard =
+        || async { fs::read_to_string(&notes).is_ok_and(|it| it.contains("member_down")) };
+    cluster.until("the node has heard of the alert", has_heard).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -95,13 +105,10 @@ async fn a_lasting_problem_and_a_lost_majority_are_emailed_once_and_so_is_their_
     cluster.kill(3);
     cluster.await_emails(&server, &format!("{BEGAN}: member_down"), 1).await;
     // The node that has sent it goes too, and the last one does not repeat it.
-    let has_heard = || async {
-        fs::read_to_string(cluster.data(2).join("notes.json"))
-            .is_ok_and(|it| it.contains("member_down"))
-    };
-    cluster.until("node 2 has heard of the alert", has_heard).await;
+    await_noted_alert(&cluster, 2).await;
     cluster.kill(1);
     cluster.await_emails(&server, "no_majority", 1).await;
+    cluster.await_emails(&server, "member_down (node 1):", 1).await;
     assert_eq!(count(&server, "Booking has probably stopped"), count(&server, "no_majority"));
     cluster.spawn(1);
     cluster.spawn(3);
@@ -117,6 +124,28 @@ async fn a_lasting_problem_and_a_lost_majority_are_emailed_once_and_so_is_their_
     }
     assert_eq!(count(&server, "To: vera@"), count(&server, BEGAN) + count(&server, ENDED));
     assert_eq!(count(&server, "To: boris@"), 0);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "long; scripts/verify runs it"]
+async fn a_slow_mail_server_gets_an_alert_once() {
+    let mut cluster = Cluster::start("").await;
+    let server = MockServer::start().await;
+    cluster.with_administrator().await;
+    cluster.typed(&format!("config set {} mail.alert_after_s=1", mail_to(&server)), "", 0);
+    cluster.converge().await;
+
+    // The server takes six seconds to accept the email, in which node 2 must not send its own.
+    server.always("DOT", &format!("{HOLD}250 ok"));
+    cluster.kill(3);
+    let is_sending = || async { server.commands.lock().iter().any(|line| line == "DATA") };
+    cluster.until("node 1 sends the alert", is_sending).await;
+    tokio::time::sleep(Duration::from_secs(6)).await;
+    server.script(|_, _| None);
+    server.release.notify_waiters();
+
+    await_noted_alert(&cluster, 2).await;
+    assert_eq!(count(&server, "member_down (node 3):"), 1);
 }
 
 #[tokio::test(flavor = "multi_thread")]
