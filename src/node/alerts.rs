@@ -22,6 +22,8 @@ use crate::archive::{BackupMetrics, show_second};
 const SEND_TIMEOUT: Duration = Duration::from_secs(20);
 /// The least time that a node leaves to the sender before it: to send, and to tell the others.
 const MIN_TURN: Duration = SEND_TIMEOUT.saturating_add(Duration::from_secs(10));
+/// How long a silent node keeps its place among the senders: time enough to poll it again.
+const SILENCE_GRACE: Duration = Duration::from_secs(4);
 
 /// Keeps this node's report up to date for the other members, and saves its notes.
 pub(super) async fn publish_report(
@@ -72,8 +74,7 @@ pub(super) async fn email_alerts(
             finding.detail = format!("{}: {}", describe_sender(&node, &view), finding.detail);
         }
 
-        let delay = Duration::from_secs(current.config.mail.alert_after_s);
-        senders.note(&reports, settle_time(delay), Instant::now());
+        senders.note(&reports, Instant::now());
         let position = if current.is_copy() {
             // A drill must not alarm anybody about its own machines.
             findings.retain(|finding| finding.kind == COPY_IN_USE);
@@ -83,6 +84,7 @@ pub(super) async fn email_alerts(
             senders.position(view.node)
         };
 
+        let delay = Duration::from_secs(current.config.mail.alert_after_s);
         let senders_before = u32::try_from(position.unwrap_or(0)).unwrap_or(0);
         let turn = settle_time(delay).max(MIN_TURN) * senders_before;
         let due = alerts.observe(&findings, &view, delay, turn);
@@ -132,27 +134,35 @@ fn describe_sender(node: &Node, view: &ClusterView) -> String {
 /// The nodes that may send an alert.
 #[derive(Default)]
 struct Senders {
-    /// Each node's mail route, and when its report was last seen.
-    routes: BTreeMap<u64, (MailRoute, Instant)>,
+    routes: BTreeMap<u64, MailRoute>,
+    /// When each node that has no report was first found without one.
+    silent_since: BTreeMap<u64, Instant>,
 }
 
 impl Senders {
-    /// Takes note of the present reports. A silent node keeps its place for a while: after a stall
+    /// Takes note of the present reports. A silent node keeps its place for a moment: after a stall
     /// of this node, all others seem silent until they are polled again.
-    fn note(&mut self, reports: &BTreeMap<u64, NodeReport>, settle: Duration, now: Instant) {
-        self.routes.extend(reports.iter().map(|(id, report)| (*id, (report.mail, now))));
+    fn note(&mut self, reports: &BTreeMap<u64, NodeReport>, now: Instant) {
+        for (id, report) in reports {
+            self.routes.insert(*id, report.mail);
+            self.silent_since.remove(id);
+        }
 
-        // A stall longer than `settle` restarts the wait for every alert, so twice that is enough.
-        self.routes.retain(|_, (_, seen_at)| now - *seen_at <= 2 * settle);
+        for id in self.routes.keys().filter(|id| !reports.contains_key(id)) {
+            self.silent_since.entry(*id).or_insert(now);
+        }
+        for (id, _) in self.silent_since.extract_if(.., |_, since| now - *since >= SILENCE_GRACE) {
+            self.routes.remove(&id);
+        }
     }
 
     /// The position of the node `own` among the nodes with a mail server or, if there is none,
     /// among those that write files.
     fn position(&self, own: u64) -> Option<usize> {
-        let has_server = self.routes.values().any(|(route, _)| *route == MailRoute::Smtp);
+        let has_server = self.routes.values().any(|route| *route == MailRoute::Smtp);
         let wanted = if has_server { MailRoute::Smtp } else { MailRoute::File };
 
-        let mut senders = self.routes.iter().filter(|(_, (route, _))| *route == wanted);
+        let mut senders = self.routes.iter().filter(|(_, route)| **route == wanted);
         senders.position(|(id, _)| *id == own)
     }
 }
@@ -167,16 +177,16 @@ mod tests {
     }
 
     #[test]
-    fn a_silent_sender_keeps_its_place_for_a_while() {
-        let settle = Duration::from_secs(2);
+    fn a_silent_sender_keeps_its_place_for_a_moment() {
         let start = Instant::now();
         let mut senders = Senders::default();
-        senders.note(&reports(&[1, 2]), settle, start);
+        senders.note(&reports(&[1, 2]), start);
 
-        senders.note(&reports(&[2]), settle, start + Duration::from_secs(2));
+        let after_stall = start + Duration::from_secs(30);
+        senders.note(&reports(&[2]), after_stall);
         assert_eq!(senders.position(2), Some(1));
 
-        senders.note(&reports(&[2]), settle, start + Duration::from_secs(5));
+        senders.note(&reports(&[2]), after_stall + Duration::from_secs(5));
         assert_eq!(senders.position(2), Some(0));
     }
 }
