@@ -1,11 +1,11 @@
 //! A history in which outside customers get a series, and are corrected, merged and erased.
 
 use mesto_booking::model::{
-    CustomerAction, DetailsChange, Guest, GuestChange, MailCommand, MeetingCommand, NewSeriesGuest,
-    PersonChange, Role, StatementCommand,
+    CustomerAction, DetailsChange, Guest, GuestChange, MailCommand, MeetingCommand, NewInfo,
+    NewSeriesGuest, PersonChange, Role, StatementCommand,
 };
-use mesto_booking::values::{Added, Change, CustomerId, DeskId, Since, UserId};
-use mesto_booking::{Actor, Command, Outcome, query};
+use mesto_booking::values::{Added, BookingId, Change, CustomerId, DeskId, Since, UserId};
+use mesto_booking::{Actor, Command, Interval, Outcome, query};
 
 use crate::world::World;
 
@@ -61,6 +61,33 @@ pub(crate) fn world() -> World {
         world.must(staff, command.into());
     }
     world
+}
+
+/// Books for a guest without a host. Returns the booking, and the customer that the name has found.
+pub(super) fn book_for(
+    world: &mut World,
+    staff: Actor,
+    name: &str,
+    desk: DeskId,
+    interval: Interval,
+) -> (BookingId, CustomerId) {
+    let guest = Guest { name: name.parse().unwrap(), email: None };
+    let command = Command::CreateBookingWithInfo {
+        since: Since,
+        for_user: Some(UserId::NOBODY),
+        desk,
+        placement: world.place(desk, interval),
+        info: NewInfo { guest: Some(guest), ..NewInfo::default() },
+    };
+    let Outcome::Booking(booking) = world.must(staff, command) else {
+        panic!("a booking is made");
+    };
+
+    let has_booking = |customer, _: &Guest| {
+        query::customers::bookings(&world.store, customer).any(|own| own.id == booking.id)
+    };
+    let (customer, _) = query::customers::list(&world.store, None, 1, has_booking).items[0];
+    (booking.id, customer)
 }
 
 fn book_series(world: &mut World, staff: Actor, desk: DeskId, name: &str) -> CustomerId {

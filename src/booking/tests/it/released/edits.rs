@@ -3,12 +3,13 @@
 //! Keeping and clearing differ in one byte, and only a field that has a value shows the difference.
 
 use mesto_booking::model::{
-    AccessCommand, AccountDetailsChange, Assertion, BrandingChange, CheckIn, CodesChange, Color,
-    DatedChange, DeskChange, DeskDraft, DeskKind, DetailsChange, EventKinds, ImageOwner, Length,
-    Lengths, MeetingCommand, MembershipChange, MembershipCommand, MoveTo, NextPlan, NextTeam,
-    PeriodChange, PlanChange, Point, PrivateKey, ProfileChange, ProviderSignIn, RetentionChange,
-    RoomChange, RoomLimits, RotationCommand, SeriesChange, Size, SsoCommand, TeamChange,
-    WebhookCommand, Wrappable, ZoneDraft, ZoneRules,
+    AccessCommand, AccountDetailsChange, AccountingChange, Assertion, BillingChange,
+    BrandingChange, CheckIn, CodesChange, Color, DatedChange, DeskChange, DeskDraft, DeskKind,
+    DetailsChange, EventKinds, GuestChange, ImageOwner, Length, Lengths, MeetingCommand,
+    MembershipChange, MembershipCommand, MoveTo, NextPlan, NextTeam, Payer, PeriodChange,
+    PersonChange, PlanChange, Point, PrivateKey, ProfileChange, Program, ProviderSignIn,
+    RetentionChange, Role, RoomChange, RoomLimits, RotationCommand, SeriesChange, Size, SsoCommand,
+    StatementCommand, TeamChange, WebhookCommand, Wrappable, ZoneDraft, ZoneRules,
 };
 use mesto_booking::rules::memberships::month;
 use mesto_booking::values::{
@@ -17,6 +18,7 @@ use mesto_booking::values::{
 };
 use mesto_booking::{Actor, Command, Outcome, query};
 
+use super::customers::book_for;
 use super::dates::{day, membership};
 use super::features::upload;
 use crate::{
@@ -69,6 +71,11 @@ pub(super) fn world() -> World {
     site_settings(&mut world, plan);
     branding(&mut world);
     webhook(&mut world);
+
+    lengths_in_minutes(&mut world, room);
+    accounting(&mut world);
+    member_billing(&mut world, clara);
+    outside_customer(&mut world, room);
     world
 }
 
@@ -102,6 +109,7 @@ fn team(world: &mut World) -> TeamId {
             codes: Added(Some(codes)),
             customer_ref: AddedChange(step.of("C-1".parse().unwrap())),
             billing_email: AddedChange(step.of("bills@example.org".parse().unwrap())),
+            billing: Added(Some(billing(step))),
             ..TeamChange::default()
         };
         let save =
@@ -133,6 +141,7 @@ fn account(world: &mut World, user: UserId, plan: MembershipPlanId, team: TeamId
             phone: step.of("+7 812 555-01-00".parse().unwrap()),
             note: step.of("Has a key".parse().unwrap()),
             customer_ref: AddedChange(step.of("C-2".parse().unwrap())),
+            billing: Added(Some(billing(step))),
             membership: MembershipChange { team: step.of(team), ..MembershipChange::default() },
             ..AccountDetailsChange::default()
         };
@@ -293,6 +302,19 @@ fn room_limits(world: &mut World, desk: DeskId) {
     }
 }
 
+fn lengths_in_minutes(world: &mut World, desk: DeskId) {
+    for step in STEPS {
+        let lengths = Lengths {
+            longest: Length::new(Change::Keep, step.of(240)),
+            shortest: Length::new(Change::Keep, step.of(120)),
+        };
+        let limits = RoomLimits { lengths, ..RoomLimits::default() };
+        let change = RoomChange { limits: Added(Some(limits)), ..RoomChange::default() };
+        let code = AddedChange(Change::Keep);
+        world.must(STAFF, Command::ChangeRoom { since: Since, desk, change, code });
+    }
+}
+
 fn zone_rules(world: &mut World, space: SpaceId) {
     let mut hall = None;
     let mut zone = None;
@@ -380,6 +402,7 @@ fn site_settings(world: &mut World, plan: MembershipPlanId) {
             anonymize_after_days: step.of(400),
             invoice_names_days: Added(None),
         };
+        let origins = step.of("https://example.com".parse().unwrap()).new_value();
         let change = AccessCommand::ChangeSettings {
             registration: None,
             verify_email: None,
@@ -390,7 +413,7 @@ fn site_settings(world: &mut World, plan: MembershipPlanId) {
             front_desk_sees_members: Added(None),
             default_plan: AddedChange(step.of(plan)),
             legal_links: Added(None),
-            allowed_origins: Added(None),
+            allowed_origins: Added(origins.map(Vec::from_iter)),
         };
         world.must(STAFF, change.into());
     }
@@ -426,5 +449,70 @@ fn webhook(world: &mut World) {
             expected_version: None,
         };
         world.must(STAFF, change.into());
+    }
+}
+
+fn accounting(world: &mut World) {
+    for step in STEPS {
+        let change = AccountingChange {
+            program: step.of(Program::Xero),
+            account: step.of("200".parse().unwrap()),
+            tax: step.of("VAT".parse().unwrap()),
+            number_prefix: step.of("F-".parse().unwrap()),
+            next_number: step.of(212),
+        };
+        world.must(STAFF, StatementCommand::ChangeAccounting { since: Since, change }.into());
+    }
+
+    // Clearing the number ends the sequence, which hides what becomes of its prefix.
+    for step in STEPS {
+        let number_prefix = step.of("G-".parse().unwrap());
+        let change = AccountingChange { number_prefix, ..AccountingChange::default() };
+        world.must(STAFF, StatementCommand::ChangeAccounting { since: Since, change }.into());
+    }
+}
+
+fn billing(step: Step) -> BillingChange {
+    BillingChange {
+        name: step.of("Roth KG".parse().unwrap()),
+        address: step.of("Kanalweg 12\nBerlin".parse().unwrap()),
+        vat_number: step.of("DE1".parse().unwrap()),
+        reference: step.of("PO-7".parse().unwrap()),
+    }
+}
+
+fn member_billing(world: &mut World, user: UserId) {
+    let payer = Payer::Member(user);
+    for step in STEPS {
+        let change = StatementCommand::ChangeBilling { since: Since, payer, change: billing(step) };
+        world.must(STAFF, change.into());
+    }
+}
+
+fn outside_customer(world: &mut World, desk: DeskId) {
+    let clerk = world.register("clerk");
+    world.must(STAFF, Command::SetRoleOf { user: clerk, role: Role::Admin });
+    let clerk = Actor::Member(clerk);
+    let (booking, customer) = book_for(world, clerk, "School", desk, hour(5, 9));
+
+    for step in STEPS {
+        let email = step.of("office@example.org".parse().unwrap());
+        let change = StatementCommand::ChangeCustomer {
+            since: Since,
+            customer,
+            person: PersonChange { name: "School".parse().ok(), email },
+            billing: Some(billing(step)),
+        };
+        world.must(clerk, change.into());
+    }
+
+    for step in STEPS {
+        let email = step.of("teacher@example.org".parse().unwrap());
+        let person = PersonChange { name: "School".parse().ok(), email };
+        let guest = GuestChange { person, customer: None };
+        let change = DetailsChange { guest: Added(Some(guest)), ..DetailsChange::default() };
+        let change =
+            MeetingCommand::ChangeDetails { booking, change, expected_version: None, to: None };
+        world.must(clerk, change.into());
     }
 }

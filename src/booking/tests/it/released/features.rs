@@ -23,7 +23,7 @@ use crate::{
     world::{World, desk_draft, hour, import_row, moment},
 };
 
-pub(super) fn worlds() -> [(String, World); 27] {
+pub(super) fn worlds() -> [(String, World); 28] {
     [
         ("keys", keys()),
         ("guests and titles", guests()),
@@ -52,6 +52,7 @@ pub(super) fn worlds() -> [(String, World); 27] {
         ("the undo of a block", super::undone_block::world()),
         ("set, keep and clear", super::edits::world()),
         ("timelines and exceptions by staff", super::timelines::world()),
+        ("letters of Unicode 18", super::new_letters::world()),
     ]
     .map(|(name, world)| (name.to_owned(), world))
 }

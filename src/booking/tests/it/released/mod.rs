@@ -18,6 +18,7 @@ pub(crate) mod invoices;
 pub(crate) mod join_links;
 mod limits;
 mod meetings;
+mod new_letters;
 pub(crate) mod rates;
 mod record;
 mod series;
@@ -39,7 +40,7 @@ struct Release {
     variants: Variants,
 }
 
-fn releases() -> [Release; 6] {
+fn releases() -> [Release; 7] {
     [
         Release {
             format: 6,
@@ -153,6 +154,28 @@ fn releases() -> [Release; 6] {
                     (72, 4),
                 ],
                 refusals: 81,
+            },
+        },
+        Release {
+            format: 12,
+            trace: include_bytes!("../../released/format-12.trace.gz"),
+            hash: "e7852a5e72013bdd60a9daaafc9efd528047b4a818e08e44f74667ef0989230e",
+            variants: Variants {
+                commands: 77,
+                nested: vec![
+                    (28, 14),
+                    (39, 6),
+                    (40, 8),
+                    (41, 4),
+                    (47, 5),
+                    (52, 20),
+                    (53, 2),
+                    (58, 5),
+                    (65, 22),
+                    (68, 21),
+                    (72, 4),
+                ],
+                refusals: 84,
             },
         },
     ]
