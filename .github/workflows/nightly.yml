@@ -35,6 +35,7 @@ jobs:
           - upgrade-0.4.0
           - upgrade-0.5.0
           - upgrade-0.6.0
+          - upgrade-0.7.0
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     # These groups need loop devices, mounts, network namespaces or containers of their own.

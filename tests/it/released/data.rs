@@ -15,11 +15,11 @@ use reqwest::Method;
 use serde::Deserialize;
 use serde_json::Value;
 
-use super::{Release, json, releases};
+use super::{FORMAT_12, Release, json, releases};
 use crate::cluster::processes::{Cluster, OPERATOR};
 
 /// The first byte of the key of every kind of record, by the format that added it.
-const RECORD_KINDS: [(u32, &[u8]); 6] = [
+const RECORD_KINDS: [(u32, &[u8]); 7] = [
     (
         6,
         &[
@@ -67,6 +67,13 @@ const RECORD_KINDS: [(u32, &[u8]); 6] = [
             0x4f, 0x52, 0x8b,
         ],
     ),
+    (
+        12,
+        &[
+            0x55, 0x56, 0x57, 0x58, 0x59, 0x5a, 0x5b, 0x5c, 0x5d, 0x5e, 0x5f, 0x68, 0x69, 0x6a,
+            0x6b, 0x6c, 0x6d, 0x6e, 0x6f, 0x71, 0x72, 0x73, 0x76, 0x7e,
+        ],
+    ),
 ];
 
 /// The kinds that a cluster no longer writes, by the format that retired them.
@@ -99,7 +106,7 @@ struct Exchange {
 }
 
 /// A cluster of one that sends nothing by itself, as when the responses were recorded.
-fn quiet_cluster(release: Release) -> Cluster {
+pub(super) fn quiet_cluster(release: Release) -> Cluster {
     let settings = "[mail]\ntransport = \"off\"\n[webhooks]\nenabled = false";
     let cluster = Cluster::prepare(1, settings);
     release.install_data_key(cluster.folder());
@@ -120,14 +127,14 @@ fn text(path: &Path) -> &str {
     path.to_str().expect("a temporary path is UTF-8")
 }
 
-fn assert_sound(cluster: &Cluster, path: &Path) {
+pub(super) fn assert_sound(cluster: &Cluster, path: &Path) {
     let report = cluster.done(&["verify", text(path)]);
     assert_eq!(report.lines().last(), Some("sound"), "{report}");
 }
 
-/// Asserts that a data directory's recomputed digest equals the recorded one, and that it has every
-/// kind of record.
-fn assert_whole(directory: &Path, release: Release, name: &str) {
+/// Asserts that a data directory's recomputed digest equals the recorded one. Returns its kinds of
+/// records.
+pub(super) fn assert_digest(directory: &Path, release: Release, name: &str) -> BTreeSet<u8> {
     let mut kinds = BTreeSet::new();
     let report = mesto_storage::verify_with(directory, &mut |key, _| {
         kinds.insert(key[0]);
@@ -135,7 +142,12 @@ fn assert_whole(directory: &Path, release: Release, name: &str) {
     let report = report.expect("a data directory");
     assert!(report.is_sound(), "{report}");
     assert_eq!(report.digest.to_string(), State::of(release, name).digest);
+    kinds
+}
 
+/// Asserts that a data directory has the recorded digest, and every kind of record.
+fn assert_whole(directory: &Path, release: Release, name: &str) {
+    let kinds = assert_digest(directory, release, name);
     let kinds_in = |table: &[(u32, &[u8])]| -> BTreeSet<u8> {
         let reached = table.iter().filter(|(format, _)| *format <= release.format);
         reached.flat_map(|(_, kinds)| *kinds).copied().collect()
@@ -153,30 +165,33 @@ fn calendar_lines(calendar: &str) -> Value {
 /// The rows of a CSV file as objects, so that it may gain columns. The description of an invoice's
 /// line is a text for people, and may change.
 fn csv_rows(file: &str) -> Value {
+    const DESCRIPTIONS: [&str; 4] =
+        ["Description", "*Description", "ItemDescription", "Item Notes"];
+
     let mut reader = csv::Reader::from_reader(file.as_bytes());
     let header = reader.headers().expect("a header").clone();
 
     let mut rows = Vec::new();
     for row in reader.records() {
         let row = row.expect("a row of CSV");
-        let cells = header.iter().zip(&row).filter(|(column, _)| *column != "Description");
+        let cells = header.iter().zip(&row).filter(|(column, _)| !DESCRIPTIONS.contains(column));
         rows.push(cells.collect::<Value>());
     }
     Value::Array(rows)
 }
 
-/// From the month after an upgrade, a fee without a code no longer makes a row without an amount.
-/// Earlier months keep every row.
-fn invoiced_rows(path: &str, file: &str) -> Value {
+/// From the month after an upgrade to format 12, a fee without a code no longer makes a row without
+/// an amount. Earlier months keep every row.
+fn invoiced_rows(release: Release, path: &str, file: &str) -> Value {
     let mut rows = csv_rows(file);
-    if path == "/admin/exports/invoices?month=2090-04" {
+    if release.format < FORMAT_12.format && path == "/admin/exports/invoices?month=2090-04" {
         let rows = rows.as_array_mut().expect("rows");
         rows.retain(|row| row["Code"] != "" || row["UnitAmount"] != "");
     }
     rows
 }
 
-async fn replay(cluster: &Cluster, exchange: &Exchange) -> Vec<String> {
+async fn replay(cluster: &Cluster, release: Release, exchange: &Exchange) -> Vec<String> {
     let method = exchange.method.parse().expect("an HTTP method");
     let url = cluster.url(1, &format!("/api/v1{}", exchange.path));
     let mut request = cluster.http.request(method, url);
@@ -197,7 +212,7 @@ async fn replay(cluster: &Cluster, exchange: &Exchange) -> Vec<String> {
         return vec![format!("{name}{status}, not {}: {body}", exchange.status)];
     }
     if let Value::String(file) = &exchange.response {
-        let [old, new] = [file, &body].map(|file| invoiced_rows(&exchange.path, file));
+        let [old, new] = [file, &body].map(|file| invoiced_rows(release, &exchange.path, file));
         return json::differences(&name, &old, &new);
     }
 
@@ -209,15 +224,17 @@ async fn replay(cluster: &Cluster, exchange: &Exchange) -> Vec<String> {
     json::differences(&name, &exchange.response, &body)
 }
 
-async fn assert_responses(cluster: &Cluster, release: Release, name: &str) {
+/// Asserts that the node answers the recorded requests as the release did. Returns their number.
+pub(super) async fn assert_responses(cluster: &Cluster, release: Release, name: &str) -> usize {
     let exchanges = json::lines(&release.read_text(&format!("{name}.responses.jsonl.gz")));
-    assert!(exchanges.len() > 40, "{} requests", exchanges.len());
+    let count = exchanges.len();
     let mut differences = Vec::new();
     for exchange in exchanges {
         let exchange = serde_json::from_value(exchange).expect("a recorded exchange");
-        differences.extend(replay(cluster, &exchange).await);
+        differences.extend(replay(cluster, release, &exchange).await);
     }
     assert!(differences.is_empty(), "\n{}", differences.join("\n"));
+    count
 }
 
 /// The node may report only what this test causes: the date of the data, and ports other than the
@@ -232,7 +249,8 @@ async fn assert_no_other_problem(cluster: &Cluster) {
 async fn assert_served(mut cluster: Cluster, release: Release, name: &str) {
     cluster.spawn(1);
     wait_for_reads(&cluster).await;
-    assert_responses(&cluster, release, name).await;
+    let requests = assert_responses(&cluster, release, name).await;
+    assert!(requests > 40, "{requests} requests");
     assert_no_other_problem(&cluster).await;
     cluster.terminate(1);
     assert_sound(&cluster, &cluster.data(1));

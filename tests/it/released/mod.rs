@@ -3,6 +3,7 @@
 //! The files in `tests/released/` were recorded from the released binaries and are never updated.
 //! If a test here fails, change the code.
 
+mod closing;
 mod data;
 mod interfaces;
 mod json;
@@ -33,12 +34,16 @@ pub(crate) const FORMAT_9: Release = Release { format: 9 };
 pub(crate) const FORMAT_10: Release = Release { format: 10 };
 /// 0.6.0, commit 7161a77.
 pub(crate) const FORMAT_11: Release = Release { format: 11 };
+/// 0.7.0, commit ee7131c.
+pub(crate) const FORMAT_12: Release = Release { format: 12 };
 
 /// Every release. Each is printed when its turn comes, so that the output of a failed test names
 /// it.
 fn releases() -> impl Iterator<Item = Release> {
     let announce = |release: &Release| eprintln!("the release of format {}", release.format);
-    [FORMAT_6, FORMAT_7, FORMAT_8, FORMAT_9, FORMAT_10, FORMAT_11].into_iter().inspect(announce)
+    [FORMAT_6, FORMAT_7, FORMAT_8, FORMAT_9, FORMAT_10, FORMAT_11, FORMAT_12]
+        .into_iter()
+        .inspect(announce)
 }
 
 /// A file of the first release.

@@ -10,7 +10,7 @@ delete_team_on_the_first() {
   call "$operator" DELETE /admin/teams/Movers
 }
 
-# At `$fake_first_of_month`. The outside customer is a no-show a minute after noon.
+# At `$fake_first_of_month`. The outside customer is a no-show a minute after noon, if a mail server has accepted their link.
 open_harbour() {
   call "$operator" POST /admin/spaces "$(jq -n '{
     slug: "harbour", name: "Harbour", time_zone: "Etc/GMT-3",
@@ -26,7 +26,8 @@ open_harbour() {
   uma=$(sign_up uma Uma | field access_token)
   call "$operator" PUT /admin/users/uma@example.com/role '{"role": "front_desk", "space": "harbour"}'
   absent_customer=$(call "$uma" POST /bookings \
-    "{$(slot "$cabin" 1 12), \"ends_at\": \"$(at 1 14)\", \"guest\": {\"name\": \"Sea  Lines\"}, \"without_host\": true}" | field id)
+    "{$(slot "$cabin" 1 12), \"ends_at\": \"$(at 1 14)\", \"without_host\": true,
+    \"guest\": {\"name\": \"Sea  Lines\", \"email\": \"sea-lines@example.org\"}}" | field id)
 }
 
 is_customer_absent() { [[ $(call "$uma" GET "/bookings/$absent_customer") == *'"no_show":true'* ]]; }

@@ -53,7 +53,7 @@ has_failed_email() { [[ $(call "$operator" GET /admin/outbox) == *'"refused"'* ]
 # emailed_token PATH_PATTERN [RECIPIENT]
 emailed_token() { grep -rlZ --exclude '*.part' "^To: .*${2:-}" "$work/mail" | xargs -0r grep -m 1 -hoP "$1"'\?token=\K[\w-]+'; }
 
-# Needs the mail server that refuses every recipient.
+# Needs the mail server that refuses Anna.
 fill_with_failing_mail() {
   read -r a1 a2 a3 quiet < <(make_space nevsky)
   anna_session=$(sign_up anna "Анна Иванова")

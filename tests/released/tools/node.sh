@@ -1,8 +1,8 @@
 # shellcheck shell=bash disable=SC2034 # its variables are for the scripts that source it
 # Runs the released binary `$bin` as a cluster of one in a temporary directory, and calls its API.
 
-# The recorded disks name these ports. No test uses them.
-readonly http_port=9601 peer_port=9602 smtp_port=9603 webhook_port=9604 acme_port=9605
+# The recorded disks name these ports. No test uses them. A cluster of several nodes sets its own `$http_port` first.
+readonly http_port=${http_port:-9601} peer_port=9602 smtp_port=9603 webhook_port=9604 acme_port=9605
 export MESTO_CLUSTER_SECRET=the-cluster-secret-of-a-test-0123456789
 export MESTO_OPERATOR_TOKEN=the-operator-token-of-a-test-0123456789
 unset MESTO_DATA_DIR MESTO_NODE
@@ -86,3 +86,12 @@ wait_until() {
     sleep 0.01
   done
 }
+
+# advance_clock SECONDS: for the nodes that start from now on.
+advance_clock() {
+  clock_offset_s=$((${clock_offset_s:-0} + $1))
+  fake_clock=("LD_PRELOAD=$(faketime -m -f +0 printenv LD_PRELOAD)" "FAKETIME=+$clock_offset_s"
+    FAKETIME_DONT_FAKE_MONOTONIC=1 FAKETIME_DISABLE_SHM=1)
+}
+
+set_clock() { advance_clock $(($(date -d "$1" +%s) - $(date +%s) - ${clock_offset_s:-0})); }

@@ -3,23 +3,24 @@
 
 # ask TOKEN METHOD PATH [BODY [IDEMPOTENCY_KEY]]: prints the request and its response as a line of JSON. `$keep` is a jq filter
 # for the part of the response that is the same in every run. Of a problem only the code is kept, and of a calendar only the
-# lines that programs act on, since texts for people may change. A CSV file is kept as one string.
+# lines that programs act on, and of an invoice no descriptions, since texts for people may change. A CSV file is kept as one string.
 ask() {
   local response
   response=$(request "$@")
   jq -cn --arg token "$1" --arg method "$2" --arg path "$3" --argjson body "${4:-null}" --arg key "${5:-}" \
-    --argjson status "${response##*$'\n'}" --arg text "${response%$'\n'*}" '
+    --argjson status "${response##*$'\n'}" --rawfile text <(printf %s "${response%$'\n'*}") '
     {$method, $path, $token, $key, $body} | with_entries(select(.value != "" and .value != null)) + {$status, response: (
       if $text == "" then null
       elif $text | startswith("BEGIN:VCALENDAR") then $text / "\r\n" | map(select(test("^(UID|DTSTART|DTEND|STATUS|SEQUENCE):")))
       elif $status >= 400 then $text | fromjson | {code}
       elif $path | test("^/(admin/exports/|me/charges)") then $text
+      elif $path | test("^/admin/invoices") then $text | fromjson | del(.items[].lines[].description)
       else $text | fromjson | '"${keep:-.}"' end)}'
 }
 
 # ask_all LAST_INDEX
 ask_all() {
-  local path token
+  local path token index
   for token in "$anna" "$boris" "$vera"; do
     for path in /me /me/notifications /me/totp /me/sessions /me/tokens '/bookings?limit=100'; do ask "$token" GET "$path"; done
   done
@@ -35,14 +36,18 @@ ask_all() {
   keep='del(.index)' ask "" GET '/spaces/nevsky/availability?date=2090-03-07'
   for path in users settings invites outbox webhooks spaces/nevsky/blocks spaces/nevsky/export "desks/$a1/check-in-code" \
     branding plans identity-providers password-sign-in spaces/loft/archived 'bookings?space=loft&limit=100' \
-    'bookings?space=nevsky&limit=100' "audit?to=$1&limit=100" 'audit?to=150&limit=100' 'audit?to=250&limit=100'; do
+    'bookings?space=nevsky&limit=100'; do
     ask "$vera" GET "/admin/$path"
   done
+  # The cursor names the cluster, and each restore makes another.
+  for index in "$1" 150 250; do keep='del(.resume_cursor)' ask "$vera" GET "/admin/audit?to=$index&limit=100"; done
   keep='del(.index)' ask "$vera" GET '/admin/spaces/nevsky/analytics?from=2090-03&to=2090-03'
   ask_about_format_8
   ask_about_format_9
   ask_about_format_10
   ask_about_format_11
+  ask_about_format_12
+  ask_about_new_letters
 
   # Writes that depend on old records. New ids depend on the log index, which differs from run to run.
   ask "$anna" POST /bookings "$first_booking" first-booking
@@ -65,6 +70,8 @@ ask_all() {
   use_format_9
   use_format_10
   use_format_11
+  use_format_12
+  use_new_letters
   clear_fields
 }
 
@@ -184,6 +191,39 @@ use_format_11() {
   keep=$dates ask "$vera" PATCH "/bookings/series/$retried" '{"include": ["2090-03-17"], "skip_conflicts": true}'
 }
 
+ask_about_format_12() {
+  local path
+  for path in customers "customers/$school" 'customers?q=school' "sales?customer=$school&month=2090-03" 'sales?team=Weavers&month=2090-03' \
+    teams/Weavers users/{yuri,wanda,xaver}@example.com 'invoices?month='{2089-01,2090-01,2090-02,2090-03,2090-04} \
+    'exports/invoices?month=2090-01'{,'&program='{xero,quickbooks,invoice_ninja}} spaces/mill/export 'bookings?space=mill&limit=100'; do
+    ask "$vera" GET "/admin/$path"
+  done
+  ask "$vera" GET "/bookings/series/$evening_class"
+  ask "$reading_token" GET /admin/invoicing
+  ask "$reading_token" GET /admin/webhooks
+}
+
+# Writes that depend on the records of format 12. February is closed by now.
+use_format_12() {
+  local name booking='{desk, starts_at, status, guest}'
+  ask "$vera" GET '/admin/invoices?month=2090-02'
+  ask "$vera" PATCH /admin/invoicing '{"number_prefix": "F-", "next_number": 212}'
+  ask "$reading_token" PATCH /admin/invoicing '{"due_days": 5}'
+
+  # The school is found by the address of the customer who was merged into it.
+  keep=$booking ask "$vera" POST /bookings "$(for_customer "$loom" 24 10 '"name": "Somebody", "email": "teacher@example.org"')"
+  ask "$vera" GET /admin/customers
+
+  ask "$vera" POST /bookings "{$(slot "$spindle" 24 10), \"user\": \"wanda@example.com\", \"max_amount\": \"0.01\"}"
+  ask "$vera" POST /bookings "{$(slot "$loom" 25 10), \"ends_at\": \"$(at 25 15)\"}"
+  ask "$vera" POST /bookings "{$(slot "$spindle" 26 15)}"
+  keep='{unit, amount, code}' ask "$vera" POST /admin/users/wanda@example.com/passes '{"code": "TEN"}'
+  ask "$vera" POST "/bookings/$priced_booking/waive" '{"reason": "Noise"}'
+
+  # The link has two uses.
+  for name in xenia zahar yana; do keep='{email}' ask "" POST /users "{$(credentials "$name"), \"invite\": \"$join_link\"}"; done
+}
+
 # In a `PATCH`, `null` clears a field, and the fields that are left out keep their values.
 clear_fields() {
   ask "$vera" PATCH /admin/users/boris@example.com '{"phone": null, "next_plan": null}'
@@ -196,6 +236,9 @@ clear_fields() {
   ask "$vera" PATCH "/admin/desks/$leased_desk" '{"assigned_until": null}'
   ask "$vera" PATCH /admin/settings '{"default_plan": null, "imprint_url": null}'
   ask "$vera" PATCH /admin/spaces/harbour/messages '{"arrival_instructions": null}'
+  ask "$vera" PATCH /admin/teams/Weavers '{"billing": {"vat_number": null}}'
+  ask "$vera" PATCH "/admin/customers/$school" '{"email": null, "billing": {"reference": null}}'
+  ask "$vera" PATCH /admin/invoicing '{"program": null, "number_prefix": null}'
   keep='{title, description}' ask "$vera" PATCH "/bookings/series/$weekly" '{"title": null}'
   keep='{title}' ask "$vera" PATCH "/bookings/$overridden" '{"description": null}'
 }

@@ -2,15 +2,17 @@
 //!
 //! Usage: `stub_servers SMTP_PORT HTTP_PORT FOLDER`.
 //!
-//! The mail server refuses every recipient. The HTTP server answers a path below `/provider/` with the file in `FOLDER`
-//! that its last segment names. Any other request is a webhook, whose body it prints on a line.
+//! The mail server refuses every recipient but one. The HTTP server answers a path below `/provider/` with the file in
+//! `FOLDER` that its last segment names. Any other request is a webhook, whose body it prints on a line.
 
 use std::io::{self, BufRead, BufReader, Read, Write};
 use std::net::{TcpListener, TcpStream};
 use std::{env, fs, thread};
 
+const ACCEPTED_RECIPIENT: &str = "<sea-lines@example.org>";
+
 fn main() {
-    let servers: [fn(TcpStream) -> io::Result<()>; 2] = [refuse_mail, serve_http];
+    let servers: [fn(TcpStream) -> io::Result<()>; 2] = [serve_mail, serve_http];
     thread::scope(|scope| {
         for (port, serve) in env::args().skip(1).zip(servers) {
             let listener = TcpListener::bind(format!("127.0.0.1:{port}")).expect("a free port");
@@ -23,11 +25,17 @@ fn main() {
     });
 }
 
-fn refuse_mail(mut stream: TcpStream) -> io::Result<()> {
+fn serve_mail(mut stream: TcpStream) -> io::Result<()> {
     stream.write_all(b"220 stub\r\n")?;
-    for line in BufReader::new(stream.try_clone()?).lines() {
-        let answer = match line?.get(..4) {
-            Some("RCPT") => "550 5.1.1 no such user\r\n",
+    let mut lines = BufReader::new(stream.try_clone()?).lines();
+    while let Some(line) = lines.next().transpose()? {
+        let answer = match line.get(..4) {
+            Some("RCPT") if !line.contains(ACCEPTED_RECIPIENT) => "550 5.1.1 no such user\r\n",
+            Some("DATA") => {
+                stream.write_all(b"354 go on\r\n")?;
+                while lines.next().transpose()?.is_some_and(|line| line != ".") {}
+                "250 ok\r\n"
+            }
             Some("QUIT") => "221 bye\r\n",
             _ => "250 ok\r\n",
         };
