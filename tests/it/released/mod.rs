@@ -7,6 +7,7 @@ mod closing;
 mod data;
 mod interfaces;
 mod json;
+mod unequal_logs;
 mod upgrade;
 mod webhooks;
 

@@ -139,6 +139,18 @@ impl Cluster {
             data,
             child: None,
         };
+        self.add_to_config(node);
+    }
+
+    /// Like [`Cluster::extend`], for a disk that names its ports. The caller keeps other tests off
+    /// them.
+    pub fn extend_at(&mut self, http: u16, peer: u16) {
+        let id = self.next_id();
+        let data = format!("node-{id}");
+        self.add_to_config(NodeProcess { id, http, peer, peer_listen: None, data, child: None });
+    }
+
+    fn add_to_config(&mut self, node: NodeProcess) {
         self.edit_config(|config| config + &node.entry());
         self.nodes.push(node);
     }
