@@ -21,7 +21,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 /// The oldest format that this build reads and decides by.
 pub const OLDEST: u32 = 6;
-pub const NEWEST: u32 = 12;
+pub const NEWEST: u32 = 13;
 
 thread_local! {
     /// The format of the bytes that are being read or written. serde passes no context down to a
