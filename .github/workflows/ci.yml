@@ -28,7 +28,7 @@ jobs:
     timeout-minutes: 45
     # The checks install Debian's packages. Power cuts and full disks need loop devices and mounts.
     container:
-      image: rust:1.95-bookworm
+      image: rust:1.100-bookworm
       options: --init ${{ matrix.part == 'faults' && '--privileged --volume /dev:/dev' || '' }}
     steps:
       - uses: actions/checkout@v7
@@ -59,7 +59,7 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - run: rustup toolchain install 1.95 --profile minimal && rustup default 1.95
+      - run: rustup toolchain install 1.100 --profile minimal && rustup default 1.100
       - uses: Swatinem/rust-cache@v2
         with:
           save-if: ${{ github.ref == 'refs/heads/main' }}

@@ -40,7 +40,7 @@ jobs:
     timeout-minutes: 60
     # These groups need loop devices, mounts, network namespaces or containers of their own.
     container:
-      image: rust:1.95-bookworm
+      image: rust:1.100-bookworm
       options: >-
         --init
         ${{ contains(fromJSON('["clients", "faults", "liveness", "packages"]'), matrix.group) && '--privileged --volume /dev:/dev' || '' }}
@@ -63,7 +63,7 @@ jobs:
   arm:
     runs-on: ubuntu-24.04-arm
     timeout-minutes: 120
-    container: rust:1.95-bookworm
+    container: rust:1.100-bookworm
     steps:
       - uses: actions/checkout@v7
         with:

@@ -9,7 +9,7 @@
 # Debian or a relative, with a C library at least as new as the one that the binary was built with.
 ARG BASE=debian:bookworm-slim
 
-FROM rust:1.95-bookworm AS build
+FROM rust:1.100-bookworm AS build
 RUN rustup component add llvm-tools
 WORKDIR /source
 COPY . .
