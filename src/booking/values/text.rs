@@ -163,31 +163,45 @@ text!(
 );
 text!(
     /// The owner's text for an accounting program: an article's code, or a customer's number.
-    Code, 40, line
+    Code,
+    40,
+    line
 );
 text!(
     /// The title of a booking, such as the subject of a meeting.
-    Title, 100, line
+    Title,
+    100,
+    line
 );
 text!(
     /// The description of a booking, such as an agenda or a video link. It may have several lines.
-    Description, 1_500, lines
+    Description,
+    1_500,
+    lines
 );
 text!(
     /// The description of a room. It may have several lines.
-    RoomDescription, 500, lines
+    RoomDescription,
+    500,
+    lines
 );
 text!(
     /// The street address of a space.
-    StreetAddress, 200, line
+    StreetAddress,
+    200,
+    line
 );
 text!(
     /// The address on an invoice. It may have several lines.
-    PostalAddress, 300, lines
+    PostalAddress,
+    300,
+    lines
 );
 text!(
     /// The text in front of an invoice's number. QuickBooks takes 21 characters for both.
-    NumberPrefix, 12, line
+    NumberPrefix,
+    12,
+    line
 );
 text!(
     /// An `http` or `https` URL in visible ASCII. Three of the longest fit into the settings'
