@@ -148,7 +148,9 @@ async fn measure(
     let mut gaps = Vec::new();
     let mut failed_once = 0;
     let mut failed_twice = 0;
-    for (people, desks) in people.chunks_exact(CLIENTS).zip(desks.chunks_exact(CLIENTS)) {
+    let (people_by_round, _) = people.as_chunks::<CLIENTS>();
+    let (desks_by_round, _) = desks.as_chunks::<CLIENTS>();
+    for (people, desks) in people_by_round.iter().zip(desks_by_round) {
         let leader = cluster.leader().await;
         let survivor = cluster.ids().into_iter().find(|id| *id != leader);
         let survivor = survivor.expect("there are three nodes");

@@ -124,8 +124,9 @@ fn golden(prefix: &str) -> Vec<Vec<u8>> {
     let hexadecimal = lines.filter_map(|line| line.split_whitespace().nth(1));
     hexadecimal
         .map(|digits| {
-            let pairs = digits.as_bytes().chunks_exact(2);
+            let (pairs, _) = digits.as_bytes().as_chunks::<2>();
             pairs
+                .iter()
                 .filter_map(|pair| u8::from_str_radix(std::str::from_utf8(pair).ok()?, 16).ok())
                 .collect()
         })

@@ -246,7 +246,7 @@ impl World {
             running.is_some_and(|running| running.node.vitals().leads)
         };
         let leaders = self.machines.iter().filter(|(_, machine)| machine.is_up() && leads(machine));
-        leaders.map(|(id, _)| *id).last()
+        leaders.map(|(id, _)| *id).next_back()
     }
 
     fn happen(&mut self, fault: Fault) {

@@ -97,7 +97,7 @@ async fn a_node_whose_consensus_has_panicked_ends() {
     // With a disk that is known to be quick, a follower writes its log where its entries arrive.
     // That may take a while.
     let writes = async {
-        for number in 0_u64.. {
+        for number in 0..u64::MAX {
             cluster.propose(leader, &format!("desk={number}")).await;
         }
     };

@@ -107,7 +107,7 @@ impl Load {
 
 impl Client {
     async fn run(self: Arc<Self>, writes_large: bool) {
-        for round in 1.. {
+        for round in 1..u64::MAX {
             self.book(round).await;
             if writes_large && round % 5 == 0 {
                 let space = large_space(round);

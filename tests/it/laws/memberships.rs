@@ -19,7 +19,8 @@ pub(super) const OPEN_PLAN: &str = "Open";
 
 fn pick_allowance(world: &mut World, kinds: &[&str]) -> Value {
     let (unit, amounts) = *world.rng.pick(&[("hours", [0, 2, 3, 6]), ("days", [0, 1, 1, 2])]);
-    let amount = Some(*world.rng.pick(&amounts)).filter(|_| !world.rng.one_in(10));
+    let picked = *world.rng.pick(&amounts);
+    let amount = (!world.rng.one_in(10)).then_some(picked);
     json!({"unit": unit, "amount": amount, "kinds": kinds, "overage": world.rng.one_in(3)})
 }
 

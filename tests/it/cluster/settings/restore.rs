@@ -184,7 +184,7 @@ async fn a_restore_is_a_copy_if_only_the_archive_shows_that_the_old_server_runs(
     old.spawn(1);
 
     let write_for_ever = async {
-        for number in 0.. {
+        for number in 0..u64::MAX {
             let request = old.http.patch(format!("http://{http}/api/v1/me"));
             let body = serde_json::json!({ "display_name": format!("Anna {number}") });
             drop(request.bearer_auth(&anna.token).json(&body).send().await);

@@ -36,7 +36,8 @@ impl Twins {
                 self.both("plan", |_| patch(&path), &terms).await;
             }
             5..8 => {
-                let team = Some(*self.rng.pick(&TEAMS)).filter(|_| !self.rng.one_in(3));
+                let picked = *self.rng.pick(&TEAMS);
+                let team = (!self.rng.one_in(3)).then_some(picked);
                 let terms = json!({"team": team, "team_from": from.to_string()});
                 self.both("team", |_| patch(&path), &terms).await;
             }
@@ -50,7 +51,7 @@ impl Twins {
                 self.both("leave", |_| post(&format!("{path}/membership/end")), &end).await;
             }
             11 => {
-                let owner = Some(member).filter(|_| !self.rng.one_in(3));
+                let owner = (!self.rng.one_in(3)).then_some(member);
                 let desk = |club: &Club| patch(&format!("/api/v1/admin/desks/{}", club.desk));
                 self.both("desk", desk, &json!({"assigned_to": owner})).await;
             }

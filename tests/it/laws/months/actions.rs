@@ -82,7 +82,8 @@ impl Owner {
         let is_past = self.rng.one_in(4);
         let starts = self.pick_start(is_past);
         let hours = self.rng.between(1, 5).cast_signed();
-        let member = Some(self.pick_member()).filter(|_| !self.rng.one_in(8));
+        let picked = self.pick_member();
+        let member = (!self.rng.one_in(8)).then_some(picked);
         let guest = (member.is_none() || self.rng.one_in(8))
             .then(|| json!({"name": format!("Guest {}", self.rng.below(3))}));
         let body = json!({
@@ -277,7 +278,8 @@ impl Owner {
 
     async fn assign_desk(&mut self) -> Option<(String, Value)> {
         let path = format!("/admin/desks/{}", self.places[0][0]);
-        let owner = Some(self.pick_member()).filter(|_| !self.rng.one_in(3));
+        let picked = self.pick_member();
+        let owner = (!self.rng.one_in(3)).then_some(picked);
         let old = self.must(&format!("GET {path}"), Value::Null).await;
         self.must(&format!("PATCH {path}"), json!({"assigned_to": owner})).await;
         Some((format!("PATCH {path}"), json!({"assigned_to": old["assigned_to"]})))

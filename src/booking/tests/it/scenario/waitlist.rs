@@ -54,7 +54,7 @@ impl Story {
         let cannot = line.options.get("cannot").map(|name| self.wait(name));
         let anew = |wait: Wait| {
             let placements = self.placements(wait.wanted.hall, wait.placements.interval(), line);
-            (wait.id, Some(placements).filter(|_| cannot != Some(wait.id)))
+            (wait.id, (cannot != Some(wait.id)).then_some(placements))
         };
         let waits = waits.into_iter().map(anew).collect();
         let actor = line.options.get("by").map_or(Actor::System, |who| self.actor(who));

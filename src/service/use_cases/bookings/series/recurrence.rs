@@ -84,7 +84,7 @@ impl From<Recurrence> for Pattern {
         Pattern {
             frequency: rule.frequency,
             interval: rule.interval,
-            weekdays: Some(rule.weekdays).filter(|_| !is_by_date),
+            weekdays: (!is_by_date).then_some(rule.weekdays),
             ends: Ends::On(rule.until),
             week_start: rule.week_start.and_then(|it| it.try_into().ok()).unwrap_or(Weekday::Mon),
         }
