@@ -117,9 +117,29 @@ impl Identities {
 mod tests {
     use super::*;
 
+    /// A pair that `age-keygen` has made.
+    const PUBLIC_KEY: &str = "age1zr9r2l7lsg0knqk2s6nm55ll5dlhsy8r0da2k0g34ka25d85fp0qy4h8n6";
+    const SECRET_KEY: &str =
+        "AGE-SECRET-KEY-1SQNGT6KEMH2VREAHERDRL5FX32WF2FQEZVCYQY3T03DG3TJDN4DQPWUPV6";
+
+    #[test]
+    fn keys_are_read_in_either_letter_case() -> anyhow::Result<()> {
+        let recipient = AgeRecipient::parse(&PUBLIC_KEY.to_ascii_uppercase())?;
+        assert_eq!(recipient.suffix(), ".0qy4h8n6.age");
+        let mut encrypted = Vec::new();
+        recipient.encrypt(&mut encrypted, |file| Ok(file.write_all(b"bookings")?))?;
+
+        let file = tempfile::NamedTempFile::new()?;
+        fs::write(&file, SECRET_KEY.to_ascii_lowercase())?;
+        let decrypted = Identities::read(file.path())?.decrypt("base", &encrypted[..])?;
+
+        assert_eq!(io::read_to_string(decrypted)?, "bookings");
+        Ok(())
+    }
+
     #[test]
     fn a_full_disk_is_reported_in_the_systems_words() {
-        let recipient = AgeRecipient(x25519::Identity::generate().to_public());
+        let recipient = AgeRecipient::parse(PUBLIC_KEY).expect("a public key");
         let mut full = fs::File::options().write(true).open("/dev/full").expect("Linux has it");
 
         let error = recipient.encrypt(&mut full, |_| Ok(())).expect_err("nothing fits");

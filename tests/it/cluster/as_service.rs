@@ -131,9 +131,7 @@ fn only_a_whole_backup_replaces_an_earlier_one() {
 fn a_drill_reads_a_backup_and_a_key_from_the_home() {
     let Some(host) = Host::start() else { return };
     host.done("backup saved");
-    let identity = age::x25519::Identity::generate().to_string();
-    let key = age::secrecy::ExposeSecret::expose_secret(&identity);
-    fs::write(host.path("home/key.txt"), key).expect("root may");
+    fs::write(host.path("home/key.txt"), super::age_keys::KEY.secret).expect("root may");
     host.set_owner("home/key.txt", CALLER_UID, 0o600);
 
     host.init("service/drill");

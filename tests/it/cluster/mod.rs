@@ -4,6 +4,7 @@
 //! whatever its outcome.
 
 mod admin;
+mod age_keys;
 mod archive;
 mod as_service;
 mod bookings;

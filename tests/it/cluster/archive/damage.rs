@@ -3,18 +3,14 @@
 use std::fs;
 use std::os::unix::fs::PermissionsExt as _;
 
-use age::secrecy::ExposeSecret as _;
-use age::x25519::Identity;
-
 use super::{TO_DIRECTORY, files, first_index, text};
+use crate::cluster::age_keys::{AgeKey, KEY, OTHER_KEY};
 use crate::cluster::processes::Cluster;
 
 /// Writes an identity file as `age-keygen` does, and returns its path.
-pub(super) fn identity_file(cluster: &Cluster, name: &str, key: &Identity) -> String {
+pub(super) fn identity_file(cluster: &Cluster, name: &str, key: &AgeKey) -> String {
     let path = cluster.folder().join(name);
-    let public = key.to_public();
-    let secret = key.to_string();
-    let content = format!("# public key: {public}\n{}\n", secret.expose_secret());
+    let content = format!("# public key: {}\n{}\n", key.public, key.secret);
     fs::write(&path, content).expect("our own folder");
     text(&path).to_owned()
 }
@@ -134,13 +130,11 @@ async fn base_that_is_ahead_of_the_log_is_no_gap() {
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "long; scripts/verify runs it"]
 async fn an_encrypted_archive_shows_nothing_and_opens_only_with_its_key() {
-    let key = Identity::generate();
-    let next_key = Identity::generate();
-    let recipient = key.to_public().to_string();
-    let next_recipient = next_key.to_public();
+    let recipient = KEY.public;
+    let next_recipient = OTHER_KEY.public;
     let cluster = Cluster::prepare(1, &format!("{TO_DIRECTORY}recipient = \"{recipient}\"\n"));
-    let identity = identity_file(&cluster, "key.txt", &key);
-    let next_identity = identity_file(&cluster, "next.txt", &next_key);
+    let identity = identity_file(&cluster, "key.txt", &KEY);
+    let next_identity = identity_file(&cluster, "next.txt", &OTHER_KEY);
     let mut cluster = damage_is_refused(cluster.begin().await, &["--identity", &identity]).await;
     cluster.shipped().await;
     assert!(!has_an_address(&cluster));
@@ -168,7 +162,7 @@ async fn an_encrypted_archive_shows_nothing_and_opens_only_with_its_key() {
     // A new recipient gets a base of its own at once, so the old key may be lost.
     cluster.terminate(1);
     let settings = fs::read_to_string(&config).expect("our own file");
-    let settings = settings.replace(&recipient, &next_recipient.to_string());
+    let settings = settings.replace(recipient, next_recipient);
     fs::write(&config, settings).expect("our own file");
     cluster.spawn(1);
     cluster.ready().await;

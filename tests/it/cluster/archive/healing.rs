@@ -3,10 +3,9 @@
 use std::fs;
 use std::path::Path;
 
-use age::x25519::Identity;
-
 use super::damage::identity_file;
 use super::{STEADY, TO_DIRECTORY, files, text};
+use crate::cluster::age_keys::KEY;
 use crate::cluster::api::Person;
 use crate::cluster::processes::Cluster;
 
@@ -51,10 +50,9 @@ async fn a_deleted_segment_raises_the_alarm_and_is_shipped_again_beside_a_new_ba
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "long; scripts/verify runs it"]
 async fn every_kind_of_loss_in_an_encrypted_archive_heals_also_if_the_node_was_stopped() {
-    let key = Identity::generate();
-    let settings = format!("{TO_DIRECTORY}recipient = \"{}\"\n", key.to_public());
+    let settings = format!("{TO_DIRECTORY}recipient = \"{}\"\n", KEY.public);
     let mut cluster = Cluster::prepare(1, &settings).begin().await;
-    let identity = identity_file(&cluster, "key.txt", &key);
+    let identity = identity_file(&cluster, "key.txt", &KEY);
     let people = fill(&cluster).await;
     let own = cluster.own_archive().await;
     let newest = |folder: &str| files(&own.join(folder)).pop().expect("a file");

@@ -3,10 +3,9 @@
 use std::fs;
 use std::path::Path;
 
-use age::x25519::Identity;
-
 use super::damage::identity_file;
 use super::{STEADY, TO_DIRECTORY, files, text};
+use crate::cluster::age_keys::{KEY, OTHER_KEY};
 use crate::cluster::processes::Cluster;
 
 impl Cluster {
@@ -79,15 +78,14 @@ async fn a_voter_learns_of_the_marker_from_the_others_and_remembers_it() {
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "long; scripts/verify runs it"]
 async fn a_leader_with_another_recipient_ships_nothing_until_the_voters_agree() {
-    let key = Identity::generate();
-    let other_key = Identity::generate();
-    let [recipient, other] = [&key, &other_key].map(|key| key.to_public().to_string());
+    let recipient = KEY.public;
+    let other = OTHER_KEY.public;
     let mut cluster =
         Cluster::start(&format!("{STEADY}{TO_DIRECTORY}recipient = \"{recipient}\"\n")).await;
-    let identity = identity_file(&cluster, "key.txt", &key);
+    let identity = identity_file(&cluster, "key.txt", &KEY);
     cluster.shipped().await;
     let own = cluster.own_archive().await;
-    cluster.restart_differing(3, &recipient, &other).await;
+    cluster.restart_differing(3, recipient, other).await;
     cluster.make_leader(3).await;
     cluster.space("house", 1).await;
     cluster.alarm(3, Some("until they agree")).await;
@@ -97,9 +95,9 @@ async fn a_leader_with_another_recipient_ships_nothing_until_the_voters_agree() 
     cluster.done(&["verify", text(&own), "--identity", &identity]);
 
     for id in [2, 1] {
-        cluster.restart_differing(id, &recipient, &other).await;
+        cluster.restart_differing(id, recipient, other).await;
     }
     cluster.bases_become(&own, 2).await;
-    let identity = identity_file(&cluster, "other.txt", &other_key);
+    let identity = identity_file(&cluster, "other.txt", &OTHER_KEY);
     cluster.done(&["verify", text(&own), "--latest", "--identity", &identity]);
 }

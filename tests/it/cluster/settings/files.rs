@@ -4,6 +4,7 @@ use reqwest::Method;
 use serde_json::json;
 
 use super::{Cluster, MockServer, count, mail_to};
+use crate::cluster::age_keys::{KEY, OTHER_KEY};
 
 fn mail_table(server: &MockServer) -> String {
     let port = server.port;
@@ -67,7 +68,8 @@ async fn emails_wait_while_the_only_node_with_a_mail_server_is_down() {
 #[tokio::test(flavor = "multi_thread")]
 async fn another_recipient_on_one_node_is_named() {
     let mut cluster = Cluster::start("").await;
-    let [ours, other] = [(); 2].map(|()| age::x25519::Identity::generate().to_public());
+    let ours = KEY.public;
+    let other = OTHER_KEY.public;
     let to = cluster.folder().join("archive").display().to_string();
     cluster.typed(&format!("config set backup.recipient={ours}"), "", 0);
     cluster.typed(&format!("config set backup.to={to}"), "", 0);
