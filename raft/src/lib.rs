@@ -77,7 +77,7 @@ pub use peer::join::{JoinError, JoinToken, Newcomer, Rejoin, Welcome};
 pub use peer::listener::serve_peers;
 pub use peer::messages::ControlError;
 pub use peer::report::Build;
-pub use peer::tls::SetupError;
+pub use peer::tls::{SetupError, tls_provider};
 pub use peer::transport::{
     HttpTransport, Lane, MAX_FRAME_BYTES, NoAnnouncement, Receive, Transport, TransportError,
     http_client_builder,

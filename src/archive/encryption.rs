@@ -15,14 +15,17 @@ const MAGIC: &[u8] = b"age-encryption.org/";
 /// The number of a recipient's last characters that appear in the names of its files.
 const TAG_CHARS: usize = 8;
 
+#[expect(deprecated, reason = "`age-keygen` makes such keys, and configurations name them")]
+type PublicKey = x25519::Recipient;
+
 /// An age public key.
 #[derive(Clone, Debug)]
-pub(crate) struct AgeRecipient(x25519::Recipient);
+pub(crate) struct AgeRecipient(PublicKey);
 
 impl AgeRecipient {
-    /// No error repeats the text, which may be the secret key.
+    /// Letter case does not count. No error repeats the text, which may be the secret key.
     pub(crate) fn parse(text: &str) -> anyhow::Result<Self> {
-        text.parse().map(Self).map_err(|_| {
+        text.to_ascii_lowercase().parse().map(Self).map_err(|_| {
             anyhow!("must be an X25519 public key of age, which begins with age1; `age-keygen -y FILE` prints it")
         })
     }
@@ -73,7 +76,7 @@ impl Identities {
         let mut keys = Vec::new();
         for (line, number) in lines.zip(1..) {
             if !line.is_empty() && !line.starts_with('#') {
-                keys.push(line.parse().map_err(|_| {
+                keys.push(line.to_ascii_uppercase().parse().map_err(|_| {
                     anyhow!("line {number} of {name} is not a secret key of age, which begins with AGE-SECRET-KEY-1")
                 })?);
             }

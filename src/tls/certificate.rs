@@ -52,7 +52,7 @@ impl Certificate {
     ) -> anyhow::Result<Self> {
         let fields = Fields::of(chain.first().context("there is no certificate")?)?;
 
-        let key = super::provider().key_provider.load_private_key(key).map_err(|_| {
+        let key = mesto_raft::tls_provider().key_provider.load_private_key(key).map_err(|_| {
             anyhow!("the key is not RSA of 2048 to 4096 bits, ECDSA P-256 or P-384, or Ed25519")
         })?;
         let key = CertifiedKey::new(chain, key);

@@ -4,17 +4,9 @@ mod certificate;
 mod operator_key;
 mod trust;
 
-use std::sync::Arc;
-
-use rustls::crypto::CryptoProvider;
-
 pub(crate) use certificate::{Certificate, Fields, read_chain};
 pub(crate) use operator_key::{OPERATOR_ALPN, operator_key};
 pub(crate) use trust::Trust;
 
 /// The ALPN name of the one protocol that the client port speaks.
 pub(crate) const HTTP_ALPN: &[u8] = b"http/1.1";
-
-pub(crate) fn provider() -> Arc<CryptoProvider> {
-    Arc::new(rustls::crypto::ring::default_provider())
-}

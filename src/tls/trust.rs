@@ -31,7 +31,7 @@ pub(crate) struct Trust {
 
 impl Trust {
     pub(crate) fn client_config(self) -> anyhow::Result<ClientConfig> {
-        let provider = super::provider();
+        let provider = mesto_raft::tls_provider();
         let mut authorities = self.authorities;
         // A system without a store is no error: the other grounds may suffice, and if not, the
         // handshake says so.

@@ -138,7 +138,7 @@ impl Tls {
         join_server.send_tls13_tickets = 0;
 
         // For calls from peers, which must show a certificate of a trusted authority.
-        let peer_verifier = WebPkiClientVerifier::builder_with_provider(roots, provider())
+        let peer_verifier = WebPkiClientVerifier::builder_with_provider(roots, tls_provider())
             .build()
             .map_err(SetupError::of)?;
         let mut server = server_builder()
@@ -170,7 +170,7 @@ fn config_without_certificate(
     protocol: &[u8],
 ) -> Arc<ClientConfig> {
     let verifier =
-        PinnedAuthority { authority, algorithms: provider().signature_verification_algorithms };
+        PinnedAuthority { authority, algorithms: tls_provider().signature_verification_algorithms };
     let builder = client_builder().dangerous().with_custom_certificate_verifier(Arc::new(verifier));
 
     let mut config = builder.with_no_client_auth();
@@ -246,17 +246,19 @@ impl ServerCertVerifier for PinnedAuthority {
     }
 }
 
-fn provider() -> Arc<CryptoProvider> {
+/// The cryptography of TLS, between nodes and on the client port.
+#[expect(deprecated, reason = "Cargo.toml says why the provider is ring")]
+pub fn tls_provider() -> Arc<CryptoProvider> {
     Arc::new(rustls::crypto::ring::default_provider())
 }
 
 fn client_builder() -> ConfigBuilder<ClientConfig, WantsVerifier> {
-    let builder = ClientConfig::builder_with_details(provider(), Arc::new(FixedTime));
+    let builder = ClientConfig::builder_with_details(tls_provider(), Arc::new(FixedTime));
     builder.with_protocol_versions(&[&TLS13]).expect("ring has TLS 1.3")
 }
 
 fn server_builder() -> ConfigBuilder<ServerConfig, WantsVerifier> {
-    let builder = ServerConfig::builder_with_details(provider(), Arc::new(FixedTime));
+    let builder = ServerConfig::builder_with_details(tls_provider(), Arc::new(FixedTime));
     builder.with_protocol_versions(&[&TLS13]).expect("ring has TLS 1.3")
 }
 

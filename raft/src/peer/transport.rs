@@ -192,7 +192,7 @@ struct Pool {
 #[expect(clippy::disallowed_methods, reason = "it replaces the defaults")]
 pub fn http_client_builder() -> reqwest::ClientBuilder {
     // This fails only if a provider is installed already.
-    let _ = rustls::crypto::ring::default_provider().install_default();
+    let _ = Arc::unwrap_or_clone(tls::tls_provider()).install_default();
     reqwest::Client::builder().no_proxy().tls_certs_only([])
 }
 

@@ -16,7 +16,7 @@ use tokio::net::TcpStream;
 use tokio_rustls::LazyConfigAcceptor;
 
 use super::Https;
-use crate::tls::{HTTP_ALPN, OPERATOR_ALPN, provider};
+use crate::tls::{HTTP_ALPN, OPERATOR_ALPN};
 
 const ACME_ALPN: &[u8] = b"acme-tls/1";
 
@@ -102,7 +102,7 @@ impl Tls for Acceptor {
 }
 
 pub(super) fn server_config(key: Arc<CertifiedKey>) -> anyhow::Result<Arc<ServerConfig>> {
-    let mut config = ServerConfig::builder_with_provider(provider())
+    let mut config = ServerConfig::builder_with_provider(mesto_raft::tls_provider())
         .with_safe_default_protocol_versions()?
         .with_no_client_auth()
         .with_cert_resolver(Arc::new(SingleCertAndKey::from(key)));
@@ -116,7 +116,7 @@ pub(super) fn self_signed(
 ) -> anyhow::Result<Arc<ServerConfig>> {
     let chain = vec![params.self_signed(key)?.der().clone()];
     let der = PrivatePkcs8KeyDer::from(key.serialize_der());
-    let key = provider().key_provider.load_private_key(der.into())?;
+    let key = mesto_raft::tls_provider().key_provider.load_private_key(der.into())?;
     // Not `from_der`: it refuses the critical extension of a challenge.
     server_config(Arc::new(CertifiedKey::new(chain, key)))
 }

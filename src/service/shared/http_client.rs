@@ -11,7 +11,10 @@ pub(crate) fn tls() -> ClientConfig {
     // connections fail.
     let mut roots = RootCertStore::empty();
     roots.add_parsable_certificates(rustls_native_certs::load_native_certs().certs);
-    ClientConfig::builder_with_provider(Arc::new(ring::default_provider()))
+
+    #[expect(deprecated, reason = "Cargo.toml says why the provider is ring")]
+    let provider = ring::default_provider();
+    ClientConfig::builder_with_provider(Arc::new(provider))
         .with_safe_default_protocol_versions()
         .expect("ring supports the default versions")
         .with_root_certificates(roots)

@@ -95,6 +95,7 @@ impl Cluster {
         allow_many_connections();
 
         // This fails only if a provider is installed already.
+        #[expect(deprecated, reason = "Cargo.toml says why the provider is ring")]
         let _ = rustls::crypto::ring::default_provider().install_default();
         #[expect(clippy::disallowed_methods, reason = "it replaces the defaults")]
         let http = reqwest::Client::builder()

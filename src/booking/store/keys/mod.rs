@@ -133,23 +133,17 @@ pub(crate) fn user_of_booking(key: &[u8], value: &[u8]) -> Option<UserId> {
 /// writes.
 const INLINE_KEY_BYTES: usize = 32;
 
-pub(crate) type Key = SmallVec<[u8; INLINE_KEY_BYTES]>;
+pub(crate) type Key = SmallVec<u8, INLINE_KEY_BYTES>;
 
 /// Builds a key: the kind, then its parts.
 #[inline(always)]
 fn key(kind: u8, parts: &[&[u8]]) -> Key {
-    let length = 1 + parts.iter().map(|part| part.len()).sum::<usize>();
-    if length > INLINE_KEY_BYTES {
-        return Key::from_vec([&[kind][..], &parts.concat()].concat());
-    }
-
-    let mut bytes = [kind; INLINE_KEY_BYTES];
-    let mut at = 1;
+    let mut key = Key::new();
+    key.push(kind);
     for part in parts {
-        bytes[at..][..part.len()].copy_from_slice(part);
-        at += part.len();
+        key.extend_from_slice_copy(part);
     }
-    Key::from_buf_and_len(bytes, length)
+    key
 }
 
 /// The first key after all that start with `prefix`: the end of its range.

@@ -8,7 +8,7 @@ use std::{borrow::Borrow, marker::PhantomData};
 
 use serde::{Serialize, de::DeserializeOwned};
 
-use super::{INLINE_KEY_BYTES, Key, after, number_at};
+use super::{Key, after, number_at};
 use crate::store::{Order, Pair, Store, StoreMut};
 use crate::values::Month;
 
@@ -48,7 +48,8 @@ impl KeyPart for () {
 
 #[inline]
 fn key_of(kind: u8, parts: &impl KeyPart) -> Key {
-    let mut key = Key::from_buf_and_len([kind; INLINE_KEY_BYTES], 1);
+    let mut key = Key::new();
+    key.push(kind);
     parts.write(&mut key);
     key
 }

@@ -378,7 +378,7 @@ macro_rules! numbers {
         impl KeyPart for $id {
             #[inline]
             fn write(&self, key: &mut Key) {
-                key.extend_from_slice(&self.number().to_be_bytes());
+                key.extend_from_slice_copy(&self.number().to_be_bytes());
             }
         }
 
@@ -402,7 +402,7 @@ macro_rules! parts {
         impl KeyPart for $part {
             fn write(&self, key: &mut Key) {
                 let $value = self;
-                key.extend_from_slice($bytes);
+                key.extend_from_slice_copy($bytes);
             }
         }
     )*};

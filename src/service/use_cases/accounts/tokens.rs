@@ -80,8 +80,8 @@ pub fn sign(claims: &Claims, kid: &str, secret: &[u8]) -> Result<String, TokenEr
     install_provider();
     let mut header = Header::new(Algorithm::HS256);
     header.kid = Some(kid.to_owned());
-    jsonwebtoken::encode(&header, claims, &EncodingKey::from_secret(secret))
-        .map_err(|_| TokenError::Invalid)
+    let key = EncodingKey::from_secret(secret).map_err(|_| TokenError::Invalid)?;
+    jsonwebtoken::encode(&header, claims, &key).map_err(|_| TokenError::Invalid)
 }
 
 /// The id of the key that a token says it was signed with. Nothing of the token is proved yet.
@@ -115,7 +115,8 @@ fn verify_signature(token: &str, secret: &[u8]) -> Result<Claims, TokenError> {
     validation.set_issuer(&[ISSUER]);
     validation.set_required_spec_claims(&["exp", "iss", "sub"]);
 
-    jsonwebtoken::decode::<Claims>(token, &DecodingKey::from_secret(secret), &validation)
+    let key = DecodingKey::from_secret(secret).map_err(|_| TokenError::Invalid)?;
+    jsonwebtoken::decode::<Claims>(token, &key, &validation)
         .map(|token| token.claims)
         .map_err(|_| TokenError::Invalid)
 }
