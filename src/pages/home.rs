@@ -12,7 +12,7 @@ mod seats;
 mod today;
 
 use axum::extract::RawQuery;
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::Interval;
 use mesto_booking::model::{Role, Space};
 use mesto_booking::query::MAX_PAGE_ITEMS;
@@ -84,7 +84,7 @@ async fn next_day(ctx: &PageContext, space: &Space) -> Result<Day, Failure> {
     Ok(day.await?.value)
 }
 
-fn anonymous_main(ctx: &PageContext, day: Option<&Day>) -> Markup {
+fn anonymous_main(ctx: &PageContext, day: Option<&Day>) -> Html {
     let locale = &ctx.locale;
     let is_by_invitation = ctx.service().is_by_invitation();
 
@@ -118,7 +118,7 @@ fn anonymous_main(ctx: &PageContext, day: Option<&Day>) -> Markup {
 }
 
 /// The first hall as it is, for the next hours.
-fn right_now(ctx: &PageContext, day: &Day) -> Markup {
+fn right_now(ctx: &PageContext, day: &Day) -> Html {
     let params = DayParams::default();
     let view =
         DayView { ctx, day, params: &params, chosen: TimeRange::of(&params, day), moving: None };

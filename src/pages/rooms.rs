@@ -4,7 +4,7 @@ use axum::{
     extract::RawQuery,
     http::{HeaderMap, HeaderValue, header},
 };
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::branding::wire::{ImageVersion, image_response};
 use mesto_booking::model::Desk;
 use mesto_booking::values::DeskId;
@@ -27,7 +27,7 @@ pub(crate) fn path(room: DeskId) -> String {
 }
 
 /// The photo and the description, as far as the room has them.
-pub(crate) fn about(ctx: &PageContext, room: &Desk) -> Markup {
+pub(crate) fn about(ctx: &PageContext, room: &Desk) -> Html {
     html! {
         @if let Some(details) = room.room()
             && (details.photo.is_some() || details.description.is_some())

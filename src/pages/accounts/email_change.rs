@@ -1,6 +1,6 @@
 //! The form with which a member asks for a new address.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::{accounts::wire::account::NewEmail, problem::Problem};
 use mesto_booking::values::Email;
 use mesto_service::{Caller, Failure};
@@ -18,7 +18,7 @@ use crate::{
     },
 };
 
-pub(super) fn form(ctx: &PageContext, typed: &str, problem: Option<&Problem>) -> Markup {
+pub(super) fn form(ctx: &PageContext, typed: &str, problem: Option<&Problem>) -> Html {
     let locale = &ctx.locale;
     let field = Field::email("email", locale.t("email-new"))
         .value(typed)

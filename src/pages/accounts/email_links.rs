@@ -6,7 +6,7 @@
 use std::net::IpAddr;
 
 use axum::{body::Body, extract::RawQuery, http::Response};
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::{
     accounts::wire::credentials::{ForgottenBody, PasswordResetBody},
     extract::ClientAddress,
@@ -188,7 +188,7 @@ async fn is_verified(ctx: &PageContext) -> bool {
 }
 
 /// The page for a verification link that is no longer valid.
-fn dead_verification(ctx: &PageContext, is_verified: bool) -> Markup {
+fn dead_verification(ctx: &PageContext, is_verified: bool) -> Html {
     let locale = &ctx.locale;
     html! {
         section.narrow {
@@ -211,7 +211,7 @@ fn dead_verification(ctx: &PageContext, is_verified: bool) -> Markup {
 }
 
 /// Tells a member that their address is not verified, and offers a new link.
-pub(crate) fn verification_notice(ctx: &PageContext) -> Markup {
+pub(crate) fn verification_notice(ctx: &PageContext) -> Html {
     let state = ctx.caller().and_then(|caller| ctx.service().verification_of(caller));
     html! {
         @if let Some((email, is_sent)) = state {
@@ -284,7 +284,7 @@ fn result_page(
     ctx: &PageContext,
     outcome: Result<u64, Failure>,
     done: &str,
-    form_again: impl Fn(&PageContext, &Problem) -> Markup,
+    form_again: impl Fn(&PageContext, &Problem) -> Html,
 ) -> PageResult {
     let problem = match outcome {
         Ok(_) => {
@@ -320,11 +320,11 @@ fn result_page(
     }
 }
 
-fn page(ctx: &PageContext, main: Markup, problem: Option<&Problem>) -> Response<Body> {
+fn page(ctx: &PageContext, main: Html, problem: Option<&Problem>) -> Response<Body> {
     Page::new(ctx.locale.t("letters"), NavItem::SignIn, main).status_of(problem).show(ctx)
 }
 
-fn success_message(ctx: &PageContext, message: &str) -> Markup {
+fn success_message(ctx: &PageContext, message: &str) -> Html {
     let locale = &ctx.locale;
     html! {
         section.narrow {
@@ -340,7 +340,7 @@ fn success_message(ctx: &PageContext, message: &str) -> Markup {
     }
 }
 
-fn forgotten_form(ctx: &PageContext, email: &str, problem: Option<&Problem>) -> Markup {
+fn forgotten_form(ctx: &PageContext, email: &str, problem: Option<&Problem>) -> Html {
     let locale = &ctx.locale;
     let field = Field::email("email", locale.t("email"))
         .value(email)
@@ -369,7 +369,7 @@ fn new_password_form(
     link: Option<&PasswordLink>,
     show_on_plan: bool,
     problem: Option<&Problem>,
-) -> Markup {
+) -> Html {
     let invitee = link.filter(|link| link.is_invitation).map(|link| &link.user);
     let locale = &ctx.locale;
     let hint = locale.t_with("password-hint", &[("min", MIN_PASSWORD_CHARS.into())]);
@@ -413,7 +413,7 @@ fn verification_form(
     token: &str,
     lead: Option<String>,
     problem: Option<&Problem>,
-) -> Markup {
+) -> Html {
     let locale = &ctx.locale;
     html! {
         section.narrow {

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::{MAX_REMINDER_MINUTES, MIN_REMINDER_MINUTES, Preferences, Topic};
 use mesto_service::Failure;
 use mesto_service::shared::text;
@@ -13,7 +13,7 @@ use crate::{
 };
 
 /// The form, as a card of the profile.
-pub(crate) fn card(ctx: &PageContext, current: &Preferences) -> Markup {
+pub(crate) fn card(ctx: &PageContext, current: &Preferences) -> Html {
     let locale = &ctx.locale;
     let topic_field = |topic: Topic| {
         let is_wanted = !current.silent.contains(&topic);

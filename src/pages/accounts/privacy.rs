@@ -2,7 +2,7 @@
 //!
 //! It sets whether other members see the user on the plan, and may book for the user.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::{ProfileChange, User};
 use mesto_booking::values::Change;
 
@@ -11,7 +11,7 @@ use crate::{
     shared::{context::PageContext, field::Field, form::Form},
 };
 
-pub(crate) fn card(ctx: &PageContext, user: &User) -> Markup {
+pub(crate) fn card(ctx: &PageContext, user: &User) -> Html {
     let locale = &ctx.locale;
     let privacy = user.privacy();
     let shown_hint =

@@ -5,7 +5,7 @@ use axum::{
     http::{HeaderValue, Response, header},
     response::IntoResponse,
 };
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::{
     accounts::wire::account::{ExportBody, PasswordChange, Profile},
     bookings::wire::feeds::FeedBody,
@@ -85,7 +85,7 @@ async fn page(ctx: &PageContext, sent: FormResult<'_>) -> PageResult {
     Ok(page.status_of(problem).show(ctx))
 }
 
-fn name_card(ctx: &PageContext, user: &User, sent: Option<(&Problem, &str)>) -> Markup {
+fn name_card(ctx: &PageContext, user: &User, sent: Option<(&Problem, &str)>) -> Html {
     let locale = &ctx.locale;
     let (problem, typed) = sent.unzip();
     let name = user.display_name.as_ref().map(ToString::to_string);
@@ -130,7 +130,7 @@ fn password_card(
     methods: &SignInMethods,
     has_password: bool,
     problem: Option<&Problem>,
-) -> Markup {
+) -> Html {
     let locale = &ctx.locale;
     html! {
         section.card {
@@ -152,7 +152,7 @@ fn password_card(
     }
 }
 
-fn password_form(ctx: &PageContext, problem: Option<&Problem>) -> Markup {
+fn password_form(ctx: &PageContext, problem: Option<&Problem>) -> Html {
     let locale = &ctx.locale;
     let current =
         Field::current_password("current_password", locale.t("password-current")).required(true);
@@ -171,7 +171,7 @@ fn password_form(ctx: &PageContext, problem: Option<&Problem>) -> Markup {
     }
 }
 
-fn calendar_card(ctx: &PageContext, address: Option<&str>) -> Markup {
+fn calendar_card(ctx: &PageContext, address: Option<&str>) -> Html {
     let locale = &ctx.locale;
     html! {
         section.card #calendar {
@@ -201,7 +201,7 @@ fn calendar_card(ctx: &PageContext, address: Option<&str>) -> Markup {
     }
 }
 
-fn data_card(ctx: &PageContext, problem: Option<&Problem>, is_only_admin: bool) -> Markup {
+fn data_card(ctx: &PageContext, problem: Option<&Problem>, is_only_admin: bool) -> Html {
     let locale = &ctx.locale;
     html! {
         section.card {

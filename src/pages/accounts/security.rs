@@ -4,7 +4,7 @@
 //! form that created them. No URL or other page ever contains one. Only the key is shown again,
 //! after a confirmation with a wrong code.
 
-use maud::{Markup, PreEscaped, html};
+use maud::{Html, html};
 use mesto_api::{
     accounts::wire::credentials::{NewTokenBody, ScopeBody, TotpBody},
     bookings::wire::check_in::qr_svg,
@@ -75,7 +75,7 @@ async fn page(ctx: &PageContext, result: FormResult<'_>) -> PageResult {
     Ok(page.status_of(problem).show(ctx))
 }
 
-fn factor_card(ctx: &PageContext, factor: &TotpBody, result: &FormResult<'_>) -> Markup {
+fn factor_card(ctx: &PageContext, factor: &TotpBody, result: &FormResult<'_>) -> Html {
     let locale = &ctx.locale;
     html! {
         section.card {
@@ -103,7 +103,7 @@ fn factor_card(ctx: &PageContext, factor: &TotpBody, result: &FormResult<'_>) ->
 }
 
 /// The steps that turn the second factor on: the key if it is new, and the form that confirms it.
-fn factor_setup(ctx: &PageContext, factor: &TotpBody, result: &FormResult<'_>) -> Markup {
+fn factor_setup(ctx: &PageContext, factor: &TotpBody, result: &FormResult<'_>) -> Html {
     let locale = &ctx.locale;
     html! {
         p { (locale.t("factor-why")) }
@@ -111,7 +111,7 @@ fn factor_setup(ctx: &PageContext, factor: &TotpBody, result: &FormResult<'_>) -
             p { (locale.t("factor-secret")) }
             div.factor-key {
                 div.qr role="img" aria-label=(locale.t("factor-qr")) {
-                    (PreEscaped(qr_svg(new.uri.reveal())))
+                    (Html::from_already_escaped(qr_svg(new.uri.reveal())))
                 }
                 div {
                     p { code.secret { (in_fours(new.secret.reveal())) } }
@@ -156,7 +156,7 @@ pub(super) fn code_field(ctx: &PageContext) -> Field {
         .required(true)
 }
 
-fn tokens_card(ctx: &PageContext, tokens: &[ApiToken], result: &FormResult<'_>) -> Markup {
+fn tokens_card(ctx: &PageContext, tokens: &[ApiToken], result: &FormResult<'_>) -> Html {
     let locale = &ctx.locale;
     let utc: TimeZoneName = "UTC".parse().expect("UTC is the name of a zone");
     let name = Field::text("name", locale.t("token-name"))
@@ -210,7 +210,7 @@ fn tokens_card(ctx: &PageContext, tokens: &[ApiToken], result: &FormResult<'_>) 
     }
 }
 
-fn token_item(ctx: &PageContext, token: &ApiToken, zone: &TimeZoneName) -> Markup {
+fn token_item(ctx: &PageContext, token: &ApiToken, zone: &TimeZoneName) -> Html {
     let locale = &ctx.locale;
     let expires_on = locale.short_date(dates::local_date(token.expires_at, zone));
     html! {

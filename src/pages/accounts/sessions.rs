@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::Instant;
 use mesto_booking::model::Session;
 use mesto_booking::values::{SessionId, TimeZoneName};
@@ -21,7 +21,7 @@ use crate::{
 /// The most sessions that are listed. Closing one brings up the next.
 const MAX_SHOWN: usize = 10;
 
-pub(super) fn card(ctx: &PageContext, sessions: &Sessions) -> Markup {
+pub(super) fn card(ctx: &PageContext, sessions: &Sessions) -> Html {
     let locale = &ctx.locale;
     let is_current = |session: &Session| Some(session.id) == sessions.current;
 
@@ -55,7 +55,7 @@ pub(super) fn card(ctx: &PageContext, sessions: &Sessions) -> Markup {
     }
 }
 
-fn item(ctx: &PageContext, session: &Session, is_current: bool) -> Markup {
+fn item(ctx: &PageContext, session: &Session, is_current: bool) -> Html {
     let locale = &ctx.locale;
     let name = name(locale, session);
     let since = locale.t_with("session-since", &[("at", time(locale, session.created_at).into())]);

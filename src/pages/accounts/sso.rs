@@ -11,7 +11,7 @@ use axum::{
     extract::{Path, RawQuery},
     http::{HeaderMap, HeaderValue, Response, StatusCode, header},
 };
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::{
     extract::ClientAddress,
     problem::{Code, Problem},
@@ -45,7 +45,7 @@ pub(super) async fn methods(ctx: &PageContext) -> Result<SignInMethods, Failure>
 }
 
 /// A button for each provider.
-pub(super) fn buttons(ctx: &PageContext, methods: &SignInMethods, next: &str) -> Markup {
+pub(super) fn buttons(ctx: &PageContext, methods: &SignInMethods, next: &str) -> Html {
     let link = |number| {
         let invite = methods.invite.clone().unwrap_or_default();
         links::with_given(&sign_in_path(number), [("next", next.to_owned()), ("invite", invite)])

@@ -2,7 +2,7 @@
 //!
 //! It has the greeting, the question about their name, and the choices that are stored at sign-in.
 
-use maud::Markup;
+use maud::Html;
 use mesto_booking::model::ProfileChange;
 use mesto_service::use_cases::SignedIn;
 use mesto_service::{Failure, Write};
@@ -21,7 +21,7 @@ pub(super) fn greeting(ctx: &PageContext, name: Option<&str>) -> String {
 
 /// The checkbox that asks whether to show the member on the plan. Nobody is shown without ticking
 /// it.
-pub(super) fn question(ctx: &PageContext, is_ticked: bool) -> Markup {
+pub(super) fn question(ctx: &PageContext, is_ticked: bool) -> Html {
     Field::checkbox("show_on_plan", ctx.locale.t("welcome-shown"), is_ticked)
         .hint(ctx.locale.t("privacy-shown-hint"))
         .show(ctx, None)

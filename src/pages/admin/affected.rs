@@ -1,7 +1,7 @@
 //! Shows staff whose bookings an edit affects, before it is saved.
 
 use axum::{body::Body, http::Response};
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::values::MINUTE_MS;
 use mesto_service::shared::{AffectedBookings, ChangedLength, ListedBooking};
 
@@ -91,6 +91,6 @@ pub(super) fn line(ctx: &PageContext, listed: &ListedBooking) -> String {
     format!("{} · {} · {when}", occupant_name(ctx, listed), details.desk_label)
 }
 
-pub(super) fn list(lines: &[impl maud::Render]) -> Markup {
+pub(super) fn list(lines: &[impl maud::ToHtml]) -> Html {
     html! { ul.user-text { @for line in lines { li { (line) } } } }
 }

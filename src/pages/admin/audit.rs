@@ -4,7 +4,7 @@ mod sentences;
 mod terms;
 
 use axum::extract::RawQuery;
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::wire::Cursor;
 use mesto_booking::model::{EventKind, Walked};
 use mesto_booking::query::LedgerPosition;
@@ -161,7 +161,7 @@ pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
 }
 
 /// Renders the end of the chain, and whether the verified part is intact.
-fn chain(ctx: &PageContext, proof: &Proof) -> Markup {
+fn chain(ctx: &PageContext, proof: &Proof) -> Html {
     let locale = &ctx.locale;
     let (id, records) = match &proof.walked {
         Err(_) => ("chain-broken", 0),
@@ -179,7 +179,7 @@ fn chain(ctx: &PageContext, proof: &Proof) -> Markup {
     }
 }
 
-fn filters(ctx: &PageContext, params: &ListParams) -> Markup {
+fn filters(ctx: &PageContext, params: &ListParams) -> Html {
     let locale = &ctx.locale;
     let any = std::iter::once((String::new(), locale.t("any")));
     let kinds = EventKind::names().map(|name| (name.to_owned(), kind(ctx, name)));

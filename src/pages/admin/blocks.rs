@@ -13,7 +13,7 @@ use axum::{
     extract::{Path, RawQuery},
     http::StatusCode,
 };
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::{spaces::wire::block::BlockRequest, wire::Cursor};
 use mesto_booking::model::{Role, SpaceDetails};
 use mesto_booking::query::BlockCursor;
@@ -85,7 +85,7 @@ async fn list_page(
         (Section::Bookings, html! { div.page-head { h1 { (title) " " small { (details.name) } } } })
     };
 
-    let rows: Vec<Markup> = outages.iter().map(|outage| row(ctx, whole, outage)).collect();
+    let rows: Vec<Html> = outages.iter().map(|outage| row(ctx, whole, outage)).collect();
     let main = html! {
         (head)
         section.card.folds.space-part #blocks {
@@ -111,7 +111,7 @@ async fn list_page(
 }
 
 /// Renders a space's name, which for administrators is a link to the space's page.
-pub(super) fn place(staff_ctx: &StaffContext, details: &SpaceDetails) -> Markup {
+pub(super) fn place(staff_ctx: &StaffContext, details: &SpaceDetails) -> Html {
     html! {
         @if staff_ctx.caller.role == Role::Admin {
             a href={ "/admin/spaces/" (details.slug) } { (details.name) }
@@ -122,7 +122,7 @@ pub(super) fn place(staff_ctx: &StaffContext, details: &SpaceDetails) -> Markup 
     }
 }
 
-fn row(ctx: &PageContext, whole: &WholeSpace, outage: &Outage) -> Markup {
+fn row(ctx: &PageContext, whole: &WholeSpace, outage: &Outage) -> Html {
     html! {
         li {
             div {

@@ -5,7 +5,7 @@ use axum::{
     extract::{Path, RawQuery},
     http::Response,
 };
-use maud::Markup;
+use maud::Html;
 use mesto_service::shared::ShownBooking;
 use mesto_service::{Caller, Failure, Staff};
 
@@ -37,7 +37,7 @@ pub(super) async fn create(
     sheet::send(&staff_ctx.ctx, OpenedFrom::Staff, Some(space), form).await
 }
 
-pub(crate) fn page(ctx: &PageContext, title: String, main: &Markup) -> Page {
+pub(crate) fn page(ctx: &PageContext, title: String, main: &Html) -> Page {
     layout::page(ctx, Section::Bookings, title, main)
 }
 

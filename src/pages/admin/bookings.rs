@@ -3,7 +3,7 @@
 use std::iter::once;
 
 use axum::extract::RawQuery;
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::{bookings::wire::booking::parse_status, wire::Cursor};
 use mesto_booking::Instant;
 use mesto_booking::model::{Role, Space};
@@ -227,7 +227,7 @@ fn zone_of(spaces: &[Space], name: &str) -> TimeZoneName {
 }
 
 /// Renders the actions in the space of the list, or else in the first one.
-fn actions(staff_ctx: &StaffContext, params: &ListParams) -> Markup {
+fn actions(staff_ctx: &StaffContext, params: &ListParams) -> Html {
     let ctx = &staff_ctx.ctx;
     let locale = &ctx.locale;
     let space = match params.space.as_str() {
@@ -250,7 +250,7 @@ fn actions(staff_ctx: &StaffContext, params: &ListParams) -> Markup {
     }
 }
 
-fn filters(ctx: &PageContext, params: &ListParams, spaces: &[Space]) -> Markup {
+fn filters(ctx: &PageContext, params: &ListParams, spaces: &[Space]) -> Html {
     let locale = &ctx.locale;
     let any = || (String::new(), locale.t("any"));
     let places =
@@ -293,7 +293,7 @@ fn filters(ctx: &PageContext, params: &ListParams, spaces: &[Space]) -> Markup {
 }
 
 /// Renders the booking's user, or its guest and host, and its title.
-pub(super) fn who(ctx: &PageContext, listed: &ListedBooking) -> Markup {
+pub(super) fn who(ctx: &PageContext, listed: &ListedBooking) -> Html {
     let details = &listed.shown.details;
     let user = listed.user.as_ref();
 
@@ -347,7 +347,7 @@ fn table(
     bookings: &[ListedBooking],
     now: Instant,
     spaces: Option<&[Space]>,
-) -> Markup {
+) -> Html {
     let locale = &ctx.locale;
     html! {
         div.scroll {
@@ -368,12 +368,7 @@ fn table(
     }
 }
 
-fn row(
-    ctx: &PageContext,
-    listed: &ListedBooking,
-    now: Instant,
-    spaces: Option<&[Space]>,
-) -> Markup {
+fn row(ctx: &PageContext, listed: &ListedBooking, now: Instant, spaces: Option<&[Space]>) -> Html {
     let locale = &ctx.locale;
     let details = &listed.shown.details;
     let booking = &details.booking;

@@ -3,7 +3,7 @@
 use std::ops::RangeInclusive;
 
 use axum::extract::{Path, RawQuery};
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::{bookings::wire::admin::BulkCancelRequest, problem::Problem, wire::show_instant};
 use mesto_booking::Instant;
 use mesto_booking::model::BookingStatus;
@@ -67,9 +67,9 @@ enum FormResult<'a> {
     None,
     Refused(&'a Form, &'a Problem),
     /// The bookings that it would cancel.
-    Preview(&'a Form, &'a [Markup]),
+    Preview(&'a Form, &'a [Html]),
     /// The cancelled bookings, and those that remain in the period.
-    Cancelled(&'a Form, &'a BulkCancelled, &'a [Markup]),
+    Cancelled(&'a Form, &'a BulkCancelled, &'a [Html]),
 }
 
 async fn bulk_cancel_page(
@@ -156,7 +156,7 @@ async fn bulk_cancel_page(
 
 /// Renders the result of a bulk cancel. One log entry cancels a bounded number of bookings; if more
 /// remain, a button continues from there.
-fn outcome(ctx: &PageContext, path: &str, form: &Form, cancelled: &BulkCancelled) -> Markup {
+fn outcome(ctx: &PageContext, path: &str, form: &Form, cancelled: &BulkCancelled) -> Html {
     let locale = &ctx.locale;
     html! {
         div.banner.done role="status" {
@@ -232,7 +232,7 @@ async fn cancel(
     staff_ctx: &StaffContext,
     space: &str,
     form: &Form,
-) -> Result<(BulkCancelled, Vec<Markup>), Failure> {
+) -> Result<(BulkCancelled, Vec<Html>), Failure> {
     let StaffContext { ctx, staff, .. } = staff_ctx;
     let wanted = wanted_in(staff_ctx, space, form).await?;
     if form.optional("sure").is_none() {
@@ -283,7 +283,7 @@ pub(super) async fn preview(
     staff_ctx: &StaffContext,
     wanted: &NewBulkCancel,
     is_done: bool,
-) -> Result<Vec<Markup>, Failure> {
+) -> Result<Vec<Html>, Failure> {
     let StaffContext { ctx, staff, .. } = staff_ctx;
     let now = Instant::from_ms(ctx.service().now_ms());
     let list = BookingList {

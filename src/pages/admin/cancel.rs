@@ -1,7 +1,7 @@
 //! The confirmation page on which staff cancel another user's booking and give a reason.
 
 use axum::extract::RawQuery;
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::{bookings::wire::info::CancelRequest, problem::Problem};
 use mesto_booking::model::BookingStatus;
 use mesto_booking::values::BookingId;
@@ -23,7 +23,7 @@ use crate::{
 };
 
 /// The link to the page, which leads `back` afterwards.
-pub(super) fn link(ctx: &PageContext, listed: &ListedBooking, back: &str) -> Markup {
+pub(super) fn link(ctx: &PageContext, listed: &ListedBooking, back: &str) -> Html {
     let details = &listed.shown.details;
     let path = format!("/admin/bookings/{}/cancel", details.booking.id);
     let cancel = ctx.locale.t("cancel");

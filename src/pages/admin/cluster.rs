@@ -9,7 +9,7 @@ mod findings;
 use std::sync::Arc;
 
 use axum::extract::State;
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::{
     App,
     cluster::{control, metrics::exposition},
@@ -139,7 +139,7 @@ pub(crate) async fn show(admin_ctx: AdminContext) -> PageResult {
 
 /// Problems first, then the fault tolerance and the backup, then advice. The script replaces each
 /// part only when it changes, so that a command can be selected and copied.
-fn health(ctx: &PageContext, view: &ClusterView, diagnosis: &Diagnosis) -> Markup {
+fn health(ctx: &PageContext, view: &ClusterView, diagnosis: &Diagnosis) -> Html {
     let locale = &ctx.locale;
     let mut verdicts = judge(view);
     verdicts.retain(|verdict| !verdict.is_in(diagnosis));
@@ -180,7 +180,7 @@ fn health(ctx: &PageContext, view: &ClusterView, diagnosis: &Diagnosis) -> Marku
 }
 
 /// Renders the current figures and the nodes, which the script polls.
-fn status(ctx: &PageContext, view: &ClusterView) -> Markup {
+fn status(ctx: &PageContext, view: &ClusterView) -> Html {
     html! {
         div #cluster-now data-leader=(or_dash(view.leader)) data-term=(view.term)
             data-node=(view.node)
@@ -191,7 +191,7 @@ fn status(ctx: &PageContext, view: &ClusterView) -> Markup {
     }
 }
 
-fn facts(ctx: &PageContext, view: &ClusterView) -> Markup {
+fn facts(ctx: &PageContext, view: &ClusterView) -> Html {
     let locale = &ctx.locale;
     let fact = |id: &str, value: String| html! { div { dt { (locale.t(id)) } dd { (value) } } };
     let leader = view.leader.map_or_else(|| "–".to_owned(), |leader| node_name(ctx, leader));
@@ -213,7 +213,7 @@ fn facts(ctx: &PageContext, view: &ClusterView) -> Markup {
     }
 }
 
-fn node_table(ctx: &PageContext, view: &ClusterView) -> Markup {
+fn node_table(ctx: &PageContext, view: &ClusterView) -> Html {
     let locale = &ctx.locale;
     html! {
         table.list.nodes {
@@ -236,7 +236,7 @@ fn node_table(ctx: &PageContext, view: &ClusterView) -> Markup {
     }
 }
 
-fn node_row(ctx: &PageContext, node: &NodeView) -> Markup {
+fn node_row(ctx: &PageContext, node: &NodeView) -> Html {
     let locale = &ctx.locale;
     let digest = node.digest.as_deref().map_or("–", |digest| digest.get(..12).unwrap_or(digest));
 
@@ -273,7 +273,7 @@ fn state(ctx: &PageContext, node: &NodeView) -> String {
 
 /// Renders the containers that the script fills: this node's rates and latencies, each node's lag,
 /// and the events since the page was opened.
-fn charts(ctx: &PageContext) -> Markup {
+fn charts(ctx: &PageContext) -> Html {
     let locale = &ctx.locale;
     let chart = |id: &str, unit: &str| {
         html! {
@@ -308,7 +308,7 @@ fn charts(ctx: &PageContext) -> Markup {
 }
 
 /// Renders the operator's actions.
-fn actions(ctx: &PageContext, view: &ClusterView) -> Markup {
+fn actions(ctx: &PageContext, view: &ClusterView) -> Html {
     let locale = &ctx.locale;
     let successors = view.nodes.iter().filter(|node| node.voter && Some(node.id) != view.leader);
     let successors = successors.map(|node| (node.id.to_string(), node_name(ctx, node.id)));

@@ -1,7 +1,7 @@
 //! The page that asks staff for a reason before they do something to a booking.
 
 use axum::response::Response;
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::problem::Problem;
 use mesto_booking::values::BookingId;
 use mesto_service::Failure;
@@ -47,18 +47,13 @@ impl<'a> Confirmation<'a> {
     }
 
     /// Renders the field of the reason, with what was typed in it.
-    pub(super) fn reason(&self, field: Field) -> Markup {
+    pub(super) fn reason(&self, field: Field) -> Html {
         let typed = self.sent.map(|(form, _)| form.text(field.name()));
         field.value(typed.unwrap_or_default()).show(self.ctx, self.problem())
     }
 
     /// The page: the question and what it means, the booking, `form`, and the way back.
-    pub(super) fn show(
-        &self,
-        question: &str,
-        explanation: Option<&str>,
-        form: &Markup,
-    ) -> Response {
+    pub(super) fn show(&self, question: &str, explanation: Option<&str>, form: &Html) -> Response {
         let ctx = self.ctx;
         let locale = &ctx.locale;
         let details = &self.listed.shown.details;

@@ -1,7 +1,7 @@
 //! A printable page of the check-in QR codes of a hall, or of selected places.
 
 use axum::extract::{Path, RawQuery};
-use maud::{Markup, PreEscaped, html};
+use maud::{Html, html};
 use mesto_api::bookings::wire::check_in::{DeskCodeBody, qr_svg};
 use mesto_booking::model::Desk;
 use mesto_service::Consistency;
@@ -80,11 +80,11 @@ pub(crate) async fn show(
     Ok(page(ctx, Section::Places, title, &main).at_index(read.indexed.index, read.stale).show(ctx))
 }
 
-fn card(ctx: &PageContext, desk: &Desk, picture: &str) -> Markup {
+fn card(ctx: &PageContext, desk: &Desk, picture: &str) -> Html {
     let label = ctx.locale.t_with("codes-of", &[("desk", desk.label.to_string().into())]);
     html! {
         li {
-            div role="img" aria-label=(label) { (PreEscaped(picture)) }
+            div role="img" aria-label=(label) { (Html::from_already_escaped(picture.to_owned())) }
             strong { (desk.label) }
             span { (ctx.locale.t("codes-scan")) }
         }

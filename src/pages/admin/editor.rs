@@ -16,7 +16,7 @@ use axum::{
     http::{HeaderMap, StatusCode, header::SET_COOKIE},
     response::{IntoResponse, Response},
 };
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::{
     extract::{IfMatch, LargeJson},
     problem::Problem,
@@ -284,7 +284,7 @@ pub(super) fn hall_path(space: &str, hall: &str) -> String {
 }
 
 /// Renders the navigation: the space and its halls.
-fn head(ctx: &PageContext, whole: &WholeSpace, here: Option<&str>) -> Markup {
+fn head(ctx: &PageContext, whole: &WholeSpace, here: Option<&str>) -> Html {
     let locale = &ctx.locale;
     let slug = &whole.space.details.slug;
     html! {
@@ -317,12 +317,7 @@ fn head(ctx: &PageContext, whole: &WholeSpace, here: Option<&str>) -> Markup {
 }
 
 /// Renders the editor: the tools, the canvas and the properties of the selection.
-fn editor(
-    ctx: &PageContext,
-    space: &str,
-    floor: Option<&Floor>,
-    body: &serde_json::Value,
-) -> Markup {
+fn editor(ctx: &PageContext, space: &str, floor: Option<&Floor>, body: &serde_json::Value) -> Html {
     let locale = &ctx.locale;
     let save_path = match floor {
         Some(floor) => format!("{}/floor.json", hall_path(space, &floor.hall.id.to_string())),
@@ -355,7 +350,7 @@ fn editor(
 }
 
 /// Renders the desks as a table, which gives the plan's content without graphics or scripts.
-fn table(ctx: &PageContext, space: &str, floor: &Floor) -> Markup {
+fn table(ctx: &PageContext, space: &str, floor: &Floor) -> Html {
     let locale = &ctx.locale;
     html! {
         details.card #desks open[floor.desks.len() <= 12] {
@@ -385,7 +380,7 @@ fn table(ctx: &PageContext, space: &str, floor: &Floor) -> Markup {
     }
 }
 
-fn row(ctx: &PageContext, space: &str, floor: &Floor, desk: &Desk) -> Markup {
+fn row(ctx: &PageContext, space: &str, floor: &Floor, desk: &Desk) -> Html {
     let locale = &ctx.locale;
     let path = format!("{}/desks/{}", hall_path(space, &floor.hall.id.to_string()), desk.id);
     let zone = floor.hall.zones.iter().find(|zone| Some(zone.id) == desk.zone);

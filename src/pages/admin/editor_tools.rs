@@ -5,7 +5,7 @@
 
 use std::{collections::BTreeSet, ops::RangeInclusive};
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::{
     DeskKind, MAX_CAPACITY, MAX_PLAN_SIDE, MAX_SLOT_MINUTES, MIN_DESK_SIDE, ZoneRules,
 };
@@ -20,7 +20,7 @@ use crate::{
 };
 
 /// Renders the toolbar: the tools, undo and redo, zoom, and save.
-pub(super) fn bar(ctx: &PageContext) -> Markup {
+pub(super) fn bar(ctx: &PageContext) -> Html {
     let locale = &ctx.locale;
     let tool = |name: &str, key: &str, picture: &str| {
         html! {
@@ -63,7 +63,7 @@ pub(super) fn bar(ctx: &PageContext) -> Markup {
 }
 
 /// Renders the alert for a concurrent edit or a failed save.
-pub(super) fn clash(locale: &Locale) -> Markup {
+pub(super) fn clash(locale: &Locale) -> Html {
     html! {
         div.alert.clash #editor-trouble role="alert" tabindex="-1" hidden {
             strong #editor-trouble-title {}
@@ -81,7 +81,7 @@ pub(super) fn clash(locale: &Locale) -> Markup {
 }
 
 /// Renders the canvas on which the hall is drawn.
-pub(super) fn sheet(locale: &Locale) -> Markup {
+pub(super) fn sheet(locale: &Locale) -> Html {
     html! {
         div.plan.sheet tabindex="-1" {
             div.layers #layers {
@@ -94,7 +94,7 @@ pub(super) fn sheet(locale: &Locale) -> Markup {
 }
 
 /// Renders the properties panel of the hall or the selection. `suggested` are amenities to offer.
-pub(super) fn inspector(ctx: &PageContext, floor: Option<&Floor>, suggested: &[&str]) -> Markup {
+pub(super) fn inspector(ctx: &PageContext, floor: Option<&Floor>, suggested: &[&str]) -> Html {
     let locale = &ctx.locale;
     html! {
         aside.inspector aria-label=(locale.t("editor-panel")) {
@@ -107,20 +107,20 @@ pub(super) fn inspector(ctx: &PageContext, floor: Option<&Floor>, suggested: &[&
 }
 
 /// Renders a field that is in no form. The script finds it by its id, which is its name.
-fn scripted(ctx: &PageContext, field: Field) -> Markup {
+fn scripted(ctx: &PageContext, field: Field) -> Html {
     let id = field.name().to_owned();
     field.attribute("id", id).show(ctx, None)
 }
 
-fn text(ctx: &PageContext, id: &str, label: &str) -> Markup {
+fn text(ctx: &PageContext, id: &str, label: &str) -> Html {
     scripted(ctx, Field::text(id, ctx.locale.t(label)))
 }
 
-fn checkbox(ctx: &PageContext, id: &str, label: &str, is_ticked: bool) -> Markup {
+fn checkbox(ctx: &PageContext, id: &str, label: &str, is_ticked: bool) -> Html {
     scripted(ctx, Field::checkbox(id, ctx.locale.t(label), is_ticked))
 }
 
-fn number(ctx: &PageContext, id: &str, label: &str, range: RangeInclusive<u16>) -> Markup {
+fn number(ctx: &PageContext, id: &str, label: &str, range: RangeInclusive<u16>) -> Html {
     let field = Field::input("number", id, label)
         .attribute("inputmode", "numeric")
         .attribute("min", range.start())
@@ -128,11 +128,11 @@ fn number(ctx: &PageContext, id: &str, label: &str, range: RangeInclusive<u16>) 
     scripted(ctx, field)
 }
 
-fn coordinate(ctx: &PageContext, id: &str, label: &str) -> Markup {
+fn coordinate(ctx: &PageContext, id: &str, label: &str) -> Html {
     number(ctx, id, label, 0..=MAX_PLAN_SIDE)
 }
 
-fn button(act: &str, label: &str) -> Markup {
+fn button(act: &str, label: &str) -> Html {
     html! { button.small type="button" data-act=(act) { (label) } }
 }
 
@@ -161,7 +161,7 @@ pub(super) fn slot_options(
     std::iter::once(of_space).chain(own).collect()
 }
 
-fn hall_panel(ctx: &PageContext, floor: Option<&Floor>) -> Markup {
+fn hall_panel(ctx: &PageContext, floor: Option<&Floor>) -> Html {
     let locale = &ctx.locale;
     let rules = floor.into_iter().flat_map(|floor| floor.zone_rules.values());
     let slots = slot_options(locale, rules.filter_map(ZoneRules::own_slot_minutes));
@@ -207,7 +207,7 @@ fn hall_panel(ctx: &PageContext, floor: Option<&Floor>) -> Markup {
     }
 }
 
-fn desk_panel(ctx: &PageContext, floor: Option<&Floor>, suggested: &[&str]) -> Markup {
+fn desk_panel(ctx: &PageContext, floor: Option<&Floor>, suggested: &[&str]) -> Html {
     let locale = &ctx.locale;
     let suggested = suggested.iter().filter_map(|name| name.parse::<Amenity>().ok());
     let in_use = floor
@@ -279,7 +279,7 @@ fn desk_panel(ctx: &PageContext, floor: Option<&Floor>, suggested: &[&str]) -> M
     }
 }
 
-fn wall_panel(ctx: &PageContext) -> Markup {
+fn wall_panel(ctx: &PageContext) -> Html {
     let locale = &ctx.locale;
     html! {
         div data-of="wall" hidden {
@@ -291,7 +291,7 @@ fn wall_panel(ctx: &PageContext) -> Markup {
     }
 }
 
-fn text_panel(ctx: &PageContext) -> Markup {
+fn text_panel(ctx: &PageContext) -> Html {
     let locale = &ctx.locale;
     html! {
         div data-of="word" hidden {
@@ -304,7 +304,7 @@ fn text_panel(ctx: &PageContext) -> Markup {
 }
 
 /// Renders the editor's help, including the keyboard controls.
-pub(super) fn help(locale: &Locale) -> Markup {
+pub(super) fn help(locale: &Locale) -> Html {
     html! {
         details.help {
             summary { (locale.t("editor-help")) }

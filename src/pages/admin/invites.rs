@@ -6,7 +6,7 @@
 mod addresses;
 
 use axum::extract::RawQuery;
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::problem::{Code, Problem};
 use mesto_booking::Instant;
 use mesto_booking::model::{Invite, MembershipPlan, Space};
@@ -121,7 +121,7 @@ async fn list_page(
 }
 
 /// Shows the tokens of new invitations, and the addresses that they were sent to.
-fn token_banner(ctx: &PageContext, created: &[(Invite, Secret)]) -> Markup {
+fn token_banner(ctx: &PageContext, created: &[(Invite, Secret)]) -> Html {
     let locale = &ctx.locale;
     let emails = created.iter().filter_map(|(invite, _)| invite.email.as_ref());
     let emails: Vec<_> = emails.map(ToString::to_string).collect();
@@ -156,7 +156,7 @@ fn row(
     spaces: &[Space],
     plans: &[MembershipPlan],
     now: Instant,
-) -> Markup {
+) -> Html {
     let locale = &ctx.locale;
     let utc: TimeZoneName = "UTC".parse().expect("UTC is the name of a zone");
     let email =
@@ -217,7 +217,7 @@ fn plan_fields(
     ctx: &PageContext,
     plans: &[MembershipPlan],
     sent: Option<(&Form, &Problem)>,
-) -> Markup {
+) -> Html {
     if plans.is_empty() || !ctx.service().is_enabled(gate::INVITES_WITH_PLANS) {
         return html! {};
     }
@@ -243,7 +243,7 @@ fn new_form(
     spaces: &[Space],
     plans: &[MembershipPlan],
     sent: Option<(&Form, &Problem)>,
-) -> Markup {
+) -> Html {
     let locale = &ctx.locale;
     let problem = sent.map(|(_, problem)| problem);
     let text = |name: &str, default: &str| {

@@ -1,6 +1,6 @@
 //! The layout of the admin pages: the menu, the tabs of its entries, and the search for members.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::{Role, Space};
 use mesto_booking::values::{SpaceId, gate};
 
@@ -161,7 +161,7 @@ pub(super) fn page(
     ctx: &PageContext,
     section: Section,
     title: impl Into<String>,
-    main: &Markup,
+    main: &Html,
 ) -> Page {
     let main = html! {
         div.manage {
@@ -172,7 +172,7 @@ pub(super) fn page(
     Page::new(title, NavItem::Admin, main).wide()
 }
 
-fn menu(ctx: &PageContext, current: Section) -> Markup {
+fn menu(ctx: &PageContext, current: Section) -> Html {
     let locale = &ctx.locale;
     let sets_up = SET_UP.iter().any(|entry| entry.tabs_for(ctx).next().is_some());
 
@@ -202,7 +202,7 @@ fn menu(ctx: &PageContext, current: Section) -> Markup {
     }
 }
 
-fn entry_links(ctx: &PageContext, entries: &[Entry], current: Section) -> Markup {
+fn entry_links(ctx: &PageContext, entries: &[Entry], current: Section) -> Html {
     html! {
         @for entry in entries {
             @if let Some((_, path, _)) = entry.tabs_for(ctx).next() {
@@ -218,7 +218,7 @@ fn entry_links(ctx: &PageContext, entries: &[Entry], current: Section) -> Markup
 }
 
 /// The number of requests that await a decision, if there are any.
-fn request_count(ctx: &PageContext) -> Markup {
+fn request_count(ctx: &PageContext) -> Html {
     const MAX_COUNTED: usize = 99;
     let count_for = |caller| ctx.service().count_requests(caller, MAX_COUNTED + 1);
     let count = ctx.caller().map_or(0, count_for);
@@ -234,7 +234,7 @@ fn request_count(ctx: &PageContext) -> Markup {
 }
 
 /// The row of tabs that leads to the other sections of the current entry.
-fn entry_tabs(ctx: &PageContext, current: Section) -> Markup {
+fn entry_tabs(ctx: &PageContext, current: Section) -> Html {
     let Some(entry) = DAILY_WORK.iter().chain(&SET_UP).find(|entry| entry.has(current)) else {
         return html! {};
     };
@@ -253,7 +253,7 @@ fn entry_tabs(ctx: &PageContext, current: Section) -> Markup {
 }
 
 /// The link back to Month's end or to the list of settings, on the pages that their rows lead to.
-fn way_up(ctx: &PageContext, current: Section) -> Markup {
+fn way_up(ctx: &PageContext, current: Section) -> Html {
     if let Some(link) = way_back::link(ctx) {
         return link;
     }
@@ -281,7 +281,7 @@ fn in_this_space(ctx: &PageContext, path: &str) -> String {
     }
 }
 
-fn member_search(ctx: &PageContext) -> Markup {
+fn member_search(ctx: &PageContext) -> Html {
     let label = ctx.locale.t("people-find");
     let words = Field::input("search", "q", &label)
         .attribute("placeholder", &label)
@@ -302,7 +302,7 @@ pub(super) fn sub_pages(
     ctx: &PageContext,
     label: &str,
     tabs: impl IntoIterator<Item = (String, &'static str, bool)>,
-) -> Markup {
+) -> Html {
     html! {
         nav.tabs.sub-pages aria-label=(label) {
             @for (path, message, is_open) in tabs {
@@ -318,7 +318,7 @@ pub(super) fn space_tabs(
     spaces: &[Space],
     current: SpaceId,
     path: impl Fn(&str) -> String,
-) -> Markup {
+) -> Html {
     let in_use: Vec<_> = spaces.iter().filter(|space| !space.is_archived()).collect();
     html! {
         @if in_use.len() > 1 {

@@ -2,7 +2,7 @@
 //!
 //! It shows each email's plain text and never its HTML, so nothing in an email can act in the page.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::values::TimeZoneName;
 use mesto_service::use_cases::ExampleEmail;
 
@@ -44,7 +44,7 @@ pub(super) async fn show(admin_ctx: AdminContext) -> PageResult {
     Ok(page(ctx, Section::Mailbox, locale.t("mailbox"), &main).as_of(&found).show(ctx))
 }
 
-fn row(ctx: &PageContext, email: &ExampleEmail, is_open: bool) -> Markup {
+fn row(ctx: &PageContext, email: &ExampleEmail, is_open: bool) -> Html {
     let utc: TimeZoneName = "UTC".parse().expect("UTC is the name of a zone");
     let content = &email.content;
 
@@ -66,7 +66,7 @@ fn row(ctx: &PageContext, email: &ExampleEmail, is_open: bool) -> Markup {
 }
 
 /// Tells somebody who waits for an email of the example where it is.
-pub(crate) fn note(ctx: &PageContext) -> Markup {
+pub(crate) fn note(ctx: &PageContext) -> Html {
     html! {
         p.banner #example-emails {
             span { (ctx.locale.t("mailbox-note")) " " a href=(PATH) { (ctx.locale.t("mailbox")) } }

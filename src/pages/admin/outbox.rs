@@ -1,7 +1,7 @@
 //! The outbox page: how far email delivery has come in the ledger, and the failed emails.
 
 use axum::extract::{Path, RawQuery};
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::mail::wire::OutboxBody;
 use mesto_booking::model::{MailFailure, NO_REPLY, Outage};
 use mesto_booking::rules::mail::notification::{Subject, subject};
@@ -93,7 +93,7 @@ pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
     Ok(page(ctx, Section::Settings, locale.t("letters"), &main).as_of(&read).show(ctx))
 }
 
-fn outage_banner(ctx: &PageContext, Outage { since, reason }: Outage) -> Markup {
+fn outage_banner(ctx: &PageContext, Outage { since, reason }: Outage) -> Html {
     let locale = &ctx.locale;
     let utc: TimeZoneName = "UTC".parse().expect("UTC is the name of a zone");
     html! {
@@ -109,7 +109,7 @@ fn outage_banner(ctx: &PageContext, Outage { since, reason }: Outage) -> Markup 
     }
 }
 
-fn row(ctx: &PageContext, shown: &ShownEmail) -> Markup {
+fn row(ctx: &PageContext, shown: &ShownEmail) -> Html {
     let locale = &ctx.locale;
     let failed = &shown.failed;
     let utc: TimeZoneName = "UTC".parse().expect("UTC is the name of a zone");

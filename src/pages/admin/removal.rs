@@ -3,7 +3,7 @@
 //! A removal asks first, and again if bookings are ahead.
 
 use axum::extract::Path;
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::{problem::Problem, spaces::wire::RemovalRequest};
 use mesto_booking::Refusal;
 use mesto_booking::model::{Desk, InTheWay};
@@ -150,7 +150,7 @@ async fn booking_item(
     admin_ctx: &AdminContext,
     booking: &InTheWay,
     zone: &TimeZoneName,
-) -> Result<Markup, Failure> {
+) -> Result<Html, Failure> {
     let AdminContext { ctx, caller, .. } = admin_ctx;
     let service = ctx.service();
     let label = service.desk_label(booking.desk).await?.unwrap_or_default();
@@ -223,7 +223,7 @@ pub(crate) async fn restore(
 }
 
 /// The banner of an archived space or hall, whose page is at `path`.
-pub(super) fn banner(ctx: &PageContext, path: &str, name: &str) -> Markup {
+pub(super) fn banner(ctx: &PageContext, path: &str, name: &str) -> Html {
     html! {
         div.banner #archived {
             p { (ctx.locale.t("archived-why")) }
@@ -233,11 +233,7 @@ pub(super) fn banner(ctx: &PageContext, path: &str, name: &str) -> Markup {
 }
 
 /// A space's archived halls and desks, each with the button that restores it.
-pub(super) fn archived_parts(
-    ctx: &PageContext,
-    whole: &WholeSpace,
-    parts: &ArchivedParts,
-) -> Markup {
+pub(super) fn archived_parts(ctx: &PageContext, whole: &WholeSpace, parts: &ArchivedParts) -> Html {
     let locale = &ctx.locale;
     let home = format!("/admin/spaces/{}", whole.space.details.slug);
     let halls =
@@ -264,7 +260,7 @@ pub(super) fn archived_parts(
     }
 }
 
-fn restore_button(ctx: &PageContext, path: &str, name: &str) -> Markup {
+fn restore_button(ctx: &PageContext, path: &str, name: &str) -> Html {
     let word = ctx.locale.t("restore");
     html! {
         form method="post" action={ (path) "/restore" } data-send {

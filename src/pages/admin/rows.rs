@@ -1,6 +1,6 @@
 //! The rows of a page of settings. Each says what is saved, and opens a form or another page.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use crate::shared::{context::PageContext, layout::icon, links};
 
@@ -14,12 +14,12 @@ pub(super) struct Fold<'a> {
     pub(super) group: Option<&'a str>,
     pub(super) topic: String,
     /// The saved state, in words.
-    pub(super) state: Markup,
+    pub(super) state: Html,
     pub(super) is_open: bool,
 }
 
 impl Fold<'_> {
-    pub(super) fn show(self, content: &Markup) -> Markup {
+    pub(super) fn show(self, content: &Html) -> Html {
         html! {
             details.fold-row id=(self.id) name=[self.group] open[self.is_open] {
                 summary {
@@ -34,7 +34,7 @@ impl Fold<'_> {
 }
 
 /// A row that leads to a page. `warning` is for a state that needs attention.
-pub(super) fn link(path: &str, topic: &str, state: &str, warning: Option<String>) -> Markup {
+pub(super) fn link(path: &str, topic: &str, state: &str, warning: Option<String>) -> Html {
     html! {
         a.link-row href=(path) {
             span.topic { (topic) }
@@ -67,7 +67,7 @@ pub(super) fn is_opened(ctx: &PageContext, id: &str) -> bool {
 }
 
 /// A button that unfolds the form of a new item, so that the list of saved ones reads first.
-pub(super) fn add(ctx: &PageContext, label: &str, is_open: bool, form: &Markup) -> Markup {
+pub(super) fn add(ctx: &PageContext, label: &str, is_open: bool, form: &Html) -> Html {
     html! {
         details.new-item #new open[is_open || is_opened(ctx, "new")] {
             summary.button { (icon("plus")) (label) }
@@ -77,7 +77,7 @@ pub(super) fn add(ctx: &PageContext, label: &str, is_open: bool, form: &Markup) 
 }
 
 /// A button that unfolds a menu.
-pub(super) fn menu(button: &Markup, is_main: bool, items: &Markup) -> Markup {
+pub(super) fn menu(button: &Html, is_main: bool, items: &Html) -> Html {
     html! {
         details.link-menu data-popup {
             summary.button.small.main[is_main] { (button) (icon("down")) }
@@ -87,11 +87,11 @@ pub(super) fn menu(button: &Markup, is_main: bool, items: &Markup) -> Markup {
 }
 
 /// The menu beside a heading, with the rarer actions.
-pub(super) fn more(ctx: &PageContext, items: &Markup) -> Markup {
+pub(super) fn more(ctx: &PageContext, items: &Html) -> Html {
     menu(&html! { (ctx.locale.t("head-more")) }, false, items)
 }
 
 /// The items of a menu, each a path and its text.
-pub(super) fn menu_links(links: &[(String, String)]) -> Markup {
+pub(super) fn menu_links(links: &[(String, String)]) -> Html {
     html! { @for (path, text) in links { a.user-text href=(path) { (text) } } }
 }

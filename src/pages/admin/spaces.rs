@@ -20,7 +20,7 @@ mod typed_hours;
 pub(super) mod zone;
 
 use axum::extract::RawQuery;
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::problem::Problem;
 use mesto_booking::values::SpaceId;
 use mesto_service::shared::collation::sorted_by_name;
@@ -101,7 +101,7 @@ async fn list_page(
         .show(ctx))
 }
 
-fn card(ctx: &PageContext, counts: &SpaceCounts) -> Markup {
+fn card(ctx: &PageContext, counts: &SpaceCounts) -> Html {
     let locale = &ctx.locale;
     let details = &counts.space.details;
     let arguments = [("halls", counts.halls.into()), ("desks", counts.desks.into())];

@@ -7,7 +7,7 @@ use axum::{
     http::{HeaderValue, header},
     response::IntoResponse,
 };
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::reports::wire::csv::{Dialect, Table, csv};
 use mesto_booking::Instant;
 use mesto_booking::model::{DeskKind, LEAD_HOURS};
@@ -182,7 +182,7 @@ fn share(locale: &Locale, name: String, part: u64, whole: u64) -> Bar {
     Bar { name, under: None, value: value.unwrap_or(0).max(part.min(1)), formatted }
 }
 
-fn totals(locale: &Locale, total: &Utilisation) -> Markup {
+fn totals(locale: &Locale, total: &Utilisation) -> Html {
     let fact = |id: &str, value: String| html! { div { dt { (locale.t(id)) } dd { (value) } } };
     html! {
         dl.facts.strip {
@@ -195,7 +195,7 @@ fn totals(locale: &Locale, total: &Utilisation) -> Markup {
     }
 }
 
-fn charts(locale: &Locale, analytics: &Analytics, path: &str) -> Markup {
+fn charts(locale: &Locale, analytics: &Analytics, path: &str) -> Html {
     let share = |name: String, part: u64, whole: u64| share(locale, name, part, whole);
     let months = analytics.months.iter().enumerate().map(|(number, (month, usage))| {
         let (name, under) = month_name(locale, *month, number == 0);
@@ -278,7 +278,7 @@ fn lead(locale: &Locale, number: usize) -> String {
 }
 
 /// Renders a bar chart, and the same data as a table.
-fn chart(locale: &Locale, id: &str, bars: &[Bar], csv: &str) -> Markup {
+fn chart(locale: &Locale, id: &str, bars: &[Bar], csv: &str) -> Html {
     if bars.iter().all(|bar| bar.value == 0) {
         return html! { section.card { h2 { (locale.t(id)) } p.fine { (locale.t("stat-none")) } } };
     }
@@ -320,7 +320,7 @@ fn chart(locale: &Locale, id: &str, bars: &[Bar], csv: &str) -> Markup {
 }
 
 /// Renders horizontal bars, one a row, since there may be many with long names.
-fn horizontal_chart(locale: &Locale, id: &str, bars: &[Bar], csv: &str) -> Markup {
+fn horizontal_chart(locale: &Locale, id: &str, bars: &[Bar], csv: &str) -> Html {
     html! {
         section.card.lying {
             h2 { (locale.t(id)) }
@@ -334,7 +334,7 @@ fn horizontal_chart(locale: &Locale, id: &str, bars: &[Bar], csv: &str) -> Marku
     }
 }
 
-fn rows(locale: &Locale, id: &str, bars: &[Bar]) -> Markup {
+fn rows(locale: &Locale, id: &str, bars: &[Bar]) -> Html {
     let tallest = bars.iter().map(|bar| bar.value).max().unwrap_or(0).max(1);
 
     html! {

@@ -4,7 +4,7 @@
 
 use std::collections::BTreeSet;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::Period;
 use mesto_booking::query::terms::{MemberTimeline, Term};
 use mesto_booking::values::{LocalDate, Month};
@@ -131,7 +131,7 @@ fn lanes<Id>(label: &str, terms: &[Term<Id>]) -> Vec<Row> {
     rows
 }
 
-pub(super) fn draw(locale: &Locale, rows: &[Row], window: Window, today: LocalDate) -> Markup {
+pub(super) fn draw(locale: &Locale, rows: &[Row], window: Window, today: LocalDate) -> Html {
     let now = window.position(today);
     let shows_today = window.months().any(|month| month == Month::of(today));
 
@@ -153,7 +153,7 @@ pub(super) fn draw(locale: &Locale, rows: &[Row], window: Window, today: LocalDa
     }
 }
 
-fn month_names(locale: &Locale, window: Window) -> Markup {
+fn month_names(locale: &Locale, window: Window) -> Html {
     let width = 100.0 / f64::from(window.length);
     html! {
         svg.months aria-hidden="true" {
@@ -167,7 +167,7 @@ fn month_names(locale: &Locale, window: Window) -> Markup {
     }
 }
 
-fn draw_bar(locale: &Locale, bar: &Bar, window: Window, today: LocalDate) -> Markup {
+fn draw_bar(locale: &Locale, bar: &Bar, window: Window, today: LocalDate) -> Html {
     let (left, width) = window.extent(bar.period);
     if width <= 0.0 {
         return html! {};

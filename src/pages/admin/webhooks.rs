@@ -3,7 +3,7 @@
 //! A secret is shown once, in the response to the form that created it. No URL ever contains it.
 
 use axum::extract::Path;
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::{
     problem::Problem,
     webhooks::wire::{MadeWebhookBody, NewWebhookBody, ReplayBody, RotateBody, WebhookPatch},
@@ -166,7 +166,7 @@ async fn list_page(admin_ctx: &AdminContext, result: FormResult<'_>) -> PageResu
         .show(ctx))
 }
 
-fn row(ctx: &PageContext, hook: &Webhook, spaces: &Spaces) -> Markup {
+fn row(ctx: &PageContext, hook: &Webhook, spaces: &Spaces) -> Html {
     let locale = &ctx.locale;
     let last = hook
         .delivered_at
@@ -181,7 +181,7 @@ fn row(ctx: &PageContext, hook: &Webhook, spaces: &Spaces) -> Markup {
     }
 }
 
-fn tag(ctx: &PageContext, hook: &Webhook) -> Markup {
+fn tag(ctx: &PageContext, hook: &Webhook) -> Html {
     let (word, class) = WebhookHealth::of(hook).appearance();
     html! { span class=(class) { (ctx.locale.t(word)) } }
 }
@@ -221,7 +221,7 @@ fn fields(
     hook: Option<&Webhook>,
     spaces: &Spaces,
     sent: Option<(&Form, &Problem)>,
-) -> Markup {
+) -> Html {
     let locale = &ctx.locale;
     let problem = sent.map(|(_, problem)| problem);
     let draft = Draft::new(ctx, sent);
@@ -361,7 +361,7 @@ async fn webhook_page(
 }
 
 /// Renders how deliveries are going, and their figures.
-fn health(ctx: &PageContext, hook: &Webhook, spaces: &Spaces) -> Markup {
+fn health(ctx: &PageContext, hook: &Webhook, spaces: &Spaces) -> Html {
     let locale = &ctx.locale;
     let health = WebhookHealth::of(hook);
     let is_bad = matches!(health, WebhookHealth::Failing | WebhookHealth::GaveUp);
@@ -423,7 +423,7 @@ fn failure_reason(ctx: &PageContext, failure: DeliveryFailure) -> String {
 }
 
 /// Renders the webhook's actions other than editing.
-fn actions(ctx: &PageContext, hook: &Webhook, result: FormResult<'_>) -> Markup {
+fn actions(ctx: &PageContext, hook: &Webhook, result: FormResult<'_>) -> Html {
     let locale = &ctx.locale;
     let own_path = path(hook.id);
     let button = |action: &str, word: &str, class: &str| {

@@ -1,6 +1,6 @@
 //! A booking's page shows its amount and its extras to its holder and to staff.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::{Cost, Extra};
 use mesto_booking::rules::statements::amounts::BookingCost;
 use mesto_booking::values::Amount;
@@ -13,7 +13,7 @@ pub(crate) fn facts(
     ctx: &PageContext,
     cost: Option<&BookingCost>,
     extras: &[(Extra, Option<Cost>)],
-) -> Markup {
+) -> Html {
     let locale = &ctx.locale;
     let reader = ctx.caller().map(|caller| caller.user);
     let cost = cost.map(|cost| (cost, amounts::breakdown(locale, cost)));
@@ -42,7 +42,7 @@ pub(crate) fn facts(
 }
 
 /// Such as "2 × Lunch: €18.00 net".
-fn extra_line(locale: &Locale, extra: &Extra, cost: Option<Cost>) -> Markup {
+fn extra_line(locale: &Locale, extra: &Extra, cost: Option<Cost>) -> Html {
     html! {
         div {
             (locale.hundredths(extra.quantity.into())) " × " span.user-text { (extra.label()) }

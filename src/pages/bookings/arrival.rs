@@ -1,6 +1,6 @@
 //! A space's arrival instructions, among the facts of a booking.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::Booking;
 use mesto_booking::query::Entry;
 use mesto_booking::values::Description;
@@ -8,7 +8,7 @@ use mesto_booking::values::Description;
 use crate::{meetings::linked_text, shared::context::PageContext};
 
 /// The term and its text for a description list; nothing without instructions.
-pub(crate) fn facts(ctx: &PageContext, instructions: Option<Description>) -> Markup {
+pub(crate) fn facts(ctx: &PageContext, instructions: Option<Description>) -> Html {
     html! {
         @if let Some(text) = instructions {
             dt { (ctx.locale.t("arrival")) }
@@ -18,7 +18,7 @@ pub(crate) fn facts(ctx: &PageContext, instructions: Option<Description>) -> Mar
 }
 
 /// Tells a booking's holder, and staff, why it does not let them in or lacks the instructions.
-pub(crate) fn obstacle(ctx: &PageContext, booking: &Booking) -> Markup {
+pub(crate) fn obstacle(ctx: &PageContext, booking: &Booking) -> Html {
     let is_own = ctx.caller().is_some_and(|caller| caller.user == booking.user);
     let is_staff = ctx.caller().is_some_and(|caller| caller.manages(booking.space));
 
@@ -39,7 +39,7 @@ pub(crate) fn obstacle(ctx: &PageContext, booking: &Booking) -> Markup {
 }
 
 /// For staff: such a booking still holds its place.
-pub(crate) fn no_access_tag(ctx: &PageContext, booking: &Booking) -> Markup {
+pub(crate) fn no_access_tag(ctx: &PageContext, booking: &Booking) -> Html {
     html! {
         @if let Some(Entry::Away | Entry::Suspended) = ctx.service().entry_obstacle(booking) {
             " " span.tag.waiting { (ctx.locale.t("arrival-no-access")) }

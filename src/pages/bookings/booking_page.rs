@@ -1,6 +1,6 @@
 //! The page of one booking.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::{Booking, BookingStatus, Cost, Extra, User};
 use mesto_booking::values::BookingId;
 use mesto_service::use_cases::{BookingWithPlace, Day, WhichDay};
@@ -64,7 +64,7 @@ pub(crate) async fn show(ctx: PageContext, id: PathId<BookingId>) -> PageResult 
 }
 
 /// Renders links to the booking's series and, for the organiser, to its group.
-async fn related_links(ctx: &PageContext, caller: &Caller, placed: &BookingWithPlace) -> Markup {
+async fn related_links(ctx: &PageContext, caller: &Caller, placed: &BookingWithPlace) -> Html {
     let locale = &ctx.locale;
     let booking = &placed.shown.details.booking;
     let can_open_group = match booking.group {
@@ -94,7 +94,7 @@ struct BookingView<'a> {
     ctx: &'a PageContext,
     placed: &'a BookingWithPlace,
     day: &'a Day,
-    related_links: Markup,
+    related_links: Html,
     asked: Asked,
     holder: Option<User>,
     extras: Vec<(Extra, Option<Cost>)>,
@@ -121,7 +121,7 @@ impl BookingView<'_> {
         self.ctx.locale.t_for(id, is_anothers(self.ctx, self.placed))
     }
 
-    fn show(&self) -> Markup {
+    fn show(&self) -> Html {
         let Self { ctx, placed, day, .. } = *self;
         let booking = self.booking();
         let is_active = placed.shown.status == BookingStatus::Active;
@@ -166,7 +166,7 @@ impl BookingView<'_> {
     }
 
     /// The person, time and place, as a description list.
-    fn facts(&self) -> Markup {
+    fn facts(&self) -> Html {
         let Self { ctx, placed, .. } = *self;
         let locale = &ctx.locale;
         let booking = self.booking();
@@ -214,7 +214,7 @@ impl BookingView<'_> {
     }
 
     /// How the booking stands: its approval, an unavailable desk, the check-in and notices.
-    fn state(&self) -> Markup {
+    fn state(&self) -> Html {
         let Self { ctx, placed, day, .. } = *self;
         let locale = &ctx.locale;
         let booking = self.booking();
@@ -267,7 +267,7 @@ impl BookingView<'_> {
     }
 
     /// Whether the booking is waived, and staff's links to waive and correct it.
-    fn charge(&self) -> Markup {
+    fn charge(&self) -> Html {
         crate::admin::statements::waive::on_booking_page(self.ctx, &self.placed.shown.details)
     }
 
@@ -287,7 +287,7 @@ impl BookingView<'_> {
         self.asked.is_room && is_upcoming && self.is_place_visible() && !self.lacks_answers()
     }
 
-    fn edit_link(&self) -> Markup {
+    fn edit_link(&self) -> Html {
         let id = if self.lacks_answers() {
             "details-answer"
         } else if self.is_changed_on_sheet() {
@@ -308,7 +308,7 @@ impl BookingView<'_> {
     }
 
     /// The usual actions until the booking starts: change it, or cancel it.
-    fn upcoming_actions(&self) -> Markup {
+    fn upcoming_actions(&self) -> Html {
         let Self { ctx, placed, .. } = *self;
         html! {
             @if let Some(hold) = self.booking().hold {
@@ -327,7 +327,7 @@ impl BookingView<'_> {
     }
 
     /// The fold with the rarer actions of an active booking.
-    fn more(&self, is_upcoming: bool) -> Markup {
+    fn more(&self, is_upcoming: bool) -> Html {
         let Self { ctx, placed, .. } = *self;
         let locale = &ctx.locale;
         let booking = self.booking();
@@ -360,7 +360,7 @@ impl BookingView<'_> {
         }
     }
 
-    fn link_to_list(&self) -> Markup {
+    fn link_to_list(&self) -> Html {
         let locale = &self.ctx.locale;
         html! {
             @if is_anothers(self.ctx, self.placed) {

@@ -1,7 +1,7 @@
 //! Check-in: from the page of a booking, or by the code on the desk.
 
 use axum::{extract::RawQuery, response::Response};
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::{
     bookings::wire::check_in::DeskCheckInRequest,
     problem::{Code, Problem},
@@ -191,7 +191,7 @@ fn is_move_refused(
 }
 
 /// Says where the member's running booking is, with the button that moves it to `desk`.
-fn move_here(ctx: &PageContext, placed: &BookingWithPlace, desk: DeskId) -> Markup {
+fn move_here(ctx: &PageContext, placed: &BookingWithPlace, desk: DeskId) -> Html {
     let locale = &ctx.locale;
     let booking = &placed.shown.details.booking;
     html! {
@@ -210,7 +210,7 @@ fn until(
     now: Instant,
     zone: &TimeZoneName,
     refused: Option<(&Form, &Problem)>,
-) -> Markup {
+) -> Html {
     let locale = &ctx.locale;
     let offered = ends.iter().rfind(|at| at.ms_since(now) <= OFFERED_MS);
     let chosen = match refused {

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::Instant;
 use mesto_booking::model::Desk;
 use mesto_booking::values::{DeskId, SpaceId};
@@ -17,7 +17,7 @@ pub(crate) fn before_booking(
     space: SpaceId,
     desks: &[DeskId],
     starts: Option<Instant>,
-) -> Markup {
+) -> Html {
     let locale = &ctx.locale;
     let deadlines = ctx.service().deadlines(space, desks);
     let say = |id, ms| locale.t_with(id, &[("time", locale.length(ms).into())]);
@@ -34,7 +34,7 @@ pub(crate) fn before_booking(
 
 /// The deadlines of each zone of these desks, hidden. The plan's script shows those of the chosen
 /// desk and time.
-pub(crate) fn for_plan<'a>(ctx: &PageContext, desks: impl Iterator<Item = &'a Desk>) -> Markup {
+pub(crate) fn for_plan<'a>(ctx: &PageContext, desks: impl Iterator<Item = &'a Desk>) -> Html {
     let zones = BTreeMap::from_iter(desks.map(|desk| (desk.zone, desk)));
     html! {
         @for (zone, desk) in zones {
@@ -68,7 +68,7 @@ pub(crate) fn is_past_deadline(ctx: &PageContext, placed: &BookingWithPlace) -> 
 }
 
 /// Says until when an upcoming booking can be cancelled, if a deadline binds the visitor.
-pub(super) fn deadline(ctx: &PageContext, placed: &BookingWithPlace) -> Markup {
+pub(super) fn deadline(ctx: &PageContext, placed: &BookingWithPlace) -> Html {
     let locale = &ctx.locale;
     let zone = &placed.shown.details.time_zone;
     let binds = !placed.is_declinable && !is_staff(ctx, placed.space.id);

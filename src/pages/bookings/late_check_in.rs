@@ -1,6 +1,6 @@
 //! Checking in after the deadline: one press gives a latecomer their booking back.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::BookingStatus;
 use mesto_booking::values::{BookingId, gate};
 use mesto_booking::{Instant, Refusal};
@@ -41,7 +41,7 @@ pub(crate) async fn possible(
 }
 
 /// The button for a booking that the member can have back.
-pub(crate) fn form(ctx: &PageContext, id: BookingId) -> Markup {
+pub(crate) fn form(ctx: &PageContext, id: BookingId) -> Html {
     let locale = &ctx.locale;
     html! {
         form.check-in-due method="post" action={ "/bookings/" (id) "/check-in" } data-send {

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use axum::extract::RawQuery;
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::{bookings::wire::booking::parse_status, wire::Cursor};
 use mesto_booking::Instant;
 use mesto_booking::model::{BookingStatus, Series};
@@ -108,7 +108,7 @@ impl ListParams {
         links::with_given("/bookings", pairs)
     }
 
-    fn period_form(&self, ctx: &PageContext) -> Markup {
+    fn period_form(&self, ctx: &PageContext) -> Html {
         html! {
             form.filter #period method="get" action="/bookings" {
                 input type="hidden" name="show" value=(self.name());
@@ -264,7 +264,7 @@ async fn unbooked_series(
 }
 
 /// The tabs of "My bookings". `current` names the one that is shown.
-pub(crate) fn tabs(ctx: &PageContext, current: &str) -> Markup {
+pub(crate) fn tabs(ctx: &PageContext, current: &str) -> Html {
     let locale = &ctx.locale;
     let link = |name: &str| match name {
         "upcoming" => "/bookings".to_owned(),
@@ -312,7 +312,7 @@ fn fold_series(
 }
 
 /// A booking in a list.
-pub(crate) fn row(ctx: &PageContext, placed: &BookingWithPlace, now: Instant) -> Markup {
+pub(crate) fn row(ctx: &PageContext, placed: &BookingWithPlace, now: Instant) -> Html {
     let locale = &ctx.locale;
     let booking = &placed.shown.details.booking;
     let zone = &placed.shown.details.time_zone;
@@ -366,7 +366,7 @@ pub(crate) fn row(ctx: &PageContext, placed: &BookingWithPlace, now: Instant) ->
 }
 
 /// Where a booking is: its desk, hall, zone and space.
-fn place_line(ctx: &PageContext, placed: &BookingWithPlace) -> Markup {
+fn place_line(ctx: &PageContext, placed: &BookingWithPlace) -> Html {
     let locale = &ctx.locale;
     let kind = placed.desk.kind.map(|kind| locale.t_of("desk-kind-name", kind, &[]));
     let is_in_label =

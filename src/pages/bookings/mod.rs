@@ -22,7 +22,7 @@ pub(crate) mod title;
 pub(crate) mod undo;
 pub(crate) mod waitlist;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::{Booking, DeskKind, Unavailable, User};
 use mesto_booking::values::BookingId;
 use mesto_service::Failure;
@@ -55,7 +55,7 @@ pub(super) fn is_anothers(ctx: &PageContext, placed: &BookingWithPlace) -> bool 
 }
 
 /// Renders the name and email address of a booking's user, where the account has them.
-pub(super) fn whose(user: Option<&User>) -> Markup {
+pub(super) fn whose(user: Option<&User>) -> Html {
     let name = user.and_then(|user| user.display_name.as_ref());
     let email = user.and_then(|user| user.email.as_ref());
     let email = email.map_or_else(|| "–".to_owned(), ToString::to_string);
@@ -63,7 +63,7 @@ pub(super) fn whose(user: Option<&User>) -> Markup {
 }
 
 /// Renders the actions for an upcoming booking. A held booking can only be confirmed or declined.
-fn actions(ctx: &PageContext, placed: &BookingWithPlace) -> Markup {
+fn actions(ctx: &PageContext, placed: &BookingWithPlace) -> Html {
     let booking = &placed.shown.details.booking;
     let is_past_deadline = deadlines::is_past_deadline(ctx, placed);
     let change = ctx.locale.t(if is_past_deadline { "extend" } else { "move" });
@@ -83,7 +83,7 @@ fn actions(ctx: &PageContext, placed: &BookingWithPlace) -> Markup {
 }
 
 /// Renders the way to cancel an upcoming booking, if the visitor has one.
-fn cancel_action(ctx: &PageContext, placed: &BookingWithPlace) -> Markup {
+fn cancel_action(ctx: &PageContext, placed: &BookingWithPlace) -> Html {
     let booking = &placed.shown.details.booking;
     html! {
         @if is_anothers(ctx, placed) {
@@ -100,7 +100,7 @@ fn cancel_action(ctx: &PageContext, placed: &BookingWithPlace) -> Markup {
 
 /// Renders the cancel button. Cancelling can be undone until another user takes the desk, so it
 /// needs no confirmation.
-fn cancel_form(ctx: &PageContext, id: BookingId, version: u32) -> Markup {
+fn cancel_form(ctx: &PageContext, id: BookingId, version: u32) -> Html {
     html! {
         form method="post" action={ "/bookings/" (id) "/cancel" } data-send {
             (ctx.hidden_fields())
@@ -119,7 +119,7 @@ pub(crate) const fn unavailable_id(why: Unavailable) -> &'static str {
 }
 
 /// The tag of an active booking whose desk is unavailable.
-pub(crate) fn unavailable_tag(ctx: &PageContext, booking: &Booking) -> Markup {
+pub(crate) fn unavailable_tag(ctx: &PageContext, booking: &Booking) -> Html {
     html! {
         @if booking.is_active() && let Some(why) = booking.unavailable.get() {
             " " span.tag.bad { (ctx.locale.t(unavailable_id(why))) }

@@ -1,6 +1,6 @@
 //! "Book anyway": the box by which staff override rules, and the names of those rules.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::Overrides;
 use mesto_booking::rules::bookings::judge::Rule;
 use mesto_booking::values::gate;
@@ -11,7 +11,7 @@ use crate::shared::{context::PageContext, field::Field, locale::Locale};
 pub(crate) const OVERRIDE_RULES: &str = "override_rules";
 
 /// The box, with a label that says what staff do anyway. A cluster in an older format has none.
-pub(crate) fn checkbox(ctx: &PageContext, label: &str, is_ticked: bool) -> Markup {
+pub(crate) fn checkbox(ctx: &PageContext, label: &str, is_ticked: bool) -> Html {
     let field = Field::checkbox(OVERRIDE_RULES, ctx.locale.t(label), is_ticked);
     html! { @if ctx.service().is_enabled(gate::OVERRIDES_RULES) { (field.show(ctx, None)) } }
 }

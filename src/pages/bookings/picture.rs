@@ -1,6 +1,6 @@
 //! A picture of a hall that marks some desks.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::Hall;
 use mesto_booking::values::DeskId;
 use mesto_service::use_cases::Day;
@@ -17,7 +17,7 @@ pub(crate) fn picture(
     hall: &Hall,
     marked: &[DeskId],
     time: TimeRange,
-) -> Markup {
+) -> Html {
     let in_hall = day.desks.iter().filter(|(desk, _)| desk.hall == hall.id);
     let spots = in_hall.map(|(desk, cells)| DrawnDesk {
         desk,

@@ -1,6 +1,6 @@
 //! Actions on a running booking: check in, extend it, leave early or change desks.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::Booking;
 use mesto_booking::query::BookingDetails;
 use mesto_booking::values::{Amount, BookingId, DeskId, gate};
@@ -31,7 +31,7 @@ pub(crate) fn check_in_due(booking: &Booking, now: Instant) -> Option<Instant> {
 }
 
 /// The check-in button with its deadline, when it is due.
-pub(crate) fn check_in(ctx: &PageContext, placed: &BookingWithPlace, now: Instant) -> Markup {
+pub(crate) fn check_in(ctx: &PageContext, placed: &BookingWithPlace, now: Instant) -> Html {
     let locale = &ctx.locale;
     let booking = &placed.shown.details.booking;
     html! {
@@ -53,7 +53,7 @@ pub(crate) fn check_in(ctx: &PageContext, placed: &BookingWithPlace, now: Instan
 }
 
 /// When a check-in that is not possible yet opens, and its deadline.
-pub(crate) fn check_in_ahead(ctx: &PageContext, placed: &BookingWithPlace, now: Instant) -> Markup {
+pub(crate) fn check_in_ahead(ctx: &PageContext, placed: &BookingWithPlace, now: Instant) -> Html {
     let booking = &placed.shown.details.booking;
     html! {
         @if awaits_check_in(booking)
@@ -70,7 +70,7 @@ pub(crate) fn check_in_ahead(ctx: &PageContext, placed: &BookingWithPlace, now: 
 }
 
 /// The buttons of a running booking.
-pub(crate) fn actions(ctx: &PageContext, placed: &BookingWithPlace, now: Instant) -> Markup {
+pub(crate) fn actions(ctx: &PageContext, placed: &BookingWithPlace, now: Instant) -> Html {
     let booking = &placed.shown.details.booking;
 
     html! {
@@ -100,7 +100,7 @@ pub(crate) fn actions(ctx: &PageContext, placed: &BookingWithPlace, now: Instant
 
 /// The button that ends a running booking. The waitlist may take the place at once, so a first
 /// press only shows the charge.
-pub(crate) fn end_form(ctx: &PageContext, details: &BookingDetails, end: EarlyEnd) -> Markup {
+pub(crate) fn end_form(ctx: &PageContext, details: &BookingDetails, end: EarlyEnd) -> Html {
     let locale = &ctx.locale;
     let booking = &details.booking;
     let message = match (end.is_at_once, end.is_rest_bookable) {
@@ -155,8 +155,8 @@ pub(super) fn move_form(
     booking: &Booking,
     (desk, ends): (DeskId, Instant),
     action: String,
-    button: impl FnOnce(String) -> Markup,
-) -> Markup {
+    button: impl FnOnce(String) -> Html,
+) -> Html {
     let quote = ctx.caller().and_then(|it| ctx.service().quote_for_move(it, booking, desk, ends));
     html! {
         form method="post" action={ "/bookings/" (booking.id) "/move" } data-send {

@@ -1,6 +1,6 @@
 //! A booking's status, as every page words it.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::Instant;
 use mesto_booking::model::{Approval, Booking, BookingStatus};
 
@@ -60,7 +60,7 @@ impl Status {
         matches!(self, Self::Pending | Self::Held)
     }
 
-    pub(crate) fn tag(self, locale: &Locale) -> Markup {
+    pub(crate) fn tag(self, locale: &Locale) -> Html {
         let is_confirmed = matches!(self, Self::Booked | Self::Running);
         html! {
             span.tag.free[is_confirmed].waiting[self.is_waiting()].bad[self == Self::NoShow] {
@@ -71,7 +71,7 @@ impl Status {
 
     /// The tag for a page on which a booking without one counts as booked. A booking that is or was
     /// simply booked has none.
-    pub(crate) fn unusual_tag(self, locale: &Locale) -> Option<Markup> {
+    pub(crate) fn unusual_tag(self, locale: &Locale) -> Option<Html> {
         let is_usual = matches!(self, Self::Booked | Self::Running | Self::Past);
         (!is_usual).then(|| self.tag(locale))
     }

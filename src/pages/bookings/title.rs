@@ -1,6 +1,6 @@
 //! A booking's title and guest on the pages.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::query::BookingDetails;
 
 use crate::shared::context::PageContext;
@@ -15,7 +15,7 @@ pub(crate) fn guest_name(ctx: &PageContext, details: &BookingDetails) -> Option<
 }
 
 /// The title and the guest, as rows of a description list.
-pub(super) fn facts(ctx: &PageContext, details: &BookingDetails) -> Markup {
+pub(super) fn facts(ctx: &PageContext, details: &BookingDetails) -> Html {
     let locale = &ctx.locale;
     html! {
         @if let Some(title) = &details.title { dt { (locale.t("title")) } dd.user-text { (title) } }
@@ -37,7 +37,7 @@ pub(super) fn facts(ctx: &PageContext, details: &BookingDetails) -> Markup {
 }
 
 /// The title and the guest, as lines of a list's item.
-pub(crate) fn lines(ctx: &PageContext, details: &BookingDetails) -> Markup {
+pub(crate) fn lines(ctx: &PageContext, details: &BookingDetails) -> Html {
     html! {
         @if let Some(title) = &details.title { p.user-text { (title) } }
         @if let Some(name) = guest_name(ctx, details) {

@@ -1,6 +1,6 @@
 //! The Undo of a booking that the visitor has just made, moved, ended or cancelled.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::Booking;
 use mesto_booking::values::BookingId;
 use mesto_booking::values::ids::index_of;
@@ -30,7 +30,7 @@ pub(super) fn is_single(booking: &Booking) -> bool {
 /// The button that undoes a new booking, or nothing if the visitor cannot. Outside a message it
 /// names its result, since a bare "Undo" would seem to mean the last action. A script removes it
 /// when its time is over.
-pub(crate) fn button(ctx: &PageContext, booking: &Booking) -> Markup {
+pub(crate) fn button(ctx: &PageContext, booking: &Booking) -> Html {
     let path = path(booking);
     html! {
         @if let Some(deadline) = deadline(ctx, booking) && !ctx.has_undo_in_message(&path) {
@@ -118,7 +118,7 @@ fn can_restore(ctx: &PageContext, booking: &Booking) -> bool {
 }
 
 /// The button that takes a cancellation back, or nothing if the visitor cannot.
-pub(super) fn restore_button(ctx: &PageContext, booking: &Booking) -> Markup {
+pub(super) fn restore_button(ctx: &PageContext, booking: &Booking) -> Html {
     let path = restore_path(booking);
     html! {
         @if !ctx.has_undo_in_message(&path) && can_restore(ctx, booking) {

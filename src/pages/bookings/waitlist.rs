@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use axum::extract::{Path, RawQuery};
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::{
     bookings::wire::waitlist::WaitRequest,
     problem::{Code, Problem},
@@ -67,7 +67,7 @@ pub(crate) async fn join_form(
     Ok(page.at_index(when.index, when.stale).show(&ctx))
 }
 
-fn join_main(ctx: &PageContext, when: &SelectedTime, desk: Option<&Desk>, query: &Form) -> Markup {
+fn join_main(ctx: &PageContext, when: &SelectedTime, desk: Option<&Desk>, query: &Form) -> Html {
     let locale = &ctx.locale;
     let day = &when.day;
     let details = &day.space.details;
@@ -131,7 +131,7 @@ pub(super) fn choices(
     desk: Option<&Desk>,
     kind: DeskKind,
     form: &Form,
-) -> Markup {
+) -> Html {
     let locale = &ctx.locale;
     let mut places = Vec::from_iter(desk.map(|desk| {
         let label = [("desk", desk.label.to_string().into())];
@@ -189,7 +189,7 @@ fn places_in(ctx: &PageContext, day: &Day, hall: &Hall, kind: DeskKind) -> Vec<(
 }
 
 /// Renders the choice of required amenities.
-fn amenity_choice(ctx: &PageContext, day: &Day, kind: DeskKind, ticked: &[String]) -> Markup {
+fn amenity_choice(ctx: &PageContext, day: &Day, kind: DeskKind, ticked: &[String]) -> Html {
     let desks = day.desks.iter().map(|(desk, _)| desk);
     let desks = desks.filter(|desk| desk.kind() == kind);
     let all: BTreeSet<&Amenity> = desks.flat_map(|desk| &desk.features).collect();
@@ -292,7 +292,7 @@ pub(crate) async fn list(ctx: PageContext) -> PageResult {
     Ok(Page::new(locale.t("waitlist"), NavItem::Bookings, main).as_of(&read).show(&ctx))
 }
 
-fn row(ctx: &PageContext, placed: &WaitWithPlace) -> Markup {
+fn row(ctx: &PageContext, placed: &WaitWithPlace) -> Html {
     let locale = &ctx.locale;
     let wait = &placed.waiting.wait;
     let zone = &placed.waiting.time_zone;
@@ -386,7 +386,7 @@ pub(crate) fn held_until(ctx: &PageContext, placed: &BookingWithPlace, until: In
 }
 
 /// Renders the button that confirms a hold.
-pub(crate) fn confirm_form(ctx: &PageContext, wait: WaitId) -> Markup {
+pub(crate) fn confirm_form(ctx: &PageContext, wait: WaitId) -> Html {
     html! {
         form method="post" action={ "/waitlist/" (wait) "/confirm" } data-send {
             (ctx.hidden_fields())
@@ -396,7 +396,7 @@ pub(crate) fn confirm_form(ctx: &PageContext, wait: WaitId) -> Markup {
 }
 
 /// Renders the button that leaves the waitlist, labelled with the message `label`.
-pub(crate) fn leave_form(ctx: &PageContext, wait: WaitId, label: &str) -> Markup {
+pub(crate) fn leave_form(ctx: &PageContext, wait: WaitId, label: &str) -> Html {
     html! {
         form method="post" action={ "/waitlist/" (wait) "/leave" } data-send {
             (ctx.hidden_fields())

@@ -1,6 +1,6 @@
 //! The calendar as tables: desks by days, and a month.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::Interval;
 use mesto_booking::model::Desk;
 use mesto_booking::values::LocalDate;
@@ -73,7 +73,7 @@ pub(super) fn label(
 }
 
 impl Label {
-    fn show(&self) -> Markup {
+    fn show(&self) -> Html {
         let words = html! { b { (self.time) } " " span.user-text { (self.text) } };
         html! {
             li class={ "entry " (self.class) } {
@@ -101,7 +101,7 @@ fn by_date(calendar: &Calendar) -> Vec<Vec<&CalendarItem>> {
 }
 
 /// The calendar as a table: a month, or else a column for each date and a row for each desk.
-pub(super) fn show(shown: &RequestedCalendar<'_>) -> Markup {
+pub(super) fn show(shown: &RequestedCalendar<'_>) -> Html {
     let ctx = shown.ctx;
     let locale = &shown.ctx.locale;
     let calendar = shown.calendar();
@@ -176,7 +176,7 @@ pub(super) fn show(shown: &RequestedCalendar<'_>) -> Markup {
 
 /// The table of a month. Each day says how many bookings it has and how full it is. It lists its
 /// entries if one desk is shown, or else the visitor's own bookings.
-fn month(shown: &RequestedCalendar<'_>, days: &[Vec<&CalendarItem>]) -> Markup {
+fn month(shown: &RequestedCalendar<'_>, days: &[Vec<&CalendarItem>]) -> Html {
     let ctx = shown.ctx;
     let locale = &shown.ctx.locale;
     let calendar = shown.calendar();

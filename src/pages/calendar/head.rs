@@ -1,6 +1,6 @@
 //! The controls above the calendar: the date as its heading, the views, and what is shown.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::{DeskKind, Space};
 use mesto_booking::values::Month;
 
@@ -12,7 +12,7 @@ use crate::{
 };
 
 impl RequestedCalendar<'_> {
-    pub(super) fn head(&self) -> Markup {
+    pub(super) fn head(&self) -> Html {
         let locale = &self.ctx.locale;
         let calendar = self.calendar();
         let kind_link = |kind| {
@@ -58,7 +58,7 @@ impl RequestedCalendar<'_> {
     }
 
     /// The links to the period before and the one after.
-    fn steps(&self) -> Markup {
+    fn steps(&self) -> Html {
         let date = self.calendar().date;
 
         // The steps are in days. For a month, they only have to land in the one before or after.
@@ -84,7 +84,7 @@ impl RequestedCalendar<'_> {
     }
 
     /// The name of the period. Today and tomorrow are also called so.
-    fn heading(&self) -> Markup {
+    fn heading(&self) -> Html {
         let locale = &self.ctx.locale;
         let calendar = self.calendar();
         let first = calendar.dates[0];
@@ -106,7 +106,7 @@ impl RequestedCalendar<'_> {
         }
     }
 
-    fn view_switch(&self) -> Markup {
+    fn view_switch(&self) -> Html {
         let locale = &self.ctx.locale;
         let has_own_week = self.ctx.caller().is_some() && !self.is_embedded;
         let views = CalendarMode::ALL.into_iter();
@@ -125,7 +125,7 @@ impl RequestedCalendar<'_> {
     }
 
     /// The name of the space, which opens the links to the same view of the others.
-    fn space_switch(&self) -> Markup {
+    fn space_switch(&self) -> Html {
         let name = &self.calendar().space.details.name;
         let link = |space: &Space| {
             let date = self.params.date.map(|date| date.to_string()).unwrap_or_default();
@@ -149,7 +149,7 @@ impl RequestedCalendar<'_> {
         }
     }
 
-    fn filter_form(&self) -> Markup {
+    fn filter_form(&self) -> Html {
         let ctx = self.ctx;
         let locale = &ctx.locale;
         let calendar = self.calendar();

@@ -15,7 +15,7 @@ use axum::{
     http::{HeaderMap, header},
     response::IntoResponse,
 };
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::{DeskKind, Space};
 use mesto_booking::values::{DeskId, LocalDate};
 use mesto_service::use_cases::{Calendar, CalendarFilter, CalendarPeriod, CalendarSubject};
@@ -130,7 +130,7 @@ pub(super) async fn live(
     let grid = if links::parameter(&query, "table").is_some() { None } else { grid::data(&shown) };
     let body = match grid {
         Some(grid) => serde_json::json!({"index": index, "grid": grid}),
-        None => serde_json::json!({"index": index, "table": agenda::show(&shown).0}),
+        None => serde_json::json!({"index": index, "table": agenda::show(&shown).into_string()}),
     };
     Ok(([(header::CACHE_CONTROL, "no-store")], Json(body)).into_response())
 }
@@ -261,7 +261,7 @@ impl<'a> RequestedCalendar<'a> {
         self.sheet_link(self.desk, Some(self.calendar().date))
     }
 
-    pub(crate) fn show(&self) -> Markup {
+    pub(crate) fn show(&self) -> Html {
         let ctx = self.ctx;
         let locale = &self.ctx.locale;
         let calendar = self.calendar();
@@ -322,7 +322,7 @@ impl<'a> RequestedCalendar<'a> {
     }
 
     /// Says why a day cannot be booked, and gives the reasons of the closures that are shown.
-    fn notes(&self) -> Markup {
+    fn notes(&self) -> Html {
         let locale = &self.ctx.locale;
         let calendar = self.calendar();
 

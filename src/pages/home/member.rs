@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::Instant;
 use mesto_booking::model::{DeskKind, Space};
 use mesto_service::shared::collation::sorted_by_name;
@@ -170,7 +170,7 @@ impl<'a> Home<'a> {
         Ok(page.as_of(&self.spaces))
     }
 
-    fn without_planner(&self) -> Markup {
+    fn without_planner(&self) -> Html {
         html! {
             (self.switch())
             @match self.day() {
@@ -185,7 +185,7 @@ impl<'a> Home<'a> {
     }
 
     /// The switch between spaces, if there are several.
-    fn switch(&self) -> Markup {
+    fn switch(&self) -> Html {
         let current = self.day().map(|day| day.space.id);
         html! {
             @if self.days.len() > 1 {
@@ -203,7 +203,7 @@ impl<'a> Home<'a> {
     }
 
     /// The next bookings that are not among today's cards.
-    fn later_bookings(&self) -> Markup {
+    fn later_bookings(&self) -> Html {
         let locale = &self.ctx.locale;
         let later = self.active.iter().filter(|placed| !today::has_card(placed, self.now));
         let listed = later.enumerate().filter(|(number, placed)| {
@@ -228,7 +228,7 @@ impl<'a> Home<'a> {
         }
     }
 
-    fn rooms(&self, is_open: bool) -> Markup {
+    fn rooms(&self, is_open: bool) -> Html {
         let days = Vec::from_iter(self.days.iter().filter(|day| has_kind(day, DeskKind::Room)));
         html! {
             @if !days.is_empty() {
@@ -240,7 +240,7 @@ impl<'a> Home<'a> {
         }
     }
 
-    fn links(&self) -> Markup {
+    fn links(&self) -> Html {
         html! {
             @if let Some(day) = self.day() && !day.desks.is_empty() {
                 p.links {

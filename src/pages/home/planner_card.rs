@@ -4,7 +4,7 @@
 
 use std::collections::BTreeMap;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::Desk;
 use mesto_booking::values::LocalDate;
 
@@ -22,7 +22,7 @@ use crate::{
 
 impl Planner<'_> {
     /// `switch` leads to the other spaces, and `alert` says why the form has come back.
-    pub(super) fn card(&self, ctx: &PageContext, switch: &Markup, alert: Option<&str>) -> Markup {
+    pub(super) fn card(&self, ctx: &PageContext, switch: &Html, alert: Option<&str>) -> Html {
         let locale = &ctx.locale;
         let choice = self.choice();
 
@@ -78,7 +78,7 @@ impl Planner<'_> {
         }
     }
 
-    fn head(&self, locale: &Locale) -> Markup {
+    fn head(&self, locale: &Locale) -> Html {
         let arrow = |to: Option<LocalDate>, picture: &str, label: &str| {
             html! {
                 button name=(TURN_TO) value=[to] disabled[to.is_none()]
@@ -104,7 +104,7 @@ impl Planner<'_> {
         }
     }
 
-    fn day(&self, locale: &Locale, date: LocalDate, state: &DayState) -> Markup {
+    fn day(&self, locale: &Locale, date: LocalDate, state: &DayState) -> Html {
         let ticked = self.ticked.get(&date);
         let is_skipped = ticked.is_some_and(Result::is_err);
         let number = html! {
@@ -155,7 +155,7 @@ impl Planner<'_> {
     }
 
     /// The colours' meanings, and the reasons that have no room in a day.
-    fn key(&self, locale: &Locale) -> Markup {
+    fn key(&self, locale: &Locale) -> Html {
         let mut has_own = false;
         let mut has_closed = false;
         let mut closures: BTreeMap<&str, Vec<LocalDate>> = BTreeMap::new();
@@ -201,7 +201,7 @@ impl Planner<'_> {
         }
     }
 
-    fn desk_field(&self, ctx: &PageContext) -> Markup {
+    fn desk_field(&self, ctx: &PageContext) -> Html {
         let locale = &ctx.locale;
         let seats = self.seats;
         let option = |desk: &Desk| {
@@ -223,7 +223,7 @@ impl Planner<'_> {
         Field::select_of("desk", locale.t("desk"), options).show(ctx, None)
     }
 
-    fn time_field(&self, ctx: &PageContext) -> Markup {
+    fn time_field(&self, ctx: &PageContext) -> Html {
         let locale = &ctx.locale;
         let mut label = locale.t("planner-time");
         if ctx.service().has_time_zones(ctx.is_stranger()).unwrap_or(false) {
@@ -235,7 +235,7 @@ impl Planner<'_> {
     }
 
     /// Says on which days the choice holds, what happens on the others, and any `warning`.
-    fn notes(&self, locale: &Locale, warning: Option<&Markup>) -> Markup {
+    fn notes(&self, locale: &Locale, warning: Option<&Html>) -> Html {
         let promised = self.promised();
         let as_chosen = promised.iter().filter(|seat| self.is_as_chosen(seat)).count();
         let free =
@@ -306,7 +306,7 @@ impl Planner<'_> {
     }
 
     /// What the days cost, and the button. A script shows the button's dates while they are true.
-    fn foot(&self, ctx: &PageContext, alert: Option<&str>) -> Markup {
+    fn foot(&self, ctx: &PageContext, alert: Option<&str>) -> Html {
         let locale = &ctx.locale;
         let choice = self.choice();
         let promised = self.promised();
@@ -317,6 +317,7 @@ impl Planner<'_> {
         let id = if is_request { "planner-request" } else { "planner-book" };
         let named = amounts::label_for(locale, locale.t_with(id, &with), &self.costs);
         let summary = amounts::summary(locale, &self.costs, ctx.caller().map(|it| it.user));
+        let has_summary = !summary.clone().into_string().is_empty();
         let total = locale.length(promised.iter().map(|seat| seat.time.length_ms()).sum());
         let is_shown = |date: &&LocalDate| self.shown.iter().any(|(other, _)| other == *date);
 
@@ -331,7 +332,7 @@ impl Planner<'_> {
 
                 @if let Some(alert) = alert { p.alert role="alert" { (alert) } }
                 (summary)
-                @if summary.0.is_empty() && !promised.is_empty() {
+                @if !has_summary && !promised.is_empty() {
                     p { (locale.t_with("planner-total", &[("time", total.into())])) }
                 }
 

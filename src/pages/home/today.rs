@@ -1,6 +1,6 @@
 //! The cards that Home starts with: today's bookings, or the assigned desk, or one offer.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::{Desk, DeskKind};
 use mesto_booking::{Instant, Interval};
 use mesto_service::Failure;
@@ -31,7 +31,7 @@ pub(super) fn has_card(placed: &BookingWithPlace, now: Instant) -> bool {
         || running::check_in_due(booking, now).is_some()
 }
 
-pub(super) async fn cards(home: &Home<'_>, seats: Option<&Seats<'_>>) -> Result<Markup, Failure> {
+pub(super) async fn cards(home: &Home<'_>, seats: Option<&Seats<'_>>) -> Result<Html, Failure> {
     let active = home.active.iter().filter(|placed| has_card(placed, home.now));
     let booked = Vec::from_iter(home.missed.iter().chain(active));
     let is_today = |placed: &&BookingWithPlace| {
@@ -61,7 +61,7 @@ fn assigned_desk<'a>(home: &'a Home<'_>) -> Option<&'a AssignedDesk> {
     here.or(home.assigned.first())
 }
 
-fn booking(home: &Home<'_>, placed: &BookingWithPlace) -> Markup {
+fn booking(home: &Home<'_>, placed: &BookingWithPlace) -> Html {
     let Home { ctx, now, .. } = *home;
     let locale = &ctx.locale;
     let details = &placed.shown.details;
@@ -108,7 +108,7 @@ fn booking(home: &Home<'_>, placed: &BookingWithPlace) -> Markup {
     }
 }
 
-fn assigned(home: &Home<'_>, desk: &Desk, sentence: &str) -> Markup {
+fn assigned(home: &Home<'_>, desk: &Desk, sentence: &str) -> Html {
     let ctx = home.ctx;
     html! {
         section.card.stub.mine {
@@ -125,7 +125,7 @@ fn assigned(home: &Home<'_>, desk: &Desk, sentence: &str) -> Markup {
 }
 
 /// Offers a desk for the rest of the member's usual hours, or else for the next hours.
-async fn offer(home: &Home<'_>, seats: &Seats<'_>) -> Result<Markup, Failure> {
+async fn offer(home: &Home<'_>, seats: &Seats<'_>) -> Result<Html, Failure> {
     let day = seats.day;
     let booked = home.desk_bookings().map(|placed| placed.shown.details.booking.interval);
     let next = TimeRange::beside(day, &Vec::from_iter(booked))
@@ -159,7 +159,7 @@ async fn offer(home: &Home<'_>, seats: &Seats<'_>) -> Result<Markup, Failure> {
     })
 }
 
-fn offered(home: &Home<'_>, seats: &Seats<'_>, seat: Seat) -> Markup {
+fn offered(home: &Home<'_>, seats: &Seats<'_>, seat: Seat) -> Html {
     let ctx = home.ctx;
     let locale = &ctx.locale;
     let day = seats.day;
@@ -225,7 +225,7 @@ fn title(ctx: &PageContext, desk: &Desk) -> String {
 }
 
 /// A small picture of a desk among its neighbours, at the scale of the nearest one.
-fn surroundings(home: &Home<'_>, desk: &Desk) -> Markup {
+fn surroundings(home: &Home<'_>, desk: &Desk) -> Html {
     let all = home.days.iter().flat_map(|day| &day.desks).map(|(other, _)| other);
     let mut offsets: Vec<(i32, i32)> = all
         .filter(|other| other.hall == desk.hall && other.kind() == desk.kind())

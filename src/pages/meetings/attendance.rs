@@ -3,7 +3,7 @@
 //! It needs no account, and only its forms change anything.
 
 use axum::{extract::RawQuery, http::StatusCode};
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::meetings::wire::attendance::AttendanceRequest;
 use mesto_booking::model::{LinkAction, Response};
 use mesto_booking::query::{BookingDetails, InvitedDate};
@@ -107,7 +107,7 @@ struct InvitationPage<'a> {
 
 impl InvitationPage<'_> {
     /// A form that acts on the invitation, or on `only` one of its dates.
-    fn form(&self, only: Option<BookingId>, buttons: &Markup) -> Markup {
+    fn form(&self, only: Option<BookingId>, buttons: &Html) -> Html {
         html! { form.actions method="post" action=(PATH) data-send {
             (self.ctx.hidden_fields())
             input type="hidden" name="token" value=(self.token);
@@ -116,7 +116,7 @@ impl InvitationPage<'_> {
         } }
     }
 
-    fn meeting(&self) -> Markup {
+    fn meeting(&self) -> Html {
         let locale = &self.ctx.locale;
         let shown = self.shown;
         let Some((next, details)) = shown.dates.first() else {
@@ -192,7 +192,7 @@ impl InvitationPage<'_> {
 
     /// The check-in button or its confirmation, once check-in has opened for the next date that is
     /// not declined.
-    fn check_in(&self) -> Markup {
+    fn check_in(&self) -> Html {
         let mut invited =
             self.shown.dates.iter().map(|(date, _)| date).filter(|date| date.attendee.is_invited());
         let due = invited.next().filter(|date| {
@@ -212,7 +212,7 @@ impl InvitationPage<'_> {
         }
     }
 
-    fn date(&self, date: &InvitedDate, details: &BookingDetails) -> Markup {
+    fn date(&self, date: &InvitedDate, details: &BookingDetails) -> Html {
         let locale = &self.ctx.locale;
         let response = date.attendee.response();
         let when = locale.interval(date.booking.interval, &details.time_zone, None);
@@ -244,7 +244,7 @@ impl InvitationPage<'_> {
     }
 
     /// The button that stops or resumes the emails about this invitation.
-    fn emails(&self) -> Markup {
+    fn emails(&self) -> Html {
         let locale = &self.ctx.locale;
         html! {
             @match self.shown.gets_emails {

@@ -1,6 +1,6 @@
 //! Attendees on the pages: those of a booking, and the meetings that a member is invited to.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::Instant;
 use mesto_booking::model::{Attendee, Booking, BookingStatus, Meeting, Response};
 use mesto_booking::query::{BookingDetails, MAX_ATTENDED};
@@ -16,7 +16,7 @@ use crate::{
 };
 
 /// The attendees of a booking, for its organiser and staff.
-pub(crate) fn list(ctx: &PageContext, attendees: &[Attendee]) -> Markup {
+pub(crate) fn list(ctx: &PageContext, attendees: &[Attendee]) -> Html {
     let note = |attendee: &Attendee| match attendee {
         _ if !attendee.is_invited() => Some("attendee-declined"),
         Attendee { arrived_at: Some(_), .. } => Some("today-arrived"),
@@ -40,7 +40,7 @@ pub(crate) fn list(ctx: &PageContext, attendees: &[Attendee]) -> Markup {
 }
 
 /// The upcoming meetings that the visitor is invited to.
-pub(crate) async fn invitations(ctx: &PageContext) -> Result<Markup, Failure> {
+pub(crate) async fn invitations(ctx: &PageContext) -> Result<Html, Failure> {
     let caller = ctx.caller().ok_or(Failure::Unauthenticated)?;
     let locale = &ctx.locale;
     let listing = Listing::newest(Some(BookingStatus::Active), MAX_ATTENDED);
@@ -86,7 +86,7 @@ fn invitation_row(
     ctx: &PageContext,
     invitation: &Invitation,
     series: Option<(SeriesId, usize)>,
-) -> Markup {
+) -> Html {
     let locale = &ctx.locale;
     let details = &invitation.shown.details;
     let booking = &details.booking;
@@ -135,7 +135,7 @@ pub(super) fn reply_button(
     action: &str,
     id: &str,
     series: Option<SeriesId>,
-) -> Markup {
+) -> Html {
     let words = ctx.locale.t(id);
     let when = ctx.interval(details.booking.interval, &details.time_zone);
     html! {

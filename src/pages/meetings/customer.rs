@@ -4,7 +4,7 @@
 
 use axum::extract::RawQuery;
 use axum::response::Response;
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::values::{BookingId, TimeZoneName};
 use mesto_booking::{Instant, Interval};
 use mesto_service::use_cases::{CustomerDate, CustomerPage, RequestState};
@@ -60,7 +60,7 @@ pub(crate) async fn state(ctx: PageContext, RawQuery(query): RawQuery) -> PageRe
 }
 
 impl LinkView<'_> {
-    fn booking(&self, page: &CustomerPage) -> Markup {
+    fn booking(&self, page: &CustomerPage) -> Html {
         let locale = &self.ctx.locale;
         let all = &page.next.shown.details;
         let cancel = match page.rule {
@@ -85,7 +85,7 @@ impl LinkView<'_> {
         }
     }
 
-    fn facts(&self, page: &CustomerPage) -> Markup {
+    fn facts(&self, page: &CustomerPage) -> Html {
         let ctx = self.ctx;
         let locale = &ctx.locale;
         let shown = &page.next.shown;
@@ -111,7 +111,7 @@ impl LinkView<'_> {
         }
     }
 
-    fn when(&self, interval: Interval, zone: &TimeZoneName) -> Markup {
+    fn when(&self, interval: Interval, zone: &TimeZoneName) -> Html {
         let locale = &self.ctx.locale;
         html! {
             dt { (locale.t("when")) }
@@ -119,7 +119,7 @@ impl LinkView<'_> {
         }
     }
 
-    fn check_in(&self, page: &CustomerPage) -> Markup {
+    fn check_in(&self, page: &CustomerPage) -> Html {
         let locale = &self.ctx.locale;
         let all = &page.next.shown.details;
         let booking = &all.booking;
@@ -150,7 +150,7 @@ impl LinkView<'_> {
     }
 
     /// A cancellation by link has no Undo, so its button is in a fold.
-    fn cancel(&self, date: &CustomerDate, label: &str) -> Markup {
+    fn cancel(&self, date: &CustomerDate, label: &str) -> Html {
         let locale = &self.ctx.locale;
         let button = html! { button.danger { (locale.t("customer-cancel-confirm")) } };
         html! {
@@ -163,7 +163,7 @@ impl LinkView<'_> {
         }
     }
 
-    fn later_dates(&self, page: &CustomerPage) -> Markup {
+    fn later_dates(&self, page: &CustomerPage) -> Html {
         let locale = &self.ctx.locale;
         let now = Instant::from_ms(self.ctx.service().now_ms());
         html! {
@@ -185,7 +185,7 @@ impl LinkView<'_> {
         }
     }
 
-    fn form(&self, action: &str, date: Option<BookingId>, button: &Markup) -> Markup {
+    fn form(&self, action: &str, date: Option<BookingId>, button: &Html) -> Html {
         html! {
             form method="post" action=(action) data-send {
                 (self.ctx.hidden_fields())

@@ -3,7 +3,7 @@
 //! The details appear in the forms that book the desk, and on a booking's page.
 
 use axum::{http::header, response::IntoResponse};
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::{Answer, Booking, DeskKind, Question};
 use mesto_booking::query::BookingDetails;
 use mesto_booking::values::{BookingId, DeskId};
@@ -47,7 +47,7 @@ impl Asked {
     }
 
     /// The note above a button that makes a request and not a booking.
-    pub(crate) fn approval_note(&self, ctx: &PageContext, id: &str) -> Markup {
+    pub(crate) fn approval_note(&self, ctx: &PageContext, id: &str) -> Html {
         html! { @if self.needs_approval { p.banner.waiting { (ctx.locale.t(id)) } } }
     }
 
@@ -61,7 +61,7 @@ impl Asked {
 }
 
 /// A booking's description, as a row of a description list.
-pub(crate) fn description(ctx: &PageContext, details: &BookingDetails) -> Markup {
+pub(crate) fn description(ctx: &PageContext, details: &BookingDetails) -> Html {
     html! {
         @if let Some(text) = &details.description {
             dt { (ctx.locale.t("description")) }
@@ -71,7 +71,7 @@ pub(crate) fn description(ctx: &PageContext, details: &BookingDetails) -> Markup
 }
 
 /// The approved place and answers of a booking that differs from them.
-pub(crate) fn approved(ctx: &PageContext, details: &BookingDetails) -> Markup {
+pub(crate) fn approved(ctx: &PageContext, details: &BookingDetails) -> Html {
     let locale = &ctx.locale;
     let place = details.approved_label.as_ref().zip(details.booking.approved_as.as_ref());
 
@@ -105,7 +105,7 @@ pub(crate) fn approved(ctx: &PageContext, details: &BookingDetails) -> Markup {
 }
 
 /// The button that takes a waiting change back.
-pub(crate) fn take_back(ctx: &PageContext, booking: &Booking) -> Markup {
+pub(crate) fn take_back(ctx: &PageContext, booking: &Booking) -> Html {
     html! { @if let Some(approved) = booking.approved_as.as_ref() {
         form method="post" action={ "/bookings/" (booking.id) "/move" } data-send {
             (ctx.hidden_fields())
@@ -119,7 +119,7 @@ pub(crate) fn take_back(ctx: &PageContext, booking: &Booking) -> Markup {
 }
 
 /// A booking's description, answers and attendees, as rows of a description list.
-pub(crate) fn facts(ctx: &PageContext, details: &BookingDetails) -> Markup {
+pub(crate) fn facts(ctx: &PageContext, details: &BookingDetails) -> Html {
     html! {
         (description(ctx, details))
         @for answer in &details.answers {

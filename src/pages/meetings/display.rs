@@ -5,7 +5,7 @@ use axum::{
     http::{HeaderMap, header},
     response::IntoResponse,
 };
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::{extract::ClientAddress, problem::Problem};
 use mesto_booking::Instant;
 use mesto_booking::model::Device;
@@ -85,7 +85,7 @@ pub(crate) async fn screen(ctx: PageContext, headers: HeaderMap) -> PageResult {
             let state = format!("{:?} {}", screen.rooms, screen.now.as_ms() / 60_000);
             serde_json::json!({
                 "state": blake3::hash(state.as_bytes()).to_string(),
-                "live": live(&ctx, &screen).0,
+                "live": live(&ctx, &screen).into_string(),
             })
         }
         Err(Failure::Unauthenticated) => serde_json::json!({"revoked": true}),
@@ -98,7 +98,7 @@ pub(crate) async fn screen(ctx: PageContext, headers: HeaderMap) -> PageResult {
         .into_response())
 }
 
-fn live(ctx: &PageContext, screen: &Screen) -> Markup {
+fn live(ctx: &PageContext, screen: &Screen) -> Html {
     let title = match &screen.rooms[..] {
         [room] => room.desk.label.to_string(),
         _ => screen.space.to_string(),
@@ -114,7 +114,7 @@ fn live(ctx: &PageContext, screen: &Screen) -> Markup {
     }
 }
 
-fn room(ctx: &PageContext, screen: &Screen, room: &RoomNow) -> Markup {
+fn room(ctx: &PageContext, screen: &Screen, room: &RoomNow) -> Html {
     let locale = &ctx.locale;
     let zone = &screen.time_zone;
     let with_time = |id, at| locale.t_with(id, &[("time", locale.time(at, zone).into())]);
@@ -167,12 +167,7 @@ fn room(ctx: &PageContext, screen: &Screen, room: &RoomNow) -> Markup {
 }
 
 /// The button for one action at a room.
-fn action_form(
-    ctx: &PageContext,
-    screen: &Screen,
-    room: &RoomNow,
-    action: DisplayAction,
-) -> Markup {
+fn action_form(ctx: &PageContext, screen: &Screen, room: &RoomNow, action: DisplayAction) -> Html {
     let locale = &ctx.locale;
     let zone = &screen.time_zone;
     let with_time = |id, at| locale.t_with(id, &[("time", locale.time(at, zone).into())]);

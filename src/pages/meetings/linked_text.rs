@@ -2,12 +2,12 @@
 
 use std::ops::Range;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 
 const SCHEMES: [&str; 2] = ["https://", "http://"];
 
 /// Renders a text. Each link shows its own address, so none can pretend to lead elsewhere.
-pub(crate) fn show(text: &str) -> Markup {
+pub(crate) fn show(text: &str) -> Html {
     let mut parts = Vec::new();
     let mut end = 0;
     for address in addresses(text) {

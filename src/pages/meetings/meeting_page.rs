@@ -1,6 +1,6 @@
 //! The page of a meeting, for a member who is invited to it.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::{Booking, BookingStatus, Response};
 use mesto_booking::values::{BookingId, gate};
 use mesto_service::use_cases::{Invitation, MeetingOfAttendee};
@@ -57,7 +57,7 @@ pub(crate) async fn show(ctx: &PageContext, id: BookingId) -> PageResult {
     Ok(Page::new(title.to_owned(), NavItem::Bookings, main).as_of(&read).show(ctx))
 }
 
-fn state(ctx: &PageContext, invitation: &Invitation) -> Markup {
+fn state(ctx: &PageContext, invitation: &Invitation) -> Html {
     let locale = &ctx.locale;
     html! {
         @match (invitation.shown.status, invitation.response) {
@@ -70,7 +70,7 @@ fn state(ctx: &PageContext, invitation: &Invitation) -> Markup {
     }
 }
 
-fn facts(ctx: &PageContext, meeting: &MeetingOfAttendee) -> Markup {
+fn facts(ctx: &PageContext, meeting: &MeetingOfAttendee) -> Html {
     let locale = &ctx.locale;
     let details = &meeting.invitation.shown.details;
     html! {
@@ -97,7 +97,7 @@ fn facts(ctx: &PageContext, meeting: &MeetingOfAttendee) -> Markup {
 }
 
 /// The replies that a member can still give to one date.
-fn replies(ctx: &PageContext, invitation: &Invitation) -> Markup {
+fn replies(ctx: &PageContext, invitation: &Invitation) -> Html {
     let details = &invitation.shown.details;
     let can_accept = ctx.service().is_enabled(gate::HAS_ATTENDEE_REPLIES);
     html! {
@@ -112,7 +112,7 @@ fn replies(ctx: &PageContext, invitation: &Invitation) -> Markup {
     }
 }
 
-fn replies_to_series(ctx: &PageContext, meeting: &MeetingOfAttendee) -> Markup {
+fn replies_to_series(ctx: &PageContext, meeting: &MeetingOfAttendee) -> Html {
     let details = &meeting.invitation.shown.details;
     let series = details.booking.recurring_event();
     let all_have = |response| meeting.dates.iter().all(|date| date.response == Some(response));
@@ -128,7 +128,7 @@ fn replies_to_series(ctx: &PageContext, meeting: &MeetingOfAttendee) -> Markup {
     }
 }
 
-fn other_dates(ctx: &PageContext, meeting: &MeetingOfAttendee) -> Markup {
+fn other_dates(ctx: &PageContext, meeting: &MeetingOfAttendee) -> Html {
     let locale = &ctx.locale;
     let shown: &Booking = &meeting.invitation.shown.details.booking;
     let others = meeting.dates.iter().filter(|date| date.shown.details.booking.id != shown.id);

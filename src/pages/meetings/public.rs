@@ -1,7 +1,7 @@
 //! The pages on which people without an account request a room.
 
 use axum::extract::{Path, RawQuery};
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::{
     extract::ClientAddress,
     meetings::wire::request::RoomRequest,
@@ -42,7 +42,7 @@ pub(crate) fn link(space: &Space, room: DeskId) -> String {
 }
 
 /// A room's photo, description and day.
-fn about(ctx: &PageContext, room: &PublicRoom, zone: &TimeZoneName) -> Markup {
+fn about(ctx: &PageContext, room: &PublicRoom, zone: &TimeZoneName) -> Html {
     let open = room
         .slots
         .first()
@@ -127,7 +127,7 @@ fn list_link(space: &str, date: LocalDate) -> String {
 }
 
 /// The choice of a date, and a card for each room.
-fn room_list(ctx: &PageContext, space: &str, all: &PublicRooms) -> Markup {
+fn room_list(ctx: &PageContext, space: &str, all: &PublicRooms) -> Html {
     let locale = &ctx.locale;
     let day_after = dates::plus_days(all.date, 1).unwrap_or(all.date);
     let date = Field::input("date", "date", locale.t("date"))
@@ -164,7 +164,7 @@ fn room_list(ctx: &PageContext, space: &str, all: &PublicRooms) -> Markup {
 }
 
 /// The net price that an outside customer pays for a room, if it has one.
-pub(super) fn price(ctx: &PageContext, room: &Desk, date: LocalDate) -> Markup {
+pub(super) fn price(ctx: &PageContext, room: &Desk, date: LocalDate) -> Html {
     let price = amounts::room_price(ctx, UserId::NOBODY, room, date);
     html! {
         @if let Some(price) = price {
@@ -180,7 +180,7 @@ fn request_form(
     (space, all): (&str, &PublicRooms),
     (room, [from, to]): (&PublicRoom, [Option<Instant>; 2]),
     sent: Option<(&Form, Option<&Problem>)>,
-) -> Markup {
+) -> Html {
     let locale = &ctx.locale;
     let problem = sent.and_then(|(_, problem)| problem);
     let typed = |name: &str| sent.map(|(form, _)| form.text(name)).unwrap_or_default();

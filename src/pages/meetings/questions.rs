@@ -1,7 +1,7 @@
 //! A desk's questions in a form, and a booking's answers on a page.
 
 use axum::{body::Body, http::Response};
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::problem::Problem;
 use mesto_booking::model::{Answer, AnswerValue, Question, QuestionKind};
 use mesto_service::Failure;
@@ -123,7 +123,7 @@ pub(crate) fn inputs(
     is_strict: bool,
     given: &GivenAnswers,
     problem: Option<&Problem>,
-) -> Markup {
+) -> Html {
     html! {
         @for question in questions {
             @let answer = given.get(question.key.as_str());
@@ -168,7 +168,7 @@ pub(crate) fn value(locale: &Locale, answer: &Answer) -> String {
 }
 
 /// The answers in one line of a staff's list.
-pub(crate) fn line(locale: &Locale, answers: &[Answer]) -> Markup {
+pub(crate) fn line(locale: &Locale, answers: &[Answer]) -> Html {
     let text = |answer: &Answer| format!("{}: {}", answer.label, value(locale, answer));
     html! {
         @if !answers.is_empty() {

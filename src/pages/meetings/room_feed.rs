@@ -1,6 +1,6 @@
 //! Subscribing to a room's busy times from a calendar app.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::bookings::wire::feeds::FeedBody;
 use mesto_booking::values::{DeskId, gate};
 use mesto_service::Failure;
@@ -22,7 +22,7 @@ fn path(desk: DeskId) -> String {
     format!("/desks/{desk}/calendar")
 }
 
-pub(crate) fn link(ctx: &PageContext, desk: DeskId) -> Markup {
+pub(crate) fn link(ctx: &PageContext, desk: DeskId) -> Html {
     html! {
         @if ctx.service().is_enabled(gate::HAS_ROOM_FEEDS) {
             p { a href=(path(desk)) { (ctx.locale.t("room-feed")) } }
@@ -31,7 +31,7 @@ pub(crate) fn link(ctx: &PageContext, desk: DeskId) -> Markup {
 }
 
 /// Links to the rooms that the visitor has subscribed to.
-pub(crate) async fn list(ctx: &PageContext) -> Result<Markup, Failure> {
+pub(crate) async fn list(ctx: &PageContext) -> Result<Html, Failure> {
     let caller = ctx.caller().ok_or(Failure::Unauthenticated)?;
     let rooms =
         read(|consistency| ctx.service().room_feeds(caller, consistency)).await?.indexed.value;

@@ -5,7 +5,7 @@
 use std::{cmp::Reverse, collections::BTreeSet};
 
 use axum::extract::{Path, RawQuery};
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::{Desk, DeskKind};
 use mesto_booking::values::HOUR_MS;
 use mesto_booking::{Instant, Interval};
@@ -64,7 +64,7 @@ fn sheet_link(day: &Day, room: &Desk, time: Interval) -> String {
 
 /// The rooms that are free soonest, and the search for another day. Nothing for a space without
 /// rooms.
-pub(crate) fn offer(ctx: &PageContext, day: &Day) -> Markup {
+pub(crate) fn offer(ctx: &PageContext, day: &Day) -> Html {
     let locale = &ctx.locale;
     let details = &day.space.details;
 
@@ -108,7 +108,7 @@ pub(crate) fn offer(ctx: &PageContext, day: &Day) -> Markup {
 
 /// The form that asks for a number of people, a date and a start. Nothing if no room has a slot
 /// left.
-fn search_form(ctx: &PageContext, day: &Day) -> Markup {
+fn search_form(ctx: &PageContext, day: &Day) -> Html {
     let locale = &ctx.locale;
     let details = &day.space.details;
 

@@ -1,7 +1,7 @@
 //! The page on which members and staff announce a visitor who needs no desk.
 
 use axum::extract::Path;
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::{
     meetings::wire::visitor::VisitorRequest, problem::Problem, spaces::wire::parse_minute,
 };
@@ -35,7 +35,7 @@ fn path(space: &Space) -> String {
     format!("/spaces/{}/visitors", space.details.slug)
 }
 
-pub(crate) fn link(ctx: &PageContext, space: &Space) -> Markup {
+pub(crate) fn link(ctx: &PageContext, space: &Space) -> Html {
     html! { a href=(path(space)) { (ctx.locale.t("visitor-expect")) } }
 }
 
@@ -105,7 +105,7 @@ fn typed(sent: Option<(&Form, &Problem)>, name: &str) -> String {
     sent.map(|(form, _)| form.text(name)).unwrap_or_default()
 }
 
-fn person_fields(ctx: &PageContext, sent: Option<(&Form, &Problem)>) -> Markup {
+fn person_fields(ctx: &PageContext, sent: Option<(&Form, &Problem)>) -> Html {
     let locale = &ctx.locale;
     let problem = sent.map(|(_, problem)| problem);
     let name = Field::text("name", locale.t("name")).value(typed(sent, "name")).required(true);
@@ -115,7 +115,7 @@ fn person_fields(ctx: &PageContext, sent: Option<(&Form, &Problem)>) -> Markup {
 
 /// The date and the time. The service takes them as one value, so its error is put at the field
 /// that has caused it.
-fn time_fields(ctx: &PageContext, today: LocalDate, sent: Option<(&Form, &Problem)>) -> Markup {
+fn time_fields(ctx: &PageContext, today: LocalDate, sent: Option<(&Form, &Problem)>) -> Html {
     let locale = &ctx.locale;
     let last = dates::plus_days(today, i32::from(MAX_DAYS_AHEAD) - 1).unwrap_or(today);
     let date = sent.map_or_else(|| today.to_string(), |(form, _)| form.text("date"));
@@ -146,7 +146,7 @@ fn visitor_row(
     visitor: &Visitor,
     zone: &TimeZoneName,
     today: LocalDate,
-) -> Markup {
+) -> Html {
     let locale = &ctx.locale;
     let date = dates::local_date(visitor.expected_at, zone);
 

@@ -1,6 +1,6 @@
 //! Allowances in words: their terms, their balances, and how much a booking would use.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::{Allowance, Cover, DeskKinds, Unit};
 use mesto_booking::rules::memberships::balance::{AllowanceUse, Balance};
 use mesto_booking::values::MINUTE_MS;
@@ -57,7 +57,7 @@ pub(crate) fn left(locale: &Locale, balance: &Balance) -> String {
     }
 }
 
-pub(crate) fn overage_tag(locale: &Locale, unit: Unit, overage: impl Into<u64>) -> Markup {
+pub(crate) fn overage_tag(locale: &Locale, unit: Unit, overage: impl Into<u64>) -> Html {
     let overage = overage.into();
     html! {
         @if overage > 0 {
@@ -72,7 +72,7 @@ pub(crate) fn overage_tag(locale: &Locale, unit: Unit, overage: impl Into<u64>) 
 }
 
 /// Each allowance with a bar of what is left.
-pub(crate) fn balances(locale: &Locale, balances: &[Balance]) -> Markup {
+pub(crate) fn balances(locale: &Locale, balances: &[Balance]) -> Html {
     balances_with(locale, balances, |_| None)
 }
 
@@ -86,7 +86,7 @@ pub(super) fn balances_with(
     locale: &Locale,
     balances: &[Balance],
     note: impl Fn(&Balance) -> Option<String>,
-) -> Markup {
+) -> Html {
     html! {
         @if !balances.is_empty() {
             ul.balances {
@@ -128,7 +128,7 @@ pub(super) fn balances_with(
 
 /// Where there are no amounts: the share of each allowance that a booking would take, and the rest,
 /// which is a warning.
-pub(super) fn uses(locale: &Locale, uses: &[AllowanceUse]) -> Markup {
+pub(super) fn uses(locale: &Locale, uses: &[AllowanceUse]) -> Html {
     let has_overage = uses.iter().any(|used| used.cover != Cover::Included);
     html! {
         @if !uses.is_empty() {
@@ -168,7 +168,7 @@ fn about_use(locale: &Locale, id: &str, used: &AllowanceUse) -> String {
 }
 
 /// The sentence that says how long a booking of a room with a weight counts.
-pub(crate) fn weight(locale: &Locale, percent: u16, length_ms: u64) -> Markup {
+pub(crate) fn weight(locale: &Locale, percent: u16, length_ms: u64) -> Html {
     let minutes = (length_ms / MINUTE_MS * u64::from(percent)).div_ceil(100);
     let with =
         [("percent", percent.into()), ("length", quantity(locale, Unit::Hours, minutes).into())];

@@ -1,6 +1,6 @@
 //! This module puts the amounts of bookings into words.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::{Cover, Desk, Payer, Unit};
 use mesto_booking::rules::statements::amounts::{BookingCost, PaidTime, Quote};
 use mesto_booking::values::{Amount, Currency, LocalDate, Month, UserId};
@@ -11,7 +11,7 @@ use super::allowances::{self, quantity};
 use crate::shared::{context::PageContext, locale::Locale};
 
 /// What a form says of its costs. With `reader`, it also says on whose invoice they go.
-pub(crate) fn summary(locale: &Locale, costs: &Costs, reader: Option<UserId>) -> Markup {
+pub(crate) fn summary(locale: &Locale, costs: &Costs, reader: Option<UserId>) -> Html {
     let Some(quote) = &costs.quote else {
         return allowances::uses(locale, &costs.uses);
     };

@@ -5,7 +5,7 @@
 //! new costs, or else the user gets the [`question`] page.
 
 use axum::{body::Body, http::Response};
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::rules::statements::amounts::Quote;
 use mesto_service::shared::Costs;
 
@@ -21,7 +21,7 @@ const UNPRICED_SHOWN: &str = "overage_shown";
 const FIELDS: [&str; 3] = [MAX_AMOUNT, OVERAGE_ACCEPTED, UNPRICED_SHOWN];
 
 /// The hidden fields of a form that shows these costs.
-pub(crate) fn fields(costs: &Costs) -> Markup {
+pub(crate) fn fields(costs: &Costs) -> Html {
     html! {
         (amount_field(costs.quote.as_ref()))
         @if !costs.unpriced.is_empty() {
@@ -32,7 +32,7 @@ pub(crate) fn fields(costs: &Costs) -> Markup {
 }
 
 /// The hidden field of a form that shows only an amount.
-pub(crate) fn amount_field(quote: Option<&Quote>) -> Markup {
+pub(crate) fn amount_field(quote: Option<&Quote>) -> Html {
     html! {
         @if let Some(quote) = quote {
             input type="hidden" name=(MAX_AMOUNT) value=(max_amount(quote));

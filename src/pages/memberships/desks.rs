@@ -1,6 +1,6 @@
 //! Assigned desks on the membership page: releasing one for days of absence, and taking it back.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::{
     memberships::wire::assignment::ReleaseRequest,
     problem::{Code, Problem},
@@ -42,7 +42,7 @@ pub(super) fn card(
     ctx: &PageContext,
     own: &AssignedDesk,
     refused: Option<&RefusedForm<'_>>,
-) -> Markup {
+) -> Html {
     let locale = &ctx.locale;
     let desk = own.desk.id;
     let refused = refused.filter(|refused| refused.desk == desk);
@@ -84,7 +84,7 @@ pub(super) fn card(
 }
 
 /// The first and the last day of an absence.
-fn day_fields(ctx: &PageContext, own: &AssignedDesk, refused: Option<&RefusedForm<'_>>) -> Markup {
+fn day_fields(ctx: &PageContext, own: &AssignedDesk, refused: Option<&RefusedForm<'_>>) -> Html {
     let locale = &ctx.locale;
     let now = Instant::from_ms(ctx.service().now_ms());
     let today = dates::local_date(now, &own.space.details.time_zone);
@@ -113,7 +113,7 @@ fn day_error(name: &str, problem: &Problem) -> Option<&'static str> {
     (name == "until" && problem.code() == Code::InThePast).then_some("release-past")
 }
 
-fn release_row(ctx: &PageContext, own: &AssignedDesk, release: Interval) -> Markup {
+fn release_row(ctx: &PageContext, own: &AssignedDesk, release: Interval) -> Html {
     let locale = &ctx.locale;
     let zone = &own.space.details.time_zone;
     let from = LocalTime::of(release.starts(), zone);

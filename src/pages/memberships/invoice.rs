@@ -1,6 +1,6 @@
 //! These cards show a payer their own month with its amounts: to a member, and to a team's manager.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::{Item, Row};
 use mesto_booking::values::{Amount, Month};
 use mesto_service::use_cases::{OwnInvoice, OwnLine};
@@ -9,7 +9,7 @@ use super::{allowances::quantity, amounts, invoice_lines, lines, month_name};
 use crate::shared::{links, locale::Locale};
 
 /// A month's lines and their total. `current` is the month of today.
-pub(super) fn card(locale: &Locale, invoice: &OwnInvoice, current: Month) -> Markup {
+pub(super) fn card(locale: &Locale, invoice: &OwnInvoice, current: Month) -> Html {
     let is_current = invoice.month == current;
     let title =
         if is_current { locale.t("month-so-far") } else { month_name(locale, invoice.month) };
@@ -32,7 +32,7 @@ pub(super) fn card(locale: &Locale, invoice: &OwnInvoice, current: Month) -> Mar
 }
 
 /// The totals of earlier months, each with the link to its lines.
-pub(super) fn earlier(locale: &Locale, url: &str, invoices: &[OwnInvoice]) -> Markup {
+pub(super) fn earlier(locale: &Locale, url: &str, invoices: &[OwnInvoice]) -> Html {
     html! {
         @if !invoices.is_empty() {
             section.card.own-invoice #earlier-months {
@@ -59,7 +59,7 @@ pub(super) fn earlier(locale: &Locale, url: &str, invoices: &[OwnInvoice]) -> Ma
 }
 
 /// Such as "invoice F-0212", or "credit note" for a closed month with a negative total.
-fn number(locale: &Locale, invoice: &OwnInvoice) -> Markup {
+fn number(locale: &Locale, invoice: &OwnInvoice) -> Html {
     let is_credit_note = invoice.is_closed && invoice.total() < Amount::ZERO;
     let message = if is_credit_note { "month-credit-note" } else { "month-invoice" };
     html! {
@@ -103,7 +103,7 @@ fn is_shown(OwnLine { line, is_paid_by_team, .. }: &OwnLine) -> bool {
     line.owed.is_some() || line.corrects.is_none() && line.used + line.overage > 0
 }
 
-fn line(locale: &Locale, invoice: &OwnInvoice, own: &OwnLine) -> Markup {
+fn line(locale: &Locale, invoice: &OwnInvoice, own: &OwnLine) -> Html {
     let line = &own.line;
     let cost = line.owed.and_then(|owed| owed.cost);
     let about = html! {
@@ -136,7 +136,7 @@ fn line(locale: &Locale, invoice: &OwnInvoice, own: &OwnLine) -> Markup {
 }
 
 /// Such as "Mon 1 Mar, 09:00–12:00, Boardroom (200 %): 6 h".
-fn booking(locale: &Locale, invoice: &OwnInvoice, row: &Row, member: Option<&str>) -> Markup {
+fn booking(locale: &Locale, invoice: &OwnInvoice, row: &Row, member: Option<&str>) -> Html {
     let counted = row.used + row.overage;
     html! {
         li {

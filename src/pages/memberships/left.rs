@@ -1,6 +1,6 @@
 //! This card says what is left of a member's allowances in a month, and what more would cost.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::{AllowanceSource, DeskKind};
 use mesto_booking::rules::memberships::balance::Balance;
 use mesto_booking::values::UserId;
@@ -10,12 +10,7 @@ use super::{allowances, amounts, hours_left, kind_name, month_name};
 use crate::shared::{context::PageContext, locale::Locale};
 
 /// A month without allowances has a card only if it `is_current`, for its prices.
-pub(super) fn card(
-    ctx: &PageContext,
-    user: UserId,
-    month: &MemberMonth,
-    is_current: bool,
-) -> Markup {
+pub(super) fn card(ctx: &PageContext, user: UserId, month: &MemberMonth, is_current: bool) -> Html {
     let locale = &ctx.locale;
     let prices = ctx.service().time_prices(Some(user), month.month);
     let mut shown = month.balances.clone();

@@ -1,6 +1,6 @@
 //! The lines of a statement in words, for the owner, a team's manager and a member.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::{Item, Line, Overage, Row, Unit};
 use mesto_booking::values::{LocalDate, Month};
 use mesto_service::use_cases::{PayerStatement, Statement};
@@ -19,12 +19,12 @@ pub(crate) fn name_or_erased(locale: &Locale, name: &str) -> String {
 }
 
 /// The sentence of a form that deletes an account, if the statement keeps names.
-pub(crate) fn names_kept(ctx: &PageContext) -> Markup {
+pub(crate) fn names_kept(ctx: &PageContext) -> Html {
     let days = ctx.service().invoice_names_days();
     html! { @if days > 0 { " " (ctx.locale.t_with("erase-names-kept", &[("days", days.into())])) } }
 }
 
-pub(crate) fn overage(locale: &Locale, overage: Overage) -> Markup {
+pub(crate) fn overage(locale: &Locale, overage: Overage) -> Html {
     let parts = [(Unit::Days, overage.days), (Unit::Hours, overage.minutes)];
     html! {
         @for (unit, over) in parts.into_iter().filter(|(_, over)| *over > 0) {
@@ -99,7 +99,7 @@ pub(super) fn part_of_month(locale: &Locale, line: &Line) -> Option<String> {
 
 /// The small print after a line: the dates between which it applies, and how much of the month
 /// counts.
-fn dates(locale: &Locale, line: &Line) -> Markup {
+fn dates(locale: &Locale, line: &Line) -> Html {
     let is_free = line.item.is_fee() && line.used == 0 && line.owed.is_none();
     let not_counted = is_free.then(|| locale.t("statement-former-plan"));
 
@@ -116,7 +116,7 @@ fn is_shown(line: &Line) -> bool {
 }
 
 /// Such as "Desks: 8 days / 10 days".
-pub(crate) fn in_words(locale: &Locale, line: &Line) -> Markup {
+pub(crate) fn in_words(locale: &Locale, line: &Line) -> Html {
     html! {
         @if line.item.is_extra() && (line.own_price.is_none() || line.used != ONE_ITEM) {
             (locale.hundredths(line.used)) " × "
@@ -160,7 +160,7 @@ pub(crate) fn signed(locale: &Locale, line: &Line, by: i64) -> String {
 }
 
 /// A line's dates and code, and whether its member is suspended.
-pub(crate) fn remarks(locale: &Locale, line: &Line) -> Markup {
+pub(crate) fn remarks(locale: &Locale, line: &Line) -> Html {
     html! {
         (dates(locale, line))
         @if let Some(code) = line.code.as_ref() { " " span.tag { (code) } }
@@ -168,12 +168,12 @@ pub(crate) fn remarks(locale: &Locale, line: &Line) -> Markup {
     }
 }
 
-pub(crate) fn suspension(locale: &Locale, line: &Line) -> Markup {
+pub(crate) fn suspension(locale: &Locale, line: &Line) -> Html {
     html! { @if line.is_suspended.is_some() { " " span.tag.bad { (locale.t("account-disabled")) } } }
 }
 
 /// A payer's lines of the month itself. Each opens to its bookings.
-pub(crate) fn itemised(locale: &Locale, statement: &Statement, entry: &PayerStatement) -> Markup {
+pub(crate) fn itemised(locale: &Locale, statement: &Statement, entry: &PayerStatement) -> Html {
     html! {
         @for line in entry.figures.lines.iter().filter(|line| is_shown(line)) {
             (with_bookings(locale, statement, entry, line))
@@ -187,7 +187,7 @@ pub(crate) fn with_bookings(
     statement: &Statement,
     entry: &PayerStatement,
     line: &Line,
-) -> Markup {
+) -> Html {
     let rows: Vec<_> = entry.figures.rows_of(line).collect();
     html! {
         @if rows.is_empty() {
@@ -202,12 +202,7 @@ pub(crate) fn with_bookings(
 }
 
 /// Such as "Mon 1 Mar, 09:00–12:00, Boardroom: 2 h +1 h".
-fn row_in_words(
-    locale: &Locale,
-    statement: &Statement,
-    entry: &PayerStatement,
-    row: &Row,
-) -> Markup {
+fn row_in_words(locale: &Locale, statement: &Statement, entry: &PayerStatement, row: &Row) -> Html {
     html! {
         (locale.short_date(row.date))
         @if let Some(zone) = statement.time_zones.get(&row.place.space) {
@@ -226,7 +221,7 @@ fn row_in_words(
 }
 
 /// For a payer: the links to their itemised file of a month.
-pub(crate) fn own_file_links(locale: &Locale, month: Month) -> Markup {
+pub(crate) fn own_file_links(locale: &Locale, month: Month) -> Html {
     let name = locale.t("statement-itemised");
     html! {
         p.links.files {
@@ -246,8 +241,8 @@ pub(crate) fn own_file_links(locale: &Locale, month: Month) -> Markup {
 fn corrections<'a>(
     locale: &Locale,
     entries: impl Iterator<Item = &'a PayerStatement>,
-    payer: impl Fn(&PayerStatement) -> Markup,
-) -> Markup {
+    payer: impl Fn(&PayerStatement) -> Html,
+) -> Html {
     let of_entry = |entry: &'a PayerStatement| {
         let lines = entry.figures.invoiced().filter(|line| line.advance.is_none());
         lines.filter_map(move |line| Some((entry, line.corrects?, line)))
@@ -293,13 +288,13 @@ fn corrections<'a>(
     }
 }
 
-pub(crate) fn closed_tag(locale: &Locale, statement: &Statement) -> Markup {
+pub(crate) fn closed_tag(locale: &Locale, statement: &Statement) -> Html {
     html! {
         @if statement.closed_at.is_some() { span.tag #closed { (locale.t("statement-closed")) } }
     }
 }
 
-pub(crate) fn customer_ref(locale: &Locale, entry: &PayerStatement) -> Markup {
+pub(crate) fn customer_ref(locale: &Locale, entry: &PayerStatement) -> Html {
     html! {
         @if let Some(number) = entry.customer_ref() {
             p.fine { (locale.t("customer-ref")) ": " span.user-text { (number) } }
@@ -308,11 +303,7 @@ pub(crate) fn customer_ref(locale: &Locale, entry: &PayerStatement) -> Markup {
 }
 
 /// One payer's part of a statement, with its corrections.
-pub(crate) fn card(
-    locale: &Locale,
-    statement: &Statement,
-    entry: Option<&PayerStatement>,
-) -> Markup {
+pub(crate) fn card(locale: &Locale, statement: &Statement, entry: Option<&PayerStatement>) -> Html {
     html! {
         section.card.stack #statement {
             h2 {

@@ -12,7 +12,7 @@ pub(crate) mod new_terms;
 pub(crate) mod team;
 
 use axum::extract::RawQuery;
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::{
     Allowance, AllowanceSource, DeskKind, MembershipPlan, Payer, Unit, Used,
 };
@@ -137,7 +137,7 @@ async fn month_with_amounts(
     caller: &Caller,
     month: Month,
     current: Month,
-) -> Result<Markup, Failure> {
+) -> Result<Html, Failure> {
     let locale = &ctx.locale;
     let own = ctx.service().own_invoice(caller, month).await?;
     let earlier = ctx.service().earlier_invoices(caller, current).await?;
@@ -157,7 +157,7 @@ async fn month_without_amounts(
     ctx: &PageContext,
     caller: &Caller,
     month: Month,
-) -> Result<Markup, Failure> {
+) -> Result<Html, Failure> {
     let locale = &ctx.locale;
     let statement = ctx.service().own_statement(caller, Consistency::LOCAL, month).await?.value;
     let own =
@@ -174,7 +174,7 @@ async fn month_without_amounts(
 
 /// Meters for other pages, with what is left in a month and a link here. Empty for a member without
 /// a plan, a team or a desk.
-pub(crate) async fn summary(ctx: &PageContext, month: Option<Month>) -> Result<Markup, Failure> {
+pub(crate) async fn summary(ctx: &PageContext, month: Option<Month>) -> Result<Html, Failure> {
     let Some(caller) = ctx.caller() else {
         return Ok(html! {});
     };
@@ -302,7 +302,7 @@ pub(crate) fn start_name(locale: &Locale, date: LocalDate) -> String {
 
 /// A month between the links to the one before and the one after, which set the parameter `month`
 /// of `url`.
-pub(crate) fn month_links(locale: &Locale, url: &str, month: Month) -> Markup {
+pub(crate) fn month_links(locale: &Locale, url: &str, month: Month) -> Html {
     html! {
         nav.tabs aria-label=(locale.t("usage-month")) {
             @for other in month.previous().into_iter().chain([month, month.next()]) {
@@ -391,7 +391,7 @@ fn terms(
     plan: &MembershipPlan,
     places: &[SpaceWithHalls],
     has_amounts: bool,
-) -> Markup {
+) -> Html {
     // A plan that lists nothing allows all. A plan may also list only things that have no name
     // here.
     let list = |allows_all: bool, names: Vec<String>| match (allows_all, names.is_empty()) {

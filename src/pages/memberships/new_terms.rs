@@ -1,6 +1,6 @@
 //! The choice between this month and the next, for allowances and for a team's own members.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::values::gate;
 
 use crate::shared::{
@@ -10,7 +10,7 @@ use crate::shared::{
 };
 
 /// The field that says with which month a change begins.
-pub(crate) fn choice(ctx: &PageContext, sent: Option<&Form>) -> Markup {
+pub(crate) fn choice(ctx: &PageContext, sent: Option<&Form>) -> Html {
     let locale = &ctx.locale;
     let options = [
         (String::new(), locale.t("terms-this-month")),
@@ -27,7 +27,7 @@ pub(crate) fn choice(ctx: &PageContext, sent: Option<&Form>) -> Markup {
 
 /// As [`choice`], for a member who accepts an invitation. They join from today, and change no day
 /// that is over.
-pub(crate) fn choice_of_joining(ctx: &PageContext) -> Markup {
+pub(crate) fn choice_of_joining(ctx: &PageContext) -> Html {
     if !ctx.service().is_enabled(gate::HAS_MEMBERSHIP_DATES) {
         return choice(ctx, None);
     }

@@ -4,7 +4,7 @@
 //! bookings.
 
 use axum::extract::{Path, RawQuery};
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::problem::{Code, Problem};
 use mesto_booking::model::{Overage, TeamInvitation, Unit, User};
 use mesto_booking::values::{Email, Month, Name, TeamInvitationId};
@@ -84,7 +84,7 @@ async fn page(ctx: &PageContext, query: &str, sent: Option<(&Form, &Problem)>) -
     Ok(Page::new(title, NavItem::Bookings, main).as_of(&found).status_of(problem).show(ctx))
 }
 
-fn invitation_card(ctx: &PageContext, invitation: &TeamInvitation, team: &Name) -> Markup {
+fn invitation_card(ctx: &PageContext, invitation: &TeamInvitation, team: &Name) -> Html {
     let locale = &ctx.locale;
     html! {
         section.card.invitation {
@@ -110,7 +110,7 @@ async fn managed(
     mine: &MyTeam,
     query: &str,
     sent: Option<(&Form, &Problem)>,
-) -> Result<Markup, PageError> {
+) -> Result<Html, PageError> {
     let caller = ctx.member()?.caller;
     let locale = &ctx.locale;
 
@@ -163,11 +163,7 @@ async fn managed(
 }
 
 /// The team's lines of a month, with their amounts where the space has prices.
-async fn statement_card(
-    ctx: &PageContext,
-    caller: &Caller,
-    month: Month,
-) -> Result<Markup, Failure> {
+async fn statement_card(ctx: &PageContext, caller: &Caller, month: Month) -> Result<Html, Failure> {
     let service = ctx.service();
     if !service.has_amounts() {
         let statement = service.own_statement(caller, Consistency::LOCAL, month).await?.value;
@@ -179,7 +175,7 @@ async fn statement_card(
 }
 
 /// The team's open invitations, and the form that sends another.
-fn invite_card(ctx: &PageContext, mine: &MyTeam, sent: Option<(&Form, &Problem)>) -> Markup {
+fn invite_card(ctx: &PageContext, mine: &MyTeam, sent: Option<(&Form, &Problem)>) -> Html {
     let locale = &ctx.locale;
     let sent = sent.filter(|(form, _)| form.path().ends_with("/invitations"));
     let problem = sent.map(|(_, problem)| problem);
@@ -231,7 +227,7 @@ fn invite_card(ctx: &PageContext, mine: &MyTeam, sent: Option<(&Form, &Problem)>
 fn member_row(
     ctx: &PageContext,
     TeamMember { user, has_left, used, charged }: &TeamMember,
-) -> Markup {
+) -> Html {
     let locale = &ctx.locale;
     let is_manager = !has_left && user.team.is_some_and(|team| team.is_manager);
 
@@ -295,7 +291,7 @@ fn member_row(
     }
 }
 
-fn booking_row(ctx: &PageContext, user: &User, shown: &ShownBooking) -> Markup {
+fn booking_row(ctx: &PageContext, user: &User, shown: &ShownBooking) -> Html {
     let details = &shown.details;
     let booking = &shown.details.booking;
     html! {

@@ -1,6 +1,6 @@
 //! The alert above a refused form.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::problem::Problem;
 use mesto_service::FieldError;
 
@@ -11,12 +11,12 @@ use super::{
 
 /// Renders the error of a whole form, for display above it. It links to the fields that show an
 /// error, and words the errors that no field shows.
-pub(crate) fn alert(ctx: &PageContext, problem: Option<&Problem>) -> Markup {
+pub(crate) fn alert(ctx: &PageContext, problem: Option<&Problem>) -> Html {
     alert_with(ctx, problem, &html! {})
 }
 
 /// As [`alert`], with further content.
-pub(crate) fn alert_with(ctx: &PageContext, problem: Option<&Problem>, more: &Markup) -> Markup {
+pub(crate) fn alert_with(ctx: &PageContext, problem: Option<&Problem>, more: &Html) -> Html {
     let Some(problem) = problem else {
         return html! {};
     };
@@ -34,9 +34,9 @@ pub(crate) fn alert_with(ctx: &PageContext, problem: Option<&Problem>, more: &Ma
 pub(crate) fn worded_alert(
     ctx: &PageContext,
     title: &str,
-    content: &Markup,
+    content: &Html,
     errors: &[FieldError],
-) -> Markup {
+) -> Html {
     // The form may be far down its page. From here, one Tab leads to the first wrong field's link.
     let takes_focus = !errors.is_empty();
     html! {

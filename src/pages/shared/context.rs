@@ -7,7 +7,7 @@ use axum::{
     http::{HeaderValue, request::Parts},
 };
 use base64::{Engine, prelude::BASE64_URL_SAFE_NO_PAD};
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::{App, problem::Problem};
 use mesto_booking::model::Role;
 use mesto_booking::values::TimeZoneName;
@@ -176,7 +176,7 @@ impl PageContext {
 
     /// The hidden fields of every form: the CSRF token, the idempotency key, and the page that
     /// holds it.
-    pub fn hidden_fields(&self) -> Markup {
+    pub fn hidden_fields(&self) -> Html {
         let key = random::<12>(self.service().entropy());
         html! {
             input type="hidden" name="form" value=(self.csrf_token());

@@ -3,7 +3,7 @@
 //! It lies inside the form that books, so the date that is shown is the date that is sent, with or
 //! without scripts. Its button sends that form too, and asks only for the form of another day.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::{
     Instant,
     values::{LocalDate, TimeZoneName},
@@ -24,7 +24,7 @@ pub(crate) fn is_browsing(value: &dyn Fn(&str) -> String) -> bool {
 }
 
 /// Renders the bar.
-pub(crate) fn show(ctx: &PageContext, date: LocalDate, today: LocalDate) -> Markup {
+pub(crate) fn show(ctx: &PageContext, date: LocalDate, today: LocalDate) -> Html {
     let field = Field::input("date", "date", ctx.locale.t("date"))
         .value(date.to_string())
         .attribute("min", today.min(date))

@@ -1,6 +1,6 @@
 //! A room's day as one bar: its opening hours from left to right, with the times that are taken.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::{
     Instant, Interval,
     values::{HOUR_MS, TimeZoneName},
@@ -19,7 +19,7 @@ pub(crate) fn show(
     open: Interval,
     taken: impl Iterator<Item = Interval>,
     now: Option<Instant>,
-) -> Markup {
+) -> Html {
     let percent = |ms: u64| {
         format!("{}.{}%", ms * 100 / open.length_ms(), ms * 1_000 / open.length_ms() % 10)
     };

@@ -4,7 +4,7 @@
 //! field therefore takes the current value and reverts nothing. An edited field keeps its input,
 //! with the other user's value shown beside it.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::problem::{Code, Problem};
 
 use super::{context::PageContext, field::Field, form::Form};
@@ -34,7 +34,7 @@ impl<'a> Draft<'a> {
 
     /// Renders the form's version: the one that its sender saw, or the current one after the form
     /// has reported a conflict.
-    pub(crate) fn version(self, name: &str, current: impl std::fmt::Display) -> Markup {
+    pub(crate) fn version(self, name: &str, current: impl std::fmt::Display) -> Html {
         if self.conflicting_form().is_some() {
             self.ctx.field_errors.note_merge();
         }
@@ -105,11 +105,7 @@ impl<'a> Draft<'a> {
     }
 
     /// Renders hidden inputs with the values that a field was first shown with.
-    pub(crate) fn shown<'v>(
-        self,
-        name: &str,
-        current: impl IntoIterator<Item = &'v str>,
-    ) -> Markup {
+    pub(crate) fn shown<'v>(self, name: &str, current: impl IntoIterator<Item = &'v str>) -> Html {
         let name = first(name);
         let values = match self.sent {
             Some((form, _)) if self.conflicting_form().is_none() => form.all(&name).to_vec(),
@@ -139,7 +135,7 @@ impl<'a> Draft<'a> {
         label: &str,
         options: impl IntoIterator<Item = (String, String)>,
         current: &str,
-    ) -> Markup {
+    ) -> Html {
         let options: Vec<_> = options.into_iter().collect();
         let word = options.iter().find(|(value, _)| value == current);
         let clash = self.clash(name, current, word.map_or(current, |(_, word)| word));
@@ -150,7 +146,7 @@ impl<'a> Draft<'a> {
 
     /// Renders a text field with its merged value, and the other user's value below it after a
     /// conflict.
-    pub(crate) fn field(self, field: Field, current: &str) -> Markup {
+    pub(crate) fn field(self, field: Field, current: &str) -> Html {
         let name = field.name().to_owned();
         let clash = self.clash(&name, current, current);
         let field = field.value(self.value(&name, current)).hint(clash);
@@ -158,7 +154,7 @@ impl<'a> Draft<'a> {
     }
 
     /// Renders a checkbox that sends `yes`, with its merged state.
-    pub(crate) fn checkbox(self, name: &str, label: impl Into<String>, current: bool) -> Markup {
+    pub(crate) fn checkbox(self, name: &str, label: impl Into<String>, current: bool) -> Html {
         let field = Field::checkbox(name, label, self.ticked(name, "yes", current));
         html! {
             (field.show(self.ctx, self.problem()))

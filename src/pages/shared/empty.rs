@@ -2,13 +2,13 @@
 //!
 //! It also tells an administrator where to go.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::{context::PageContext, links::with_query};
 
 /// Renders a sentence and links to the actions that fill the page, each a path and a message. The
 /// first link is the main one.
-pub(crate) fn empty_state(ctx: &PageContext, message: &str, links: &[(&str, &str)]) -> Markup {
+pub(crate) fn empty_state(ctx: &PageContext, message: &str, links: &[(&str, &str)]) -> Html {
     let locale = &ctx.locale;
     html! {
         section.empty {
@@ -24,7 +24,7 @@ pub(crate) fn empty_state(ctx: &PageContext, message: &str, links: &[(&str, &str
     }
 }
 
-pub(crate) fn no_spaces(ctx: &PageContext) -> Markup {
+pub(crate) fn no_spaces(ctx: &PageContext) -> Html {
     if ctx.admin().is_ok() {
         let links = [("/admin/setup/space", "space-make")];
         empty_state(ctx, "empty-spaces", &links)
@@ -33,7 +33,7 @@ pub(crate) fn no_spaces(ctx: &PageContext) -> Markup {
     }
 }
 
-pub(crate) fn no_desks(ctx: &PageContext, slug: &str) -> Markup {
+pub(crate) fn no_desks(ctx: &PageContext, slug: &str) -> Html {
     if ctx.admin().is_ok() {
         let path = with_query("/admin/setup/halls", [("space", slug.to_owned())]);
         empty_state(ctx, "empty-desks", &[(&path, "empty-add-desks")])

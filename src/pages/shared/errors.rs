@@ -10,7 +10,7 @@ use axum::{
     http::{HeaderValue, Response, header},
     response::IntoResponse,
 };
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::{
     ErrorPage,
     problem::{Code, Outcome, Problem},
@@ -79,7 +79,7 @@ impl RetryForm {
         Some(Box::new(Self { path: form.path().to_owned(), pairs: pairs.collect(), token }))
     }
 
-    fn fields(&self) -> Markup {
+    fn fields(&self) -> Html {
         html! {
             input type="hidden" name="form" value=(self.token);
             @for (name, value) in &self.pairs { input type="hidden" name=(name) value=(value); }
@@ -167,7 +167,7 @@ fn page(
 
     let legal_links = original.extensions().get::<LegalLinks>().cloned().unwrap_or_default();
     let document = layout::document(locale, ctx, &legal_links, &page);
-    let mut response = layout::html_response(code.status(), &document);
+    let mut response = layout::html_response(code.status(), document);
     let headers = response.headers_mut();
     if is_read && code.retryable() {
         layout::set_refresh_header(headers);
@@ -188,7 +188,7 @@ fn actions(
     problem: &Problem,
     retry: Option<&RetryForm>,
     is_read: bool,
-) -> Markup {
+) -> Html {
     let code = problem.code();
     // Kept input without a token has its own link to the sign-in page.
     let has_sign_in_link = retry.is_some_and(|retry| retry.token.is_empty());
@@ -223,7 +223,7 @@ fn actions(
 
 /// Tells a signed-out visitor that members may see more, with the link that signs in and comes
 /// back. A member who must still verify their address is told so instead.
-pub(crate) fn sign_in_hint(ctx: &PageContext) -> Markup {
+pub(crate) fn sign_in_hint(ctx: &PageContext) -> Html {
     if ctx.caller().is_some_and(|caller| caller.is_former_member) {
         return html! { p { (ctx.locale.t("membership-ended-why")) } };
     }
@@ -240,7 +240,7 @@ pub(crate) fn sign_in_hint(ctx: &PageContext) -> Markup {
 }
 
 /// The link that leads out of a problem, if one does.
-pub(crate) fn next_step(ctx: &PageContext, problem: &Problem) -> Markup {
+pub(crate) fn next_step(ctx: &PageContext, problem: &Problem) -> Html {
     let (link, label) = match problem.code() {
         Code::SignInTooOld => (links::replacing(&ctx.sign_in(), "again", Some("1")), "sign-in"),
         Code::EmailUnverified if !problem.is_anothers() => ("/profile".to_owned(), "email-verify"),
@@ -250,7 +250,7 @@ pub(crate) fn next_step(ctx: &PageContext, problem: &Problem) -> Markup {
 }
 
 /// Offers to send a form of another session again.
-fn kept_input(ctx: &PageContext, retry: &RetryForm) -> Markup {
+fn kept_input(ctx: &PageContext, retry: &RetryForm) -> Html {
     let locale = &ctx.locale;
     html! {
         form.stack #kept-input method="post" action=(retry.path) {
@@ -273,7 +273,7 @@ fn kept_input(ctx: &PageContext, retry: &RetryForm) -> Markup {
 }
 
 /// A link from an expired form back to its page, or to sign-in for a visitor who is signed out.
-fn back_link(ctx: &PageContext) -> Markup {
+fn back_link(ctx: &PageContext) -> Html {
     let locale = &ctx.locale;
     html! {
         @if matches!(ctx.visitor, SignInState::Anonymous) {

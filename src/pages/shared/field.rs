@@ -8,7 +8,7 @@
 
 use std::fmt::{Display, Write};
 
-use maud::{Markup, PreEscaped, html};
+use maud::{Html, ToHtml as _, html};
 use mesto_api::problem::{Code, Problem};
 use mesto_service::FieldError;
 use mesto_service::shared::MAX_PASSWORD_CHARS;
@@ -48,10 +48,10 @@ enum Control {
     Input(&'static str),
     TextArea,
     /// A `select` with these options.
-    Select(Markup),
+    Select(Html),
     Checkbox,
     /// A `fieldset` around these controls.
-    Group(Markup),
+    Group(Html),
 }
 
 impl Field {
@@ -106,7 +106,7 @@ impl Field {
     }
 
     /// A `select` whose options are already rendered, for example in groups.
-    pub(crate) fn select_of(name: &str, label: impl Into<String>, options: Markup) -> Self {
+    pub(crate) fn select_of(name: &str, label: impl Into<String>, options: Html) -> Self {
         Self::new(Control::Select(options), name, label)
     }
 
@@ -116,7 +116,7 @@ impl Field {
     }
 
     /// A `fieldset` of checkboxes or fields. It shows the errors that those inside it have not.
-    pub(crate) fn group(name: &str, legend: impl Into<String>, content: Markup) -> Self {
+    pub(crate) fn group(name: &str, legend: impl Into<String>, content: Html) -> Self {
         Self::new(Control::Group(content), name, legend)
     }
 
@@ -204,7 +204,7 @@ impl Field {
     }
 
     /// Renders the field, with its errors among those of `problem`.
-    pub(crate) fn show(mut self, ctx: &PageContext, problem: Option<&Problem>) -> Markup {
+    pub(crate) fn show(mut self, ctx: &PageContext, problem: Option<&Problem>) -> Html {
         let is_group = matches!(self.control, Control::Group(_));
         let mut own_errors = self.errors_in(problem);
         if is_group {
@@ -306,7 +306,7 @@ impl Field {
     }
 
     /// Templates cannot name attributes at run time, so the control's tag is written here.
-    fn control(&self) -> Markup {
+    fn control(&self) -> Html {
         let mut attributes = String::new();
         if !matches!(self.control, Control::Group(_)) {
             let _ = write!(attributes, " name=\"{}\"", escaped(&self.name));
@@ -324,13 +324,15 @@ impl Field {
             };
         }
 
-        PreEscaped(match &self.control {
+        Html::from_already_escaped(match &self.control {
             Control::Input(kind) => format!("<input type=\"{kind}\"{attributes}>"),
             Control::Checkbox => format!("<input type=\"checkbox\"{attributes}>"),
-            Control::Select(options) => format!("<select{attributes}>{}</select>", options.0),
+            Control::Select(options) => {
+                format!("<select{attributes}>{}</select>", options.clone().into_string())
+            }
             Control::Group(content) => {
-                let legend = html! { legend class=[self.label_class()] { (self.label) } };
-                format!("<fieldset{attributes}>{}{}</fieldset>", legend.0, content.0)
+                let inner = html! { legend class=[self.label_class()] { (self.label) } (content) };
+                format!("<fieldset{attributes}>{}</fieldset>", inner.into_string())
             }
             Control::TextArea => {
                 // Browsers drop a line break that follows the tag.
@@ -342,5 +344,5 @@ impl Field {
 }
 
 fn escaped(text: &str) -> String {
-    html! { (text) }.0
+    text.to_html().into_string()
 }

@@ -5,12 +5,9 @@
 //! link to each marked field, and with the text of each error that no field has shown. So a refusal
 //! is never lost because a form names its field otherwise than the API does.
 
-use std::{
-    borrow::Cow,
-    sync::{Mutex, MutexGuard, PoisonError},
-};
+use std::sync::{Mutex, MutexGuard, PoisonError};
 
-use maud::{Markup, PreEscaped, html};
+use maud::{Html, html};
 use mesto_booking::model::Invalid;
 use mesto_service::FieldError;
 
@@ -98,9 +95,9 @@ struct Rendered {
 
 impl FieldErrors {
     /// Returns the gap for the list of these errors.
-    pub(super) fn gap_for(&self, errors: &[FieldError]) -> Markup {
+    pub(super) fn gap_for(&self, errors: &[FieldError]) -> Html {
         self.lock().errors.extend_from_slice(errors);
-        PreEscaped(GAP.to_owned())
+        Html::from_already_escaped_const(GAP)
     }
 
     pub(super) fn mark(&self, field: MarkedField) {
@@ -118,10 +115,11 @@ impl FieldErrors {
     }
 
     /// Fills the alert's gap in a page's content, and unfolds whatever hides an error.
-    pub(super) fn complete<'a>(&self, locale: &Locale, main: &'a str) -> PreEscaped<Cow<'a, str>> {
+    pub(super) fn complete(&self, locale: &Locale, main: Html) -> Html {
+        let main = main.into_string();
         let Rendered { errors, mut fields, is_merged } = std::mem::take(&mut *self.lock());
         if errors.is_empty() && fields.is_empty() && !main.contains(GAP) {
-            return PreEscaped(Cow::Borrowed(main));
+            return Html::from_already_escaped(main);
         }
 
         // A field may have been rendered ahead of its turn, or not have been used at all.
@@ -149,8 +147,8 @@ impl FieldErrors {
                 }
             }
         };
-        let filled = main.replacen(GAP, &list.0, 1).replace(GAP, "");
-        PreEscaped(Cow::Owned(unfold_errors(&filled)))
+        let filled = main.replacen(GAP, &list.into_string(), 1).replace(GAP, "");
+        Html::from_already_escaped(unfold_errors(&filled))
     }
 
     fn lock(&self) -> MutexGuard<'_, Rendered> {
@@ -206,10 +204,10 @@ mod tests {
                 }
             }
         };
-        let unfolded = unfold_errors(&page(false).0);
+        let unfolded = unfold_errors(&page(false).into_string());
         let openings = |page: &str| page.split("<details").skip(1).map(is_open).collect::<Vec<_>>();
         assert_eq!(openings(&unfolded), [false, true, true, true, false]);
-        assert_eq!(unfold_errors(&page(true).0), page(true).0);
+        assert_eq!(unfold_errors(&page(true).into_string()), page(true).into_string());
     }
 
     #[test]
@@ -227,7 +225,7 @@ mod tests {
         }
 
         let main = html! { (gap) input id="name"; };
-        let page = rendered.complete(&locale, &main.0).0;
+        let page = rendered.complete(&locale, main).into_string();
         assert!(page.contains("<a href=\"#name\">") && !page.contains("#left_out"), "{page}");
         assert!(page.contains("too short") && page.contains("too long"), "{page}");
         assert!(!page.contains("fill in"), "{page}");

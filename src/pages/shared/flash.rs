@@ -9,7 +9,7 @@ use axum::{
     http::{HeaderMap, Response, Uri, header::SET_COOKIE},
 };
 use base64::{Engine, prelude::BASE64_URL_SAFE_NO_PAD};
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::Instant;
 use mesto_booking::model::Booking;
 use mesto_service::shared::entropy::random;
@@ -204,7 +204,7 @@ impl Flash {
         })
     }
 
-    pub(super) fn show(&self, ctx: &PageContext) -> Markup {
+    pub(super) fn show(&self, ctx: &PageContext) -> Html {
         if self.is_outdated(ctx) {
             return html! {};
         }
@@ -246,7 +246,7 @@ impl Undo {
         self.deadline_ms.is_some_and(|deadline_ms| deadline_ms < ctx.service().now_ms())
     }
 
-    fn show(&self, ctx: &PageContext) -> Markup {
+    fn show(&self, ctx: &PageContext) -> Html {
         let now_ms = ctx.service().now_ms();
         let left_ms = self.deadline_ms.map(|deadline_ms| deadline_ms.saturating_sub(now_ms));
         html! {

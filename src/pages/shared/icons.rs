@@ -1,9 +1,9 @@
 //! The icons of the pages, the sign of Mesto, and a person's initials.
 
-use maud::{Markup, PreEscaped, html};
+use maud::{Html, html};
 
 /// The sign of Mesto: a place marked on a plan.
-pub fn mark() -> Markup {
+pub fn mark() -> Html {
     html! {
         svg.mark viewBox="0 0 32 32" aria-hidden="true" {
             rect x="2" y="12" width="28" height="12" rx="4" {}
@@ -14,7 +14,7 @@ pub fn mark() -> Markup {
 }
 
 /// A small picture beside a word; it says nothing that the word does not.
-pub fn icon(name: &str) -> Markup {
+pub fn icon(name: &str) -> Html {
     let path = match name {
         "plan" => "M3 6.5 9 4l6 2.5L21 4v13.5L15 20l-6-2.5L3 20zM9 4v13.5M15 6.5V20",
         "home" => "M4 11 12 4l8 7v9h-5.5v-6h-5v6H4z",
@@ -70,7 +70,7 @@ pub fn icon(name: &str) -> Markup {
         _ => "M12 12m-3 0a3 3 0 1 0 6 0 3 3 0 1 0-6 0",
     };
     html! {
-        svg.icon viewBox="0 0 24 24" aria-hidden="true" { path d=(PreEscaped(path)) {} }
+        svg.icon viewBox="0 0 24 24" aria-hidden="true" { path d=(path) {} }
     }
 }
 

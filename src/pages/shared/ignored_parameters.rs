@@ -3,7 +3,7 @@
 //! An old or typed link may name a zone that is gone or an impossible date, and its reader must not
 //! mistake the unfiltered result for the one they asked for.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::locale::Locale;
 
@@ -43,7 +43,7 @@ impl IgnoredParams {
     }
 
     /// Renders the notice above the results, or nothing if all parameters were valid.
-    pub fn show(&self, locale: &Locale) -> Markup {
+    pub fn show(&self, locale: &Locale) -> Html {
         html! {
             @if !self.0.is_empty() {
                 p.banner.moving role="status" { span {

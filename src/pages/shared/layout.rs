@@ -5,7 +5,7 @@ use axum::{
     http::{HeaderMap, HeaderName, HeaderValue, Response, StatusCode, header},
     response::IntoResponse,
 };
-use maud::{DOCTYPE, Markup, html};
+use maud::{DOCTYPE, Html, html};
 use mesto_api::middleware::{Rendered, ResponseIndex};
 use mesto_api::problem::Problem;
 use mesto_booking::model::{Branding, LegalLinks, Role};
@@ -51,7 +51,7 @@ pub enum NavItem {
 pub struct Page {
     pub title: String,
     pub place: NavItem,
-    pub main: Markup,
+    pub main: Html,
     /// Scripts that it needs, by name.
     pub scripts: &'static [&'static str],
     /// The log index that it reflects.
@@ -67,7 +67,7 @@ pub struct Page {
 
 impl Page {
     /// A page with this title and navigation item, and nothing special.
-    pub fn new(title: impl Into<String>, place: NavItem, main: Markup) -> Self {
+    pub fn new(title: impl Into<String>, place: NavItem, main: Html) -> Self {
         Self {
             title: title.into(),
             place,
@@ -132,7 +132,7 @@ impl Page {
         let links = ctx.service().local_legal_links();
         let document = document(&ctx.locale, Some(ctx), &links, &self);
 
-        let mut response = html_response(self.status, &document);
+        let mut response = html_response(self.status, document);
         if let Some(index) = self.index {
             response.extensions_mut().insert(ResponseIndex(index));
         }
@@ -152,8 +152,8 @@ pub(crate) fn set_refresh_header(headers: &mut HeaderMap) {
 
 /// An HTML response with the security headers. It is marked as rendered, so that the middleware
 /// does not replace it.
-pub(crate) fn html_response(status: StatusCode, markup: &Markup) -> Response<Body> {
-    let mut response = Response::new(Body::from(markup.0.clone()));
+pub(crate) fn html_response(status: StatusCode, document: Html) -> Response<Body> {
+    let mut response = Response::new(Body::from(document.into_string()));
     *response.status_mut() = status;
     let headers = response.headers_mut();
     headers.insert(header::CONTENT_TYPE, HeaderValue::from_static("text/html; charset=utf-8"));
@@ -195,7 +195,7 @@ pub(crate) fn document(
     ctx: Option<&PageContext>,
     links: &LegalLinks,
     page: &Page,
-) -> Markup {
+) -> Html {
     let theme = (locale.theme != Theme::Auto).then(|| locale.theme.name());
     let branding = ctx.map_or_else(Branding::default, |ctx| ctx.service().local_branding());
     let logo = branding.logo.map(logo_url);
@@ -224,7 +224,7 @@ pub(crate) fn document(
                     }
                     @if let Some(ctx) = ctx && let Some(flash) = &ctx.flash { (flash.show(ctx)) }
                     @match ctx {
-                        Some(ctx) => (ctx.field_errors.complete(locale, &page.main.0)),
+                        Some(ctx) => (ctx.field_errors.complete(locale, page.main.clone())),
                         None => (page.main),
                     }
                 }
@@ -237,7 +237,7 @@ pub(crate) fn document(
 }
 
 /// The `head` element: metadata, fonts, styles, icons and scripts. `logo` is the logo's URL.
-fn head(locale: &Locale, page: &Page, branding: &Branding, logo: Option<&str>) -> Markup {
+fn head(locale: &Locale, page: &Page, branding: &Branding, logo: Option<&str>) -> Html {
     html! {
         head {
             meta charset="utf-8";
@@ -298,7 +298,7 @@ fn top_bar(
     ctx: Option<&PageContext>,
     place: NavItem,
     branding: &Branding,
-) -> Markup {
+) -> Html {
     let item = |at: NavItem, to: &str, id: &str, picture: &str| {
         html! {
             a href=(to) aria-current=[(at == place).then_some("page")] {
@@ -346,7 +346,7 @@ fn top_bar(
 }
 
 /// The footer. With a context it has the form that chooses the language and the theme.
-fn footer(locale: &Locale, ctx: Option<&PageContext>, links: &LegalLinks) -> Markup {
+fn footer(locale: &Locale, ctx: Option<&PageContext>, links: &LegalLinks) -> Html {
     html! {
         footer.foot {
             @if let Some(ctx) = ctx {

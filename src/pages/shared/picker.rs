@@ -4,7 +4,7 @@
 //! of a name to tell one person. The service decides who can be found.
 
 use axum::{Json, extract::RawQuery, http::header, response::IntoResponse};
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::problem::Problem;
 use mesto_booking::values::UserId;
 use mesto_service::shared::{PersonSearch, text};
@@ -26,7 +26,7 @@ pub(crate) struct Picker<'a> {
 }
 
 impl Picker<'_> {
-    pub(crate) fn show(&self, ctx: &PageContext, problem: Option<&Problem>) -> Markup {
+    pub(crate) fn show(&self, ctx: &PageContext, problem: Option<&Problem>) -> Html {
         // A front desk that may not search members would find only the few who have agreed to be
         // shown.
         let by_name = ctx.staff().is_err()

@@ -1,6 +1,6 @@
 //! Parts of a dense table: headings that sort, and the links to other pages.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::{context::PageContext, links};
 
@@ -15,7 +15,7 @@ pub(crate) struct Sorting<'a> {
 }
 
 impl Sorting<'_> {
-    pub(crate) fn heading(self, column: &str, label: &str) -> Markup {
+    pub(crate) fn heading(self, column: &str, label: &str) -> Html {
         let is_current = column == self.column;
         let order = is_current.then_some(if self.descending { "descending" } else { "ascending" });
         let next =
@@ -35,7 +35,7 @@ pub(crate) fn pager(
     offset: usize,
     size: usize,
     total: usize,
-) -> Markup {
+) -> Html {
     let locale = &ctx.locale;
     let end = offset.saturating_add(size).min(total);
     let link = |offset: usize| links::replacing(url, "offset", Some(&offset.to_string()));

@@ -1,7 +1,7 @@
 //! "Any free desk": one tap books a desk for the time and the filters that the page shows.
 
 use axum::extract::Path;
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::{DeskKind, Space};
 use mesto_service::Failure;
 use mesto_service::shared::entropy::random;
@@ -19,7 +19,7 @@ use crate::{
 };
 
 /// `query` says which time is meant. Without it, the query of the page that holds the button does.
-pub(crate) fn button(ctx: &PageContext, space: &Space, query: Option<&str>) -> Markup {
+pub(crate) fn button(ctx: &PageContext, space: &Space, query: Option<&str>) -> Html {
     html! {
         @if ctx.caller().is_some() {
             form.any-desk method="post" action={ "/spaces/" (space.details.slug) "/any-desk" }

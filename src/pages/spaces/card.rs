@@ -3,7 +3,7 @@
 //! `assets/desk-card.js` fills it. Without scripts it stays hidden, and each desk is a link to the
 //! booking sheet.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::DeskKind;
 
 use super::search::Search;
@@ -16,7 +16,7 @@ use crate::{
 const TIME_MARK: &str = "\u{fffc}";
 
 impl Search<'_> {
-    pub(super) fn card(&self) -> Markup {
+    pub(super) fn card(&self) -> Html {
         let locale = &self.ctx.locale;
         let never = if self.day().opens.is_some() { "free-not-yet" } else { "free-never" };
 
@@ -45,7 +45,7 @@ impl Search<'_> {
     }
 
     /// The script gives each link the desk and the time.
-    fn card_links(&self) -> Markup {
+    fn card_links(&self) -> Html {
         let locale = &self.ctx.locale;
         let path = self.view().path();
 
@@ -60,7 +60,7 @@ impl Search<'_> {
         }
     }
 
-    fn card_form(&self) -> Markup {
+    fn card_form(&self) -> Html {
         let ctx = self.ctx;
         let view = self.view();
         let (action, id) = match self.params.moving {

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::Space;
 use mesto_booking::values::LocalDate;
 use mesto_service::shared::Schedule;
@@ -40,7 +40,7 @@ fn window(day: &Day, length: u32) -> Vec<LocalDate> {
 }
 
 impl Search<'_> {
-    pub(super) fn day_strip(&self) -> Markup {
+    pub(super) fn day_strip(&self) -> Html {
         let spaces = self.spaces_by_zone();
         let schedules: Vec<_> = spaces.iter().flat_map(Schedule::of).collect();
         let narrow = window(self.day(), NARROW_DAYS);
@@ -79,7 +79,7 @@ impl Search<'_> {
 
     /// `data-own` names the one query parameter that a link sets. When the filter changes,
     /// `plan.js` rewrites the link's other parameters and keeps that one.
-    fn day_link(&self, date: LocalDate, opening: Opening, is_near: bool) -> Markup {
+    fn day_link(&self, date: LocalDate, opening: Opening, is_near: bool) -> Html {
         let locale = &self.ctx.locale;
         let day = self.day();
         let is_booked = self.own_on(date).next().is_some();
@@ -112,7 +112,7 @@ impl Search<'_> {
     }
 
     /// A form of its own, so that a date which is being typed changes nothing else on the page.
-    fn date_picker(&self) -> Markup {
+    fn date_picker(&self) -> Html {
         let locale = &self.ctx.locale;
         let day = self.day();
         let others = DayParams { date: None, ..self.params.clone() };

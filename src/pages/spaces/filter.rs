@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::{DeskKind, Zone};
 use mesto_booking::values::Amenity;
 use mesto_service::shared::collation::sorted_by_name;
@@ -11,14 +11,14 @@ use super::{DayParams, DayView, ViewMode, choice::clock, feature_name, search::S
 use crate::shared::{dates, field::Field, layout::icon};
 
 /// Carries parameters through a form that has no fields for them.
-pub(super) fn hidden_fields(params: &DayParams) -> Markup {
+pub(super) fn hidden_fields(params: &DayParams) -> Html {
     html! {
         @for (name, value) in params.pairs() { input type="hidden" name=(name) value=(value); }
     }
 }
 
 impl Search<'_> {
-    pub(super) fn filter(&self) -> Markup {
+    pub(super) fn filter(&self) -> Html {
         let locale = &self.ctx.locale;
         let view = self.view();
         let without_fields = DayParams {
@@ -63,7 +63,7 @@ impl Search<'_> {
     }
 
     /// The filters by kind, zone and feature, if the hall has any.
-    fn more_filters(&self) -> Markup {
+    fn more_filters(&self) -> Html {
         let locale = &self.ctx.locale;
         let params = &self.params;
         let view = self.view();
@@ -92,7 +92,7 @@ impl Search<'_> {
         }
     }
 
-    fn kind_tabs(&self, kinds: &BTreeSet<DeskKind>) -> Markup {
+    fn kind_tabs(&self, kinds: &BTreeSet<DeskKind>) -> Html {
         let locale = &self.ctx.locale;
         let tab = |kind: Option<DeskKind>, name: String| {
             let params = DayParams { kind, ..self.params.clone() };
@@ -113,7 +113,7 @@ impl Search<'_> {
         }
     }
 
-    fn zone_field(&self, zones: &[Zone]) -> Markup {
+    fn zone_field(&self, zones: &[Zone]) -> Html {
         let locale = &self.ctx.locale;
         let zones = sorted_by_name(zones, |zone| zone.name.as_str());
         let named = zones.into_iter().map(|zone| (zone.id.to_string(), zone.name.to_string()));
@@ -123,7 +123,7 @@ impl Search<'_> {
         Field::select("zone", locale.t("zone"), options, chosen).show(self.ctx, None)
     }
 
-    fn feature_chips(&self, features: BTreeSet<&Amenity>) -> Markup {
+    fn feature_chips(&self, features: BTreeSet<&Amenity>) -> Html {
         html! {
             fieldset.chips {
                 legend { (self.ctx.locale.t("features")) }
@@ -139,7 +139,7 @@ impl Search<'_> {
     }
 
     /// The link from the plan to the list, or back.
-    fn view_switch(&self) -> Markup {
+    fn view_switch(&self) -> Html {
         let (shape, picture) = match self.params.shape {
             ViewMode::Table => (ViewMode::Plan, "plan"),
             ViewMode::Plan | ViewMode::Timeline => (ViewMode::Table, "list"),
@@ -161,7 +161,7 @@ impl Search<'_> {
 
 impl DayView<'_> {
     /// From when to when, as fields of a form.
-    pub(crate) fn times(&self) -> Markup {
+    pub(crate) fn times(&self) -> Html {
         let day = self.day;
         html! {
             @if let Some(chosen) = self.chosen {
@@ -174,7 +174,7 @@ impl DayView<'_> {
     }
 
     /// A list of clock times. `name` is both the field's name and the id of its label.
-    fn time(&self, name: &str, minutes: &BTreeSet<u16>, chosen: Option<u16>) -> Markup {
+    fn time(&self, name: &str, minutes: &BTreeSet<u16>, chosen: Option<u16>) -> Html {
         let locale = &self.ctx.locale;
         let options = minutes.iter().map(|minute| (clock(*minute), locale.minute(*minute)));
         let chosen = chosen.map(clock).unwrap_or_default();
@@ -183,7 +183,7 @@ impl DayView<'_> {
 
     /// The choice of the last day, where a booking can last over midnight. It counts from the date,
     /// so it moves with that.
-    fn end_day(&self, choices: &BTreeSet<u8>, chosen: u8) -> Markup {
+    fn end_day(&self, choices: &BTreeSet<u8>, chosen: u8) -> Html {
         if choices.len() < 2 {
             return html! {};
         }

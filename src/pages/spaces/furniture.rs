@@ -4,7 +4,7 @@
 //! kind, and shrink together until no two of them touch. The editor's `assets/floor.js` and
 //! `assets/furniture.js` draw the same.
 
-use maud::{Markup, Render, html};
+use maud::{Html, Output, ToHtml, html};
 use mesto_booking::model::{Desk, DeskKind, Size};
 
 use super::DeskState;
@@ -43,7 +43,7 @@ impl Shape {
     /// Draws the chair, the desk top, the items on it and the marks of all states.
     /// The style sheet shows only the marks of the current state. A desk whose state no script
     /// changes has that as `fixed`, and leaves out what stays hidden.
-    pub(super) fn draw(self, features: &[&str], rotation: u16, fixed: Option<DeskState>) -> Markup {
+    pub(super) fn draw(self, features: &[&str], rotation: u16, fixed: Option<DeskState>) -> Html {
         let has_sign = !matches!(fixed, Some(DeskState::Free | DeskState::Taken));
         let turn = (rotation != 0).then(|| format!("rotate({rotation})"));
         let back = (rotation != 0).then(|| format!("rotate(-{rotation})"));
@@ -90,14 +90,14 @@ impl Shape {
 /// float.
 struct Units(f64);
 
-impl Render for Units {
-    fn render_to(&self, buffer: &mut String) {
+impl ToHtml for Units {
+    fn append_html_to(&self, output: &mut Output) {
         #[expect(clippy::cast_possible_truncation, reason = "it is compared below")]
         let whole = self.0 as i32;
         if f64::from(whole) == self.0 {
-            whole.render_to(buffer);
+            output.push(whole);
         } else {
-            self.0.render_to(buffer);
+            output.push(self.0);
         }
     }
 }
@@ -156,7 +156,7 @@ pub(super) fn footprint(desk: &Desk, scale: f64) -> (f64, f64, f64, f64) {
 
 /// A desk's label, in one or two lines and as large as its top allows. A room has its capacity
 /// below.
-pub(super) fn label(desk: &Desk) -> Markup {
+pub(super) fn label(desk: &Desk) -> Html {
     let shape = Shape::of(desk);
     let mut width = 2.0 * shape.half_width;
     let mut height = 2.0 * shape.half_depth;

@@ -1,7 +1,7 @@
 //! Rooms and parking spaces on the pages: their words, and the tabs that choose a kind.
 
 use fluent_bundle::FluentValue;
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::problem::{Code, Problem};
 use mesto_booking::model::{Desk, DeskKind};
 
@@ -52,7 +52,7 @@ pub(crate) fn kind_switch(
     kinds: &[DeskKind],
     chosen: DeskKind,
     link: impl Fn(DeskKind) -> String,
-) -> Markup {
+) -> Html {
     html! {
         @if kinds.len() > 1 {
             nav.tabs.kind-switch aria-label=(locale.t("desk-kind")) {

@@ -1,6 +1,6 @@
 //! The one line above the desks that says why they cannot be booked, or that the visitor has one.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_service::use_cases::BookingWithPlace;
 
 use super::{
@@ -10,14 +10,14 @@ use super::{
 };
 
 impl Search<'_> {
-    pub(super) fn note(&self) -> Markup {
+    pub(super) fn note(&self) -> Html {
         let first_own = || self.own_on(self.day().date).next();
         let reminder = || Some(self.own_note(first_own()?, "find-own"));
         self.obstacle().or_else(reminder).unwrap_or_default()
     }
 
     /// What keeps the visitor from every desk at the chosen time, other than that all are taken.
-    pub(super) fn obstacle(&self) -> Option<Markup> {
+    pub(super) fn obstacle(&self) -> Option<Html> {
         let locale = &self.ctx.locale;
         let view = self.view();
         let chosen = self.chosen.and_then(TimeRange::interval)?;
@@ -51,7 +51,7 @@ impl Search<'_> {
         Some(html! { p.find-note { (why) } })
     }
 
-    fn own_note(&self, own: &BookingWithPlace, id: &str) -> Markup {
+    fn own_note(&self, own: &BookingWithPlace, id: &str) -> Html {
         let details = &own.shown.details;
         let with = [
             ("desk", own.desk.label.to_string().into()),

@@ -1,6 +1,6 @@
 //! The frame of the desk search: its head line, the desks, and the links to other ways of booking.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::{DeskKind, Hall, Space};
 use mesto_service::use_cases::BookingWithPlace;
 
@@ -9,7 +9,7 @@ use crate::shared::{empty, layout::icon, links};
 
 impl Search<'_> {
     /// The content of the page. `spaces` are all that the visitor may see.
-    pub(super) fn main(&self, spaces: &[Space]) -> Markup {
+    pub(super) fn main(&self, spaces: &[Space]) -> Html {
         let view = self.view();
         let day = view.day;
         let has_desks = !day.halls.is_empty() && self.chosen.is_some();
@@ -53,7 +53,7 @@ impl Search<'_> {
         }
     }
 
-    fn head(&self, spaces: &[Space]) -> Markup {
+    fn head(&self, spaces: &[Space]) -> Html {
         let locale = &self.ctx.locale;
         let view = self.view();
 
@@ -73,7 +73,7 @@ impl Search<'_> {
     }
 
     /// The name of the space, which opens the menu of the spaces.
-    fn space_switch(&self, spaces: &[Space]) -> Markup {
+    fn space_switch(&self, spaces: &[Space]) -> Html {
         let shown = &self.day().space;
         let link_to = |space: &Space| {
             let date = self.params.date.map(|date| date.to_string()).unwrap_or_default();
@@ -95,7 +95,7 @@ impl Search<'_> {
     }
 
     /// The menu of the halls, or the name of the only one.
-    fn hall_switch(&self, shown: &Hall) -> Markup {
+    fn hall_switch(&self, shown: &Hall) -> Html {
         let halls = &self.day().halls;
         if halls.len() == 1 {
             return html! { p.hall-name { (shown.name) } };
@@ -122,7 +122,7 @@ impl Search<'_> {
         }
     }
 
-    fn moving_banner(&self, moving: &BookingWithPlace) -> Markup {
+    fn moving_banner(&self, moving: &BookingWithPlace) -> Html {
         let locale = &self.ctx.locale;
         let booking = &moving.shown.details.booking;
         let when = locale.short_interval(booking.interval, &moving.shown.details.time_zone);
@@ -139,7 +139,7 @@ impl Search<'_> {
     }
 
     /// How many desks are free, and the button that books any of them.
-    fn summary_line(&self) -> Markup {
+    fn summary_line(&self) -> Html {
         let view = self.view();
         let query = self.exact_params().link(&view.path());
 
@@ -157,7 +157,7 @@ impl Search<'_> {
 
     /// The links to other pages, for the time that is shown. `data-takes` says what `plan.js` keeps
     /// in step: the filters, the chosen desk, or both.
-    fn other_ways(&self) -> Markup {
+    fn other_ways(&self) -> Html {
         let locale = &self.ctx.locale;
         let view = self.view();
         let is_new = self.moving.is_none();
@@ -193,7 +193,7 @@ impl Search<'_> {
         }
     }
 
-    fn way(&self, page: &str, takes: &str, picture: &str, id: &str) -> Markup {
+    fn way(&self, page: &str, takes: &str, picture: &str, id: &str) -> Html {
         let mut pairs = Vec::new();
         if takes.contains("filters") {
             pairs = DayParams { names_shape: false, ..self.exact_params() }.pairs();
@@ -214,7 +214,7 @@ impl Search<'_> {
     }
 
     /// The notice that the space is closed on the day, with a link to the next open one.
-    fn closed_notice(&self) -> Markup {
+    fn closed_notice(&self) -> Html {
         let locale = &self.ctx.locale;
         let why = match self.day().closure.clone().flatten() {
             Some(reason) => {

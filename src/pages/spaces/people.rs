@@ -3,7 +3,7 @@
 //! It shows who is in a space on a day, and the free desk nearest to one of them.
 
 use axum::extract::{Path, RawQuery};
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::Instant;
 use mesto_booking::model::{Desk, DeskKind, Space};
 use mesto_booking::values::DeskId;
@@ -82,7 +82,7 @@ pub(crate) async fn show(
     Ok(Page::new(locale.t("people"), NavItem::Find, main).as_of(&found).show(&ctx))
 }
 
-fn row(ctx: &PageContext, space: &Space, colleague: &Colleague) -> Markup {
+fn row(ctx: &PageContext, space: &Space, colleague: &Colleague) -> Html {
     let Colleague { presence, desk, hall } = colleague;
     let locale = &ctx.locale;
     let interval = presence.interval;

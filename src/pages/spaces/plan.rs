@@ -8,7 +8,7 @@
 //! Coordinates are the plan's own. The plan is drawn large enough to read, and scrolls; without
 //! "Zoom in" it is fitted to the screen.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::{Desk, DeskKind, Hall, Wall};
 use mesto_booking::values::Amenity;
 
@@ -89,7 +89,7 @@ impl<'a> DayView<'a> {
 }
 
 /// Renders the plan, with what each desk offers.
-pub(super) fn show(search: &Search<'_>) -> Markup {
+pub(super) fn show(search: &Search<'_>) -> Html {
     let locale = &search.ctx.locale;
     let view = search.view();
     let Some(hall) = view.hall() else {
@@ -137,7 +137,7 @@ fn slot_names(view: &DayView<'_>, hall: &Hall) -> serde_json::Value {
 }
 
 /// How to read the plan.
-pub(super) fn legend(view: &DayView<'_>) -> Markup {
+pub(super) fn legend(view: &DayView<'_>) -> Html {
     let locale = &view.ctx.locale;
     let states =
         [DeskState::Free, DeskState::Partly, DeskState::Mine, DeskState::Taken, DeskState::Blocked];
@@ -177,14 +177,14 @@ fn readable_size(drawing: &Drawing<'_>, scale: f64) -> (i32, i32) {
 }
 
 /// Draws a hall with its furniture.
-pub(crate) fn draw(drawing: &Drawing<'_>) -> Markup {
+pub(crate) fn draw(drawing: &Drawing<'_>) -> Html {
     let offers = Offers::default();
     draw_with(drawing, |spot, scale| desk(drawing, spot, scale, &offers))
 }
 
 /// Draws each desk as a box with its label and its person, without furniture. It takes a quarter of
 /// the bytes of [`draw`].
-pub(crate) fn draw_names(drawing: &Drawing<'_>) -> Markup {
+pub(crate) fn draw_names(drawing: &Drawing<'_>) -> Html {
     draw_with(drawing, |spot, scale| {
         let (left, top, right, bottom) = footprint(spot.desk, scale);
         let width = right - left;
@@ -212,7 +212,7 @@ pub(crate) fn draw_names(drawing: &Drawing<'_>) -> Markup {
 
 /// Draws the floor, the zones, the walls and the labels of a hall. `desk` draws each desk, given
 /// the hall's scale.
-fn draw_with(drawing: &Drawing<'_>, desk: impl Fn(&DrawnDesk<'_>, f64) -> Markup) -> Markup {
+fn draw_with(drawing: &Drawing<'_>, desk: impl Fn(&DrawnDesk<'_>, f64) -> Html) -> Html {
     let plan = &drawing.hall.plan;
     let width = i32::from(plan.width);
     let height = i32::from(plan.height);
@@ -254,14 +254,14 @@ fn draw_with(drawing: &Drawing<'_>, desk: impl Fn(&DrawnDesk<'_>, f64) -> Markup
 }
 
 /// Words on the plan, kept inside it.
-fn words_at(x: i32, y: i32, width: i32, text: &str, class: &str) -> Markup {
+fn words_at(x: i32, y: i32, width: i32, text: &str, class: &str) -> Html {
     // Half the text's width, estimated at 16 units a letter.
     let half = i32::try_from(text.chars().count()).unwrap_or(0) * 8;
     let x = x.clamp(half.min(width / 2), (width - half).max(width / 2));
     html! { text class=(class) x=(x) y=(y) { (text) } }
 }
 
-fn definitions() -> Markup {
+fn definitions() -> Html {
     html! {
         defs {
             pattern #dots width="50" height="50" patternUnits="userSpaceOnUse" {
@@ -277,12 +277,12 @@ fn definitions() -> Markup {
     }
 }
 
-fn line(wall: &Wall) -> Markup {
+fn line(wall: &Wall) -> Html {
     html! { line.wall x1=(wall.from.x) y1=(wall.from.y) x2=(wall.to.x) y2=(wall.to.y) {} }
 }
 
 /// The ground under each zone's desks, with its name.
-fn zones(drawing: &Drawing<'_>, scale: f64) -> Markup {
+fn zones(drawing: &Drawing<'_>, scale: f64) -> Html {
     let plan = &drawing.hall.plan;
     let width = f64::from(plan.width);
     let height = f64::from(plan.height);
@@ -315,7 +315,7 @@ fn zones(drawing: &Drawing<'_>, scale: f64) -> Markup {
     }
 }
 
-fn desk(drawing: &Drawing<'_>, spot: &DrawnDesk<'_>, scale: f64, offers: &Offers) -> Markup {
+fn desk(drawing: &Drawing<'_>, spot: &DrawnDesk<'_>, scale: f64, offers: &Offers) -> Html {
     let desk = spot.desk;
     let rotation = desk.rotation_degrees;
     let scale = scale_of(desk, scale);

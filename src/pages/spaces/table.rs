@@ -2,7 +2,7 @@
 //!
 //! The `data-*` attributes are for `assets/plan.js`.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::Desk;
 use mesto_service::use_cases::Cell;
 
@@ -16,7 +16,7 @@ pub(super) struct Action {
     pub(super) word: String,
 }
 
-pub(super) fn show(search: &Search<'_>) -> Markup {
+pub(super) fn show(search: &Search<'_>) -> Html {
     let locale = &search.ctx.locale;
     let view = search.view();
     let caption = view.chosen.map(|chosen| chosen.dated(locale, view.day)).unwrap_or_default();
@@ -104,7 +104,7 @@ pub(super) fn action(search: &Search<'_>, desk: &Desk, state: DeskState) -> Opti
 }
 
 /// A row without an action has a hidden link, which the script can fill in.
-fn action_link(search: &Search<'_>, desk: &Desk, state: DeskState) -> Markup {
+fn action_link(search: &Search<'_>, desk: &Desk, state: DeskState) -> Html {
     let Some(Action { link, class, word }) = action(search, desk, state) else {
         return html! { a hidden {} };
     };

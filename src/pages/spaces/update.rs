@@ -20,7 +20,7 @@ pub(super) fn of(search: &Search<'_>) -> Value {
         "when": search.span(),
         "dated": search.chosen.map(|chosen| chosen.dated(&search.ctx.locale, view.day)),
         "summary": view.summary(),
-        "note": search.note().0,
+        "note": search.note().into_string(),
         "has_obstacle": search.obstacle().is_some(),
     });
     update["desks"] = desks.into();

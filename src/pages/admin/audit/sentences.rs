@@ -1,6 +1,6 @@
 //! The records of the audit log as sentences, in local time.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::{AccountEvent, EventKind, Exception, Space};
 use mesto_booking::values::TimeZoneName;
 use mesto_booking::{Actor, Interval};
@@ -26,7 +26,7 @@ pub(in crate::admin) fn table(
     records: &[ShownRecord],
     spaces: &[Space],
     with_proof: bool,
-) -> Markup {
+) -> Html {
     let locale = &ctx.locale;
     let utc: TimeZoneName = "UTC".parse().expect("UTC is the name of a zone");
     let default_zone = spaces.first().map_or(&utc, |space| &space.details.time_zone);
@@ -86,7 +86,7 @@ pub(in crate::admin) fn table(
 }
 
 /// Renders who caused an event: a link to the user, or else a word such as "system".
-fn actor(ctx: &PageContext, shown: &ShownRecord) -> Markup {
+fn actor(ctx: &PageContext, shown: &ShownRecord) -> Html {
     // Before a user is signed in, the system acts for them.
     let is_by_its_owner = matches!(
         shown.record.event.kind,

@@ -1,6 +1,6 @@
 //! The bookings for which a block was refused.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::problem::Problem;
 use mesto_booking::Instant;
 use mesto_service::shared::ListedBooking;
@@ -14,7 +14,7 @@ use crate::{
 };
 
 /// Renders the bookings that a problem names, each with its holder.
-pub(super) async fn list(staff_ctx: &StaffContext, problem: &Problem) -> Result<Markup, Failure> {
+pub(super) async fn list(staff_ctx: &StaffContext, problem: &Problem) -> Result<Html, Failure> {
     let StaffContext { ctx, caller, .. } = staff_ctx;
     let Some(named) = problem.member("bookings").and_then(Value::as_array) else {
         return Ok(html! {});
@@ -39,7 +39,7 @@ pub(super) async fn list(staff_ctx: &StaffContext, problem: &Problem) -> Result<
 }
 
 /// A running booking is never cancelled, so its line says from when the block can begin.
-fn line(ctx: &PageContext, listed: &ListedBooking) -> Markup {
+fn line(ctx: &PageContext, listed: &ListedBooking) -> Html {
     let locale = &ctx.locale;
     let now = Instant::from_ms(ctx.service().now_ms());
     let booking = &listed.shown.details.booking;

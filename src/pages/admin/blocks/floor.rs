@@ -3,7 +3,7 @@
 //! It is a bulk cancel that keeps the time closed. Unlike one block, that takes any number of
 //! places and bookings, covers places that are added later, and lets a running booking finish.
 
-use maud::Markup;
+use maud::Html;
 use mesto_api::bookings::wire::admin::BulkCancelRequest;
 use mesto_booking::values::{BlockId, TimeZoneName, gate};
 use mesto_service::Failure;
@@ -18,7 +18,7 @@ pub(super) enum Outcome {
     /// The new blocks, and the number of bookings that they have cancelled.
     Blocked(Vec<BlockId>, u32),
     /// Nothing is saved, because staff have not seen these bookings yet.
-    InTheWay(Vec<Markup>),
+    InTheWay(Vec<Html>),
 }
 
 pub(in crate::admin) fn is_offered(ctx: &PageContext) -> bool {

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::problem::Problem;
 use mesto_booking::Instant;
 use mesto_booking::model::{Desk, Hall};
@@ -33,9 +33,9 @@ pub(super) enum Input<'a> {
     /// The query of the page, which may name places or a hall.
     Query(&'a Form),
     /// With the list of the bookings in its way, if those are the reason.
-    Refused(&'a Form, &'a Problem, &'a Markup),
+    Refused(&'a Form, &'a Problem, &'a Html),
     /// The form of a floor, and the bookings in its way.
-    InTheWay(&'a Form, &'a [Markup]),
+    InTheWay(&'a Form, &'a [Html]),
 }
 
 impl<'a> Input<'a> {
@@ -90,7 +90,7 @@ fn extent(form: &Form) -> String {
     values.chain(places).collect::<Vec<_>>().join(",")
 }
 
-pub(super) fn show(ctx: &PageContext, whole: &WholeSpace, input: Input<'_>) -> Markup {
+pub(super) fn show(ctx: &PageContext, whole: &WholeSpace, input: Input<'_>) -> Html {
     let form = input.form();
     let mut halls = whole.halls.iter().map(|(hall, _)| hall);
 
@@ -102,11 +102,7 @@ pub(super) fn show(ctx: &PageContext, whole: &WholeSpace, input: Input<'_>) -> M
 }
 
 /// The form on the page of a place.
-pub(in crate::admin) fn of_one_place(
-    ctx: &PageContext,
-    whole: &WholeSpace,
-    place: &Desk,
-) -> Markup {
+pub(in crate::admin) fn of_one_place(ctx: &PageContext, whole: &WholeSpace, place: &Desk) -> Html {
     let blank = Form::of_query(ctx, "");
     let places = html! { input type="hidden" name="desks" value=(place.id); };
     frame(ctx, whole, Input::Query(&blank), &places, reason_field(ctx, &blank))
@@ -116,9 +112,9 @@ fn frame(
     ctx: &PageContext,
     whole: &WholeSpace,
     input: Input<'_>,
-    places: &Markup,
+    places: &Html,
     remark: Field,
-) -> Markup {
+) -> Html {
     let locale = &ctx.locale;
     let problem = input.problem();
     let details = &whole.space.details;
@@ -165,7 +161,7 @@ fn notice_field(ctx: &PageContext, form: &Form) -> Field {
         .hint(ctx.locale.t("clear-notice-hint"))
 }
 
-fn whole_floor(ctx: &PageContext, hall: &Hall) -> Markup {
+fn whole_floor(ctx: &PageContext, hall: &Hall) -> Html {
     let name = [("hall", hall.name.to_string().into())];
     html! {
         input type="hidden" name="hall" value=(hall.id);
@@ -174,7 +170,7 @@ fn whole_floor(ctx: &PageContext, hall: &Hall) -> Markup {
 }
 
 /// The places that were selected in a list. Without a selection it offers them all.
-fn place_choice(ctx: &PageContext, whole: &WholeSpace, input: Input<'_>) -> Markup {
+fn place_choice(ctx: &PageContext, whole: &WholeSpace, input: Input<'_>) -> Html {
     let locale = &ctx.locale;
     let ids = chosen_places(input.form());
     let all = whole.halls.iter().flat_map(|(_, places)| places);
@@ -192,7 +188,7 @@ fn place_choice(ctx: &PageContext, whole: &WholeSpace, input: Input<'_>) -> Mark
     Field::group("desks", locale.t("places-selected"), chips).show(ctx, input.problem())
 }
 
-fn floor_links(ctx: &PageContext, whole: &WholeSpace) -> Markup {
+fn floor_links(ctx: &PageContext, whole: &WholeSpace) -> Html {
     let path = list_path(whole.space.details.slug.as_str());
     let halls = whole.halls.iter().filter(|(_, places)| !places.is_empty());
 
@@ -234,7 +230,7 @@ fn all_places(ctx: &PageContext, whole: &WholeSpace) -> Field {
     Field::group("desks", ctx.locale.t("desk"), halls).attribute("class", "stack").hide_label()
 }
 
-fn chip(place: &Desk, is_ticked: bool) -> Markup {
+fn chip(place: &Desk, is_ticked: bool) -> Html {
     html! {
         label.chip {
             input type="checkbox" name="desks" value=(place.id) checked[is_ticked];

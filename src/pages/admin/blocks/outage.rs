@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::{Block, ClosedArea};
 use mesto_booking::query::MAX_PAGE_ITEMS;
 use mesto_booking::values::{BlockId, DeskId, HallId};
@@ -115,7 +115,7 @@ impl Outage {
     }
 
     /// Its time, and its reason if it has one.
-    pub(in crate::admin) fn details(&self, ctx: &PageContext, whole: &WholeSpace) -> Markup {
+    pub(in crate::admin) fn details(&self, ctx: &PageContext, whole: &WholeSpace) -> Html {
         html! {
             (ctx.locale.short_interval(self.block.interval, &whole.space.details.time_zone))
             @if let Some(reason) = &self.block.reason { " · " span.user-text { (reason) } }
@@ -123,7 +123,7 @@ impl Outage {
     }
 
     /// "Out until 9 Apr" once it has begun, and "Out from 5 Apr" before.
-    pub(in crate::admin) fn tag(&self, ctx: &PageContext, whole: &WholeSpace) -> Markup {
+    pub(in crate::admin) fn tag(&self, ctx: &PageContext, whole: &WholeSpace) -> Html {
         let interval = self.block.interval;
         let has_begun = interval.starts() <= Instant::from_ms(ctx.service().now_ms());
 
@@ -138,7 +138,7 @@ impl Outage {
     }
 
     /// The button that removes all its blocks.
-    pub(in crate::admin) fn lift_button(&self, ctx: &PageContext, whole: &WholeSpace) -> Markup {
+    pub(in crate::admin) fn lift_button(&self, ctx: &PageContext, whole: &WholeSpace) -> Html {
         let slug = &whole.space.details.slug;
         let text = ctx.locale.t("desk-switch-on");
 

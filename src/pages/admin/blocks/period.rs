@@ -1,6 +1,6 @@
 //! The fields of a period in a space's local time, which a block and a bulk cancel share.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::{problem::Problem, spaces::wire::parse_minute, wire::show_instant};
 use mesto_booking::Instant;
 use mesto_booking::values::{DAY_MINUTES, TimeZoneName};
@@ -22,7 +22,7 @@ pub(in crate::admin) fn period(
     today: &str,
     sent: Option<&Form>,
     problem: Option<&Problem>,
-) -> Markup {
+) -> Html {
     let locale = &ctx.locale;
     let field = |name, label: &str, kind, default: &str| {
         let value = sent.map_or_else(|| default.to_owned(), |form| form.text(name));

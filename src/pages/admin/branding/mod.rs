@@ -2,7 +2,7 @@
 
 pub(super) mod hall_image;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::{branding::wire::BrandingDocument, problem::Problem};
 use mesto_booking::model::{Branding, BrandingChange};
 use mesto_booking::values::Change;
@@ -52,7 +52,7 @@ async fn branding_page(admin_ctx: &AdminContext, sent: Option<(&Form, &Problem)>
     Ok(page(ctx, Section::Settings, title, &main).as_of(&read).status_of(problem).show(ctx))
 }
 
-fn branding_form(ctx: &PageContext, current: &Branding, sent: Option<(&Form, &Problem)>) -> Markup {
+fn branding_form(ctx: &PageContext, current: &Branding, sent: Option<(&Form, &Problem)>) -> Html {
     let locale = &ctx.locale;
     let draft = Draft::new(ctx, sent);
     let problem = sent.map(|(_, problem)| problem);

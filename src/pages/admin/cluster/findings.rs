@@ -2,7 +2,7 @@
 //!
 //! It shows the fault tolerance, the backup's age, and the findings with their remedies.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::{Instant, values::TimeZoneName};
 use mesto_service::shared::BackupReport;
 use mesto_service::use_cases::{Diagnosis, Finding, Severity};
@@ -13,7 +13,7 @@ use crate::{
 };
 
 /// Renders how many failures the cluster tolerates, and the age of the backup.
-pub(super) fn summary(ctx: &PageContext, diagnosis: &Diagnosis) -> Markup {
+pub(super) fn summary(ctx: &PageContext, diagnosis: &Diagnosis) -> Html {
     let locale = &ctx.locale;
     let utc: TimeZoneName = "UTC".parse().expect("UTC is the name of a zone");
     let age = match diagnosis.backup {
@@ -48,12 +48,12 @@ pub(super) fn summary(ctx: &PageContext, diagnosis: &Diagnosis) -> Markup {
 }
 
 /// The findings of one severity, as items of a list.
-pub(super) fn items(ctx: &PageContext, diagnosis: &Diagnosis, severity: Severity) -> Markup {
+pub(super) fn items(ctx: &PageContext, diagnosis: &Diagnosis, severity: Severity) -> Html {
     let findings = diagnosis.findings.iter().filter(|finding| finding.severity == severity);
     html! { @for finding in findings { (item(ctx, finding)) } }
 }
 
-fn item(ctx: &PageContext, finding: &Finding) -> Markup {
+fn item(ctx: &PageContext, finding: &Finding) -> Html {
     let locale = &ctx.locale;
     let id = format!("finding-{}", finding.kind.replace('_', "-"));
     // A member with a later build may report a kind that this one cannot name.
@@ -84,7 +84,7 @@ fn item(ctx: &PageContext, finding: &Finding) -> Markup {
 }
 
 /// Shows the text between backticks as code.
-fn with_commands(text: &str) -> Markup {
+fn with_commands(text: &str) -> Html {
     html! {
         @for (number, part) in text.split('`').enumerate() {
             @if number % 2 == 1 { code { (part) } } @else { (part) }

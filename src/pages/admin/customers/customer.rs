@@ -1,6 +1,6 @@
 //! The page of one outside customer: their name and address, their bookings, and erasing them.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::problem::Problem;
 use mesto_api::statements::wire::customer::GuestPatch;
 use mesto_api::wire::Fields;
@@ -67,7 +67,7 @@ async fn customer_page(
         .show(ctx))
 }
 
-fn bookings_card(ctx: &PageContext, bookings: &[ShownBooking]) -> Markup {
+fn bookings_card(ctx: &PageContext, bookings: &[ShownBooking]) -> Html {
     let now = Instant::from_ms(ctx.service().now_ms());
     html! {
         @if !bookings.is_empty() {
@@ -94,7 +94,7 @@ fn bookings_card(ctx: &PageContext, bookings: &[ShownBooking]) -> Markup {
     }
 }
 
-fn rare_actions(ctx: &PageContext, customer: &ListedCustomer) -> Markup {
+fn rare_actions(ctx: &PageContext, customer: &ListedCustomer) -> Html {
     let locale = &ctx.locale;
     html! {
         p { a.button.small href={ (path(customer.id)) "/merge" } { (locale.t("customer-merge")) } }

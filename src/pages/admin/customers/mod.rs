@@ -9,7 +9,7 @@ use axum::Json;
 use axum::extract::RawQuery;
 use axum::http::header;
 use axum::response::IntoResponse;
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::CustomerChoice;
 use mesto_booking::query::{BookingDetails, Page};
 use mesto_booking::values::{CustomerId, gate};
@@ -69,7 +69,7 @@ pub(super) async fn suggestions(staff_ctx: StaffContext, RawQuery(query): RawQue
 }
 
 /// Says whose invoice a form's guest goes on, and whether they get a link.
-pub(crate) fn match_note(ctx: &PageContext, form: &Form, known: Option<&ListedCustomer>) -> Markup {
+pub(crate) fn match_note(ctx: &PageContext, form: &Form, known: Option<&ListedCustomer>) -> Html {
     let locale = &ctx.locale;
     let gets_link = form.optional("guest/email").is_some() && ctx.service().has_mail_server();
 
@@ -87,7 +87,7 @@ pub(crate) fn match_note(ctx: &PageContext, form: &Form, known: Option<&ListedCu
     }
 }
 
-fn another_box(ctx: &PageContext, is_ticked: bool) -> Markup {
+fn another_box(ctx: &PageContext, is_ticked: bool) -> Html {
     Field::checkbox(IS_ANOTHER, ctx.locale.t("customer-another"), is_ticked).show(ctx, None)
 }
 
@@ -96,7 +96,7 @@ pub(crate) fn choice_in(form: &Form) -> Option<CustomerChoice> {
 }
 
 /// Staff's links on the page of an outside customer's booking or series.
-pub(crate) fn links_of(ctx: &PageContext, details: &BookingDetails) -> Markup {
+pub(crate) fn links_of(ctx: &PageContext, details: &BookingDetails) -> Html {
     let locale = &ctx.locale;
     let can_correct = details.guest.is_some()
         && details.booking.cancelled_at.is_none()
@@ -122,7 +122,7 @@ fn last_booking(ctx: &PageContext, customer: &ListedCustomer) -> Option<String> 
     Some(ctx.locale.t_with("customer-last-booking", &[("date", date.into())]))
 }
 
-fn search_form(ctx: &PageContext, action: &str, typed: &str) -> Markup {
+fn search_form(ctx: &PageContext, action: &str, typed: &str) -> Html {
     let label = ctx.locale.t("customer-find");
     html! {
         form.find-room method="get" action=(action) role="search" aria-label=(label) {

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use axum::extract::{Path, RawQuery};
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::problem::{Code, Problem};
 use mesto_booking::model::{
     Desk, DeskKind, FloorDesk, FloorDraft, Hall, HallDraft, MAX_CAPACITY, MAX_FEATURES,
@@ -139,7 +139,7 @@ fn completed(form: &Form, old: Option<&Desk>) -> Form {
 }
 
 /// The link that adds a desk and, for browsers without scripts, a form for each zone.
-pub(super) fn below_table(ctx: &PageContext, space: &str, floor: &Floor) -> Markup {
+pub(super) fn below_table(ctx: &PageContext, space: &str, floor: &Floor) -> Html {
     let locale = &ctx.locale;
     let path = hall_path(space, &floor.hall.id.to_string());
     html! {
@@ -341,13 +341,13 @@ impl<'a> DeskFields<'a> {
         Field::text(name, self.ctx.locale.t(label))
     }
 
-    fn show(&self, field: Field) -> Markup {
+    fn show(&self, field: Field) -> Html {
         let value = self.value(field.name());
         self.draft.field(field, value)
     }
 
     /// The label, kind, zone, capacity and amenities.
-    pub(in crate::admin) fn details(&self) -> Markup {
+    pub(in crate::admin) fn details(&self) -> Html {
         let locale = &self.ctx.locale;
         let label = self.text("label", "editor-label").required(true).refused_as(Code::LabelTaken);
         let features =
@@ -369,7 +369,7 @@ impl<'a> DeskFields<'a> {
     }
 
     /// The position and the size on the plan.
-    pub(in crate::admin) fn position(&self) -> Markup {
+    pub(in crate::admin) fn position(&self) -> Html {
         let usual = self.ctx.locale.t("editor-size-usual");
         html! {
             div.side-by-side {

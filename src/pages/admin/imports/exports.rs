@@ -7,7 +7,7 @@ use axum::{
     http::header,
     response::IntoResponse,
 };
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::Program;
 use mesto_service::use_cases::{ExportFormat, ExportKind, Selection};
 use mesto_service::{Failure, Indexed};
@@ -37,7 +37,7 @@ pub(in crate::admin) fn file_links(
     ctx: &PageContext,
     subject: ExportKind,
     filters: &[(&str, String)],
-) -> Markup {
+) -> Html {
     let locale = &ctx.locale;
     let filters = filters.iter().filter(|(_, value)| !value.is_empty());
     let space = filters.clone().filter(|(name, _)| *name == "space");

@@ -1,6 +1,6 @@
 //! The page that invites all members who cannot sign in yet.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_service::use_cases::imports::invitations::INVITATION_DAYS;
 
 use crate::PageResult;
@@ -13,7 +13,7 @@ use crate::shared::form::Form;
 
 const PATH: &str = "/admin/imports/invitations";
 
-pub(super) fn link(ctx: &PageContext) -> Markup {
+pub(super) fn link(ctx: &PageContext) -> Html {
     html! { a href=(PATH) { (ctx.locale.t("import-invitations")) } }
 }
 

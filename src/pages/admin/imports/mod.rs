@@ -18,7 +18,7 @@ use axum::{
     http::StatusCode,
 };
 use bytes::Bytes;
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::problem::Problem;
 use mesto_service::Failure;
 use mesto_service::use_cases::imports::file::{self, MAX_COLUMNS, MAX_FILE_BYTES, MAX_ROWS};
@@ -86,12 +86,7 @@ impl ImportTarget {
     }
 
     /// Renders a stage of the import, as a step of the setup guide or as a page of its own.
-    async fn page(
-        &self,
-        admin_ctx: &AdminContext,
-        main: &Markup,
-        status: StatusCode,
-    ) -> PageResult {
+    async fn page(&self, admin_ctx: &AdminContext, main: &Html, status: StatusCode) -> PageResult {
         let ctx = &admin_ctx.ctx;
         let title = ctx.locale.t(match self.kind {
             FileKind::Members => "import-members",
@@ -377,7 +372,7 @@ async fn run(
 }
 
 /// Why nothing, or not everything, was imported.
-fn refusal(ctx: &PageContext, failure: &ImportFailure) -> Markup {
+fn refusal(ctx: &PageContext, failure: &ImportFailure) -> Html {
     match failure {
         ImportFailure::File(error) => html! {
             div.alert role="alert" data-code=(error.code()) {

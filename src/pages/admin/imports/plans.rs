@@ -4,7 +4,7 @@
 
 use std::sync::Arc;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::PlanChange;
 use mesto_booking::values::Name;
 use mesto_service::shared::text;
@@ -74,7 +74,7 @@ pub(super) async fn create(admin_ctx: &AdminContext, names: Vec<Name>) -> Result
 }
 
 /// Renders the missing plans with a button that creates them, or nothing if there are none.
-pub(super) fn offer(ctx: &PageContext, names: &[Name]) -> Markup {
+pub(super) fn offer(ctx: &PageContext, names: &[Name]) -> Html {
     let list: Vec<&str> = names.iter().map(Name::as_str).collect();
     html! {
         @if !names.is_empty() {

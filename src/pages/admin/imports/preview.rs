@@ -2,7 +2,7 @@
 //!
 //! It shows the dry run's numbers and review, the assignment of columns, and the order of dates.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_service::use_cases::imports::MAX_REVIEWED_ROWS;
 use mesto_service::use_cases::{
     Column, DateOrder, FileError, FileKind, FileTable, Import, ImportFailure, ImportReport, Options,
@@ -67,7 +67,7 @@ fn shortened(text: &str) -> String {
 }
 
 impl PreviewPage<'_> {
-    pub(super) fn show(&self, ctx: &PageContext) -> Markup {
+    pub(super) fn show(&self, ctx: &PageContext) -> Html {
         let locale = &ctx.locale;
         let target = self.target;
         html! {
@@ -96,7 +96,7 @@ impl PreviewPage<'_> {
     }
 
     /// Renders the choice of a sheet, if the workbook has several.
-    fn sheet(&self, ctx: &PageContext) -> Markup {
+    fn sheet(&self, ctx: &PageContext) -> Html {
         let (Some(sheet), names @ [_, _, ..]) = (self.table.sheet(), self.table.sheets()) else {
             return html! {};
         };
@@ -109,7 +109,7 @@ impl PreviewPage<'_> {
     }
 
     /// Asks what each column of dates that is not read holds.
-    fn unread_dates(&self, ctx: &PageContext) -> Markup {
+    fn unread_dates(&self, ctx: &PageContext) -> Html {
         html! {
             @for index in self.table.unread_dates() {
                 @let header = shortened(&self.table.columns()[index].header);
@@ -122,7 +122,7 @@ impl PreviewPage<'_> {
     }
 
     /// Renders the dry run's result, and the button that imports if there is anything to do.
-    fn confirmation(&self, ctx: &PageContext, outcome: &ImportOutcome) -> Markup {
+    fn confirmation(&self, ctx: &PageContext, outcome: &ImportOutcome) -> Html {
         let locale = &ctx.locale;
         let report = &outcome.report;
         let is_members = self.target.kind == FileKind::Members;
@@ -158,7 +158,7 @@ impl PreviewPage<'_> {
     }
 
     /// Renders what the import does to statements and bookings, with the digest that confirms it.
-    fn review(&self, ctx: &PageContext, report: &ImportReport) -> Markup {
+    fn review(&self, ctx: &PageContext, report: &ImportReport) -> Html {
         let limit = [("rows", MAX_REVIEWED_ROWS.into())];
         html! {
             @if let Some(shown) = &report.review {
@@ -171,7 +171,7 @@ impl PreviewPage<'_> {
     }
 
     /// Renders why the file was not imported, and the inputs for another try.
-    fn obstacle(&self, ctx: &PageContext, failure: &ImportFailure) -> Markup {
+    fn obstacle(&self, ctx: &PageContext, failure: &ImportFailure) -> Html {
         let locale = &ctx.locale;
         html! {
             (refusal(ctx, failure))
@@ -200,7 +200,7 @@ impl PreviewPage<'_> {
         )
     }
 
-    fn date_order(&self, ctx: &PageContext) -> Markup {
+    fn date_order(&self, ctx: &PageContext) -> Html {
         let locale = &ctx.locale;
         let orders = [
             (DateOrder::DayFirst, "import-day-first"),
@@ -221,7 +221,7 @@ impl PreviewPage<'_> {
     }
 
     /// Renders the assignment of columns to fields, with samples of each column's cells.
-    fn columns(&self, ctx: &PageContext) -> Markup {
+    fn columns(&self, ctx: &PageContext) -> Html {
         let locale = &ctx.locale;
         let rows = self.table.preview(SAMPLES);
         let fields = self

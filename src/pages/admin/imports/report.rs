@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_service::use_cases::imports::WARNINGS;
 use mesto_service::use_cases::{FileKind, FileTable, ImportReport, UndoToken};
 
@@ -44,7 +44,7 @@ impl ImportOutcome {
     }
 
     /// Renders the counts of rows, and the warnings.
-    pub(super) fn numbers(&self, locale: &Locale) -> Markup {
+    pub(super) fn numbers(&self, locale: &Locale) -> Html {
         let report = &self.report;
         let numbers = [
             ("import-created", report.created),
@@ -74,7 +74,7 @@ impl ImportOutcome {
     }
 
     /// Renders the message `id` with the first rows that have the warning `code`, if any do.
-    fn warning(&self, locale: &Locale, code: &str, id: &str) -> Markup {
+    fn warning(&self, locale: &Locale, code: &str, id: &str) -> Html {
         let warnings = self.report.warnings.iter().filter(|warning| warning.code == code);
         let rows: Vec<_> = warnings.filter_map(|warning| warning.row).collect();
         if rows.is_empty() {
@@ -88,7 +88,7 @@ impl ImportOutcome {
     }
 
     /// Renders the first refused rows and the download of all, if there are any.
-    pub(super) fn problems(&self, ctx: &PageContext, target: &ImportTarget) -> Markup {
+    pub(super) fn problems(&self, ctx: &PageContext, target: &ImportTarget) -> Html {
         let locale = &ctx.locale;
         let report = &self.report;
         let Some(refused) = &self.refused else {
@@ -144,7 +144,7 @@ pub(super) fn result(
     target: &ImportTarget,
     outcome: &ImportOutcome,
     undo: Option<&UndoToken>,
-) -> Markup {
+) -> Html {
     let locale = &ctx.locale;
     let space = links::encoded(&target.space);
     let (onward, id) = match (target.kind, target.in_setup) {

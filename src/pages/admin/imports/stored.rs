@@ -1,6 +1,6 @@
 //! The table of an import's first rows, as they will be stored.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_service::use_cases::{Field, FileKind, PreviewValue, StoredRow};
 
 use super::messages::field_name;
@@ -23,7 +23,7 @@ fn cell_text(locale: &Locale, field: Field, value: &PreviewValue) -> String {
     }
 }
 
-pub(super) fn table(locale: &Locale, kind: FileKind, rows: &[StoredRow]) -> Markup {
+pub(super) fn table(locale: &Locale, kind: FileKind, rows: &[StoredRow]) -> Html {
     let is_set =
         |field: &Field| rows.iter().flat_map(|row| &row.values).any(|(set, _)| set == field);
     let fields: Vec<Field> = kind.fields().iter().copied().filter(is_set).collect();

@@ -1,6 +1,6 @@
 //! The form of the mail server, and the changes that its fields make to the cluster's settings.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::problem::Problem;
 use mesto_service::shared::{Expected, text};
 use mesto_service::use_cases::{ConfigView, SettingChanges};
@@ -45,7 +45,7 @@ pub(super) fn show(
     view: &ConfigView,
     provider: MailProvider,
     sent: Option<(&Form, &Problem)>,
-) -> Markup {
+) -> Html {
     let locale = &ctx.locale;
     let draft = Draft::new(ctx, sent);
     let problem = sent.map(|(_, problem)| problem);
@@ -97,7 +97,7 @@ struct Fields<'a> {
 
 impl Fields<'_> {
     /// Renders the provider's instructions, and the fields with which Mesto signs in to it.
-    fn sign_in(&self) -> Markup {
+    fn sign_in(&self) -> Html {
         let locale = &self.ctx.locale;
         let id_field = |key, label| self.field(key, "text", label, Some("mail-id-hint"), true);
 
@@ -136,7 +136,7 @@ impl Fields<'_> {
     }
 
     /// Renders the server's host, port and encryption.
-    fn server(&self) -> Markup {
+    fn server(&self) -> Html {
         let Self { ctx, view, provider, sent } = *self;
         let locale = &ctx.locale;
         let host_hint = (provider == MailProvider::Smtp).then_some("mail-host-hint");
@@ -176,7 +176,7 @@ impl Fields<'_> {
         label: &str,
         hint: Option<&str>,
         required: bool,
-    ) -> Markup {
+    ) -> Html {
         let Self { ctx, view, provider, sent } = *self;
         let locale = &ctx.locale;
         let draft = Draft::new(ctx, sent);
@@ -211,7 +211,7 @@ impl Fields<'_> {
     }
 
     /// Renders the field of a secret, which never shows a value.
-    fn secret(&self, key: &str, label: &str, hint: &str) -> Markup {
+    fn secret(&self, key: &str, label: &str, hint: &str) -> Html {
         let Self { view, provider, sent, .. } = *self;
 
         // A refused form comes back without the secret, and must not be saved with the old one by
@@ -229,7 +229,7 @@ impl Fields<'_> {
     }
 }
 
-fn microsoft_steps(ctx: &PageContext) -> Markup {
+fn microsoft_steps(ctx: &PageContext) -> Html {
     let locale = &ctx.locale;
     html! {
         details {

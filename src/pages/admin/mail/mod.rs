@@ -6,7 +6,7 @@ mod form;
 mod provider;
 
 use axum::extract::RawQuery;
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::problem::{Code, Problem};
 use mesto_booking::model::Role;
 use mesto_service::shared::{ControlError, text};
@@ -47,7 +47,7 @@ enum Trigger<'a> {
 
 /// Warns an administrator if emails are not delivered. Other users cannot fix that, so they see no
 /// warning.
-pub(crate) fn not_set_up(ctx: &PageContext) -> Markup {
+pub(crate) fn not_set_up(ctx: &PageContext) -> Html {
     let is_admin = ctx.caller().is_some_and(|caller| caller.role == Role::Admin);
     html! {
         @if is_admin && !ctx.service().has_mail_server() {
@@ -197,9 +197,9 @@ async fn render(admin_ctx: &AdminContext, trigger: Trigger<'_>) -> PageResult {
 }
 
 /// Renders the obstacles that only the operator can remove.
-fn obstacles(ctx: &PageContext, view: &ConfigView) -> Markup {
+fn obstacles(ctx: &PageContext, view: &ConfigView) -> Html {
     let locale = &ctx.locale;
-    let notice = |id: &str, detail: Markup| {
+    let notice = |id: &str, detail: Html| {
         html! {
             div.banner.moving { p { (locale.t(id)) " " (detail) } }
         }
@@ -242,7 +242,7 @@ fn obstacles(ctx: &PageContext, view: &ConfigView) -> Markup {
     }
 }
 
-fn test_form(ctx: &PageContext, own_address: String, trigger: Trigger<'_>) -> Markup {
+fn test_form(ctx: &PageContext, own_address: String, trigger: Trigger<'_>) -> Html {
     let locale = &ctx.locale;
     let (to, result) = match trigger {
         Trigger::Test(form, result) => (form.text("to"), Some(result)),
@@ -277,7 +277,7 @@ fn test_form(ctx: &PageContext, own_address: String, trigger: Trigger<'_>) -> Ma
 
 /// Explains a failure in the reader's language, and quotes the English report, which has the
 /// server's reply.
-fn alert(ctx: &PageContext, title: &str, problem: &Problem) -> Markup {
+fn alert(ctx: &PageContext, title: &str, problem: &Problem) -> Html {
     let locale = &ctx.locale;
     let errors = problem.errors();
     let report = errors.iter().find(|error| error.code == "unreachable");

@@ -1,6 +1,6 @@
 //! The page of displays and doors: adding, pairing and revoking them.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::{meetings::wire::device::DeviceRequest, problem::Problem};
 use mesto_booking::model::{Desk, DeskKind, Device, DeviceKind, Space};
 use mesto_booking::values::DeviceId;
@@ -58,7 +58,7 @@ pub(crate) async fn list(admin_ctx: AdminContext) -> PageResult {
 /// that was refused.
 async fn devices_page(
     admin_ctx: &AdminContext,
-    secret: Option<Markup>,
+    secret: Option<Html>,
     sent: Option<(&Form, &Problem)>,
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = admin_ctx;
@@ -87,7 +87,7 @@ async fn devices_page(
 
 /// The form that adds a device. The value of a place is the kind of device, the space and, for a
 /// room's display, the room, with spaces between them.
-fn add_form(ctx: &PageContext, places: &RoomsBySpace, sent: Option<(&Form, &Problem)>) -> Markup {
+fn add_form(ctx: &PageContext, places: &RoomsBySpace, sent: Option<(&Form, &Problem)>) -> Html {
     let locale = &ctx.locale;
     let problem = sent.map(|(_, problem)| problem);
     let typed = |name| sent.map(|(form, _)| form.text(name)).unwrap_or_default();
@@ -134,7 +134,7 @@ fn card(
     ctx: &PageContext,
     ShownDevice { device, is_active }: &ShownDevice,
     places: &RoomsBySpace,
-) -> Markup {
+) -> Html {
     let locale = &ctx.locale;
     let settings = &device.settings;
     let place = places.iter().find(|(space, _)| space.id == settings.space);
@@ -235,7 +235,7 @@ pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
 }
 
 /// Shows a door's new token, and the address at which the door reports entries.
-fn door_token(ctx: &PageContext, door: &Device, token: &str) -> Markup {
+fn door_token(ctx: &PageContext, door: &Device, token: &str) -> Html {
     html! {
         p { (ctx.locale.t("device-token")) }
         p { code.secret { (token) } }
@@ -250,7 +250,7 @@ async fn pairing_code(
     AdminContext { ctx, admin, .. }: &AdminContext,
     device: DeviceId,
     write: &Write,
-) -> Result<Markup, Failure> {
+) -> Result<Html, Failure> {
     let code = with_retries(|| ctx.service().offer_pairing(admin, write, device)).await?.value.code;
     Ok(html! {
         p {

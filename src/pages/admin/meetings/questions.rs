@@ -1,6 +1,6 @@
 //! The editor of a space's or zone's questions.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::{meetings::wire::question::QuestionBody, problem::Problem};
 use mesto_booking::model::{GENERATED_KEY_PREFIX, MAX_QUESTIONS, Question, QuestionKind};
 use mesto_service::FieldError;
@@ -18,8 +18,8 @@ pub(in crate::admin) fn fields(
     ctx: &PageContext,
     questions: &[Question],
     sent: Option<(&Form, &Problem)>,
-    first: &Markup,
-) -> Markup {
+    first: &Html,
+) -> Html {
     let locale = &ctx.locale;
     html! {
         details #questions {
@@ -39,7 +39,7 @@ pub(in crate::admin) fn used_rows(
     ctx: &PageContext,
     questions: &[Question],
     sent: Option<(&Form, &Problem)>,
-) -> Markup {
+) -> Html {
     // A refused form keeps its rows, even if somebody else has removed questions since.
     let was_sent = |row: usize| sent.is_some_and(|(form, _)| form.has(&name(row, "label")));
     let last = (0..MAX_QUESTIONS).rfind(|row| *row <= questions.len() || was_sent(*row));
@@ -51,7 +51,7 @@ fn rows(
     questions: &[Question],
     sent: Option<(&Form, &Problem)>,
     count: usize,
-) -> Markup {
+) -> Html {
     let locale = &ctx.locale;
     let draft = Draft::new(ctx, sent);
 

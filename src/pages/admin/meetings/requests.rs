@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::{bookings::wire::info::CancelRequest, problem::Problem};
 use mesto_booking::model::{Approval, Decision, MAX_SERIES_BOOKINGS, Role, Series, Space};
 use mesto_booking::query::MAX_PAGE_ITEMS;
@@ -137,7 +137,7 @@ fn by_series(all: &[ListedBooking]) -> Vec<Vec<&ListedBooking>> {
 
 /// Renders the reason for declining. The page has many such fields, so its form also sends `id`,
 /// by which a refused reason returns to it.
-fn reason_field(ctx: &PageContext, id: &str, sent: RefusedForm<'_>) -> Markup {
+fn reason_field(ctx: &PageContext, id: &str, sent: RefusedForm<'_>) -> Html {
     let sent = sent.filter(|(form, _)| form.text("reason_field") == id);
     let label = ctx.locale.t("decline-reason");
     let field = Field::text("reason", &label)
@@ -173,7 +173,7 @@ fn series_forms(
     dates: &[&ListedBooking],
     rolling: Option<&Series>,
     sent: RefusedForm<'_>,
-) -> Markup {
+) -> Html {
     let locale = &ctx.locale;
     let bookings = dates.iter().map(|listed| &listed.shown.details.booking);
     let seen = Vec::from_iter(bookings.map(|date| format!("{}:{}", date.id, date.version)));
@@ -268,7 +268,7 @@ fn card(
     dates: &[&ListedBooking],
     space: Option<&str>,
     sent: RefusedForm<'_>,
-) -> Markup {
+) -> Html {
     let locale = &ctx.locale;
     let listed = dates[0];
     let details = &listed.shown.details;
@@ -326,7 +326,7 @@ fn place_and_time(ctx: &PageContext, listed: &ListedBooking) -> String {
 
 /// The dates of a series, each with its own forms. They are folded away unless one of those was
 /// refused, or the dates differ in their room, time or answers.
-fn single_dates(ctx: &PageContext, dates: &[&ListedBooking], sent: RefusedForm<'_>) -> Markup {
+fn single_dates(ctx: &PageContext, dates: &[&ListedBooking], sent: RefusedForm<'_>) -> Html {
     let first = &dates[0].shown.details;
     let is_open = dates.iter().any(|date| {
         let details = &date.shown.details;
@@ -351,7 +351,7 @@ fn single_dates(ctx: &PageContext, dates: &[&ListedBooking], sent: RefusedForm<'
 }
 
 /// The forms that approve and decline one booking.
-fn booking_forms(ctx: &PageContext, listed: &ListedBooking, sent: RefusedForm<'_>) -> Markup {
+fn booking_forms(ctx: &PageContext, listed: &ListedBooking, sent: RefusedForm<'_>) -> Html {
     let locale = &ctx.locale;
     let booking = &listed.shown.details.booking;
     let what = place_and_time(ctx, listed);

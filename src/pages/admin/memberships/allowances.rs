@@ -1,6 +1,6 @@
 //! The fields in which staff enter allowances: three rows for a plan or a team, and one for a pass.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::{
     memberships::wire::allowance::{AllowanceTermsBody, UnitBody},
     problem::Problem,
@@ -43,7 +43,7 @@ pub(in crate::admin) fn terms(
     sent: Option<(&Form, &Problem)>,
     prefix: &str,
     (current, is_optional): (Option<&Allowance>, bool),
-) -> Markup {
+) -> Html {
     let locale = &ctx.locale;
     let draft = Draft::new(ctx, sent);
 
@@ -136,7 +136,7 @@ pub(super) fn rows(
     sent: Option<(&Form, &Problem)>,
     current: &[Allowance],
     codes: Option<&Codes>,
-) -> Markup {
+) -> Html {
     let locale = &ctx.locale;
     let draft = Draft::new(ctx, sent);
     let prices = ctx.service().prices_for_form().ok().filter(|_| price_fields::are_offered(ctx));
@@ -160,7 +160,7 @@ pub(super) fn rows(
 }
 
 /// The codes of the rows. They are folded, because a price gets one by itself.
-fn code_fields(ctx: &PageContext, draft: Draft<'_>, rows: &[Row<'_>]) -> Markup {
+fn code_fields(ctx: &PageContext, draft: Draft<'_>, rows: &[Row<'_>]) -> Html {
     let locale = &ctx.locale;
     html! {
         details {
@@ -254,7 +254,7 @@ pub(super) async fn read_prices(
 }
 
 /// The choice of when changed allowances begin.
-pub(super) fn start(ctx: &PageContext, sent: Option<(&Form, &Problem)>) -> Markup {
+pub(super) fn start(ctx: &PageContext, sent: Option<(&Form, &Problem)>) -> Html {
     html! {
         (new_terms::choice(ctx, sent.map(|(form, _)| form)))
         p.hint { (ctx.locale.t("allowances-change-hint")) }
@@ -262,7 +262,7 @@ pub(super) fn start(ctx: &PageContext, sent: Option<(&Form, &Problem)>) -> Marku
 }
 
 /// Names the allowances that still hold for a month, if the page shows the next month's.
-pub(super) fn pending_banner(locale: &Locale, pending: Option<(Month, Vec<Allowance>)>) -> Markup {
+pub(super) fn pending_banner(locale: &Locale, pending: Option<(Month, Vec<Allowance>)>) -> Html {
     let Some((month, allowances)) = pending else {
         return html! {};
     };

@@ -3,7 +3,7 @@
 //! Earlier releases had a checkbox of the same name, and took a blank amount for no limit. Their
 //! forms still work, because a choice is translated into those fields before they are read.
 
-use maud::Markup;
+use maud::Html;
 use mesto_booking::model::{Allowance, DeskKind};
 use mesto_booking::values::Code;
 use mesto_service::use_cases::Prices;
@@ -55,7 +55,7 @@ impl Beyond {
         draft: Draft<'_>,
         prefix: &str,
         prices: Option<&Prices>,
-    ) -> Markup {
+    ) -> Html {
         let has_rates = prices.is_some_and(|it| !it.list.rates.of(it.current).is_empty());
 
         let mut options = Vec::new();

@@ -1,6 +1,6 @@
 //! The fields for first and last days and for codes, which a cluster in an older format lacks.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::problem::{Code, Problem};
 use mesto_booking::model::Period;
 use mesto_booking::values::{gate, text};
@@ -16,7 +16,7 @@ pub(in crate::admin) fn fields(
     ctx: &PageContext,
     prefix: &str,
     sent: Option<(&Form, &Problem)>,
-) -> Markup {
+) -> Html {
     let first = format!("{prefix}from");
     let sent = sent.filter(|(form, _)| !form.all(&first).is_empty());
     let field = |name: &str, label| {
@@ -37,7 +37,7 @@ pub(in crate::admin) fn code_field(
     draft: Draft<'_>,
     (name, label): (&str, &str),
     stored: Option<&text::Code>,
-) -> Markup {
+) -> Html {
     let stored = stored.map(ToString::to_string).unwrap_or_default();
     html! {
         @if are_offered(ctx) { (draft.field(Field::text(name, ctx.locale.t(label)), &stored)) }

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use axum::{extract::Path, response::Response};
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::{problem::Problem, wire::Fields};
 use mesto_booking::model::{Desk, Period, User};
 use mesto_booking::values::{Change, DeskId, Month};
@@ -54,7 +54,7 @@ async fn list_page(
     let halls = whole.halls.iter();
     let desks: Vec<&Desk> = halls.flat_map(|(_, desks)| desks).collect();
     let assignments = assignments_of(admin_ctx, &desks).await?;
-    let rows: Vec<Markup> = assignments.iter().map(|it| row(ctx, whole, it)).collect();
+    let rows: Vec<Html> = assignments.iter().map(|it| row(ctx, whole, it)).collect();
 
     let free = desks.iter().filter(|desk| can_be_assigned(ctx, desk));
     let options = free.map(|desk| (desk.id.to_string(), full_name(whole, desk)));
@@ -133,7 +133,7 @@ pub(in crate::admin) async fn forms_of(
     admin_ctx: &AdminContext,
     whole: &WholeSpace,
     desk: &Desk,
-) -> Result<Markup, Failure> {
+) -> Result<Html, Failure> {
     let ctx = &admin_ctx.ctx;
     let assignments = assignments_of(admin_ctx, &[desk]).await?;
     let this_desk = html! { input type="hidden" name="desk" value=(desk.id); };
@@ -158,7 +158,7 @@ fn action(whole: &WholeSpace) -> String {
     Tab::Assignments.path(whole.space.details.slug.as_str())
 }
 
-fn row(ctx: &PageContext, whole: &WholeSpace, assignment: &Assignment<'_>) -> Markup {
+fn row(ctx: &PageContext, whole: &WholeSpace, assignment: &Assignment<'_>) -> Html {
     let desk = assignment.desk;
     html! {
         li {
@@ -183,9 +183,9 @@ fn row(ctx: &PageContext, whole: &WholeSpace, assignment: &Assignment<'_>) -> Ma
 fn new_form(
     ctx: &PageContext,
     whole: &WholeSpace,
-    desk: &Markup,
+    desk: &Html,
     sent: Option<(&Form, &Problem)>,
-) -> Markup {
+) -> Html {
     let locale = &ctx.locale;
     let problem = sent.map(|(_, problem)| problem);
     let typed = |name| sent.map(|(form, _)| form.text(name)).unwrap_or_default();
@@ -211,7 +211,7 @@ fn new_form(
 }
 
 /// Renders the form that ends an assignment on a date, or withdraws it before it begins.
-fn end_form(ctx: &PageContext, whole: &WholeSpace, assignment: &Assignment<'_>) -> Markup {
+fn end_form(ctx: &PageContext, whole: &WholeSpace, assignment: &Assignment<'_>) -> Html {
     let Assignment { desk, owner, period } = assignment;
     let locale = &ctx.locale;
     let name = full_name(whole, desk);

@@ -4,7 +4,7 @@
 
 use std::{collections::BTreeSet, fmt::Display};
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::problem::{Code, Problem};
 use mesto_booking::model::{DeskKind, MAX_PLAN_PLACES, MembershipPlan};
 use mesto_service::use_cases::{Prices, SpaceWithHalls};
@@ -46,7 +46,7 @@ pub(super) struct PlanFields<'a> {
 
 impl PlanFields<'_> {
     /// The fields of a new plan. The rarer terms are folded.
-    pub(super) fn of_new_plan(&self) -> Markup {
+    pub(super) fn of_new_plan(&self) -> Html {
         let Self { ctx, sent, .. } = *self;
         html! {
             (ctx.hidden_fields())
@@ -58,7 +58,7 @@ impl PlanFields<'_> {
     }
 
     /// The sentences of a saved plan, each with its form.
-    pub(super) fn of_saved_plan(&self, plan: &MembershipPlan) -> Markup {
+    pub(super) fn of_saved_plan(&self, plan: &MembershipPlan) -> Html {
         let Self { ctx, prices, .. } = *self;
         let sent = self.sent_for(INCLUDED);
         let allowances = allowances::rows(ctx, sent, plan.allowances(), plan.codes.as_ref());
@@ -85,7 +85,7 @@ impl PlanFields<'_> {
         Draft::new(self.ctx, self.sent_for(part))
     }
 
-    fn fold(&self, part: &str, state: &str, fields: &Markup) -> Markup {
+    fn fold(&self, part: &str, state: &str, fields: &Html) -> Html {
         let ctx = self.ctx;
         let is_open = self.sent_for(part).is_some() || rows::is_opened(ctx, part);
         let state = html! { (state) };
@@ -97,7 +97,7 @@ impl PlanFields<'_> {
         }
     }
 
-    fn form(&self, plan: &MembershipPlan, part: &str, fields: &Markup) -> Markup {
+    fn form(&self, plan: &MembershipPlan, part: &str, fields: &Html) -> Html {
         let ctx = self.ctx;
         let sent = self.sent_for(part);
         html! {
@@ -116,7 +116,7 @@ impl PlanFields<'_> {
         }
     }
 
-    fn name_field(&self) -> Markup {
+    fn name_field(&self) -> Html {
         let name = self.plan.map(|plan| plan.name.to_string()).unwrap_or_default();
         let field = Field::text("name", self.ctx.locale.t("place-name"))
             .required(true)
@@ -124,7 +124,7 @@ impl PlanFields<'_> {
         self.draft(NAME).field(field, &name)
     }
 
-    fn price_fields(&self) -> Markup {
+    fn price_fields(&self) -> Html {
         let draft = self.draft(PRICE);
         let code = self.plan.and_then(|plan| plan.codes.as_ref()?.own.as_ref());
         html! {
@@ -155,7 +155,7 @@ impl PlanFields<'_> {
         }
     }
 
-    fn places_fold(&self) -> Markup {
+    fn places_fold(&self) -> Html {
         let Self { ctx, plan, places, .. } = *self;
         let locale = &ctx.locale;
 
@@ -196,7 +196,7 @@ impl PlanFields<'_> {
         self.fold(WHERE, &state, &content)
     }
 
-    fn guests_fold(&self) -> Markup {
+    fn guests_fold(&self) -> Html {
         let locale = &self.ctx.locale;
         let is_charged = self.plan.is_some_and(|plan| plan.charges_guests.is_some());
         let has_rates = !self.prices.list.rates.of(self.prices.current).is_empty();
@@ -211,7 +211,7 @@ impl PlanFields<'_> {
         self.fold(GUESTS, &state, &field)
     }
 
-    fn cap_fold(&self) -> Markup {
+    fn cap_fold(&self) -> Html {
         let locale = &self.ctx.locale;
         let hours = self.plan.and_then(|plan| plan.hours_per_month);
         let state = match hours {
@@ -247,7 +247,7 @@ pub(super) fn checkboxes(
     mut options: Options,
     chosen: &BTreeSet<String>,
     ticked_max: usize,
-) -> Markup {
+) -> Html {
     // A removed space or zone stays ticked: saving the form must not widen the plan by accident.
     for value in chosen {
         if options.iter().all(|(known, _)| known != value) {

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use axum::{extract::Path, response::Response};
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::{memberships::wire::plan::MembershipPlanChange, problem::Problem};
 use mesto_booking::model::{DeskKind, MAX_HOURS_PER_MONTH, MembershipPlan};
 use mesto_booking::values::Change;
@@ -127,7 +127,7 @@ pub(super) async fn plans_page(
         .show(ctx))
 }
 
-fn item(fields: &PlanFields<'_>, plan: &MembershipPlan, is_open: bool, is_default: bool) -> Markup {
+fn item(fields: &PlanFields<'_>, plan: &MembershipPlan, is_open: bool, is_default: bool) -> Html {
     let locale = &fields.ctx.locale;
 
     let mut terms = Vec::new();
@@ -161,12 +161,12 @@ pub(in crate::admin) async fn form_of_new_plan(
     AdminContext { ctx, caller, .. }: &AdminContext,
     prices: &Prices,
     is_first: bool,
-) -> Result<Markup, Failure> {
+) -> Result<Html, Failure> {
     let places = ctx.service().plan_places(caller, Consistency::LOCAL).await?.value;
     Ok(new_form(&PlanFields { ctx, plan: None, places: &places, prices, sent: None }, is_first))
 }
 
-fn new_form(fields: &PlanFields<'_>, is_first: bool) -> Markup {
+fn new_form(fields: &PlanFields<'_>, is_first: bool) -> Html {
     let ctx = fields.ctx;
     let form = html! {
         div.card #plan-editor {
@@ -184,7 +184,7 @@ fn editor(
     fields: &PlanFields<'_>,
     plan: &MembershipPlan,
     problem: Option<&Problem>,
-) -> Result<Markup, Failure> {
+) -> Result<Html, Failure> {
     let ctx = fields.ctx;
     let locale = &ctx.locale;
     let pending = ctx.service().allowances_until_next_month(Owner::Plan(plan.id))?;

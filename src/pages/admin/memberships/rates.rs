@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use axum::{extract::Path, response::Response};
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::{problem::Problem, wire::Fields};
 use mesto_booking::model::{Desk, DeskKind, InvoicingChange, Rate, Unit};
 use mesto_booking::values::{Change, Code, gate};
@@ -67,7 +67,7 @@ impl<'a> RatesCard<'a> {
         Self { ctx, prices, places, open_plan: None, sent: None }
     }
 
-    pub(in crate::admin) fn show(&self) -> Markup {
+    pub(in crate::admin) fn show(&self) -> Html {
         let Self { ctx, prices, places, .. } = *self;
         if !are_offered(ctx) {
             return html! {};
@@ -91,7 +91,7 @@ impl<'a> RatesCard<'a> {
         }
     }
 
-    fn fold(&self, kind: DeskKind) -> Markup {
+    fn fold(&self, kind: DeskKind) -> Html {
         let sent = self.sent.filter(|(refused, ..)| *refused == kind);
         let draft = Draft::new(self.ctx, sent.map(|(_, form, problem)| (form, problem)));
 
@@ -125,7 +125,7 @@ impl<'a> RatesCard<'a> {
     }
 
     /// Such as "Boardroom has its own price, €50."
-    fn own_prices(&self, kind: DeskKind) -> Markup {
+    fn own_prices(&self, kind: DeskKind) -> Html {
         let Self { ctx, prices, places, .. } = *self;
         let locale = &ctx.locale;
 
@@ -151,7 +151,7 @@ impl<'a> RatesCard<'a> {
         }
     }
 
-    fn form(&self, kind: DeskKind, draft: Draft<'_>) -> Markup {
+    fn form(&self, kind: DeskKind, draft: Draft<'_>) -> Html {
         let Self { ctx, prices, open_plan, .. } = *self;
         let locale = &ctx.locale;
         let currency = prices.list.currency(prices.current);

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use axum::extract::{Path, RawQuery};
 use axum::response::Response;
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::{Payer, Period, Team, User};
 use mesto_booking::values::{LocalDate, Month};
 use mesto_service::Failure;
@@ -109,7 +109,7 @@ async fn team_page(
         .show(ctx))
 }
 
-fn terms_card(ctx: &PageContext, people: &TeamMembers) -> Markup {
+fn terms_card(ctx: &PageContext, people: &TeamMembers) -> Html {
     let locale = &ctx.locale;
     let team = &people.team;
     let today = ctx.service().latest_date();
@@ -154,7 +154,7 @@ fn terms_card(ctx: &PageContext, people: &TeamMembers) -> Markup {
 }
 
 /// The team's own dates, and those of its first members.
-pub(super) fn drawing(locale: &Locale, people: &TeamMembers, today: LocalDate) -> Markup {
+pub(super) fn drawing(locale: &Locale, people: &TeamMembers, today: LocalDate) -> Html {
     let team = &people.team;
     let period = team.dates.get().unwrap_or_default();
     let own = Bar { name: team.name.to_string(), period, kind: BarKind::Main };
@@ -172,7 +172,7 @@ pub(super) fn drawing(locale: &Locale, people: &TeamMembers, today: LocalDate) -
     timeline::draw(locale, &rows, Window::over(current.previous().unwrap_or(current), &days), today)
 }
 
-fn members_card(ctx: &PageContext, people: &TeamMembers, sent: RefusedForm<'_>) -> Markup {
+fn members_card(ctx: &PageContext, people: &TeamMembers, sent: RefusedForm<'_>) -> Html {
     let locale = &ctx.locale;
     let team = &people.team;
     let today = ctx.service().latest_date();
@@ -212,7 +212,7 @@ fn member_row(
     user: &User,
     periods: &[Period],
     today: LocalDate,
-) -> Markup {
+) -> Html {
     let locale = &ctx.locale;
     let is_member = user.team() == Some(team.id);
     let is_manager = is_member && user.team.is_some_and(|membership| membership.is_manager);
@@ -260,7 +260,7 @@ async fn details(
     admin_ctx: &AdminContext,
     team: &Team,
     sent: RefusedForm<'_>,
-) -> Result<Markup, Failure> {
+) -> Result<Html, Failure> {
     let AdminContext { ctx, caller, .. } = admin_ctx;
     let service = ctx.service();
     let locale = &ctx.locale;

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use axum::extract::{Path, RawQuery};
 use axum::response::Response;
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::{
     memberships::wire::team::TeamPatch,
     problem::{Code, Problem},
@@ -120,7 +120,7 @@ async fn list_page(admin_ctx: &AdminContext, query: &str, sent: RefusedForm<'_>)
         .show(ctx))
 }
 
-fn team_row(ctx: &PageContext, team: &Team) -> Markup {
+fn team_row(ctx: &PageContext, team: &Team) -> Html {
     let allowances: Vec<_> =
         team.allowances.iter().map(|allowance| describe(&ctx.locale, allowance)).collect();
     html! {
@@ -138,7 +138,7 @@ pub(super) fn fields(
     team: Option<&Team>,
     places: &[SpaceWithHalls],
     sent: RefusedForm<'_>,
-) -> Markup {
+) -> Html {
     let locale = &ctx.locale;
     let draft = Draft::new(ctx, sent);
     let problem = sent.map(|(_, problem)| problem);
@@ -179,7 +179,7 @@ pub(super) fn fields(
     }
 }
 
-fn billing_fields(ctx: &PageContext, draft: Draft<'_>, team: Option<&Team>) -> Markup {
+fn billing_fields(ctx: &PageContext, draft: Draft<'_>, team: Option<&Team>) -> Html {
     let locale = &ctx.locale;
     let email = team.and_then(|team| team.billing_email.cloned()).map(String::from);
     let paying = team.map(Team::paying_months).unwrap_or_default().latest();

@@ -1,6 +1,6 @@
 //! The bookings on a member's page.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::Instant;
 use mesto_booking::model::{BookingStatus, Role, User};
 use mesto_service::Failure;
@@ -29,13 +29,13 @@ pub(super) async fn upcoming(
 }
 
 /// The card with the next few bookings.
-pub(super) async fn coming_up(staff_ctx: &StaffContext, user: &User) -> Result<Markup, Failure> {
+pub(super) async fn coming_up(staff_ctx: &StaffContext, user: &User) -> Result<Html, Failure> {
     let mut upcoming = upcoming(staff_ctx, user).await?;
     upcoming.truncate(MAX_COMING_UP);
     Ok(upcoming_card(&staff_ctx.ctx, user, &upcoming))
 }
 
-pub(super) async fn tab(staff_ctx: &StaffContext, user: &User) -> Result<Markup, Failure> {
+pub(super) async fn tab(staff_ctx: &StaffContext, user: &User) -> Result<Html, Failure> {
     let ctx = &staff_ctx.ctx;
     let mut upcoming = upcoming(staff_ctx, user).await?;
     upcoming.truncate(MAX_LISTED);
@@ -49,7 +49,7 @@ pub(super) async fn tab(staff_ctx: &StaffContext, user: &User) -> Result<Markup,
     })
 }
 
-fn upcoming_card(ctx: &PageContext, user: &User, upcoming: &[ListedBooking]) -> Markup {
+fn upcoming_card(ctx: &PageContext, user: &User, upcoming: &[ListedBooking]) -> Html {
     let locale = &ctx.locale;
     html! {
         section.card #bookings {
@@ -98,7 +98,7 @@ async fn read_list(
     Ok(found.indexed.value.0)
 }
 
-fn booking_table(ctx: &PageContext, bookings: &[ListedBooking]) -> Markup {
+fn booking_table(ctx: &PageContext, bookings: &[ListedBooking]) -> Html {
     let locale = &ctx.locale;
     let now = Instant::from_ms(ctx.service().now_ms());
 

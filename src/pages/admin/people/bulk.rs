@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use axum::response::Response;
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::problem::Problem;
 use mesto_api::wire::Fields;
 use mesto_booking::model::{AccountDetailsChange, MembershipPlan, User};
@@ -36,7 +36,7 @@ use crate::{
 };
 
 /// The actions, which show while a row is selected.
-pub(super) fn bar(ctx: &PageContext, plans: &[MembershipPlan]) -> Markup {
+pub(super) fn bar(ctx: &PageContext, plans: &[MembershipPlan]) -> Html {
     let locale = &ctx.locale;
     let first_day = Field::input("date", "plan_from", locale.t("first-day"))
         .value(ctx.service().latest_date().to_string());
@@ -189,7 +189,7 @@ fn first_day(ctx: &PageContext, form: &Form, write: &Write) -> LocalDate {
 }
 
 /// The members who stay as they are, each with the reason.
-fn refusals(ctx: &PageContext, refused: &[(&User, String)]) -> Markup {
+fn refusals(ctx: &PageContext, refused: &[(&User, String)]) -> Html {
     let heading = ctx.locale.t_with("people-not-changed", &[("count", refused.len().into())]);
 
     html! {

@@ -1,6 +1,6 @@
 //! The tab of a member's page with their details, their role and their access.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::{Role, Space, User};
 use mesto_service::Failure;
 use mesto_service::shared::ListedBooking;
@@ -16,7 +16,7 @@ pub(super) async fn tab(
     member: &MemberDetails,
     can_change: bool,
     sent: RefusedForm<'_>,
-) -> Result<Markup, Failure> {
+) -> Result<Html, Failure> {
     let ctx = &staff_ctx.ctx;
     if !can_change {
         return Ok(details(ctx, &member.user));
@@ -33,7 +33,7 @@ pub(super) async fn tab(
 }
 
 /// A form that changes the account, if it still has this version.
-fn change_form(ctx: &PageContext, user: &User, fields: &Markup) -> Markup {
+fn change_form(ctx: &PageContext, user: &User, fields: &Html) -> Html {
     html! {
         form.inline method="post" action=(path(user)) data-send {
             (ctx.hidden_fields())
@@ -44,7 +44,7 @@ fn change_form(ctx: &PageContext, user: &User, fields: &Markup) -> Markup {
 }
 
 /// The member's details, for staff who cannot change them.
-fn details(ctx: &PageContext, user: &User) -> Markup {
+fn details(ctx: &PageContext, user: &User) -> Html {
     let locale = &ctx.locale;
     html! {
         section.card #details {
@@ -67,7 +67,7 @@ fn details(ctx: &PageContext, user: &User) -> Markup {
     }
 }
 
-fn details_form(ctx: &PageContext, member: &MemberDetails, sent: RefusedForm<'_>) -> Markup {
+fn details_form(ctx: &PageContext, member: &MemberDetails, sent: RefusedForm<'_>) -> Html {
     let locale = &ctx.locale;
     let user = &member.user;
     let needs_invitation = member.needs_invitation;
@@ -129,7 +129,7 @@ fn access(
     spaces: &[Space],
     upcoming: &[ListedBooking],
     sent: RefusedForm<'_>,
-) -> Markup {
+) -> Html {
     let locale = &ctx.locale;
     let user = &member.user;
     let problem = sent.map(|(_, problem)| problem);
@@ -150,7 +150,7 @@ fn access(
     let is_unconfirmed = problem
         .is_some_and(|problem| problem.errors().iter().any(|error| error.pointer == "/sure"));
 
-    let post = |action: &str, fields: Markup| {
+    let post = |action: &str, fields: Html| {
         html! {
             form.stack method="post" action={ (path(user)) "/" (action) } data-send {
                 (ctx.hidden_fields()) (fields)
@@ -206,7 +206,7 @@ fn access(
 }
 
 /// The form that suspends a member, and offers to cancel their bookings that have not started.
-fn suspend_form(ctx: &PageContext, user: &User, upcoming: &[ListedBooking]) -> Markup {
+fn suspend_form(ctx: &PageContext, user: &User, upcoming: &[ListedBooking]) -> Html {
     let locale = &ctx.locale;
     let is_ahead = |listed: &&ListedBooking| {
         listed.shown.details.booking.interval.starts().as_ms() > ctx.service().now_ms()

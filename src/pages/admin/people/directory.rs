@@ -1,7 +1,7 @@
 //! The directory of members: search, filters, sorting and totals.
 
 use axum::extract::RawQuery;
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::{
     accounts::wire::admin::{parse_role, parse_user_status},
     extract::address_in_query,
@@ -190,7 +190,7 @@ pub(crate) async fn show(staff_ctx: StaffContext, RawQuery(query): RawQuery) -> 
     Ok(page(ctx, Section::Users, locale.t("admin-users"), &main).as_of(&found).show(ctx))
 }
 
-fn totals(ctx: &PageContext, directory: &MemberDirectory) -> Markup {
+fn totals(ctx: &PageContext, directory: &MemberDirectory) -> Html {
     let totals = directory.totals;
     let without_plan = if directory.plans.is_empty() { 0 } else { totals.without_plan };
     let parts = [
@@ -207,7 +207,7 @@ fn totals(ctx: &PageContext, directory: &MemberDirectory) -> Markup {
     }
 }
 
-fn filters(ctx: &PageContext, params: &Params, directory: &MemberDirectory) -> Markup {
+fn filters(ctx: &PageContext, params: &Params, directory: &MemberDirectory) -> Html {
     let locale = &ctx.locale;
     let any = || std::iter::once((String::new(), locale.t("any")));
     let options = |family: &str, names: [&str; 3]| {
@@ -251,7 +251,7 @@ fn table(
     sorting: Sorting<'_>,
     spaces: &[Space],
     can_select: bool,
-) -> Markup {
+) -> Html {
     let locale = &ctx.locale;
     let utc: TimeZoneName = "UTC".parse().expect("UTC is the name of a zone");
     let zone = spaces.first().map_or(&utc, |space| &space.details.time_zone);

@@ -6,7 +6,7 @@
 //! and with only the bookings and desks of its own space.
 
 use axum::extract::{Path, RawQuery};
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::problem::Problem;
 use mesto_booking::model::{Payer, Role, Space, User, UserStatus};
 use mesto_service::use_cases::{AuditQuery, MemberDetails, NamedBuyer};
@@ -113,7 +113,7 @@ async fn content(
     spaces: &[Space],
     tab: Tab,
     sent: RefusedForm<'_>,
-) -> Result<Markup, Failure> {
+) -> Result<Html, Failure> {
     let ctx = &staff_ctx.ctx;
     let user = &member.user;
     let is_erased = user.status == UserStatus::Erased;
@@ -145,7 +145,7 @@ async fn content(
     }
 }
 
-fn head(ctx: &PageContext, member: &MemberDetails, spaces: &[Space]) -> Markup {
+fn head(ctx: &PageContext, member: &MemberDetails, spaces: &[Space]) -> Html {
     let user = &member.user;
     let name = name(ctx, user);
     let email = user.email.as_ref().map(ToString::to_string).filter(|email| *email != name);
@@ -165,13 +165,13 @@ fn head(ctx: &PageContext, member: &MemberDetails, spaces: &[Space]) -> Markup {
     }
 }
 
-pub(in crate::admin) fn tabs(ctx: &PageContext, user: &User, current: Tab) -> Markup {
+pub(in crate::admin) fn tabs(ctx: &PageContext, user: &User, current: Tab) -> Html {
     let tabs = Tab::of_visitor(ctx).map(|tab| (tab.path(user), tab.names().1, tab == current));
     sub_pages(ctx, &name(ctx, user), tabs)
 }
 
 /// For each space in use, a button to book for the member, whom `user_param` names in the link.
-fn book_links(ctx: &PageContext, spaces: &[Space], user_param: &str) -> Markup {
+fn book_links(ctx: &PageContext, spaces: &[Space], user_param: &str) -> Html {
     let locale = &ctx.locale;
     let in_use: Vec<_> = spaces.iter().filter(|space| !space.is_archived()).collect();
 
@@ -195,11 +195,7 @@ fn book_links(ctx: &PageContext, spaces: &[Space], user_param: &str) -> Markup {
     }
 }
 
-async fn history(
-    staff_ctx: &StaffContext,
-    user: &User,
-    spaces: &[Space],
-) -> Result<Markup, Failure> {
+async fn history(staff_ctx: &StaffContext, user: &User, spaces: &[Space]) -> Result<Html, Failure> {
     let ctx = &staff_ctx.ctx;
     let admin = Admin::User(staff_ctx.caller);
     let wanted = AuditQuery {

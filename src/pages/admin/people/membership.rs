@@ -2,7 +2,7 @@
 //!
 //! It also has the actions that change the terms, and what is left of this month's allowances.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::AllowanceSource;
 use mesto_booking::query::terms::Term;
 use mesto_booking::values::{LocalDate, Month, gate};
@@ -17,7 +17,7 @@ use crate::shared::context::PageContext;
 use crate::shared::locale::Locale;
 
 /// The card with the member's plan, team and desks.
-pub(super) fn card(ctx: &PageContext, member: &MemberDetails, can_change: bool) -> Markup {
+pub(super) fn card(ctx: &PageContext, member: &MemberDetails, can_change: bool) -> Html {
     let locale = &ctx.locale;
     let has_dates = dates::are_offered(ctx);
     let can_pause = ctx.service().is_enabled(gate::HAS_PAUSES) && !member.user.has_left();
@@ -60,7 +60,7 @@ pub(super) fn card(ctx: &PageContext, member: &MemberDetails, can_change: bool) 
     }
 }
 
-pub(super) fn drawing(locale: &Locale, member: &MemberDetails) -> Markup {
+pub(super) fn drawing(locale: &Locale, member: &MemberDetails) -> Html {
     let today = member.allowance.today;
     let current = Month::of(today);
     let window = Window::over(current.previous().unwrap_or(current), &member.timeline.steps());
@@ -84,7 +84,7 @@ fn title(locale: &Locale, member: &MemberDetails) -> String {
 }
 
 /// The member's team, the default plan if it applies, and a running pause or the end.
-fn subtitle(locale: &Locale, member: &MemberDetails, has_links: bool) -> Markup {
+fn subtitle(locale: &Locale, member: &MemberDetails, has_links: bool) -> Html {
     let MemberDetails { user, timeline, allowance, .. } = member;
     let today = allowance.today;
     let pause = timeline.pauses.iter().find(|pause| pause.contains(today));
@@ -126,7 +126,7 @@ fn running<Id>(terms: &[Term<Id>], today: LocalDate) -> impl Iterator<Item = &Te
 }
 
 /// The timeline in words, with the periods that lie outside its drawing.
-fn all_dates(locale: &Locale, member: &MemberDetails) -> Markup {
+fn all_dates(locale: &Locale, member: &MemberDetails) -> Html {
     let rows = timeline::rows_of(locale, &member.timeline);
     html! {
         details #all-dates {
@@ -147,7 +147,7 @@ fn all_dates(locale: &Locale, member: &MemberDetails) -> Markup {
 }
 
 /// The card with the member's use of this month.
-pub(super) fn month_card(locale: &Locale, member: &MemberDetails, has_links: bool) -> Markup {
+pub(super) fn month_card(locale: &Locale, member: &MemberDetails, has_links: bool) -> Html {
     let month = &member.allowance;
     let booked = ("booked", locale.length(month.booked_ms).into());
     let use_in_words = match month.left_ms() {

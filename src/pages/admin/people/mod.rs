@@ -11,7 +11,7 @@ pub(super) mod passes;
 mod planned;
 pub(super) mod terms;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::{MembershipPlan, Role, Space, Team, User, UserStatus};
 use mesto_booking::values::TeamId;
 use mesto_service::Failure;
@@ -39,7 +39,7 @@ pub(super) fn name(ctx: &PageContext, user: &User) -> String {
 }
 
 /// A user's name, as a link for those who may open the user's page.
-pub(super) fn link(ctx: &PageContext, user: &User) -> Markup {
+pub(super) fn link(ctx: &PageContext, user: &User) -> Html {
     html! {
         @if sees_members(ctx) {
             a.user-text href=(path(user)) { (name(ctx, user)) }
@@ -88,7 +88,7 @@ fn team_name(ctx: &PageContext, id: Option<TeamId>, teams: &[Team]) -> String {
 }
 
 /// The tag that shows the status of an account.
-fn status(ctx: &PageContext, user: &User, needs_invitation: bool) -> Markup {
+fn status(ctx: &PageContext, user: &User, needs_invitation: bool) -> Html {
     let id = match user.status {
         UserStatus::Active if user.is_paused() => "people-paused",
         UserStatus::Active if user.has_left() => "people-has-left",

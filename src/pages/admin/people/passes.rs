@@ -1,7 +1,7 @@
 //! The card of a member's passes, and the forms that give and remove one.
 
 use axum::extract::Path;
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::{
     memberships::wire::pass::NewPass,
     problem::{Code, Problem},
@@ -69,7 +69,7 @@ pub(super) fn card(
     ctx: &PageContext,
     member: &MemberDetails,
     sent: Option<(&Form, &Problem)>,
-) -> Markup {
+) -> Html {
     let locale = &ctx.locale;
     let action = format!("{}/passes", path(&member.user));
 
@@ -135,7 +135,7 @@ fn listed_form(
     member: &MemberDetails,
     action: &str,
     sent: Option<(&Form, &Problem)>,
-) -> Option<Markup> {
+) -> Option<Html> {
     let locale = &ctx.locale;
     let prices = ctx.service().prices_for_form().ok()?;
 
@@ -187,7 +187,7 @@ fn first_day_field(
 }
 
 /// One pass, with the form that removes it. `action` is the path of the member's passes.
-fn pass_row(ctx: &PageContext, member: &MemberDetails, pass: &Pass, action: &str) -> Markup {
+fn pass_row(ctx: &PageContext, member: &MemberDetails, pass: &Pass, action: &str) -> Html {
     let locale = &ctx.locale;
     let used = allowances::quantity(locale, pass.allowance.unit, pass.used);
 

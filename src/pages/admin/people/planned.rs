@@ -1,6 +1,6 @@
 //! The list of a member's planned changes, each with the button that withdraws it.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::Period;
 use mesto_booking::query::terms::{MemberTimeline, Term};
 use mesto_booking::values::LocalDate;
@@ -19,7 +19,7 @@ struct Entry {
     withdrawal: Option<Planned>,
 }
 
-pub(super) fn list(ctx: &PageContext, member: &MemberDetails, can_change: bool) -> Markup {
+pub(super) fn list(ctx: &PageContext, member: &MemberDetails, can_change: bool) -> Html {
     let locale = &ctx.locale;
     let entries = entries(locale, member);
     let withdraw = locale.t("team-withdraw");

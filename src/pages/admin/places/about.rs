@@ -1,6 +1,6 @@
 //! The folds that every place has: what it is, and where it stands on the floor plan.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::view::PlaceView;
 use crate::{
@@ -10,7 +10,7 @@ use crate::{
 };
 
 /// The fold of its name, kind, zone, capacity and amenities.
-pub(super) fn details(view: &PlaceView<'_>, topic: &str) -> Markup {
+pub(super) fn details(view: &PlaceView<'_>, topic: &str) -> Html {
     let traits = traits(view.ctx, view.place);
     let saved =
         if traits.is_empty() { view.ctx.locale.t("place-no-amenities") } else { traits.join(", ") };
@@ -19,7 +19,7 @@ pub(super) fn details(view: &PlaceView<'_>, topic: &str) -> Markup {
     view.fold(DETAILS, topic, &html! { (saved) }, &content)
 }
 
-pub(super) fn position(view: &PlaceView<'_>) -> Markup {
+pub(super) fn position(view: &PlaceView<'_>) -> Html {
     let content = html! {
         p { a href=(view.hall_path()) { (view.ctx.locale.t("place-move")) } }
         (form(view, POSITION, DeskFields::position))
@@ -27,7 +27,7 @@ pub(super) fn position(view: &PlaceView<'_>) -> Markup {
     view.fold(POSITION, "editor-at", &html! { (view.hall.name) }, &content)
 }
 
-fn form<'a>(view: &PlaceView<'a>, fold: &str, show: fn(&DeskFields<'a>) -> Markup) -> Markup {
+fn form<'a>(view: &PlaceView<'a>, fold: &str, show: fn(&DeskFields<'a>) -> Html) -> Html {
     let ctx = view.ctx;
     let draft = Draft::new(ctx, view.sent(fold));
     let fields = DeskFields::of_saved(ctx, draft, view.hall, view.place);

@@ -1,6 +1,6 @@
 //! The list of a space's floor plans, and what is archived.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::{Desk, DeskKind, Hall};
 use mesto_service::Failure;
 use mesto_service::shared::collation::sorted_by_floor;
@@ -15,7 +15,7 @@ use crate::{
     shared::{calls::read, context::PageContext, layout::icon},
 };
 
-pub(super) fn add_buttons(ctx: &PageContext, whole: &WholeSpace) -> Markup {
+pub(super) fn add_buttons(ctx: &PageContext, whole: &WholeSpace) -> Html {
     let slug = &whole.space.details.slug;
     html! {
         a.button.small href={ "/admin/setup/halls?space=" (slug) } {
@@ -31,7 +31,7 @@ pub(super) async fn show(
     admin_ctx: &AdminContext,
     whole: &WholeSpace,
     outages: &[Outage],
-) -> Result<Markup, Failure> {
+) -> Result<Html, Failure> {
     let AdminContext { ctx, admin, .. } = admin_ctx;
     let slug = whole.space.details.slug.as_str();
     let archived =
@@ -60,7 +60,7 @@ fn row(
     hall: &Hall,
     places: &[Desk],
     outages: &[Outage],
-) -> Markup {
+) -> Html {
     let locale = &ctx.locale;
     let space = format!("/admin/spaces/{}", whole.space.details.slug);
     let outage = outages.iter().find(|outage| outage.is_of_hall(hall.id));

@@ -1,6 +1,6 @@
 //! The list of a space's rooms, desks or parking spaces. A row says only how its place differs.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::{Desk, DeskKind, Hall, Room};
 use mesto_service::use_cases::WholeSpace;
 use mesto_service::{Consistency, Failure};
@@ -34,7 +34,7 @@ impl List<'_> {
     }
 
     /// Leads to the form of a new place. With several halls it asks for the hall first.
-    pub(super) fn add_button(&self) -> Markup {
+    pub(super) fn add_button(&self) -> Html {
         let text = self.admin_ctx.ctx.locale.t_of("places-add", self.kind, &[]);
         let button = html! { (icon("plus")) (text) };
         let in_hall = |(hall, _): &(Hall, Vec<Desk>)| {
@@ -52,7 +52,7 @@ impl List<'_> {
     }
 
     /// Renders the page of the list that `query` asks for.
-    pub(super) async fn show(&self, query: &Form) -> Result<Markup, Failure> {
+    pub(super) async fn show(&self, query: &Form) -> Result<Html, Failure> {
         let ctx = &self.admin_ctx.ctx;
         let total = tabs::count(self.whole, self.kind);
         if total == 0 {
@@ -101,7 +101,7 @@ impl List<'_> {
             .collect()
     }
 
-    fn filter(&self, query: &Form) -> Markup {
+    fn filter(&self, query: &Form) -> Html {
         let ctx = &self.admin_ctx.ctx;
         let locale = &ctx.locale;
         let name = Field::input("search", "q", locale.t("editor-label")).value(query.text("q"));
@@ -122,7 +122,7 @@ impl List<'_> {
     }
 
     /// Renders the rows, inside the form that acts on the selected ones.
-    fn table(&self, shown: &[(&Hall, &Desk)], rows: &[Markup]) -> Markup {
+    fn table(&self, shown: &[(&Hall, &Desk)], rows: &[Html]) -> Html {
         let locale = &self.admin_ctx.ctx.locale;
         let ids: Vec<String> = shown.iter().map(|(_, place)| place.id.to_string()).collect();
         let is_of_rooms = self.kind == DeskKind::Room;
@@ -161,7 +161,7 @@ impl List<'_> {
         }
     }
 
-    async fn row(&self, hall: &Hall, place: &Desk) -> Result<Markup, Failure> {
+    async fn row(&self, hall: &Hall, place: &Desk) -> Result<Html, Failure> {
         let ctx = &self.admin_ctx.ctx;
         let locale = &ctx.locale;
         let rules = self.own_rules(hall, place).await?;

@@ -12,7 +12,7 @@ pub(super) mod tabs;
 pub(super) mod view;
 
 use axum::extract::{Path, RawQuery};
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::values::DeskId;
 
 use self::tabs::Tab;
@@ -69,7 +69,7 @@ pub(super) async fn show(
 }
 
 /// Renders list items, of which all but the first few are folded away.
-pub(super) fn short_list(ctx: &PageContext, items: &[Markup]) -> Markup {
+pub(super) fn short_list(ctx: &PageContext, items: &[Html]) -> Html {
     let (first, later) = items.split_at(items.len().min(MAX_UNFOLDED));
     html! {
         @if !first.is_empty() { ul.item-list { @for item in first { (item) } } }

@@ -1,7 +1,7 @@
 //! The page of one room, desk or parking space.
 
 use axum::extract::Path;
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::DeskKind;
 use mesto_booking::values::DeskId;
 use mesto_service::{Consistency, Failure};
@@ -74,7 +74,7 @@ pub(in crate::admin) async fn render(
         .show(ctx))
 }
 
-fn head(view: &PlaceView<'_>) -> Markup {
+fn head(view: &PlaceView<'_>) -> Html {
     let PlaceView { ctx, whole, hall, place, .. } = view;
     let locale = &ctx.locale;
     let list = Tab::Places(place.kind());
@@ -107,7 +107,7 @@ fn head(view: &PlaceView<'_>) -> Markup {
 }
 
 /// Says that the place is out of service, or when it will next be.
-fn outage_banners(view: &PlaceView<'_>, outages: &[Outage]) -> Markup {
+fn outage_banners(view: &PlaceView<'_>, outages: &[Outage]) -> Html {
     let PlaceView { ctx, whole, place, .. } = view;
     let locale = &ctx.locale;
     let outage = outages.iter().find(|outage| outage.covers(place.id));
@@ -139,8 +139,8 @@ fn outage_banners(view: &PlaceView<'_>, outages: &[Outage]) -> Markup {
 async fn room_cards(
     admin_ctx: &AdminContext,
     view: &PlaceView<'_>,
-    assignment: &Markup,
-) -> Result<Markup, Failure> {
+    assignment: &Html,
+) -> Result<Html, Failure> {
     let AdminContext { ctx, admin, .. } = admin_ctx;
     let locale = &ctx.locale;
     let service = ctx.service();
@@ -179,7 +179,7 @@ async fn room_cards(
     })
 }
 
-fn desk_card(view: &PlaceView<'_>, assignment: &Markup) -> Markup {
+fn desk_card(view: &PlaceView<'_>, assignment: &Html) -> Html {
     let PlaceView { ctx, whole, place, .. } = view;
     let for_some_days = html! { (ctx.locale.t("place-out-why")) };
     let block_form = blocks::form::of_one_place(ctx, whole, place);
@@ -197,7 +197,7 @@ fn desk_card(view: &PlaceView<'_>, assignment: &Markup) -> Markup {
     }
 }
 
-async fn assignment(admin_ctx: &AdminContext, view: &PlaceView<'_>) -> Result<Markup, Failure> {
+async fn assignment(admin_ctx: &AdminContext, view: &PlaceView<'_>) -> Result<Html, Failure> {
     let owners = desks::owners_in_words(admin_ctx, view.place).await?;
     let saved = owners.unwrap_or_else(|| view.ctx.locale.t("place-unassigned"));
     let forms = desks::forms_of(admin_ctx, view.whole, view.place).await?;
@@ -214,7 +214,7 @@ fn rules_path(view: &PlaceView<'_>) -> String {
 }
 
 /// The rules of a desk or a parking space, which has none of its own.
-fn inherited_rules(view: &PlaceView<'_>) -> Markup {
+fn inherited_rules(view: &PlaceView<'_>) -> Html {
     let locale = &view.ctx.locale;
     let details = view.whole.space_at(view.place).details;
     let source = match zone_with_rules(view.whole, view.hall, view.place) {
@@ -229,7 +229,7 @@ fn inherited_rules(view: &PlaceView<'_>) -> Markup {
     view.fold("rules", "room-rules", &html! { (source) }, &content)
 }
 
-fn check_in_code(view: &PlaceView<'_>) -> Markup {
+fn check_in_code(view: &PlaceView<'_>) -> Html {
     let locale = &view.ctx.locale;
     html! {
         // A place that is switched off has no code.

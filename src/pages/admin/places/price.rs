@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use axum::{extract::Path, response::Response};
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::wire::Fields;
 use mesto_booking::model::{Desk, DeskKind, PricePeriod, Unit};
 use mesto_booking::values::DeskId;
@@ -29,7 +29,7 @@ pub(in crate::admin) fn path(place: &Desk) -> String {
     rows::opened(&super::path(&place.space.to_string(), place.id), &format!("place-{FOLD}"))
 }
 
-pub(super) fn fold(view: &PlaceView<'_>) -> Markup {
+pub(super) fn fold(view: &PlaceView<'_>) -> Html {
     let PlaceView { ctx, whole, place, .. } = view;
     if !dates::are_offered(ctx) {
         return html! {};

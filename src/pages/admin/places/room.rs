@@ -3,7 +3,7 @@
 //! Each field has a hidden copy of its saved value, named `was_…`. Only a field that differs from
 //! its copy is saved, so a form leaves alone what it lacks.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::wire::Fields;
 use mesto_booking::model::{Desk, MAX_CHARGE_PERCENT, RoomChange};
 use mesto_booking::values::{Added, Change, DeskId, gate};
@@ -51,7 +51,7 @@ fn fold_of(form: &Form) -> &'static str {
     FOLDS.into_iter().find(|fold| *fold == form.text(FOLD)).unwrap_or(DESCRIPTION)
 }
 
-fn form(view: &PlaceView<'_>, fold: &str, fields: &Markup) -> Markup {
+fn form(view: &PlaceView<'_>, fold: &str, fields: &Html) -> Html {
     let has_photo = fold == DESCRIPTION;
     html! {
         form.stack method="post" action=(super::action(view.place.id))
@@ -66,7 +66,7 @@ fn form(view: &PlaceView<'_>, fold: &str, fields: &Markup) -> Markup {
     }
 }
 
-fn text_field(view: &PlaceView<'_>, fold: &str, field: Field, saved: &str) -> Markup {
+fn text_field(view: &PlaceView<'_>, fold: &str, field: Field, saved: &str) -> Html {
     let name = field.name().to_owned();
     let sent = view.sent(fold);
     let value = sent.map_or_else(|| saved.to_owned(), |(form, _)| form.text(&name));
@@ -77,7 +77,7 @@ fn text_field(view: &PlaceView<'_>, fold: &str, field: Field, saved: &str) -> Ma
     }
 }
 
-fn switch_form(view: &PlaceView<'_>, name: &str, label: &str, is_on: bool) -> Markup {
+fn switch_form(view: &PlaceView<'_>, name: &str, label: &str, is_on: bool) -> Html {
     let is_ticked = view.sent(name).map_or(is_on, |(form, _)| form.has(name));
     let fields = html! {
         (Field::checkbox(name, view.ctx.locale.t(label), is_ticked).show(view.ctx, None))
@@ -87,7 +87,7 @@ fn switch_form(view: &PlaceView<'_>, name: &str, label: &str, is_on: bool) -> Ma
 }
 
 /// The folds of the two rules that are on or off.
-pub(super) fn switches(view: &PlaceView<'_>, room: &ShownRoom) -> Markup {
+pub(super) fn switches(view: &PlaceView<'_>, room: &ShownRoom) -> Html {
     if !view.ctx.service().is_enabled(gate::HAS_ROOM_DETAILS) {
         return html! {};
     }
@@ -113,7 +113,7 @@ pub(super) fn switches(view: &PlaceView<'_>, room: &ShownRoom) -> Markup {
 }
 
 /// The link for the public, or why nobody can use it.
-fn public_link(view: &PlaceView<'_>, room: &ShownRoom) -> Markup {
+fn public_link(view: &PlaceView<'_>, room: &ShownRoom) -> Html {
     let ctx = view.ctx;
     let locale = &ctx.locale;
     let link = Field::text("public_link", locale.t("room-public-link"))
@@ -139,7 +139,7 @@ fn public_link(view: &PlaceView<'_>, room: &ShownRoom) -> Markup {
 }
 
 /// The fold of the description and the photo.
-pub(super) fn description(view: &PlaceView<'_>) -> Markup {
+pub(super) fn description(view: &PlaceView<'_>) -> Html {
     let ctx = view.ctx;
     if !ctx.service().is_enabled(gate::HAS_ROOM_DETAILS) {
         return html! {};
@@ -181,7 +181,7 @@ pub(super) fn weight_in_words(locale: &Locale, room: &Desk) -> String {
 }
 
 /// The card of how its hours count, and of its price.
-pub(super) fn charging(view: &PlaceView<'_>) -> Markup {
+pub(super) fn charging(view: &PlaceView<'_>) -> Html {
     if !dates::are_offered(view.ctx) {
         return html! {};
     }
@@ -204,7 +204,7 @@ pub(super) fn charging(view: &PlaceView<'_>) -> Markup {
 }
 
 /// The fold of the displays that show the room.
-pub(super) fn display(view: &PlaceView<'_>, devices: &[ShownDevice]) -> Markup {
+pub(super) fn display(view: &PlaceView<'_>, devices: &[ShownDevice]) -> Html {
     let PlaceView { ctx, place, .. } = view;
     let locale = &ctx.locale;
     let settings = devices.iter().map(|shown| &shown.device.settings);

@@ -1,6 +1,6 @@
 //! The heading and the tabs that the lists of "Rooms and desks" share.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::DeskKind;
 use mesto_service::Failure;
 use mesto_service::use_cases::WholeSpace;
@@ -62,8 +62,8 @@ pub(in crate::admin) async fn head(
     ctx: &PageContext,
     whole: &WholeSpace,
     open: Tab,
-    buttons: &Markup,
-) -> Result<Markup, Failure> {
+    buttons: &Html,
+) -> Result<Html, Failure> {
     let locale = &ctx.locale;
     let spaces = all_spaces(ctx).await?.indexed.value;
     let details = &whole.space.details;

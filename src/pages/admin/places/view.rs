@@ -2,7 +2,7 @@
 //!
 //! Each fold says what is saved, and holds a form that has only its own fields.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::problem::Problem;
 use mesto_booking::model::{Desk, Hall, Zone};
 use mesto_service::use_cases::WholeSpace;
@@ -49,9 +49,9 @@ impl<'a> PlaceView<'a> {
         &self,
         name: &str,
         topic: &str,
-        saved: &Markup,
-        content: &Markup,
-    ) -> Markup {
+        saved: &Html,
+        content: &Html,
+    ) -> Html {
         let id = format!("place-{name}");
         let fold = Fold {
             id: &id,
@@ -64,7 +64,7 @@ impl<'a> PlaceView<'a> {
     }
 
     /// Renders Save, any other buttons, and the link that drops the input.
-    pub(in crate::admin) fn buttons(&self, others: &Markup) -> Markup {
+    pub(in crate::admin) fn buttons(&self, others: &Html) -> Html {
         let locale = &self.ctx.locale;
         let page = super::path(self.whole.space.details.slug.as_str(), self.place.id);
         html! {

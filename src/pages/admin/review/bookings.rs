@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_service::use_cases::{AffectedBooking, AffectedSeries, BookingEffect, Review};
 
 use crate::bookings::series::describe_rule;
@@ -19,7 +19,7 @@ const EFFECTS: [(BookingEffect, &str); 4] = [
     (BookingEffect::Booked, "review-booked"),
 ];
 
-pub(super) fn show(ctx: &PageContext, review: &Review) -> Markup {
+pub(super) fn show(ctx: &PageContext, review: &Review) -> Html {
     let locale = &ctx.locale;
     let ending: Vec<_> = review.series.iter().filter(|series| series.ends).collect();
 
@@ -41,7 +41,7 @@ pub(super) fn show(ctx: &PageContext, review: &Review) -> Markup {
     }
 }
 
-fn of_effect(ctx: &PageContext, review: &Review, effect: BookingEffect, heading: &str) -> Markup {
+fn of_effect(ctx: &PageContext, review: &Review, effect: BookingEffect, heading: &str) -> Html {
     let bookings: Vec<_> = review.bookings.iter().filter(|it| it.effect == effect).collect();
     if bookings.is_empty() {
         return html! {};
@@ -81,7 +81,7 @@ fn by_series<'a>(bookings: &[&'a AffectedBooking]) -> Vec<Vec<&'a AffectedBookin
 }
 
 /// One booking, or a series that opens to its dates.
-fn entry(ctx: &PageContext, review: &Review, dates: &[&AffectedBooking]) -> Markup {
+fn entry(ctx: &PageContext, review: &Review, dates: &[&AffectedBooking]) -> Html {
     let locale = &ctx.locale;
     let Some(first) = dates.first() else {
         return html! {};
@@ -125,7 +125,7 @@ fn entry(ctx: &PageContext, review: &Review, dates: &[&AffectedBooking]) -> Mark
 }
 
 /// A booking's time, as a link that leaves the review open.
-fn when(ctx: &PageContext, affected: &AffectedBooking) -> Markup {
+fn when(ctx: &PageContext, affected: &AffectedBooking) -> Html {
     let details = &affected.shown.details;
     let time = ctx.interval(details.booking.interval, &details.time_zone);
 
@@ -139,7 +139,7 @@ fn when(ctx: &PageContext, affected: &AffectedBooking) -> Markup {
     }
 }
 
-fn ending_series(ctx: &PageContext, affected: &AffectedSeries) -> Markup {
+fn ending_series(ctx: &PageContext, affected: &AffectedSeries) -> Html {
     html! {
         li {
             span.user-text { strong { (affected.desk) } " " (affected.member) }
@@ -151,7 +151,7 @@ fn ending_series(ctx: &PageContext, affected: &AffectedSeries) -> Markup {
 }
 
 /// Counts the entries that a list leaves out.
-fn more(ctx: &PageContext, total: usize) -> Markup {
+fn more(ctx: &PageContext, total: usize) -> Html {
     let hidden = total.saturating_sub(MAX_LISTED);
     html! {
         @if hidden > 0 {

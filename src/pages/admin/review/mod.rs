@@ -12,7 +12,7 @@ pub(super) mod undo;
 use std::sync::Arc;
 
 use axum::response::Response;
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::values::{Change, Month};
 use mesto_service::shared::collation::sorted_by_name;
 use mesto_service::use_cases::{BookingEffect, Review, Reviewed, SettingsChange, Warning};
@@ -37,7 +37,7 @@ pub(super) struct Heading {
     pub(super) section: Section,
     pub(super) title: String,
     /// Anything else that is worth knowing about this change.
-    pub(super) remarks: Markup,
+    pub(super) remarks: Html,
 }
 
 impl Heading {
@@ -119,7 +119,7 @@ pub(super) async fn page(
 }
 
 /// All that a review has found, for a page that has a form of its own.
-pub(super) fn contents(ctx: &PageContext, review: &Review) -> Markup {
+pub(super) fn contents(ctx: &PageContext, review: &Review) -> Html {
     let offer = html! {
         @if is_anybody_unlimited(review) {
             p.banner {
@@ -133,7 +133,7 @@ pub(super) fn contents(ctx: &PageContext, review: &Review) -> Markup {
     html! { div.review { (sections(ctx, review, &offer)) } }
 }
 
-fn sections(ctx: &PageContext, review: &Review, offer: &Markup) -> Markup {
+fn sections(ctx: &PageContext, review: &Review, offer: &Html) -> Html {
     html! {
         (payers::show(ctx, review))
         (offer)
@@ -142,13 +142,13 @@ fn sections(ctx: &PageContext, review: &Review, offer: &Markup) -> Markup {
 }
 
 /// Says that a confirmed review was out of date.
-pub(super) fn stale_banner(ctx: &PageContext) -> Markup {
+pub(super) fn stale_banner(ctx: &PageContext) -> Html {
     html! { p.alert #review-stale role="alert" { (ctx.locale.t("review-stale")) } }
 }
 
 /// The fields of a form as it was sent, without a digest and without those that are `replaced`.
 /// They get a new key, so that a change which was undone can be made again.
-fn resent_fields(ctx: &PageContext, form: &Form, replaced: &[&str]) -> Markup {
+fn resent_fields(ctx: &PageContext, form: &Form, replaced: &[&str]) -> Html {
     html! {
         (ctx.hidden_fields())
         @for (name, value) in form.pairs() {
@@ -169,7 +169,7 @@ async fn default_plan_offer(
     admin_ctx: &AdminContext,
     form: &Form,
     review: &Review,
-) -> Result<Markup, Failure> {
+) -> Result<Html, Failure> {
     let AdminContext { ctx, admin, .. } = admin_ctx;
     let locale = &ctx.locale;
 
@@ -201,7 +201,7 @@ async fn default_plan_offer(
 }
 
 /// For allowances, which hold for whole months: the button that leaves this month as it is.
-fn next_month_offer(ctx: &PageContext, form: &Form, review: &Review) -> Markup {
+fn next_month_offer(ctx: &PageContext, form: &Form, review: &Review) -> Html {
     let current = Month::of(ctx.service().latest_date());
     let mut months = review.payers.iter().flat_map(|payer| &payer.months);
     let changes_this_month = months.any(|change| change.contains(current));

@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::values::Month;
 use mesto_service::use_cases::{PayerChange, Review, TimelineChange, Warning};
 
@@ -25,10 +25,10 @@ const MAX_NAMES_IN_HEADING: usize = 3;
 /// Some payers, and what changes for each of them.
 struct Group<'a> {
     payers: Vec<&'a PayerChange>,
-    changes: Markup,
+    changes: Html,
 }
 
-pub(super) fn show(ctx: &PageContext, review: &Review) -> Markup {
+pub(super) fn show(ctx: &PageContext, review: &Review) -> Html {
     let locale = &ctx.locale;
     let groups = groups(ctx, review);
     let hidden: usize = groups.iter().skip(MAX_GROUPS).map(|group| group.payers.len()).sum();
@@ -78,7 +78,8 @@ fn groups<'a>(ctx: &PageContext, review: &'a Review) -> Vec<Group<'a>> {
             (table::show(&ctx.locale, payer, detail))
         };
 
-        let position = *positions.entry((payer.is_new, changes.0.clone())).or_insert(groups.len());
+        let key = (payer.is_new, changes.clone().into_string());
+        let position = *positions.entry(key).or_insert(groups.len());
         match groups.get_mut(position) {
             Some(group) => group.payers.push(payer),
             None => groups.push(Group { payers: vec![payer], changes }),
@@ -97,7 +98,7 @@ fn changes_quantities(payer: &PayerChange) -> bool {
     })
 }
 
-fn heading(locale: &Locale, payers: &[&PayerChange]) -> Markup {
+fn heading(locale: &Locale, payers: &[&PayerChange]) -> Html {
     let (named, others) = payers.split_at(payers.len().min(MAX_NAMES_IN_HEADING));
     html! {
         (names(locale, named))
@@ -116,7 +117,7 @@ fn names(locale: &Locale, payers: &[&PayerChange]) -> String {
 }
 
 /// The member's new timeline, around the days that change.
-fn drawing(ctx: &PageContext, change: &TimelineChange) -> Markup {
+fn drawing(ctx: &PageContext, change: &TimelineChange) -> Html {
     let today = ctx.service().latest_date();
     let changed_days = &change.before.steps() ^ &change.after.steps();
     let first = Month::of(changed_days.first().copied().unwrap_or(today));

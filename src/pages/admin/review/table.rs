@@ -1,6 +1,6 @@
 //! The table of one payer in a review: their dates and each month's lines, before and after.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::{Item, Line, Overage, Period};
 use mesto_booking::query::terms::{MemberTimeline, Term};
 use mesto_booking::values::{Amount, Code};
@@ -28,7 +28,7 @@ struct Subject<'a> {
     after: Vec<StatementRow<'a>>,
 }
 
-pub(super) fn show(locale: &Locale, payer: &PayerChange, detail: Detail) -> Markup {
+pub(super) fn show(locale: &Locale, payer: &PayerChange, detail: Detail) -> Html {
     if payer.months.is_empty() && payer.timeline.is_none() {
         return html! {};
     }
@@ -49,7 +49,7 @@ pub(super) fn show(locale: &Locale, payer: &PayerChange, detail: Detail) -> Mark
 }
 
 /// The periods that a change takes away, beside those that it adds.
-fn changed_dates(locale: &Locale, TimelineChange { before, after }: &TimelineChange) -> Markup {
+fn changed_dates(locale: &Locale, TimelineChange { before, after }: &TimelineChange) -> Html {
     let kinds = periods_by_kind(locale, before).into_iter().zip(periods_by_kind(locale, after));
 
     html! {
@@ -86,7 +86,7 @@ fn terms_in_words<Id>(locale: &Locale, terms: &[Term<Id>]) -> Vec<String> {
     terms.iter().map(|term| dates::named(locale, &term.name, term.period)).collect()
 }
 
-fn only_in(own: &[String], others: &[String]) -> Markup {
+fn only_in(own: &[String], others: &[String]) -> Html {
     let different: Vec<_> = own.iter().filter(|text| !others.contains(text)).collect();
     html! {
         @if different.is_empty() { "–" }
@@ -94,7 +94,7 @@ fn only_in(own: &[String], others: &[String]) -> Markup {
     }
 }
 
-fn month_rows(locale: &Locale, change: &MonthChange, detail: Detail) -> Markup {
+fn month_rows(locale: &Locale, change: &MonthChange, detail: Detail) -> Html {
     let first = month_name(locale, change.first);
     let months = match change.last {
         Some(last) if last == change.first => first,
@@ -111,7 +111,7 @@ fn month_rows(locale: &Locale, change: &MonthChange, detail: Detail) -> Markup {
             @for subject in subjects(locale, change) {
                 @let before = cell(locale, &subject.before);
                 @let after = cell(locale, &subject.after);
-                @let is_same = before.0 == after.0;
+                @let is_same = before.clone().into_string() == after.clone().into_string();
                 @if !is_same || detail == Detail::AllLines {
                     tr.same[is_same] data-item=(subject.item) {
                         th.user-text scope="row" { (subject.name) }
@@ -129,7 +129,7 @@ fn month_rows(locale: &Locale, change: &MonthChange, detail: Detail) -> Markup {
 }
 
 /// A month's net totals and their difference, if it has any price.
-fn totals(locale: &Locale, change: &MonthChange) -> Markup {
+fn totals(locale: &Locale, change: &MonthChange) -> Html {
     let sum = |rows: Vec<StatementRow<'_>>| {
         let currency = rows.iter().find_map(|row| Some(row.line.owed?.cost?.currency));
         (invoices::total(rows.iter().map(|row| row.line)), currency)
@@ -210,7 +210,7 @@ fn subject_of<'a, 'b>(
 }
 
 /// `data-quantity` is the amount to invoice, in hundredths.
-fn cell(locale: &Locale, rows: &[StatementRow<'_>]) -> Markup {
+fn cell(locale: &Locale, rows: &[StatementRow<'_>]) -> Html {
     let quantity: i64 = rows.iter().map(|row| row.quantity).sum();
     html! {
         td data-quantity=(quantity) {
@@ -233,7 +233,7 @@ fn cell(locale: &Locale, rows: &[StatementRow<'_>]) -> Markup {
 }
 
 /// Such as "1 month", or "8 h / 8 h +2 h".
-fn figures(locale: &Locale, line: &Line) -> Markup {
+fn figures(locale: &Locale, line: &Line) -> Html {
     html! {
         @if let Some(advance) = line.advance.get().filter(|_| is_change_of_fee(line)) {
             (locale.t(if advance.days < 0 { "line-given-back" } else { "line-added" }))
@@ -255,7 +255,7 @@ fn figures(locale: &Locale, line: &Line) -> Markup {
 }
 
 /// The columns of a statement that are the same on all lines of a payer, as far as they change.
-fn changed_details(locale: &Locale, before: &PayerStatement, after: &PayerStatement) -> Markup {
+fn changed_details(locale: &Locale, before: &PayerStatement, after: &PayerStatement) -> Html {
     html! {
         @for ((label, before), (_, after)) in details(before).into_iter().zip(details(after)) {
             @if before != after {

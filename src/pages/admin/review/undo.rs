@@ -1,6 +1,6 @@
 //! The one Undo of a change of terms: its button, and its handler.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_service::Failure;
 use mesto_service::use_cases::{Restored, UndoToken};
 
@@ -36,7 +36,7 @@ pub(in crate::admin) fn with_undo_to(flash: Flash, token: Option<UndoToken>, pag
 }
 
 /// The Undo button, for a page that reports a change itself.
-pub(in crate::admin) fn undo_button(ctx: &PageContext, token: &UndoToken) -> Markup {
+pub(in crate::admin) fn undo_button(ctx: &PageContext, token: &UndoToken) -> Html {
     html! {
         form.undo method="post" action=(PATH) data-send {
             (ctx.hidden_fields())

@@ -2,7 +2,7 @@
 
 pub(super) mod shared;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::spaces::wire::RoomRulesBody;
 use mesto_booking::model::{RoomChange, RoomLimits};
 use mesto_booking::values::{Added, Change, DeskId, gate};
@@ -97,7 +97,7 @@ impl Subject {
 }
 
 /// Renders a fold for each limit that the cluster's format has.
-pub(super) fn folds(view: &PlaceView<'_>, room: &ShownRoom) -> Markup {
+pub(super) fn folds(view: &PlaceView<'_>, room: &ShownRoom) -> Html {
     let is_offered = |subject: &&Subject| {
         let is_daily = subject.name == "daily";
         let gate = if is_daily { gate::HAS_HOURS_PER_DAY } else { gate::HAS_ROOM_LIMITS };
@@ -106,7 +106,7 @@ pub(super) fn folds(view: &PlaceView<'_>, room: &ShownRoom) -> Markup {
     html! { @for subject in SUBJECTS.iter().filter(is_offered) { (fold(view, room, subject)) } }
 }
 
-fn fold(view: &PlaceView<'_>, room: &ShownRoom, subject: &Subject) -> Markup {
+fn fold(view: &PlaceView<'_>, room: &ShownRoom, subject: &Subject) -> Html {
     let ctx = view.ctx;
     let locale = &ctx.locale;
     let sent = view.sent(subject.name);
@@ -133,7 +133,7 @@ fn fold(view: &PlaceView<'_>, room: &ShownRoom, subject: &Subject) -> Markup {
 }
 
 /// Renders a rule's sentence, with a tag if the rule is the room's own.
-pub(super) fn marked(locale: &Locale, sentence: &str, is_own: bool) -> Markup {
+pub(super) fn marked(locale: &Locale, sentence: &str, is_own: bool) -> Html {
     html! { (sentence) @if is_own { " " span.tag.free { (locale.t("room-rule-own")) } } }
 }
 

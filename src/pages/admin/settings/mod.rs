@@ -6,7 +6,7 @@ mod subject;
 use std::sync::Arc;
 
 use axum::response::Response;
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::{
     accounts::wire::settings::{LanguageBody, PolicyBody, RegistrationBody, SettingsPatch},
     problem::Problem,
@@ -94,7 +94,7 @@ async fn settings_page(admin_ctx: &AdminContext, sent: RefusedForm<'_>) -> PageR
     Ok(page(ctx, Section::Settings, title, &main).as_of(&found).status_of(problem).show(ctx))
 }
 
-fn row(view: &SettingsView<'_>, subject: Subject, sent: RefusedForm<'_>) -> Markup {
+fn row(view: &SettingsView<'_>, subject: Subject, sent: RefusedForm<'_>) -> Html {
     let id = subject.id();
     let own = sent.filter(|(form, _)| form.text(SUBJECT) == id);
 
@@ -108,7 +108,7 @@ fn row(view: &SettingsView<'_>, subject: Subject, sent: RefusedForm<'_>) -> Mark
     fold.show(&form(view, &[subject], own))
 }
 
-fn form(view: &SettingsView<'_>, subjects: &[Subject], sent: RefusedForm<'_>) -> Markup {
+fn form(view: &SettingsView<'_>, subjects: &[Subject], sent: RefusedForm<'_>) -> Html {
     let ctx = view.ctx;
     let draft = Draft::new(ctx, sent);
 

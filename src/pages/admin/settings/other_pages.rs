@@ -1,6 +1,6 @@
 //! The settings that have a page of their own, each with its state in words.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::Branding;
 use mesto_service::{Consistency, Failure};
 
@@ -10,7 +10,7 @@ use crate::{
 };
 
 /// Reads this node's own state, which the page's first read has brought up to date.
-pub(super) async fn card(admin_ctx: &AdminContext) -> Result<Markup, Failure> {
+pub(super) async fn card(admin_ctx: &AdminContext) -> Result<Html, Failure> {
     let AdminContext { ctx, admin, .. } = admin_ctx;
     let service = ctx.service();
     let local = Consistency::LOCAL;

@@ -1,6 +1,6 @@
 //! The subjects of the settings page: for each its saved state in words, and its fields.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::accounts::wire::settings::{PolicyBody, RegistrationBody, SettingsBody};
 use mesto_booking::Instant;
 use mesto_booking::model::{LegalPage, MembershipPlan, Settings};
@@ -96,7 +96,7 @@ impl Subject {
         }
     }
 
-    pub(super) fn fields(self, view: &SettingsView<'_>, sent: RefusedForm<'_>) -> Markup {
+    pub(super) fn fields(self, view: &SettingsView<'_>, sent: RefusedForm<'_>) -> Html {
         let SettingsView { ctx, settings, plans } = view;
         let locale = &ctx.locale;
         let body = SettingsBody::show(settings);
@@ -160,7 +160,7 @@ fn registration_fields(
     ctx: &PageContext,
     registration: &RegistrationBody,
     draft: Draft<'_>,
-) -> Markup {
+) -> Html {
     let locale = &ctx.locale;
     let policies = POLICIES.iter().map(|(name, _)| {
         let word = locale.t(&format!("registration-{name}"));
@@ -196,7 +196,7 @@ fn default_plan_state(view: &SettingsView<'_>, body: &SettingsBody) -> String {
     }
 }
 
-fn language_field(view: &SettingsView<'_>, draft: Draft<'_>) -> Markup {
+fn language_field(view: &SettingsView<'_>, draft: Draft<'_>) -> Html {
     let stored = Language::from(view.settings.language);
     let languages =
         Language::all().map(|language| (language.tag().to_owned(), language.name().to_owned()));
@@ -213,7 +213,7 @@ fn legal_links_state(view: &SettingsView<'_>) -> String {
 }
 
 /// Renders the links to the owner's privacy notice, imprint and house rules.
-fn legal_fields(view: &SettingsView<'_>, draft: Draft<'_>) -> Markup {
+fn legal_fields(view: &SettingsView<'_>, draft: Draft<'_>) -> Html {
     let locale = &view.ctx.locale;
     let links = view.settings.legal_links.cloned().unwrap_or_default();
     let field = |page: LegalPage| {
@@ -239,7 +239,7 @@ fn retention_state(ctx: &PageContext, body: &SettingsBody) -> String {
     format!("{guests} {bookings}")
 }
 
-fn retention_fields(view: &SettingsView<'_>, body: &SettingsBody, draft: Draft<'_>) -> Markup {
+fn retention_fields(view: &SettingsView<'_>, body: &SettingsBody, draft: Draft<'_>) -> Html {
     let locale = &view.ctx.locale;
     let days = |name: &str, label: &str, hint: &str, stored: Option<u16>| {
         let field = Field::input("number", name, locale.t(label)).hint(locale.t(hint));

@@ -1,7 +1,7 @@
 //! The last step of the setup guide leads to a first booking, and shows its price.
 
 use axum::extract::RawQuery;
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::{BookingStatus, Desk, DeskKind, Space, Totals};
 use mesto_booking::values::{Amount, Instant, LocalDate};
 use mesto_service::shared::{Schedule, ShownBooking};
@@ -98,7 +98,7 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
 }
 
 /// Opens the booking sheet for an outside customer, who has no plan and so pays the standard rate.
-fn booking_links(ctx: &PageContext, space: &Space, places: &[Desk], prices: &Prices) -> Markup {
+fn booking_links(ctx: &PageContext, space: &Space, places: &[Desk], prices: &Prices) -> Html {
     let slug = space.details.slug.as_str();
     let mut kinds = vec![DeskKind::Room, DeskKind::Desk, DeskKind::Parking];
     kinds

@@ -1,7 +1,7 @@
 //! The setup step that adds halls: desks and rooms from a count, and a picture of the floor.
 
 use axum::extract::RawQuery;
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::problem::Problem;
 use mesto_booking::model::{
     Desk, DeskKind, Hall, ImageInfo, MAX_CAPACITY, MAX_DESKS_PER_HALL, MAX_PLAN_SIDE,
@@ -131,7 +131,7 @@ fn hall_card(
     desks: &[Desk],
     is_drawn: bool,
     sent: RefusedForm<'_>,
-) -> Markup {
+) -> Html {
     let locale = &ctx.locale;
     let plain = desks.iter().filter(|desk| desk.kind() == DeskKind::Desk);
     let counts = [("desks", plain.count().into()), ("rooms", rooms_in(desks).into())];
@@ -202,7 +202,7 @@ fn free_prefix(whole: &WholeSpace) -> String {
     prefixes.find(is_free).unwrap_or_default()
 }
 
-fn new_form(ctx: &PageContext, whole: &WholeSpace, sent: RefusedForm<'_>) -> Markup {
+fn new_form(ctx: &PageContext, whole: &WholeSpace, sent: RefusedForm<'_>) -> Html {
     let locale = &ctx.locale;
     let problem = sent.map(|(_, problem)| problem);
     let is_first = whole.halls.is_empty();

@@ -12,7 +12,7 @@ pub(crate) mod plans;
 pub(crate) mod space;
 
 use axum::extract::RawQuery;
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::{Branding, Space, Totals};
 use mesto_service::use_cases::FileKind;
 use mesto_service::{Admin, Consistency, Failure, shared::Indexed};
@@ -89,7 +89,7 @@ impl SetupStep {
         later.nth(1).map_or_else(|| with_space(PATH, space), |step| step.link(space))
     }
 
-    pub(super) fn skip_link(self, ctx: &PageContext, space: &str) -> Markup {
+    pub(super) fn skip_link(self, ctx: &PageContext, space: &str) -> Html {
         html! { p.links.onward { a href=(self.next_link(space)) { (ctx.locale.t("setup-skip")) } } }
     }
 }
@@ -181,7 +181,7 @@ pub(super) async fn is_unfinished(ctx: &PageContext, admin: &Admin) -> Result<bo
 }
 
 /// A step's number, or a tick if it is done.
-fn badge(ctx: &PageContext, number: impl maud::Render, is_done: bool) -> Markup {
+fn badge(ctx: &PageContext, number: impl maud::ToHtml, is_done: bool) -> Html {
     html! {
         span.badge.ticked[is_done] {
             @if is_done {
@@ -200,7 +200,7 @@ pub(super) async fn page(
     step: SetupStep,
     space: &str,
     title: String,
-    main: &Markup,
+    main: &Html,
 ) -> Result<Page, Failure> {
     let ctx = &admin_ctx.ctx;
     let progress = SetupProgress::read(admin_ctx).await?;
@@ -293,7 +293,7 @@ pub(crate) async fn overview(admin_ctx: AdminContext, RawQuery(query): RawQuery)
 }
 
 /// Renders the steps with their summaries, and which of them are done.
-fn checklist(ctx: &PageContext, progress: &SetupProgress, space: &str) -> Markup {
+fn checklist(ctx: &PageContext, progress: &SetupProgress, space: &str) -> Html {
     let locale = &ctx.locale;
     let mail_item = html! { li { a href=(mail::PATH) {
         (badge(ctx, "@", ctx.service().has_mail_server()))

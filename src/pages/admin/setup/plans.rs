@@ -2,7 +2,7 @@
 //!
 //! Its forms are those of "Invoicing" and "Plans and prices", which lead back here.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::problem::Problem;
 use mesto_service::Consistency;
 
@@ -79,7 +79,7 @@ pub(in crate::admin) async fn step_page(
     Ok(page.status_of(refused.map(|(_, problem)| problem)).show(ctx))
 }
 
-fn currency_form(ctx: &PageContext, draft: Draft<'_>) -> Markup {
+fn currency_form(ctx: &PageContext, draft: Draft<'_>) -> Html {
     let field = Field::text("currency", ctx.locale.t("currency"))
         .attribute("placeholder", "EUR")
         .required(true);

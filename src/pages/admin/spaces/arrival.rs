@@ -1,6 +1,6 @@
 //! The form of a space's arrival instructions, on its Details tab.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::spaces::messages::parse_instructions;
 use mesto_booking::Refusal;
 use mesto_booking::values::gate;
@@ -17,7 +17,7 @@ pub(super) const PART: &str = "arrival";
 const TEXT: &str = "arrival_instructions";
 
 /// `saved` are the instructions as they are stored.
-pub(super) fn card(view: &SpaceView<'_>, saved: &str) -> Markup {
+pub(super) fn card(view: &SpaceView<'_>, saved: &str) -> Html {
     let locale = &view.ctx.locale;
     let field = Field::textarea(TEXT, locale.t("arrival-title"), 3)
         .hint(view.ctx.email_text("arrival-who", &[]));

@@ -1,7 +1,7 @@
 //! Saves a form of a space's page. Each form changes what it has fields for, and nothing else.
 
 use axum::extract::Path;
-use maud::Markup;
+use maud::Html;
 use mesto_api::spaces::wire::{
     ClosureBody, RulesBody, SpaceChange, VisibilityBody, earliest_today,
 };
@@ -76,7 +76,7 @@ enum SaveOutcome {
     /// The space is saved, and has this slug.
     Saved(Slug),
     /// Nothing is saved until this warning about the new time zone is confirmed.
-    Unconfirmed(Markup),
+    Unconfirmed(Html),
 }
 
 /// Changes the space, if it has the revision that the form names.

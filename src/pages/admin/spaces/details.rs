@@ -1,6 +1,6 @@
 //! The Details tab of a space: its name, address, time zone, and who can see it.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::{
     problem::Code,
     spaces::wire::{SpaceBody, VisibilityBody},
@@ -12,7 +12,7 @@ use crate::shared::field::Field;
 
 pub(super) const PART: &str = "details";
 
-pub(super) fn card(view: &SpaceView<'_>, instructions: &str) -> Markup {
+pub(super) fn card(view: &SpaceView<'_>, instructions: &str) -> Html {
     let space = &view.whole.space;
     html! {
         section.card.space-part { (view.form(PART, &fields(view))) }
@@ -27,7 +27,7 @@ pub(super) fn card(view: &SpaceView<'_>, instructions: &str) -> Markup {
     }
 }
 
-fn fields(view: &SpaceView<'_>) -> Markup {
+fn fields(view: &SpaceView<'_>) -> Html {
     let ctx = view.ctx;
     let locale = &ctx.locale;
     let draft = view.draft(PART);

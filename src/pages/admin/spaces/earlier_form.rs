@@ -4,7 +4,7 @@
 //! tab could hold its input, so it comes back whole, with only its wrong fields in sight.
 
 use axum::{body::Body, http::Response};
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::problem::{Code, Problem};
 
 use super::{rules::RULES, typed_hours};
@@ -21,7 +21,7 @@ pub(in crate::admin) fn refused(
     ctx: &PageContext,
     form: &Form,
     problem: &Problem,
-    warning: Option<Markup>,
+    warning: Option<Html>,
 ) -> Response<Body> {
     let locale = &ctx.locale;
     let title = locale.t("space-settings");

@@ -3,7 +3,7 @@
 //! The preview is a form that holds all its days, so the file is sent once and stored nowhere.
 
 use axum::extract::Path;
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::problem::Problem;
 use mesto_api::spaces::wire::{ClosureBody, SpaceChange, earliest_today};
 use mesto_booking::model::{MAX_CLOSURES, SpaceDetails};
@@ -37,7 +37,7 @@ fn field(date: &str, name: &str) -> String {
     format!("day/{date}/{name}")
 }
 
-pub(super) fn link(view: &SpaceView<'_>) -> Markup {
+pub(super) fn link(view: &SpaceView<'_>) -> Html {
     html! {
         p {
             a href={ (view.path(Tab::Hours)) "/holidays" } {
@@ -101,7 +101,7 @@ async fn details(admin_ctx: &AdminContext, space: &str) -> Result<SpaceDetails, 
 fn render(
     ctx: &PageContext,
     details: &SpaceDetails,
-    content: &Markup,
+    content: &Html,
     problem: Option<&Problem>,
 ) -> axum::response::Response {
     let title = ctx.locale.t("holiday-file");
@@ -118,7 +118,7 @@ fn render(
     page(ctx, Section::Spaces, title, &main).status_of(problem).show(ctx)
 }
 
-fn file_form(ctx: &PageContext, error: Option<String>) -> Markup {
+fn file_form(ctx: &PageContext, error: Option<String>) -> Html {
     let locale = &ctx.locale;
     let size = [("size", (MAX_HOLIDAY_FILE_BYTES >> 20).into())];
     let file = Field::input("file", FILE, locale.t("holiday-file-label"))
@@ -181,7 +181,7 @@ fn days_of(ctx: &PageContext, file: &HolidayFile, details: &SpaceDetails) -> For
     form
 }
 
-fn preview(ctx: &PageContext, form: &Form, problem: Option<&Problem>) -> Markup {
+fn preview(ctx: &PageContext, form: &Form, problem: Option<&Problem>) -> Html {
     let locale = &ctx.locale;
     let dates = form.all(LISTED).iter().filter_map(|text| text.parse::<LocalDate>().ok());
 
@@ -201,7 +201,7 @@ fn preview(ctx: &PageContext, form: &Form, problem: Option<&Problem>) -> Markup 
     }
 }
 
-fn row(ctx: &PageContext, form: &Form, date: LocalDate) -> Markup {
+fn row(ctx: &PageContext, form: &Form, date: LocalDate) -> Html {
     let locale = &ctx.locale;
     let [add, reason, closed] =
         ["add", "reason", "closed"].map(|name| field(&date.to_string(), name));

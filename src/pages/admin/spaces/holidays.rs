@@ -3,7 +3,7 @@
 //! A space stores single closed dates. Those that follow each other with one reason are one holiday.
 //! A form changes only the dates that it names, so it needs no revision and undoes nobody's edit.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::{
     problem::Problem,
     spaces::wire::{ClosureBody, parse_minute, show_minute},
@@ -104,7 +104,7 @@ pub(super) fn closure(date: String, reason: Option<String>, part: Option<&str>) 
     ClosureBody { date, until: None, reason, closed_from, closed_until }
 }
 
-pub(super) fn card(view: &SpaceView<'_>, outside: &OutsideHours) -> Markup {
+pub(super) fn card(view: &SpaceView<'_>, outside: &OutsideHours) -> Html {
     let locale = &view.ctx.locale;
 
     // Saving a holiday loads the page anew, which would drop the hours that wait to be saved.
@@ -153,12 +153,7 @@ fn refused_form<'a>(view: &SpaceView<'a>, holiday: &Holiday) -> Option<(&'a Form
     view.refused(PART).filter(|(form, _)| is_form_of(form, holiday))
 }
 
-fn fold(
-    view: &SpaceView<'_>,
-    message: &str,
-    holidays: &[Holiday],
-    outside: &OutsideHours,
-) -> Markup {
+fn fold(view: &SpaceView<'_>, message: &str, holidays: &[Holiday], outside: &OutsideHours) -> Html {
     let has_refusal = holidays.iter().any(|holiday| refused_form(view, holiday).is_some());
     html! {
         @if !holidays.is_empty() {
@@ -170,7 +165,7 @@ fn fold(
     }
 }
 
-fn row(view: &SpaceView<'_>, holiday: &Holiday, outside: &OutsideHours) -> Markup {
+fn row(view: &SpaceView<'_>, holiday: &Holiday, outside: &OutsideHours) -> Html {
     let locale = &view.ctx.locale;
     let Holiday { first, last, reason, part } = holiday;
     let refused = refused_form(view, holiday);
@@ -208,11 +203,7 @@ fn row(view: &SpaceView<'_>, holiday: &Holiday, outside: &OutsideHours) -> Marku
 }
 
 /// Renders the form that changes the holiday `saved`, or else adds one.
-fn form(
-    view: &SpaceView<'_>,
-    saved: Option<&Holiday>,
-    refused: Option<(&Form, &Problem)>,
-) -> Markup {
+fn form(view: &SpaceView<'_>, saved: Option<&Holiday>, refused: Option<(&Form, &Problem)>) -> Html {
     let ctx = view.ctx;
     let locale = &ctx.locale;
     let problem = refused.map(|(_, problem)| problem);
@@ -321,7 +312,7 @@ pub(super) fn removal_flash(ctx: &PageContext, form: &Form) -> Option<Flash> {
 }
 
 /// The button that offers to cancel the bookings in a holiday, if this form saves one.
-pub(in crate::admin) fn cancel_button(ctx: &PageContext, form: &Form) -> Markup {
+pub(in crate::admin) fn cancel_button(ctx: &PageContext, form: &Form) -> Html {
     html! {
         // Bulk cancel takes whole days, which would be too much on a half day.
         @if form.text(tabs::PART) == PART && form.optional(CLOSED).is_none() {

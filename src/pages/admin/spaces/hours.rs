@@ -4,7 +4,7 @@
 
 use std::collections::BTreeSet;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::spaces::wire::{DayHours, Period, parse_minute, show_hours};
 use mesto_booking::values::{DAY_MINUTES, MAX_OPENINGS_PER_DAY};
 
@@ -28,7 +28,7 @@ const STEP: u16 = 15;
 const USUAL_DAY: Times = [8 * HOUR, 20 * HOUR];
 const LUNCH: Times = [12 * HOUR, 13 * HOUR];
 
-pub(super) fn card(view: &SpaceView<'_>) -> Markup {
+pub(super) fn card(view: &SpaceView<'_>) -> Html {
     let locale = &view.ctx.locale;
     let details = &view.whole.space.details;
     let stored = show_hours(&details.opening_hours);
@@ -59,7 +59,7 @@ pub(super) fn card(view: &SpaceView<'_>) -> Markup {
 }
 
 /// Renders the row of a weekday, whose saved hours are the text `stored`.
-fn weekday(view: &SpaceView<'_>, number: usize, stored: &str) -> Markup {
+fn weekday(view: &SpaceView<'_>, number: usize, stored: &str) -> Html {
     let ctx = view.ctx;
     let locale = &ctx.locale;
     let draft = view.draft(PART);
@@ -97,7 +97,7 @@ fn weekday(view: &SpaceView<'_>, number: usize, stored: &str) -> Markup {
 }
 
 /// Renders one period of a day. The first offers a break, and each later one to remove its own.
-fn period(ctx: &PageContext, day: &str, periods: &[Times], index: usize) -> Markup {
+fn period(ctx: &PageContext, day: &str, periods: &[Times], index: usize) -> Html {
     let locale = &ctx.locale;
     let [opens, closes] = periods[index];
     let [opens_name, closes_name] = time_names(day, index);
@@ -132,7 +132,7 @@ fn time_field(
     message: &str,
     usual: impl Iterator<Item = u16>,
     chosen: u16,
-) -> Markup {
+) -> Html {
     // The API can store any minute, and saving must not move it.
     let minutes: BTreeSet<u16> = usual.chain([chosen]).collect();
     let options = minutes.into_iter().map(|minute| (clock(minute), ctx.locale.minute(minute)));

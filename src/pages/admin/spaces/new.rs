@@ -2,7 +2,7 @@
 
 use std::sync::LazyLock;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::{
     problem::{Code, Problem},
     spaces::wire::{DayHours, HoursBody, RulesBody, SpaceDocument, VisibilityBody, earliest_today},
@@ -53,7 +53,7 @@ pub(in crate::admin) fn fields(
     ctx: &PageContext,
     suggested: &Suggested<'_>,
     sent: Option<(&Form, &Problem)>,
-) -> Markup {
+) -> Html {
     let locale = &ctx.locale;
     let problem = sent.map(|(_, problem)| problem);
     let name = Field::text("name", locale.t("place-name"))
@@ -104,7 +104,7 @@ fn value_of(sent: Option<(&Form, &Problem)>, name: &str, default: &str) -> Strin
 }
 
 /// Renders the opening hours: always, or the same times on the ticked days.
-fn hours_fields(ctx: &PageContext, sent: Option<(&Form, &Problem)>) -> Markup {
+fn hours_fields(ctx: &PageContext, sent: Option<(&Form, &Problem)>) -> Html {
     let locale = &ctx.locale;
     let is_ticked = |number: usize| match sent {
         Some((form, _)) => form.all("days").iter().any(|day| day == DAYS[number]),

@@ -1,6 +1,6 @@
 //! The banner about bookings that lie in a holiday or outside the opening hours.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::values::{LocalDate, Slug};
 use mesto_service::use_cases::OutsideHours;
 
@@ -11,7 +11,7 @@ const MAX_DAYS: usize = 10;
 
 /// Renders the bookings that fall in closures or outside the opening hours. Nothing else reports
 /// them.
-pub(super) fn banner(ctx: &PageContext, slug: &Slug, outside: &OutsideHours) -> Markup {
+pub(super) fn banner(ctx: &PageContext, slug: &Slug, outside: &OutsideHours) -> Html {
     let locale = &ctx.locale;
     let count = [("count", outside.count().into())];
     let id = if outside.complete { "stranded" } else { "stranded-so-far" };

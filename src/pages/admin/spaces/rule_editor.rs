@@ -3,7 +3,7 @@
 //! It shows the API's `rules` of its place, and changes in them what a form has changed. The list of
 //! a length sends a count of slots, or minutes for a room. Either way, minutes are saved.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::spaces::wire::{RoomRulesBody, RulesBody, ZoneRulesBody};
 use mesto_booking::model::{Space, SpaceDetails, ZoneRules};
 use mesto_booking::values::{Change, gate};
@@ -85,12 +85,7 @@ impl RuleEditor {
     }
 
     /// Renders a rule as a choice, or as a number field if it is a count of the space.
-    pub(in crate::admin) fn field(
-        &self,
-        ctx: &PageContext,
-        draft: Draft<'_>,
-        rule: &Rule,
-    ) -> Markup {
+    pub(in crate::admin) fn field(&self, ctx: &PageContext, draft: Draft<'_>, rule: &Rule) -> Html {
         let locale = &ctx.locale;
         let name = self.name(rule);
         let own = rule.within(&self.own);

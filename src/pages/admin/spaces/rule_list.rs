@@ -1,6 +1,6 @@
 //! The Rules tab of a space: a sentence for each topic, which opens a form with its own Save.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::{Room, Space, SpaceDetails};
 
 use super::{
@@ -109,14 +109,14 @@ impl Topic {
     }
 }
 
-pub(super) fn card(view: &SpaceView<'_>) -> Markup {
+pub(super) fn card(view: &SpaceView<'_>) -> Html {
     html! {
         section.card.space-part #rules { @for topic in &TOPICS { (row(view, topic)) } }
         (zone_links(view))
     }
 }
 
-fn row(view: &SpaceView<'_>, topic: &Topic) -> Markup {
+fn row(view: &SpaceView<'_>, topic: &Topic) -> Html {
     let locale = &view.ctx.locale;
     let details = &view.whole.space.details;
     let draft = view.draft(topic.name);
@@ -173,7 +173,7 @@ fn exceptions(view: &SpaceView<'_>, topic: &Topic) -> Option<String> {
     (!names.is_empty()).then(|| names.join(", "))
 }
 
-fn zone_links(view: &SpaceView<'_>) -> Markup {
+fn zone_links(view: &SpaceView<'_>) -> Html {
     let halls = view.whole.halls.iter();
     let zones: Vec<_> =
         halls.flat_map(|(hall, _)| hall.zones.iter().map(move |zone| (hall, zone))).collect();

@@ -4,7 +4,7 @@
 
 use std::collections::BTreeSet;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::spaces::wire::RulesBody;
 use mesto_booking::model::{
     MAX_BUFFER_MINUTES, MAX_CHECK_IN_MINUTES, MAX_DAYS_AHEAD, MAX_GUESTS_PER_MEMBER,
@@ -156,7 +156,7 @@ impl Rule {
 }
 
 /// A sentence for each rule that limits something.
-pub(in crate::admin) fn meaning(locale: &Locale, details: &SpaceDetails) -> Markup {
+pub(in crate::admin) fn meaning(locale: &Locale, details: &SpaceDetails) -> Html {
     let sentences = RULES.iter().filter_map(|rule| rule.sentence(locale, details));
     html! {
         ul.rules-meaning {

@@ -1,7 +1,7 @@
 //! The page of a space: its tabs, and the frame of the forms in them.
 
 use axum::extract::{Path, RawQuery};
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::problem::Problem;
 use mesto_service::Staff;
 use mesto_service::use_cases::WholeSpace;
@@ -82,7 +82,7 @@ pub(super) struct Returned<'a> {
     /// Why it was refused. It has none if its button only asked for other fields.
     pub(super) problem: Option<&'a Problem>,
     /// Takes the place of the alert about the problem.
-    pub(super) warning: Option<Markup>,
+    pub(super) warning: Option<Html>,
 }
 
 /// The data of the page's forms.
@@ -115,7 +115,7 @@ impl<'a> SpaceView<'a> {
     }
 
     /// Renders the form of a part around its fields and buttons.
-    pub(super) fn form(&self, part: &str, content: &Markup) -> Markup {
+    pub(super) fn form(&self, part: &str, content: &Html) -> Html {
         let draft = self.draft(part);
         let warning = self.returned(part).and_then(|returned| returned.warning.clone());
 
@@ -191,7 +191,7 @@ pub(super) async fn render(
     Ok(page(ctx, Section::Spaces, name, &main).as_of(&found).status_of(problem).show(ctx))
 }
 
-fn questions_card(view: &SpaceView<'_>) -> Markup {
+fn questions_card(view: &SpaceView<'_>) -> Html {
     let locale = &view.ctx.locale;
     let stored = view.whole.space.details.questions();
     let content = html! {

@@ -1,6 +1,6 @@
 //! The warning before the time zone of a space with bookings is changed.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::Instant;
 use mesto_service::shared::schedule::known_zone;
 use mesto_service::shared::text;
@@ -23,7 +23,7 @@ pub(super) async fn warning(
     admin_ctx: &AdminContext,
     space: &str,
     form: &Form,
-) -> Result<Option<Markup>, Failure> {
+) -> Result<Option<Html>, Failure> {
     if !form.has("time_zone") {
         return Ok(None);
     }

@@ -3,7 +3,7 @@
 //! A zone's form shows these texts. A space's form has switches and times, and turns them into the
 //! same texts, so that both are checked and merged in one way.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::spaces::wire::{DayHours, HoursBody, Period};
 use mesto_service::FieldError;
 
@@ -18,7 +18,7 @@ pub(super) fn field(day: &str) -> String {
 }
 
 /// Renders the opening hours of each weekday.
-pub(super) fn fields(ctx: &PageContext, draft: Draft<'_>, hours: &HoursBody) -> Markup {
+pub(super) fn fields(ctx: &PageContext, draft: Draft<'_>, hours: &HoursBody) -> Html {
     let locale = &ctx.locale;
     html! {
         div.columns.hours {

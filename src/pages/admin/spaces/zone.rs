@@ -1,7 +1,7 @@
 //! A zone's own booking rules. Each is that of the space until it is set here.
 
 use axum::extract::Path;
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::{
     problem::Problem,
     spaces::wire::{ZoneRulesBody, earliest_today, show_hours},
@@ -120,7 +120,7 @@ impl ZoneFields<'_> {
         Draft::new(self.ctx, self.sent)
     }
 
-    fn rules(&self) -> Markup {
+    fn rules(&self) -> Html {
         let Self { ctx, own, space, .. } = *self;
         let locale = &ctx.locale;
         let slot_minutes = own.own_slot_minutes();
@@ -145,7 +145,7 @@ impl ZoneFields<'_> {
     }
 
     /// Renders a rule that is on, off, or as in the space.
-    fn switch(&self, (name, label, as_space): Switch, own: Option<bool>) -> Markup {
+    fn switch(&self, (name, label, as_space): Switch, own: Option<bool>) -> Html {
         let locale = &self.ctx.locale;
         let yes_or_no = |is_on| locale.t(if is_on { "zone-yes" } else { "zone-no" });
         let options = [
@@ -160,7 +160,7 @@ impl ZoneFields<'_> {
         self.draft().choice(name, &locale.t(label), options, current)
     }
 
-    fn opening_hours(&self) -> Markup {
+    fn opening_hours(&self) -> Html {
         let Self { ctx, own, effective, .. } = *self;
         let locale = &ctx.locale;
         let draft = self.draft();
@@ -185,7 +185,7 @@ impl ZoneFields<'_> {
         }
     }
 
-    fn questions(&self) -> Markup {
+    fn questions(&self) -> Html {
         let Self { ctx, sent, own, .. } = *self;
         let locale = &ctx.locale;
         let draft = self.draft();

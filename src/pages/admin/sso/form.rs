@@ -1,6 +1,6 @@
 //! The form of an identity provider: its fields, and the request that they make.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::{
     accounts::wire::{
         account::RoleBody,
@@ -48,7 +48,7 @@ pub(super) async fn fields(
     number: u8,
     provider: Option<&Provider>,
     sent: RefusedForm<'_>,
-) -> Result<Markup, Failure> {
+) -> Result<Html, Failure> {
     let ctx = &admin_ctx.ctx;
     let locale = &ctx.locale;
     let (role_options, plan_options) = options(admin_ctx).await?;
@@ -102,7 +102,7 @@ impl ProviderFields<'_> {
     }
 
     /// The provider's name and issuer, and the credentials of this client.
-    fn connection(&self) -> Markup {
+    fn connection(&self) -> Html {
         let name = self.settings().map(|settings| settings.name.to_string());
         let issuer = self.settings().map(|settings| settings.issuer.clone());
         let client_id = self.settings().map(|settings| settings.client_id.clone());
@@ -115,7 +115,7 @@ impl ProviderFields<'_> {
         }
     }
 
-    fn secret(&self) -> Markup {
+    fn secret(&self) -> Html {
         let Self { ctx, provider, sent } = *self;
         let locale = &ctx.locale;
         let has_secret = provider.is_some_and(|provider| provider.has_client_secret);
@@ -137,7 +137,7 @@ impl ProviderFields<'_> {
 
     /// Whose addresses the provider may sign in, whether accounts are created, and for how long
     /// sessions and tokens last.
-    fn accounts(&self) -> Markup {
+    fn accounts(&self) -> Html {
         let locale = &self.ctx.locale;
         let settings = self.settings();
         let domains = settings.map(|settings| {
@@ -177,7 +177,7 @@ impl ProviderFields<'_> {
     }
 
     /// The scopes, and the claims that give a role, a team and a plan.
-    fn claims(&self, role_options: &Pairs, plan_options: &Pairs) -> Markup {
+    fn claims(&self, role_options: &Pairs, plan_options: &Pairs) -> Html {
         let Self { ctx, provider, sent } = *self;
         let settings = self.settings();
         let scopes =
@@ -204,7 +204,7 @@ impl ProviderFields<'_> {
     }
 
     /// Renders a text field. `label` and `hint` are message ids.
-    fn text(&self, name: &str, label: &str, hint: &str, stored: Option<String>) -> Markup {
+    fn text(&self, name: &str, label: &str, hint: &str, stored: Option<String>) -> Html {
         let locale = &self.ctx.locale;
         let is_required = matches!(name, "name" | "issuer" | "client_id" | "session_hours");
         let field = Field::text(name, locale.t(label)).hint(locale.t(hint)).required(is_required);
@@ -217,12 +217,12 @@ impl ProviderFields<'_> {
         self.draft().field(field, &stored.unwrap_or_default())
     }
 
-    fn checkbox(&self, name: &str, label: &str, is_on: bool) -> Markup {
+    fn checkbox(&self, name: &str, label: &str, is_on: bool) -> Html {
         self.draft().checkbox(name, self.ctx.locale.t(label), is_on)
     }
 
     /// Renders the rows that map a claim's values to `options`, followed by empty ones.
-    fn mappings(&self, name: &str, label: &str, stored: &Pairs, options: &Pairs) -> Markup {
+    fn mappings(&self, name: &str, label: &str, stored: &Pairs, options: &Pairs) -> Html {
         let ctx = self.ctx;
         let label = ctx.locale.t(label);
         let list = format!("{name}s");

@@ -2,7 +2,7 @@
 
 mod form;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::problem::Problem;
 use mesto_booking::model::Provider;
 use mesto_booking::model::accounts::sso::free_number;
@@ -80,7 +80,7 @@ async fn list_page(admin_ctx: &AdminContext, sent: RefusedForm<'_>) -> PageResul
         .show(ctx))
 }
 
-fn provider_card(ctx: &PageContext, provider: &Provider) -> Markup {
+fn provider_card(ctx: &PageContext, provider: &Provider) -> Html {
     let locale = &ctx.locale;
     let test_link =
         links::with_query(&sign_in_path(provider.number), [("next", "/profile".to_owned())]);
@@ -98,7 +98,7 @@ fn provider_card(ctx: &PageContext, provider: &Provider) -> Markup {
 }
 
 /// Renders the button that turns sign-in with a password off, or back on.
-fn passwords_form(ctx: &PageContext, is_on: bool) -> Markup {
+fn passwords_form(ctx: &PageContext, is_on: bool) -> Html {
     let locale = &ctx.locale;
     html! {
         form.card.stack method="post" action="/admin/password-sign-in" data-send {

@@ -1,7 +1,7 @@
 //! The billing details of a member, a team or an outside customer: their page, and their card.
 
 use axum::extract::Path;
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::problem::Problem;
 use mesto_api::statements::wire::billing::BillingPatch;
 use mesto_api::wire::Fields;
@@ -28,7 +28,7 @@ pub(super) fn path(payer: Payer) -> String {
 }
 
 /// The card on a payer's own page, for the administrators of a space that has prices.
-pub(in crate::admin) fn card(ctx: &PageContext, payer: Payer) -> Result<Markup, Failure> {
+pub(in crate::admin) fn card(ctx: &PageContext, payer: Payer) -> Result<Html, Failure> {
     if ctx.admin().is_err() || !has_billing(ctx) || !ctx.service().has_amounts() {
         return Ok(html! {});
     }
@@ -120,7 +120,7 @@ async fn billing_page(
     Ok(page(ctx, section, title, &main).as_of(&found).status_of(draft.problem()).show(ctx))
 }
 
-fn fields(ctx: &PageContext, draft: Draft<'_>, own_name: &str, saved: Billing) -> Markup {
+fn fields(ctx: &PageContext, draft: Draft<'_>, own_name: &str, saved: Billing) -> Html {
     let locale = &ctx.locale;
     let name = Field::text("billing/name", locale.t("billing-name"))
         .hint(locale.t_with("billing-name-hint", &[("name", own_name.into())]));

@@ -4,7 +4,7 @@
 
 use axum::extract::{Path, RawQuery};
 use axum::response::Response;
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::problem::{Code, Problem};
 use mesto_booking::model::{ExtraDates, Payer};
 use mesto_booking::values::{Amount, LocalDate, Month, Title};
@@ -155,7 +155,7 @@ async fn charge_page(
     Ok(page(ctx, section, title, &main).as_of(&found).status_of(draft.problem()).show(ctx))
 }
 
-fn amount_fields(target: &Target<'_>, draft: Draft<'_>) -> Markup {
+fn amount_fields(target: &Target<'_>, draft: Draft<'_>) -> Html {
     let ctx = target.ctx;
     let locale = &ctx.locale;
     let currency = target.extras.prices.list.currency(target.month);
@@ -181,7 +181,7 @@ fn amount_fields(target: &Target<'_>, draft: Draft<'_>) -> Markup {
 }
 
 /// The item of the price list whose account and tax rate it has, such as a returned deposit's.
-fn item_field(target: &Target<'_>, draft: Draft<'_>) -> Markup {
+fn item_field(target: &Target<'_>, draft: Draft<'_>) -> Html {
     let locale = &target.ctx.locale;
     let list = &target.extras.prices.list;
     let option = |code| {
@@ -201,7 +201,7 @@ fn item_field(target: &Target<'_>, draft: Draft<'_>) -> Markup {
         .show(target.ctx, draft.problem())
 }
 
-fn month_fields(target: &Target<'_>, draft: Draft<'_>) -> Markup {
+fn month_fields(target: &Target<'_>, draft: Draft<'_>) -> Html {
     let locale = &target.ctx.locale;
     let month = Field::input("month", "month", locale.t("charge-month"))
         .required(true)

@@ -1,7 +1,7 @@
 //! The form that closes a month, with what the owner should know first.
 
 use axum::extract::Path;
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::values::{Month, gate};
 use mesto_service::Failure;
 use mesto_service::use_cases::Statement;
@@ -27,7 +27,7 @@ pub(super) async fn form(
     admin_ctx: &AdminContext,
     statement: &Statement,
     checks: &[Check],
-) -> Result<Markup, Failure> {
+) -> Result<Html, Failure> {
     let AdminContext { ctx, admin, .. } = admin_ctx;
     let locale = &ctx.locale;
     let month = statement.month;

@@ -1,7 +1,7 @@
 //! The form with which staff correct the person, the desk or the time of a booking that is over.
 
 use axum::response::Response;
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::problem::Problem;
 use mesto_booking::Instant;
 use mesto_booking::query::BookingDetails;
@@ -34,24 +34,25 @@ fn path(details: &BookingDetails) -> String {
     format!("/admin/bookings/{}/correct", details.booking.id)
 }
 
-/// For staff: the link to the form. Empty for a booking that cannot be corrected.
-pub(crate) fn link(ctx: &PageContext, details: &BookingDetails) -> Markup {
+/// For staff: the link to the form. `None` for a booking that cannot be corrected.
+pub(crate) fn link(ctx: &PageContext, details: &BookingDetails) -> Option<Html> {
     let booking = &details.booking;
     let service = ctx.service();
     let can_correct = service.is_enabled(gate::AMENDS_PAST_BOOKINGS)
         && ctx.caller().is_some_and(|caller| caller.manages(booking.space))
         && booking.is_amendable(Instant::from_ms(service.now_ms()))
         && (!booking.is_anonymous() || booking.is_guest());
+    if !can_correct {
+        return None;
+    }
 
     let word = ctx.locale.t("correct");
-    html! {
-        @if can_correct {
-            @let when = ctx.interval(booking.interval, &details.time_zone);
-            a href=(path(details)) aria-label={ (word) ": " (details.desk_label) ", " (when) } {
-                (word) "…"
-            }
+    let when = ctx.interval(booking.interval, &details.time_zone);
+    Some(html! {
+        a href=(path(details)) aria-label={ (word) ": " (details.desk_label) ", " (when) } {
+            (word) "…"
         }
-    }
+    })
 }
 
 /// The fields of the form, as a booking fills them.

@@ -1,6 +1,6 @@
 //! A month's files: the one for the owner's accounting program, and the others in a menu.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::{Payer, Program};
 use mesto_booking::values::Month;
 use mesto_service::use_cases::{Drafts, ExportKind, Statement};
@@ -27,7 +27,7 @@ pub(super) struct ExportMenu<'a> {
 
 impl ExportMenu<'_> {
     /// The menu without invoices.
-    pub(super) fn of_statement(&self) -> Markup {
+    pub(super) fn of_statement(&self) -> Html {
         self.plain(&self.statement_rows())
     }
 
@@ -37,7 +37,7 @@ impl ExportMenu<'_> {
         statement: &Statement,
         drafts: &Drafts<'_>,
         offers_program: bool,
-    ) -> Markup {
+    ) -> Html {
         if !has_amounts(statement) {
             return self.of_statement();
         }
@@ -48,7 +48,7 @@ impl ExportMenu<'_> {
         }
     }
 
-    fn for_program(&self, statement: &Statement, drafts: &Drafts<'_>, program: Program) -> Markup {
+    fn for_program(&self, statement: &Statement, drafts: &Drafts<'_>, program: Program) -> Html {
         let locale = self.locale;
         let is_preview = statement.closed_at.is_none();
         let name = [("program", invoicing::program_name(program).into())];
@@ -94,7 +94,7 @@ impl ExportMenu<'_> {
         }
     }
 
-    fn in_own_columns(&self, drafts: &Drafts<'_>, offers_program: bool) -> Markup {
+    fn in_own_columns(&self, drafts: &Drafts<'_>, offers_program: bool) -> Html {
         let locale = self.locale;
         let label = locale.t("invoices");
         let parts = self.parts(drafts, &label, &[]);
@@ -134,19 +134,19 @@ impl ExportMenu<'_> {
         files
     }
 
-    fn plain(&self, items: &Markup) -> Markup {
+    fn plain(&self, items: &Html) -> Html {
         let button = html! { (self.locale.t("statement-export")) };
         html! { div #export { (rows::menu(&button, false, items)) } }
     }
 
-    fn statement_rows(&self) -> Markup {
+    fn statement_rows(&self) -> Html {
         html! {
             (self.row(ExportKind::Statement, &self.locale.t("statement-own"), &[]))
             (self.row(ExportKind::Charges, &self.locale.t("statement-itemised"), &[]))
         }
     }
 
-    fn row(&self, subject: ExportKind, label: &str, parameters: &[Parameter]) -> Markup {
+    fn row(&self, subject: ExportKind, label: &str, parameters: &[Parameter]) -> Html {
         html! {
             p.file-row {
                 span { (label) }

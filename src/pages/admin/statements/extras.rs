@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 
 use axum::extract::RawQuery;
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::problem::{Code, Problem};
 use mesto_api::statements::wire::extra::{NewSale, SalePatch, buyer_of};
 use mesto_booking::model::{Extra, ExtraDates, Period};
@@ -71,7 +71,7 @@ fn buyer_in(form: &Form) -> Result<NamedBuyer, Failure> {
 }
 
 /// The link on a booking's page, if there is a price list to sell from.
-pub(super) fn booking_link(ctx: &PageContext, booking: BookingId) -> Markup {
+pub(super) fn booking_link(ctx: &PageContext, booking: BookingId) -> Html {
     let has_prices = || ctx.service().prices_for_form().is_ok_and(|it| !it.list.is_empty());
     html! {
         @if sees_members(ctx) && has_prices() {
@@ -85,7 +85,7 @@ pub(in crate::admin) async fn on_date_of(
     ctx: &PageContext,
     staff: &Staff,
     booking: BookingId,
-) -> Markup {
+) -> Html {
     let buyer = NamedBuyer::Booking(booking);
 
     // Not all staff may see extras, and not every booking has a payer.
@@ -110,7 +110,7 @@ pub(in crate::admin) async fn card(
     ctx: &PageContext,
     staff: &Staff,
     buyer: &NamedBuyer,
-) -> Result<Markup, Failure> {
+) -> Result<Html, Failure> {
     let extras = ctx.service().extras(staff, Consistency::LOCAL, buyer).await?.value;
     let listed = in_order(&extras);
     if listed.is_empty() && extras.prices.list.is_empty() && !offers_charges(ctx, &extras) {
@@ -153,7 +153,7 @@ fn in_order(extras: &Extras) -> Vec<&(Extra, Option<Period>)> {
     all
 }
 
-fn in_words(locale: &Locale, extras: &Extras, extra: &Extra, period: Option<Period>) -> Markup {
+fn in_words(locale: &Locale, extras: &Extras, extra: &Extra, period: Option<Period>) -> Html {
     let quantity = i64::from(extra.quantity);
     let currency = extras.prices.list.currency(extra.first_month());
     html! {
@@ -224,12 +224,12 @@ async fn extras_page(staff_ctx: &StaffContext, buyer: &NamedBuyer, sent: Sent<'_
     Ok(page(ctx, section, locale.t("extras"), &main).as_of(&found).status_of(problem).show(ctx))
 }
 
-fn hidden_buyer(ctx: &PageContext, buyer: &NamedBuyer) -> Markup {
+fn hidden_buyer(ctx: &PageContext, buyer: &NamedBuyer) -> Html {
     let (name, value) = parameter(buyer);
     html! { (ctx.hidden_fields()) input type="hidden" name=(name) value=(value); }
 }
 
-fn new_form(ctx: &PageContext, buyer: &NamedBuyer, extras: &Extras, sent: Sent<'_>) -> Markup {
+fn new_form(ctx: &PageContext, buyer: &NamedBuyer, extras: &Extras, sent: Sent<'_>) -> Html {
     let locale = &ctx.locale;
     let prices = &extras.prices;
     if prices.list.is_empty() {
@@ -277,7 +277,7 @@ fn actions(
     extras: &Extras,
     extra: &Extra,
     sent: Sent<'_>,
-) -> Markup {
+) -> Html {
     let locale = &ctx.locale;
     let hidden =
         html! { (hidden_buyer(ctx, buyer)) input type="hidden" name="extra" value=(extra.id); };

@@ -1,6 +1,6 @@
 //! Month's end asks once from which month Mesto invoices, and says so of the months before it.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::values::Month;
 use mesto_service::Failure;
 use mesto_service::use_cases::Statement;
@@ -12,7 +12,7 @@ use crate::shared::{field::Field, locale::Locale};
 
 /// Imported start dates draft months that another program has invoiced. The question is over once
 /// it is answered, or a month is closed.
-pub(super) async fn question(admin_ctx: &AdminContext) -> Result<Markup, Failure> {
+pub(super) async fn question(admin_ctx: &AdminContext) -> Result<Html, Failure> {
     let AdminContext { ctx, admin, .. } = admin_ctx;
     let prices = ctx.service().prices_for_form()?;
     let is_settled =
@@ -46,7 +46,7 @@ pub(super) async fn question(admin_ctx: &AdminContext) -> Result<Markup, Failure
 }
 
 /// The remark on a month that is before the first one.
-pub(super) fn remark(locale: &Locale, statement: &Statement) -> Markup {
+pub(super) fn remark(locale: &Locale, statement: &Statement) -> Html {
     let change = way_back::via(&invoicing::first_month_path(), &path_of(statement.month));
     html! {
         p.banner #invoiced-elsewhere {

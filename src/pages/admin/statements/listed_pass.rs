@@ -1,6 +1,6 @@
 //! These fields make an entry of the price list a pass, which staff then give by choosing it.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::{problem::Problem, statements::wire::price::PassOfferBody};
 use mesto_booking::model::{MAX_VALID_DAYS, PassOffer};
 use mesto_booking::values::Change;
@@ -28,7 +28,7 @@ pub(super) fn fields(
     ctx: &PageContext,
     sent: Option<(&Form, &Problem)>,
     offer: Option<PassOffer>,
-) -> Markup {
+) -> Html {
     let locale = &ctx.locale;
     let allowance = offer.map(|offer| offer.allowance);
     let valid_days = offer.and_then(|offer| offer.valid_days).map(|days| days.to_string());

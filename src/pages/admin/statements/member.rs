@@ -1,7 +1,7 @@
 //! One member's month, down to the bookings and who pays for each date.
 
 use axum::extract::{Path, RawQuery};
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::{Charge, CountedBooking, Cover, DayCharges, Payer, Unit};
 use mesto_booking::values::LocalDate;
 use mesto_service::use_cases::{MemberBookings, PayerStatement};
@@ -104,7 +104,7 @@ pub(crate) async fn show(
 
 /// Renders the parts of a member's bookings that fall on a date, each with its waiver or a link to
 /// one.
-fn bookings_on(ctx: &PageContext, member: &MemberBookings, date: LocalDate, back: &str) -> Markup {
+fn bookings_on(ctx: &PageContext, member: &MemberBookings, date: LocalDate, back: &str) -> Html {
     let locale = &ctx.locale;
     html! {
         @for details in member.bookings.iter().map(|shown| &shown.details) {
@@ -127,7 +127,7 @@ fn bookings_on(ctx: &PageContext, member: &MemberBookings, date: LocalDate, back
                     } @else {
                         " " (waive::link(ctx, details, back))
                     }
-                    " " (correct::link(ctx, details))
+                    @if let Some(link) = correct::link(ctx, details) { " " (link) }
                 }
             }
         }
@@ -135,7 +135,7 @@ fn bookings_on(ctx: &PageContext, member: &MemberBookings, date: LocalDate, back
 }
 
 /// Renders a day's charges. One day of an allowance pays for all its kinds, so they share a row.
-fn charges(locale: &Locale, day: &DayCharges) -> Markup {
+fn charges(locale: &Locale, day: &DayCharges) -> Html {
     let is_same_day = |a: &Charge, b: &Charge| {
         a.allowance.unit == Unit::Days && (a.allowance, a.cover) == (b.allowance, b.cover)
     };

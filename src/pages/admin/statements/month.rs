@@ -1,7 +1,7 @@
 //! Month's end: how much there is to invoice, what to check, and who pays.
 
 use axum::extract::RawQuery;
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::{Payer, RetentionChange, USUAL_INVOICE_NAMES_DAYS};
 use mesto_booking::values::{Added, Month, gate};
 use mesto_service::use_cases::{SettingsChange, Statement};
@@ -73,7 +73,7 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
 }
 
 /// The month's name and state, after the links to the month before and the month after.
-fn heading(ctx: &PageContext, statement: &Statement, filter: &Filter) -> Markup {
+fn heading(ctx: &PageContext, statement: &Statement, filter: &Filter) -> Html {
     let locale = &ctx.locale;
     let month = statement.month;
     let steps = [(month.previous(), "left"), (Some(month.next()), "right")];
@@ -105,7 +105,7 @@ async fn cards(
     admin_ctx: &AdminContext,
     statement: &Statement,
     checks: &[Check],
-) -> Result<Markup, Failure> {
+) -> Result<Html, Failure> {
     let AdminContext { ctx, admin, .. } = admin_ctx;
     let service = ctx.service();
     let turns = service.turnover(admin, statement.month).await?;
@@ -125,7 +125,7 @@ async fn cards(
 }
 
 /// Says why a month cannot be closed. `waiting` is an earlier month that is still to be closed.
-fn status(ctx: &PageContext, statement: &Statement, waiting: Option<Month>) -> Markup {
+fn status(ctx: &PageContext, statement: &Statement, waiting: Option<Month>) -> Html {
     let locale = &ctx.locale;
     html! {
         @if is_invoiced_elsewhere(statement) {
@@ -151,7 +151,7 @@ fn status(ctx: &PageContext, statement: &Statement, waiting: Option<Month>) -> M
 
 /// Renders the offer to keep names for invoices, in an upgraded cluster whose owner has not chosen
 /// yet.
-fn names_offer(ctx: &PageContext) -> Markup {
+fn names_offer(ctx: &PageContext) -> Html {
     let locale = &ctx.locale;
     let days = [("days", USUAL_INVOICE_NAMES_DAYS.into())];
     html! {

@@ -3,7 +3,7 @@
 //! Both fields have one prefix: `allowances/0/price` belongs to `allowances/0/code`. A price that
 //! is typed without a code gets one, so an owner need not know what codes are.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::{DeskKind, Price, PricePeriod, Unit};
 use mesto_booking::values::{Amount, Change, Code, gate};
 use mesto_service::shared::{money, text};
@@ -52,7 +52,7 @@ pub(in crate::admin) fn field(
     draft: Draft<'_>,
     (prefix, label): (&str, &str),
     code: Option<&Code>,
-) -> Markup {
+) -> Html {
     let Some(prices) = ctx.service().prices_for_form().ok().filter(|_| are_offered(ctx)) else {
         return html! {};
     };
@@ -74,7 +74,7 @@ pub(in crate::admin) fn period_field(
     draft: Draft<'_>,
     code: Option<&Code>,
     usual: PricePeriod,
-) -> Markup {
+) -> Html {
     let Some(prices) = ctx.service().prices_for_form().ok().filter(|_| are_offered(ctx)) else {
         return html! {};
     };

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use axum::{extract::RawQuery, response::Response};
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::problem::{Code as ProblemCode, Problem};
 use mesto_api::statements::wire::price::NewPrice;
 use mesto_booking::model::{Price, PriceList};
@@ -114,7 +114,7 @@ pub(super) fn from_field(ctx: &PageContext, hint: &str) -> Field {
 }
 
 /// `wanted` has the code and the month that a link from month's end asks for.
-fn new_form(ctx: &PageContext, wanted: &Form, sent: Sent<'_>) -> Markup {
+fn new_form(ctx: &PageContext, wanted: &Form, sent: Sent<'_>) -> Html {
     let draft = Draft::new(ctx, sent);
     let code =
         Field::text("code", ctx.locale.t("invoice-code")).hint(ctx.locale.t("price-code-hint"));
@@ -134,7 +134,7 @@ fn new_form(ctx: &PageContext, wanted: &Form, sent: Sent<'_>) -> Markup {
 }
 
 /// The fields that every price has.
-fn fields(ctx: &PageContext, draft: Draft<'_>, price: Option<&Price>, amount: &str) -> Markup {
+fn fields(ctx: &PageContext, draft: Draft<'_>, price: Option<&Price>, amount: &str) -> Html {
     let locale = &ctx.locale;
     let text_field = |name, label, value: Option<String>| {
         draft.field(Field::text(name, locale.t(label)), &value.unwrap_or_default())
@@ -157,7 +157,7 @@ fn price_fold(
     prices: &Prices,
     (position, code): (usize, &Code),
     sent: Sent<'_>,
-) -> Markup {
+) -> Html {
     let locale = &ctx.locale;
     let Some(price) = prices.list.price_or_first(code, prices.current) else {
         return html! {};
@@ -199,7 +199,7 @@ fn price_fold(
     Fold { id: &id, group: Some("price"), topic, state, is_open }.show(&content)
 }
 
-fn hidden_code(ctx: &PageContext, code: &Code) -> Markup {
+fn hidden_code(ctx: &PageContext, code: &Code) -> Html {
     html! {
         (ctx.hidden_fields())
         input type="hidden" name="code" value=(code);
@@ -207,7 +207,7 @@ fn hidden_code(ctx: &PageContext, code: &Code) -> Markup {
     }
 }
 
-fn history_row(ctx: &PageContext, prices: &Prices, price: &Price) -> Markup {
+fn history_row(ctx: &PageContext, prices: &Prices, price: &Price) -> Html {
     let locale = &ctx.locale;
     let amount = locale.money(price.amount, prices.currency_of(&price.code, price.from));
     let text = if price.from == Month::FIRST {

@@ -1,6 +1,6 @@
 //! The card "To invoice, net" has a month's total and its three groups, beside those of the last.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::Line;
 use mesto_booking::values::Amount;
 use mesto_service::use_cases::Statement;
@@ -38,7 +38,7 @@ impl Group {
 }
 
 /// `last` is the statement of the month before. It is left out if it has no amount.
-pub(super) fn card(locale: &Locale, statement: &Statement, last: Option<&Statement>) -> Markup {
+pub(super) fn card(locale: &Locale, statement: &Statement, last: Option<&Statement>) -> Html {
     let last = last.filter(|last| lines(last).any(has_cost));
     let months: Vec<&Statement> = std::iter::once(statement).chain(last).collect();
 
@@ -87,12 +87,12 @@ fn has_cost(line: &Line) -> bool {
     line.owed.is_some_and(|owed| owed.cost.is_some())
 }
 
-fn cell(locale: &Locale, statement: &Statement, amount: Amount) -> Markup {
+fn cell(locale: &Locale, statement: &Statement, amount: Amount) -> Html {
     html! { td.amount { (locale.money(amount, statement.prices.currency(statement.month))) } }
 }
 
 /// Such as "+€775.00". Amounts in two currencies are not compared.
-fn change(locale: &Locale, statement: &Statement, last: &Statement) -> Markup {
+fn change(locale: &Locale, statement: &Statement, last: &Statement) -> Html {
     let currency = statement.prices.currency(statement.month);
     let difference = total(lines(statement)).minus(total(lines(last)));
     let has_risen = difference > Amount::ZERO;

@@ -1,6 +1,6 @@
 //! The card "Who joins and leaves", at month's end.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::query::turnover::TurnKind;
 use mesto_booking::values::Month;
 use mesto_service::use_cases::{MemberTurn, Turnover};
@@ -11,7 +11,7 @@ use crate::{admin::people, memberships::month_name, shared::context::PageContext
 const OPEN_ROWS: usize = 4;
 
 /// Nothing is shown if nobody joins or leaves.
-pub(super) fn card(ctx: &PageContext, month: Month, turnover: &Turnover) -> Markup {
+pub(super) fn card(ctx: &PageContext, month: Month, turnover: &Turnover) -> Html {
     if turnover.listed.is_empty() {
         return html! {};
     }
@@ -45,7 +45,7 @@ pub(super) fn card(ctx: &PageContext, month: Month, turnover: &Turnover) -> Mark
     }
 }
 
-fn row(ctx: &PageContext, member: &MemberTurn) -> Markup {
+fn row(ctx: &PageContext, member: &MemberTurn) -> Html {
     let locale = &ctx.locale;
     let MemberTurn { user, turn, plan_or_team, today } = member;
 

@@ -1,7 +1,7 @@
 //! The page of usage by member and month, and its CSV download.
 
 use axum::{extract::RawQuery, response::IntoResponse};
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::{reports::wire::csv::Dialect, statements::wire::usage::download};
 use mesto_booking::model::DeskKind;
 use mesto_booking::values::{MINUTE_MS, Month, UserId};
@@ -139,7 +139,7 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
     Ok(page(ctx, Section::Usage, locale.t("usage"), &main).as_of(&found).show(ctx))
 }
 
-fn row(ctx: &PageContext, member: &MemberUsage) -> Markup {
+fn row(ctx: &PageContext, member: &MemberUsage) -> Html {
     let locale = &ctx.locale;
     let time = |minutes: u64| match minutes {
         0 => "–".to_owned(),

@@ -4,7 +4,7 @@ use axum::{
     extract::{Path, RawQuery},
     response::Response,
 };
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::problem::{Code, Problem};
 use mesto_booking::{
     Instant,
@@ -109,7 +109,7 @@ pub(super) fn place_fields(
     today: &Today,
     value: &dyn Fn(&str) -> String,
     problem: Option<&Problem>,
-) -> Markup {
+) -> Html {
     let locale = &ctx.locale;
     let mut desks = Vec::from_iter(today.halls.iter().flat_map(|(hall, desks)| {
         desks.iter().map(|shown| {

@@ -1,7 +1,7 @@
 //! The page on which staff waive a booking or a no-show, and the button that takes that back.
 
 use axum::extract::RawQuery;
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::{problem::Problem, statements::wire::statement::WaiveRequest};
 use mesto_booking::query::BookingDetails;
 use mesto_booking::values::{BookingId, gate};
@@ -21,7 +21,7 @@ use crate::{
 
 /// For staff: the link to the page, which leads `back` afterwards. Empty for a booking that cannot
 /// be waived.
-pub(crate) fn link(ctx: &PageContext, details: &BookingDetails, back: &str) -> Markup {
+pub(crate) fn link(ctx: &PageContext, details: &BookingDetails, back: &str) -> Html {
     let booking = &details.booking;
     let word = ctx.locale.t("waive");
     let has_payer = !booking.is_anonymous() || booking.is_guest();
@@ -44,7 +44,7 @@ pub(crate) fn link(ctx: &PageContext, details: &BookingDetails, back: &str) -> M
 
 /// The part of a booking's page that says that it is waived, or offers that to staff, and
 /// a correction.
-pub(crate) fn on_booking_page(ctx: &PageContext, details: &BookingDetails) -> Markup {
+pub(crate) fn on_booking_page(ctx: &PageContext, details: &BookingDetails) -> Html {
     let locale = &ctx.locale;
     let booking = &details.booking;
     let is_staff = ctx.caller().is_some_and(|caller| caller.manages(booking.space));
@@ -66,8 +66,7 @@ pub(crate) fn on_booking_page(ctx: &PageContext, details: &BookingDetails) -> Ma
         } @else if is_staff {
             p { (link(ctx, details, &format!("/bookings/{}", booking.id))) }
         }
-        @let correct = super::correct::link(ctx, details);
-        @if !correct.0.is_empty() { p { (correct) } }
+        @if let Some(correct) = super::correct::link(ctx, details) { p { (correct) } }
         @if is_staff && (booking.has_no_host() || !booking.is_anonymous()) {
             (super::extras::booking_link(ctx, booking.id))
         }

@@ -1,7 +1,7 @@
 //! A page that is opened from Month's end links back to that month, and its form returns there.
 
 use axum::response::Response;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::PATH;
 use crate::admin::{rows, setup};
@@ -33,7 +33,7 @@ pub(super) fn kept(ctx: &PageContext, page: &str) -> String {
     month_page(ctx).map_or_else(|| page.to_owned(), |month_page| via(page, &month_page))
 }
 
-pub(in crate::admin) fn link(ctx: &PageContext) -> Option<Markup> {
+pub(in crate::admin) fn link(ctx: &PageContext) -> Option<Html> {
     let page = month_page(ctx)?;
     let anchor = rows::opened_in(&page).map(|id| format!("#{id}")).unwrap_or_default();
     Some(

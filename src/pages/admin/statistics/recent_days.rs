@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::{DeskKind, Space};
 use mesto_booking::values::LocalDate;
 use mesto_service::use_cases::Today;
@@ -17,7 +17,7 @@ use crate::{
 const TREND: std::ops::RangeInclusive<i32> = -13..=7;
 
 /// Reads this node's own state, which the page's first read has brought up to date.
-pub(super) async fn card(admin_ctx: &AdminContext, space: &Space) -> Result<Markup, Failure> {
+pub(super) async fn card(admin_ctx: &AdminContext, space: &Space) -> Result<Html, Failure> {
     let AdminContext { ctx, caller, .. } = admin_ctx;
     if space.is_archived() {
         return Ok(html! {});
@@ -64,7 +64,7 @@ fn occupancy(ctx: &PageContext, today: &Today) -> String {
 }
 
 /// Renders the trend as bars, each of which links to its day.
-fn chart(ctx: &PageContext, today: &Today, trend: &[(LocalDate, usize)]) -> Markup {
+fn chart(ctx: &PageContext, today: &Today, trend: &[(LocalDate, usize)]) -> Html {
     let locale = &ctx.locale;
     let most = trend.iter().map(|(_, count)| *count).max().unwrap_or(0).max(1);
 

@@ -1,6 +1,6 @@
 //! The list of things that need an administrator's attention, each with the page that settles it.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::Role;
 use mesto_service::use_cases::{DirectoryRange, Severity, UserSearch};
 use mesto_service::{Admin, Consistency, Failure};
@@ -26,7 +26,7 @@ impl Item {
 }
 
 /// Renders the first item as a link, and the others in a fold beside it.
-pub(super) async fn show(staff_ctx: &StaffContext) -> Result<Markup, Failure> {
+pub(super) async fn show(staff_ctx: &StaffContext) -> Result<Html, Failure> {
     let StaffContext { ctx, caller, .. } = staff_ctx;
     if caller.role != Role::Admin {
         return Ok(html! {});

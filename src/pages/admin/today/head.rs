@@ -1,6 +1,6 @@
 //! The top of the Today page: the day and the space, Add, the search, and the waiting requests.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::problem::Problem;
 use mesto_booking::model::Space;
 use mesto_booking::values::LocalDate;
@@ -16,7 +16,7 @@ use crate::{
 };
 
 /// The heading, which opens the choice of another day or space.
-pub(super) fn day_and_space(screen: &TodayView<'_>, title: &str, spaces: &[Space]) -> Markup {
+pub(super) fn day_and_space(screen: &TodayView<'_>, title: &str, spaces: &[Space]) -> Html {
     let ctx = screen.ctx;
     let space = &screen.today.space;
     let date = ctx.locale.short_date(screen.today.date);
@@ -38,7 +38,7 @@ pub(super) fn day_and_space(screen: &TodayView<'_>, title: &str, spaces: &[Space
 }
 
 /// The links to the day before, today, tomorrow and the day after.
-fn near_days(screen: &TodayView<'_>) -> Markup {
+fn near_days(screen: &TodayView<'_>) -> Html {
     let locale = &screen.ctx.locale;
     let Today { date, today, .. } = &screen.today;
     let url = |from: LocalDate, days| {
@@ -63,7 +63,7 @@ fn near_days(screen: &TodayView<'_>) -> Markup {
     }
 }
 
-fn date_form(screen: &TodayView<'_>) -> Markup {
+fn date_form(screen: &TodayView<'_>) -> Html {
     let locale = &screen.ctx.locale;
     let date = Field::input("date", "date", locale.t("date"))
         .value(screen.today.date.to_string())
@@ -80,7 +80,7 @@ fn date_form(screen: &TodayView<'_>) -> Markup {
 }
 
 /// The ways to add somebody to the day. `sent` is a walk-in form that was refused.
-pub(super) fn add(screen: &TodayView<'_>, sent: Option<(&Form, &Problem)>) -> Markup {
+pub(super) fn add(screen: &TodayView<'_>, sent: Option<(&Form, &Problem)>) -> Html {
     let ctx = screen.ctx;
     let space = &screen.today.space;
 
@@ -103,7 +103,7 @@ pub(super) fn add(screen: &TodayView<'_>, sent: Option<(&Form, &Problem)>) -> Ma
     }
 }
 
-pub(super) fn search(screen: &TodayView<'_>) -> Markup {
+pub(super) fn search(screen: &TodayView<'_>) -> Html {
     let locale = &screen.ctx.locale;
     let words = Field::input("search", "q", locale.t("today-search"))
         .value(&screen.params.q)
@@ -126,7 +126,7 @@ pub(super) fn search(screen: &TodayView<'_>) -> Markup {
     }
 }
 
-pub(super) fn waiting_requests(screen: &TodayView<'_>) -> Markup {
+pub(super) fn waiting_requests(screen: &TodayView<'_>) -> Html {
     html! {
         @if screen.requests > 0 {
             a #today-requests href=(requests::PATH) {

@@ -4,7 +4,7 @@
 
 use std::cmp::Reverse;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::Instant;
 use mesto_service::shared::ListedBooking;
 
@@ -43,7 +43,7 @@ impl Person<'_> {
     }
 }
 
-pub(super) fn show(screen: &TodayView<'_>) -> Markup {
+pub(super) fn show(screen: &TodayView<'_>) -> Html {
     let locale = &screen.ctx.locale;
     let people = people(screen);
     let is_searching = !screen.params.q.is_empty();
@@ -98,7 +98,7 @@ fn people<'a>(screen: &'a TodayView<'_>) -> Vec<(Group, Person<'a>)> {
     people
 }
 
-fn tabs(screen: &TodayView<'_>, people: &[(Group, Person<'_>)]) -> Markup {
+fn tabs(screen: &TodayView<'_>, people: &[(Group, Person<'_>)]) -> Html {
     let locale = &screen.ctx.locale;
     let url = |tab| {
         screen.link(|params| {
@@ -121,7 +121,7 @@ fn tabs(screen: &TodayView<'_>, people: &[(Group, Person<'_>)]) -> Markup {
     }
 }
 
-fn list(screen: &TodayView<'_>, group: Group, people: &[(Group, Person<'_>)]) -> Markup {
+fn list(screen: &TodayView<'_>, group: Group, people: &[(Group, Person<'_>)]) -> Html {
     let locale = &screen.ctx.locale;
     let mut listed: Vec<_> =
         people.iter().filter(|(own, _)| *own == group).map(|(_, person)| person).collect();
@@ -176,7 +176,7 @@ fn assigned<'a>(screen: &'a TodayView<'_>) -> Vec<(&'a str, &'a str)> {
 }
 
 /// The members whom the search finds, and who have neither a booking nor a row in `assigned`.
-fn others(screen: &TodayView<'_>, assigned: &[(&str, &str)]) -> Markup {
+fn others(screen: &TodayView<'_>, assigned: &[(&str, &str)]) -> Html {
     let others: Vec<_> = screen
         .others
         .iter()
@@ -194,7 +194,7 @@ fn others(screen: &TodayView<'_>, assigned: &[(&str, &str)]) -> Markup {
 }
 
 /// The link to the same search on all days, which finds a customer who comes on another one.
-fn other_days(screen: &TodayView<'_>) -> Markup {
+fn other_days(screen: &TodayView<'_>) -> Html {
     let params = &screen.params;
     let pairs = [("space", params.space.clone()), ("user", params.q.clone())];
     html! {

@@ -17,7 +17,7 @@ pub(super) mod waitlist;
 mod walk_in;
 
 use axum::{Json, extract::RawQuery, http::header, response::IntoResponse};
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::problem::Problem;
 use mesto_booking::model::Space;
 use mesto_booking::values::{BookingId, LocalDate};
@@ -224,8 +224,8 @@ pub(super) async fn live(staff_ctx: StaffContext, RawQuery(query): RawQuery) -> 
         read_screen(&staff_ctx, Params::parse(&query.unwrap_or_default())?).await?;
     let body = json!({
         "index": indexed.index,
-        "live": indexed.value.live().0,
-        "places": walk_in::places(&indexed.value, None).0,
+        "live": indexed.value.live().into_string(),
+        "places": walk_in::places(&indexed.value, None).into_string(),
     });
     Ok(([(header::CACHE_CONTROL, "no-store")], Json(body)).into_response())
 }
@@ -280,7 +280,7 @@ impl TodayView<'_> {
     }
 
     /// The part of the page that its script updates.
-    fn live(&self) -> Markup {
+    fn live(&self) -> Html {
         html! {
             (head::waiting_requests(self))
             (lists::show(self))

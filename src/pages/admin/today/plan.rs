@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::DeskKind;
 use mesto_booking::values::DeskId;
 use mesto_service::shared::ListedBooking;
@@ -17,7 +17,7 @@ use crate::{
 /// The most characters of a name that fit on a desk.
 const MAX_NAME_CHARS: usize = 9;
 
-pub(super) fn show(screen: &TodayView<'_>) -> Markup {
+pub(super) fn show(screen: &TodayView<'_>) -> Html {
     let locale = &screen.ctx.locale;
     let halls = &screen.today.halls;
 

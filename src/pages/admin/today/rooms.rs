@@ -1,6 +1,6 @@
 //! The rooms on the Today page, each with its meetings that are still to come.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::DeskKind;
 use mesto_service::use_cases::Arrival;
 
@@ -10,7 +10,7 @@ use crate::{admin::bookings::occupant_name, shared::links};
 /// The most rooms that have a line.
 const MAX_ROOMS: usize = 30;
 
-pub(super) fn show(screen: &TodayView<'_>) -> Markup {
+pub(super) fn show(screen: &TodayView<'_>) -> Html {
     let locale = &screen.ctx.locale;
     let today = &screen.today;
     let desks = today.halls.iter().flat_map(|(_, desks)| desks).map(|place| &place.desk);

@@ -3,7 +3,7 @@
 //! Each has initials, a name, a line with the place and the time, and at most one button. What is
 //! needed less often is folded behind the name.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::Instant;
 use mesto_booking::model::User;
 use mesto_service::shared::ListedBooking;
@@ -18,7 +18,7 @@ use crate::{
     shared::icons::initials,
 };
 
-pub(super) fn booking(screen: &TodayView<'_>, listed: &ListedBooking, group: Group) -> Markup {
+pub(super) fn booking(screen: &TodayView<'_>, listed: &ListedBooking, group: Group) -> Html {
     let ctx = screen.ctx;
     let locale = &ctx.locale;
     let booking = &listed.shown.details.booking;
@@ -54,7 +54,7 @@ pub(super) fn booking(screen: &TodayView<'_>, listed: &ListedBooking, group: Gro
 }
 
 /// The line below the name. For somebody late, it says how long the desk is held.
-fn place_and_time(screen: &TodayView<'_>, listed: &ListedBooking, group: Group) -> Markup {
+fn place_and_time(screen: &TodayView<'_>, listed: &ListedBooking, group: Group) -> Html {
     let details = &listed.shown.details;
     let booking = &details.booking;
     let span = screen.ctx.locale.span(booking.interval, &details.time_zone);
@@ -79,7 +79,7 @@ fn place_and_time(screen: &TodayView<'_>, listed: &ListedBooking, group: Group) 
 }
 
 /// What is behind the row of a booking: further facts, and the rarer actions.
-fn fold(screen: &TodayView<'_>, listed: &ListedBooking, group: Group) -> Markup {
+fn fold(screen: &TodayView<'_>, listed: &ListedBooking, group: Group) -> Html {
     let ctx = screen.ctx;
     let locale = &ctx.locale;
     let details = &listed.shown.details;
@@ -124,7 +124,7 @@ fn fold(screen: &TodayView<'_>, listed: &ListedBooking, group: Group) -> Markup 
     }
 }
 
-pub(super) fn visit(screen: &TodayView<'_>, visit: &Visit<'_>) -> Markup {
+pub(super) fn visit(screen: &TodayView<'_>, visit: &Visit<'_>) -> Html {
     let locale = &screen.ctx.locale;
     let is_due = visit.group().is_due();
 
@@ -147,12 +147,12 @@ pub(super) fn visit(screen: &TodayView<'_>, visit: &Visit<'_>) -> Markup {
 }
 
 /// The row of a member who has a desk of their own.
-pub(super) fn assigned(name: &str, desk: &str) -> Markup {
+pub(super) fn assigned(name: &str, desk: &str) -> Html {
     html! { li { div { (person(name, &html! {}, &html! { (desk) })) } } }
 }
 
 /// The row of a member without a booking.
-pub(super) fn member(screen: &TodayView<'_>, member: &SuggestedPerson) -> Markup {
+pub(super) fn member(screen: &TodayView<'_>, member: &SuggestedPerson) -> Html {
     let book = screen.ctx.locale.t("book");
     let email = member.email.as_ref().map(ToString::to_string);
     let line = html! { (email.as_deref().unwrap_or_default()) };
@@ -167,7 +167,7 @@ pub(super) fn member(screen: &TodayView<'_>, member: &SuggestedPerson) -> Markup
     }
 }
 
-pub(super) fn person(name: &str, tags: &Markup, line: &Markup) -> Markup {
+pub(super) fn person(name: &str, tags: &Html, line: &Html) -> Html {
     html! {
         i aria-hidden="true" { (initials(name)) }
         span { b { (name) } (tags) " " small { (line) } }
@@ -175,7 +175,7 @@ pub(super) fn person(name: &str, tags: &Markup, line: &Markup) -> Markup {
 }
 
 /// The button that posts to `action`. Other days than today have none.
-fn check_in(screen: &TodayView<'_>, action: &str, name: &str) -> Markup {
+fn check_in(screen: &TodayView<'_>, action: &str, name: &str) -> Html {
     let label = screen.ctx.locale.t("today-check-in-short");
     html! {
         @if screen.is_today() {

@@ -1,7 +1,7 @@
 //! The waitlist on the Today page: who waits, removing an entry, and the form that adds a member.
 
 use axum::extract::{Path, RawQuery};
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::bookings::wire::waitlist::WaitRequest;
 use mesto_api::problem::Problem;
 use mesto_api::spaces::wire::parse_minute;
@@ -35,7 +35,7 @@ use crate::{
 };
 
 /// The list of those who wait, as far as the search finds them.
-pub(super) fn section(screen: &TodayView<'_>) -> Markup {
+pub(super) fn section(screen: &TodayView<'_>) -> Html {
     let ctx = screen.ctx;
     let mut found = Vec::new();
     for listed in &screen.today.waits {
@@ -56,7 +56,7 @@ pub(super) fn section(screen: &TodayView<'_>) -> Markup {
     }
 }
 
-fn row(screen: &TodayView<'_>, listed: &ListedWait, name: &str, place: &str) -> Markup {
+fn row(screen: &TodayView<'_>, listed: &ListedWait, name: &str, place: &str) -> Html {
     let ctx = screen.ctx;
     let wait = &listed.waiting.wait;
     let remove = ctx.locale.t("today-wait-remove");
@@ -92,7 +92,7 @@ fn place(ctx: &PageContext, today: &Today, wanted: &WantedDesks) -> String {
     ctx.locale.t_of("wait-any", wanted.kind(), &[("place", name.into())])
 }
 
-pub(super) fn link(screen: &TodayView<'_>) -> Markup {
+pub(super) fn link(screen: &TodayView<'_>) -> Html {
     let path = format!("/admin/spaces/{}/wait", screen.params.space);
     let url = links::with_query(&path, [("date", screen.today.date.to_string())]);
     html! { a href=(url) { (screen.ctx.locale.t("today-wait-add")) } }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::{bookings::wire::booking::BookingRequest, problem::Problem};
 use mesto_booking::model::DeskKind;
 use mesto_booking::{Instant, Interval};
@@ -33,7 +33,7 @@ const MAX_DESKS: usize = 200;
 
 /// The browser submits this form without a script, so a refusal is a separate page, whose script
 /// keeps it live.
-pub(super) fn form(screen: &TodayView<'_>, sent: Option<(&Form, &Problem)>) -> Markup {
+pub(super) fn form(screen: &TodayView<'_>, sent: Option<(&Form, &Problem)>) -> Html {
     let ctx = screen.ctx;
     let locale = &screen.ctx.locale;
     let problem = sent.map(|(_, problem)| problem);
@@ -66,7 +66,7 @@ pub(super) fn form(screen: &TodayView<'_>, sent: Option<(&Form, &Problem)>) -> M
 
 /// The choice of a desk and an end, and the button. A desk's value is its id, and the start and end
 /// of its free time.
-pub(super) fn places(screen: &TodayView<'_>, sent: Option<(&Form, &Problem)>) -> Markup {
+pub(super) fn places(screen: &TodayView<'_>, sent: Option<(&Form, &Problem)>) -> Html {
     let ctx = screen.ctx;
     let locale = &ctx.locale;
     let zone = &screen.today.space.details.time_zone;

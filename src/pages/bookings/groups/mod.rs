@@ -9,7 +9,7 @@ use axum::{
     extract::{Path, RawQuery},
     http::Response,
 };
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::bookings::groups::wire::{GroupRequest, SeatRequest};
 use mesto_api::bookings::wire::suggestion::SuggestRequest;
 use mesto_api::problem::Problem;
@@ -127,12 +127,7 @@ fn path(when: &SelectedTime) -> String {
     format!("/spaces/{}/together", when.day.space.details.slug)
 }
 
-fn suggestions(
-    ctx: &PageContext,
-    when: &SelectedTime,
-    seats: usize,
-    found: &[Suggestion],
-) -> Markup {
+fn suggestions(ctx: &PageContext, when: &SelectedTime, seats: usize, found: &[Suggestion]) -> Html {
     let locale = &ctx.locale;
     let day = &when.day;
     let count = |seats: usize| [("count", seats.into())];
@@ -158,7 +153,7 @@ fn suggestions(
     }
 }
 
-fn suggestion_item(ctx: &PageContext, suggestion: &Suggestion) -> Markup {
+fn suggestion_item(ctx: &PageContext, suggestion: &Suggestion) -> Html {
     let locale = &ctx.locale;
     let labels = suggestion.desks.iter().map(|desk| desk.label.as_str());
     let labels = sorted_by_name(labels, |label| label).join(", ");
@@ -182,7 +177,7 @@ fn suggestion_item(ctx: &PageContext, suggestion: &Suggestion) -> Markup {
 ///
 /// The buttons that pick desks send this form, so the next page is for the date and time that its
 /// fields show.
-fn wanted_form(ctx: &PageContext, when: &SelectedTime, seats: usize) -> Markup {
+fn wanted_form(ctx: &PageContext, when: &SelectedTime, seats: usize) -> Html {
     let locale = &ctx.locale;
     let day = &when.day;
     let params = &when.params;
@@ -215,7 +210,7 @@ fn wanted_form(ctx: &PageContext, when: &SelectedTime, seats: usize) -> Markup {
 }
 
 /// Every free desk, to pick by hand.
-fn pick_form(ctx: &PageContext, when: &SelectedTime) -> Markup {
+fn pick_form(ctx: &PageContext, when: &SelectedTime) -> Html {
     let day = &when.day;
     let is_free = |cells: &[_]| when.time.state(day, cells) == DeskState::Free;
     let free: Vec<&Desk> = day
@@ -309,7 +304,7 @@ fn seats_page(
         .show(ctx)
 }
 
-fn seat_line(ctx: &PageContext, number: usize, seat: &SeatLine) -> Markup {
+fn seat_line(ctx: &PageContext, number: usize, seat: &SeatLine) -> Html {
     let locale = &ctx.locale;
     let (id, label) = &seat.desk;
     let with_desk = |id| locale.t_with(id, &[("desk", label.clone().into())]);

@@ -1,7 +1,7 @@
 //! The page of a group for its organiser, and the list of the groups that they booked for others.
 
 use axum::response::Response;
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::BookingStatus;
 use mesto_booking::values::GroupId;
 use mesto_booking::{Instant, Interval};
@@ -20,7 +20,7 @@ use crate::{PageResult, bookings};
 
 /// The upcoming groups in which their organiser has no seat, and which are therefore not among
 /// their bookings.
-pub(crate) async fn for_others(ctx: &PageContext, caller: &Caller) -> Result<Markup, Failure> {
+pub(crate) async fn for_others(ctx: &PageContext, caller: &Caller) -> Result<Html, Failure> {
     let groups = ctx.service().groups_for_others(caller).await?;
     Ok(html! {
         @if !groups.is_empty() {
@@ -113,7 +113,7 @@ fn seat_row(
     now: Instant,
     whose: &str,
     group_time: Option<Interval>,
-) -> Markup {
+) -> Html {
     let locale = &ctx.locale;
     let booking = &placed.shown.details.booking;
     let is_own = ctx.caller().is_some_and(|caller| caller.user == booking.user);

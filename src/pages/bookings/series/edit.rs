@@ -5,7 +5,7 @@
 //!
 //! Each field has a hidden twin with its first value, so that only what was edited is changed.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::problem::Problem;
 use mesto_booking::model::{DeskKind, Frequency, MonthDay, Recurrence, Template};
 use mesto_booking::query::BookingDetails;
@@ -33,7 +33,7 @@ pub(super) async fn form(
     shown: &ShownSeries,
     has_booked_date: bool,
     sent: Option<(&Form, &Problem)>,
-) -> Markup {
+) -> Html {
     // The fields start from the stored template, so a series without one has no form.
     let Some(intent) = shown.series.intent.as_deref() else {
         return html! {};
@@ -73,7 +73,7 @@ pub(super) async fn form(
 
 /// Lets a new rhythm count from the next date that is booked, and says so. Counted from a cancelled
 /// date, it would drop the very weeks that the organiser sees.
-fn first_date(ctx: &PageContext, shown: &ShownSeries) -> Markup {
+fn first_date(ctx: &PageContext, shown: &ShownSeries) -> Html {
     let next = shown.next_as_usual.as_ref().map(|details| &details.booking);
     let intent = shown.series.intent.as_deref();
     let date = next.zip(intent).and_then(|(next, intent)| {
@@ -97,7 +97,7 @@ impl EditForm<'_> {
     }
 
     /// A field with its hidden twin.
-    fn show(&self, field: Field, own: &str) -> Markup {
+    fn show(&self, field: Field, own: &str) -> Html {
         let twin = format!("was_{}", field.name());
         html! {
             input type="hidden" name=(twin) value=(self.value(&twin, own));
@@ -105,12 +105,12 @@ impl EditForm<'_> {
         }
     }
 
-    fn input(&self, kind: &'static str, name: &str, label: &str, own: &str) -> Markup {
+    fn input(&self, kind: &'static str, name: &str, label: &str, own: &str) -> Html {
         let field = Field::input(kind, name, self.ctx.locale.t(label)).value(self.value(name, own));
         self.show(field, own)
     }
 
-    fn rhythm(&self, rule: &Recurrence) -> Markup {
+    fn rhythm(&self, rule: &Recurrence) -> Html {
         let locale = &self.ctx.locale;
         let own = option_of(rule).unwrap_or_default();
 
@@ -126,7 +126,7 @@ impl EditForm<'_> {
         self.show(field.errors_at("/weekdays").errors_at("/interval"), own)
     }
 
-    async fn sheet_fields(&self, shown: &ShownSeries, template: &Template) -> Markup {
+    async fn sheet_fields(&self, shown: &ShownSeries, template: &Template) -> Html {
         let start = clock(template.start_minute);
         let end = clock(template.start_minute.saturating_add(template.minutes));
         let until = shown.series.rule.until;
@@ -154,7 +154,7 @@ impl EditForm<'_> {
     }
 
     /// The people of a meeting, one on a line.
-    fn attendees(&self, details: &BookingDetails) -> Markup {
+    fn attendees(&self, details: &BookingDetails) -> Html {
         if details.booking.kind() != DeskKind::Room && details.attendees.is_empty() {
             return html! {};
         }
@@ -168,7 +168,7 @@ impl EditForm<'_> {
         self.show(field, &own)
     }
 
-    fn weekdays(&self, rule: &Recurrence) -> Markup {
+    fn weekdays(&self, rule: &Recurrence) -> Html {
         if matches!(rule.frequency, Frequency::Monthly(..)) {
             return html! {};
         }
@@ -183,7 +183,7 @@ impl EditForm<'_> {
     }
 
     /// The choice among the space's desks of the series' kind.
-    async fn desk(&self, shown: &ShownSeries, template: &Template) -> Markup {
+    async fn desk(&self, shown: &ShownSeries, template: &Template) -> Html {
         let ctx = self.ctx;
         let present = shown.next_unbooked.as_ref().or(shown.next().map(|last| &last.details));
         let Some(booking) = present.map(|details| &details.booking) else {

@@ -1,6 +1,6 @@
 //! Handing a series to a colleague, on its page.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::problem::Problem;
 use mesto_booking::values::SeriesId;
 
@@ -21,7 +21,7 @@ use crate::{
 const SUCCESSOR: &str = "user";
 
 /// `sent` is a form of the page that was refused.
-pub(super) fn form(ctx: &PageContext, id: SeriesId, sent: Option<(&Form, &Problem)>) -> Markup {
+pub(super) fn form(ctx: &PageContext, id: SeriesId, sent: Option<(&Form, &Problem)>) -> Html {
     let locale = &ctx.locale;
     let sent = sent.filter(|(form, _)| form.has(SUCCESSOR));
     let typed = sent.map(|(form, _)| form.text(SUCCESSOR)).unwrap_or_default();

@@ -6,7 +6,7 @@ pub(crate) mod handover;
 pub(crate) mod rolling;
 
 use axum::response::Response;
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::bookings::series::wire::SeriesCancelRequest;
 use mesto_api::problem::{Code, Problem};
 use mesto_booking::Instant;
@@ -197,7 +197,7 @@ fn has_same_texts(one: &BookingDetails, other: &BookingDetails) -> bool {
 }
 
 /// Says why a form was refused, with the dates that are in the way.
-fn refusal(ctx: &PageContext, refused: &Refused<'_>) -> Markup {
+fn refusal(ctx: &PageContext, refused: &Refused<'_>) -> Html {
     html! {
         @if refused.problem.code() == Code::Conflicts {
             div.alert role="alert" { strong { (ctx.locale.t("series-not-changed")) } }
@@ -208,7 +208,7 @@ fn refusal(ctx: &PageContext, refused: &Refused<'_>) -> Markup {
     }
 }
 
-fn holiday_form(ctx: &PageContext, id: SeriesId, refused: Option<&Refused<'_>>) -> Markup {
+fn holiday_form(ctx: &PageContext, id: SeriesId, refused: Option<&Refused<'_>>) -> Html {
     let refused = refused.filter(|refused| refused.form.path().ends_with("/cancel"));
     let date = |name: &str, label: &str| {
         Field::input("date", name, ctx.locale.t(label))
@@ -335,7 +335,7 @@ pub(crate) fn cancel_form(
     id: SeriesId,
     from: Option<Instant>,
     word: &str,
-) -> Markup {
+) -> Html {
     html! {
         form method="post" action={ "/series/" (id) "/cancel" } data-send {
             (ctx.hidden_fields())

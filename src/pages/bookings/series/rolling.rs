@@ -3,7 +3,7 @@
 //! They say how far it is booked, why it has stopped, and which dates do not take place. The forms
 //! that put those dates back are here too.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::problem::{Code, Problem};
 use mesto_booking::model::{Booking, Gap, Intent, Interruption, Series, SkipReason, StopReason};
 use mesto_booking::rules::statements::amounts::Quote;
@@ -26,7 +26,7 @@ pub(in crate::bookings) fn restore_path(series: SeriesId) -> String {
 }
 
 /// Says how far a rolling series is booked, or why it has stopped.
-pub(in crate::bookings) fn state(ctx: &PageContext, series: &Series) -> Markup {
+pub(in crate::bookings) fn state(ctx: &PageContext, series: &Series) -> Html {
     let locale = &ctx.locale;
     let Some(intent) = series.intent.as_deref() else {
         return html! {};
@@ -49,7 +49,7 @@ pub(in crate::bookings) fn state(ctx: &PageContext, series: &Series) -> Markup {
     }
 }
 
-fn interrupted(ctx: &PageContext, series: SeriesId, interruption: Interruption) -> Markup {
+fn interrupted(ctx: &PageContext, series: SeriesId, interruption: Interruption) -> Html {
     let locale = &ctx.locale;
     let why = match interruption.reason {
         StopReason::Refused(_, refusal) => format!("{}.", reason(locale, Some(refusal))),
@@ -72,7 +72,7 @@ fn interrupted(ctx: &PageContext, series: SeriesId, interruption: Interruption) 
 
 /// The consent to the costs of later dates, once a date has needed it. It is asked again when a
 /// price has risen since.
-fn costs(ctx: &PageContext, series: &Series, intent: &Intent) -> Markup {
+fn costs(ctx: &PageContext, series: &Series, intent: &Intent) -> Html {
     let locale = &ctx.locale;
     let id = series.id;
     let has_agreed = intent.accepts_costs.is_some();
@@ -155,7 +155,7 @@ pub(super) fn check_shown_price(
 }
 
 /// Lists a member's series that have no upcoming booking to be listed by.
-pub(in crate::bookings) fn unbooked_list(ctx: &PageContext, all: &[(Series, String)]) -> Markup {
+pub(in crate::bookings) fn unbooked_list(ctx: &PageContext, all: &[(Series, String)]) -> Html {
     let locale = &ctx.locale;
     html! {
         @if !all.is_empty() {
@@ -193,7 +193,7 @@ pub(in crate::bookings) fn gaps(
     series: &Series,
     bookings: &[&Booking],
     today: LocalDate,
-) -> Markup {
+) -> Html {
     let locale = &ctx.locale;
     let Some(intent) = series.intent.as_deref() else {
         return html! {};
@@ -262,7 +262,7 @@ fn change_form(
     (name, value): (&str, &str),
     words: &str,
     about: Option<&str>,
-) -> Markup {
+) -> Html {
     html! {
         form method="post" action={ "/series/" (series) "/change" } data-send {
             (ctx.hidden_fields())
@@ -302,7 +302,7 @@ pub(in crate::bookings) fn restore_button(
     ctx: &PageContext,
     series: &Series,
     bookings: &[&Booking],
-) -> Markup {
+) -> Html {
     let path = restore_path(series.id);
     html! {
         @if !ctx.has_undo_in_message(&path) && can_restore(ctx, series, bookings) {

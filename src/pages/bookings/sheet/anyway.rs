@@ -5,7 +5,7 @@
 
 use std::collections::BTreeSet;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::Instant;
 use mesto_booking::model::Desk;
 use mesto_service::Consistency;
@@ -48,7 +48,7 @@ impl Sheet<'_> {
     }
 
     /// The box, the rules that it overrides at the chosen time, and the series that it displaces.
-    pub(super) fn override_box(&self, shown: &Shown) -> Markup {
+    pub(super) fn override_box(&self, shown: &Shown) -> Html {
         let ctx = self.ctx;
         let rules = overrides::sentence(&ctx.locale, "override-ahead", shown.preview.overrides);
         html! {
@@ -146,7 +146,7 @@ impl Sheet<'_> {
     }
 }
 
-fn displaced_note(ctx: &PageContext, series: &DisplacedSeries) -> Markup {
+fn displaced_note(ctx: &PageContext, series: &DisplacedSeries) -> Html {
     let locale = &ctx.locale;
     let rule = describe_rule(locale, &series.rule);
     let words = [("name", series.holder.as_str().into()), ("rule", rule.into())];

@@ -3,7 +3,7 @@
 //! Those are a drag on the calendar, the buttons of a running booking, and a desk's code.
 
 use axum::{body::Body, http::Response};
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::bookings::wire::info::{parse_description, parse_title};
 use mesto_api::problem::Problem;
 use mesto_booking::model::Booking;
@@ -36,7 +36,7 @@ const SILENT: &str = "silent";
 
 impl Sheet<'_> {
     /// The choice to spare the attendees of one booking an email about its agenda.
-    pub(super) fn silent_box(&self, problem: Option<&Problem>) -> Markup {
+    pub(super) fn silent_box(&self, problem: Option<&Problem>) -> Html {
         let has_attendees =
             self.old.as_ref().is_some_and(|old| !old.shown.details.attendees.is_empty());
         let is_offered =

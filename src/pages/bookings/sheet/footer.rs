@@ -3,7 +3,7 @@
 //! Words that name a date are true only for the fields as they were shown. They have the class
 //! `exact`, and `assets/sheet.js` shows them for as long as that holds.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::problem::Code;
 use mesto_booking::Interval;
 use mesto_booking::model::Desk;
@@ -22,7 +22,7 @@ use crate::{
 pub(super) const ALLOW_OVERAGE: &str = "allow_overage";
 
 impl Sheet<'_> {
-    pub(super) fn footer(&self, shown: &Shown) -> Markup {
+    pub(super) fn footer(&self, shown: &Shown) -> Html {
         let ctx = self.ctx;
         let day = shown.place.day();
         let Some((desk, time)) = &shown.place.chosen else {
@@ -126,7 +126,7 @@ impl Sheet<'_> {
 
     /// The dates and the time of a series, or the place that a moved booking leaves. It names the
     /// space's city where not all spaces keep the same time.
-    fn summary_line(&self, shown: &Shown, desk: &Desk, time: TimeRange) -> Markup {
+    fn summary_line(&self, shown: &Shown, desk: &Desk, time: TimeRange) -> Html {
         let ctx = self.ctx;
         let locale = &ctx.locale;
         let details = &shown.place.day().space.details;
@@ -162,7 +162,7 @@ impl Sheet<'_> {
     }
 
     /// For staff whose booking is over the member's limit, the box that allows it.
-    fn overage_box(&self, shown: &Shown) -> Markup {
+    fn overage_box(&self, shown: &Shown) -> Html {
         let ctx = self.ctx;
         let may_exceed = shown.rights.is_staff
             && self.old.is_none()

@@ -7,7 +7,7 @@
 
 use axum::body::Body;
 use axum::http::Response;
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::bookings::series::wire::SeriesChangeRequest;
 use mesto_booking::Refusal;
 use mesto_booking::model::{Booking, Frequency, Person};
@@ -155,7 +155,7 @@ impl Sheet<'_> {
     }
 
     /// The style hides the weekdays and the end unless other dates change.
-    pub(super) fn scope_fields(&self, shown: &Shown) -> Markup {
+    pub(super) fn scope_fields(&self, shown: &Shown) -> Html {
         let ctx = self.ctx;
         let locale = &ctx.locale;
         let Some(series) = &self.series else {
@@ -185,7 +185,7 @@ impl Sheet<'_> {
     }
 
     /// The box that skips the dates which are in the way, once some were.
-    fn skip_box(&self, shown: &Shown) -> Markup {
+    fn skip_box(&self, shown: &Shown) -> Html {
         let is_ticked = self.form.optional(SKIP_CONFLICTS).is_some();
         let label = self.ctx.locale.t("series-skip-conflicts");
         html! {

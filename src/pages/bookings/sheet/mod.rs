@@ -27,7 +27,7 @@ mod view;
 mod week;
 mod whom;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::problem::Problem;
 use mesto_booking::model::{Booking, Desk, Space};
 use mesto_booking::values::BookingId;
@@ -242,7 +242,7 @@ pub(crate) fn guest_link(
     space: &Space,
     desk: Option<&Desk>,
     time: Option<TimeRange>,
-) -> Markup {
+) -> Html {
     let may_host = ctx.caller().is_some_and(|caller| ctx.service().may_host_in(caller, space.id));
 
     let mut pairs = Vec::from_iter(desk.map(|desk| ("desk", desk.id.to_string())));

@@ -4,7 +4,7 @@
 //!
 //! The `data-*` attributes are for `assets/chips.js`.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::{Attendee, Desk, Person};
 use mesto_booking::values::UserId;
 use mesto_service::Failure;
@@ -115,7 +115,7 @@ impl Sheet<'_> {
         self.is_whole_sheet() && people.warnings().any(|warning| !warned.contains(&warning))
     }
 
-    pub(super) fn people_fields(&self, shown: &Shown) -> Markup {
+    pub(super) fn people_fields(&self, shown: &Shown) -> Html {
         let ctx = self.ctx;
         let locale = &ctx.locale;
         let people = &shown.people;
@@ -183,7 +183,7 @@ impl Sheet<'_> {
         self.ctx.locale.t_with("sheet-invited", &[("count", invited.into()), ("all", all.into())])
     }
 
-    fn chip(&self, people: &People, number: usize) -> Markup {
+    fn chip(&self, people: &People, number: usize) -> Html {
         let (chip, person) = &people.list.chips[number];
         let preview = people.previews[number];
         let locale = &self.ctx.locale;

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::Instant;
 use mesto_booking::model::{Desk, DeskKind};
 use mesto_booking::values::{LocalDate, Month};
@@ -29,7 +29,7 @@ impl Sheet<'_> {
         !self.has_bad_date() && place.early_end.is_none()
     }
 
-    pub(super) fn time_fields(&self, shown: &Shown) -> Markup {
+    pub(super) fn time_fields(&self, shown: &Shown) -> Html {
         let ctx = self.ctx;
         let locale = &ctx.locale;
         let day = shown.place.day();
@@ -62,7 +62,7 @@ impl Sheet<'_> {
         }
     }
 
-    fn clock_fields(&self, shown: &Shown, desk: &Desk, time: TimeRange) -> Markup {
+    fn clock_fields(&self, shown: &Shown, desk: &Desk, time: TimeRange) -> Html {
         let ctx = self.ctx;
         let locale = &ctx.locale;
         let day = shown.place.day();
@@ -99,7 +99,7 @@ impl Sheet<'_> {
     }
 
     /// The kind, if the sheet was not opened for one desk, and the desk.
-    pub(super) fn desk_fields(&self, shown: &Shown) -> Markup {
+    pub(super) fn desk_fields(&self, shown: &Shown) -> Html {
         let ctx = self.ctx;
         let locale = &ctx.locale;
         let place = &shown.place;
@@ -151,7 +151,7 @@ impl Sheet<'_> {
     }
 
     /// The link to a room's photo and description, or to the plan with the other desks.
-    fn place_link(&self, day: &Day, desk: &Desk, time: TimeRange) -> Markup {
+    fn place_link(&self, day: &Day, desk: &Desk, time: TimeRange) -> Html {
         let locale = &self.ctx.locale;
         let has_more =
             desk.room().is_some_and(|room| room.photo.is_some() || room.description.is_some());
@@ -203,7 +203,7 @@ fn desk_options(
     chosen: &Desk,
     time: TimeRange,
     prices: Option<&TimePrices>,
-) -> Markup {
+) -> Html {
     let locale = &ctx.locale;
     let zone = &day.space.details.time_zone;
     let is_offered = |(desk, cells): &&(Desk, Vec<Cell>)| {
@@ -240,7 +240,7 @@ fn all_desk_options(
     day: &Day,
     chosen: &Desk,
     prices: Option<&TimePrices>,
-) -> Markup {
+) -> Html {
     let is_offered =
         |desk: &&Desk| desk.id == chosen.id || desk.kind() == chosen.kind() && desk.active;
     let desks = day.desks.iter().map(|(desk, _)| desk).filter(is_offered);
@@ -253,7 +253,7 @@ fn option(
     chosen: &Desk,
     facts: &[String],
     prices: Option<&TimePrices>,
-) -> Markup {
+) -> Html {
     // A narrow list cuts off the end, so the price comes before the facts.
     let price = prices.and_then(|prices| prices.of_desk(desk));
     html! {

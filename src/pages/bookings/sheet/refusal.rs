@@ -3,7 +3,7 @@
 //! Each stands beside its cause, with the ways out of it: another desk, the waitlist, or a shorter
 //! time. These are buttons of the sheet's own form, so its input stays.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::problem::{Code, Problem};
 use mesto_booking::Interval;
 use mesto_booking::model::Desk;
@@ -78,7 +78,7 @@ fn own_booking(problem: &Problem) -> Option<&str> {
 
 impl Sheet<'_> {
     /// The refusal that is about this part of the sheet, if there is one.
-    pub(super) fn refusal_at(&self, shown: &Shown, cause: Cause) -> Markup {
+    pub(super) fn refusal_at(&self, shown: &Shown, cause: Cause) -> Html {
         let ctx = self.ctx;
         let locale = &ctx.locale;
         let Some(problem) = shown.refusal().filter(|problem| Cause::of(problem) == cause) else {
@@ -108,7 +108,7 @@ impl Sheet<'_> {
         }
     }
 
-    fn general_refusal(&self, shown: &Shown, problem: &Problem) -> Markup {
+    fn general_refusal(&self, shown: &Shown, problem: &Problem) -> Html {
         let ctx = self.ctx;
         html! {
             @if self.changed_series().is_some() && problem.code() == Code::Conflicts {
@@ -159,7 +159,7 @@ impl Sheet<'_> {
     }
 
     /// Buttons that choose other desks which are free at this time and large enough.
-    fn alternatives(&self, shown: &Shown, chosen: &Desk, time: TimeRange) -> Markup {
+    fn alternatives(&self, shown: &Shown, chosen: &Desk, time: TimeRange) -> Html {
         let ctx = self.ctx;
         let day = shown.place.day();
         let Ok(interval) = Interval::new(time.from, time.to) else {
@@ -205,7 +205,7 @@ impl Sheet<'_> {
 
     /// For a booking of the visitor's that is over their allowance, the button that shortens it to
     /// what is left.
-    fn shorter_time(&self, day: &Day, desk: &Desk, time: TimeRange) -> Markup {
+    fn shorter_time(&self, day: &Day, desk: &Desk, time: TimeRange) -> Html {
         let fitting = || {
             let percent = u64::from(desk.charge_percent().unwrap_or(100));
             let fitting_ms = (day.allowance_ms.get(&desk.kind())? * 100).checked_div(percent)?;
@@ -228,7 +228,7 @@ impl Sheet<'_> {
         }
     }
 
-    fn waitlist_fold(&self, day: &Day, desk: &Desk, costs: &Costs) -> Markup {
+    fn waitlist_fold(&self, day: &Day, desk: &Desk, costs: &Costs) -> Html {
         let locale = &self.ctx.locale;
         let join = amounts::label_for(locale, locale.t("wait-join"), costs);
 
@@ -248,7 +248,7 @@ impl Sheet<'_> {
     }
 
     /// The dates of a series that will not be booked, with one line for each reason.
-    pub(super) fn skipped_dates(&self, shown: &Shown) -> Markup {
+    pub(super) fn skipped_dates(&self, shown: &Shown) -> Html {
         let mut by_reason = Vec::<(&str, Vec<LocalDate>)>::new();
         for (date, reason) in &shown.preview.skipped {
             match by_reason.iter_mut().find(|(other, _)| other == reason) {
@@ -289,7 +289,7 @@ impl Sheet<'_> {
 }
 
 /// Renders every refused date of a series with its reason and alternatives.
-pub(crate) fn in_the_way(ctx: &PageContext, parts: &[RefusedPart]) -> Markup {
+pub(crate) fn in_the_way(ctx: &PageContext, parts: &[RefusedPart]) -> Html {
     let locale = &ctx.locale;
     let alternatives = |part: &RefusedPart| {
         let labels = Vec::from_iter(part.alternatives.iter().map(|(_, label)| label.as_str()));

@@ -1,6 +1,6 @@
 //! The sheet's repetition: its fields, and the series that a form asks for.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::bookings::series::wire::SeriesRequest;
 use mesto_booking::model::{AllowanceSource, MAX_OCCURRENCES};
 use mesto_booking::values::{LocalDate, TimeZoneName, gate};
@@ -120,7 +120,7 @@ impl Sheet<'_> {
     }
 
     /// Says that a series has more dates than are booked now.
-    pub(super) fn rolling_note(&self, shown: &Shown) -> Markup {
+    pub(super) fn rolling_note(&self, shown: &Shown) -> Html {
         let locale = &self.ctx.locale;
         let costs = &shown.preview.costs;
         let uses = &costs.uses;
@@ -233,7 +233,7 @@ impl Sheet<'_> {
     }
 
     /// The style hides the end and the weekdays where the chosen option has none.
-    pub(super) fn repeat_fields(&self, shown: &Shown) -> Markup {
+    pub(super) fn repeat_fields(&self, shown: &Shown) -> Html {
         let ctx = self.ctx;
         let locale = &ctx.locale;
         let date = shown.place.day().date;
@@ -272,7 +272,7 @@ impl Sheet<'_> {
         }
     }
 
-    pub(super) fn until_field(&self, shown: &Shown) -> Markup {
+    pub(super) fn until_field(&self, shown: &Shown) -> Html {
         Field::input("date", "until", self.ctx.locale.t("sheet-until"))
             .value(self.form.text("until"))
             .attribute("autocomplete", "on")
@@ -288,7 +288,7 @@ pub(super) fn weekday_of(date: LocalDate) -> &'static str {
     WEEKDAYS[usize::from(date.weekday())]
 }
 
-pub(crate) fn weekday_chips(ctx: &PageContext, ticked: &[String]) -> Markup {
+pub(crate) fn weekday_chips(ctx: &PageContext, ticked: &[String]) -> Html {
     html! {
         fieldset.chips.weekdays {
             legend.vh { (ctx.locale.t("series-weekdays")) }

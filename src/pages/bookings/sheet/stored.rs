@@ -2,7 +2,7 @@
 //!
 //! They are merged with a form that somebody else's change has made stale.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::problem::Problem;
 use mesto_booking::query::BookingDetails;
 
@@ -131,7 +131,7 @@ impl Sheet<'_> {
     }
 
     /// The version and the values that the sheet was first shown with.
-    pub(super) fn stored_inputs(&self) -> Markup {
+    pub(super) fn stored_inputs(&self) -> Html {
         let prefix = first("");
         let kept =
             self.form.pairs().filter(|(name, _)| *name == "version" || name.starts_with(&prefix));

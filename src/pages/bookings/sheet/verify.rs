@@ -2,7 +2,7 @@
 //!
 //! Its button sends the whole sheet, which comes back with all that was typed.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::problem::Problem;
 use mesto_service::Consistency;
 
@@ -47,7 +47,7 @@ impl Sheet<'_> {
     }
 
     /// A note with the reason `why`, and the button if the visitor can verify their address.
-    pub(super) fn verification_note(&self, shown: &Shown, why: &str) -> Markup {
+    pub(super) fn verification_note(&self, shown: &Shown, why: &str) -> Html {
         html! {
             div.sheet-note {
                 (icon("no-mail"))
@@ -57,7 +57,7 @@ impl Sheet<'_> {
     }
 
     /// The button, and what came of pressing it.
-    pub(super) fn verification_offer(&self, shown: &Shown) -> Markup {
+    pub(super) fn verification_offer(&self, shown: &Shown) -> Html {
         let Some(Unverified { email, has_link }) = &shown.unverified else {
             return html! {};
         };

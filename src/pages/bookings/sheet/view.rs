@@ -3,7 +3,7 @@
 //! The ids and the `data-*` attributes are for `assets/sheet.js`.
 
 use axum::http::header::RETRY_AFTER;
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::{
     bookings::wire::info::{parse_description, parse_title},
     problem::{Code, Problem},
@@ -76,13 +76,13 @@ impl Shown {
 }
 
 /// One row of the sheet: an icon, and the fields beside it.
-pub(super) fn row(id: &str, picture: &str, content: &Markup) -> Markup {
+pub(super) fn row(id: &str, picture: &str, content: &Html) -> Html {
     html! { div.sheet-row id=(id) { (icon(picture)) div { (content) } } }
 }
 
 /// The desk and the time for programs that read them from the page, as the script in
 /// `docs/api/forms.md` does. Browsers do not send the content of a template.
-fn chosen_as_instants(shown: &Shown) -> Markup {
+fn chosen_as_instants(shown: &Shown) -> Html {
     html! {
         @if let Some((desk, time)) = &shown.place.chosen {
             template {
@@ -213,7 +213,7 @@ impl Sheet<'_> {
         }
     }
 
-    fn sheet(&self, shown: &Shown, title: &str) -> Markup {
+    fn sheet(&self, shown: &Shown, title: &str) -> Html {
         let ctx = self.ctx;
         let space = &shown.place.day().space;
 
@@ -243,7 +243,7 @@ impl Sheet<'_> {
         }
     }
 
-    fn rows(&self, shown: &Shown) -> Markup {
+    fn rows(&self, shown: &Shown) -> Html {
         let locale = &self.ctx.locale;
         let is_room = shown.asked.is_room;
         let list = &shown.people.list;
@@ -288,7 +288,7 @@ impl Sheet<'_> {
         }
     }
 
-    fn title_field(&self, shown: &Shown) -> Markup {
+    fn title_field(&self, shown: &Shown) -> Html {
         let locale = &self.ctx.locale;
         let mut field = Field::text("title", locale.t("title"))
             .value(self.form.text("title"))
@@ -307,7 +307,7 @@ impl Sheet<'_> {
     }
 
     /// The fold with the rarer text: a room's agenda, or a desk's title.
-    fn text_fold(&self, shown: &Shown) -> Markup {
+    fn text_fold(&self, shown: &Shown) -> Html {
         let ctx = self.ctx;
         let locale = &ctx.locale;
         let is_room = shown.asked.is_room;
@@ -344,7 +344,7 @@ impl Sheet<'_> {
         row("sheet-text", "text", &fold)
     }
 
-    fn questions(&self, shown: &Shown) -> Markup {
+    fn questions(&self, shown: &Shown) -> Html {
         let asked = &shown.asked;
         let given = asked.answers(&self.form);
         // Whoever books for somebody else may not know the answers.
@@ -359,7 +359,7 @@ impl Sheet<'_> {
     }
 
     /// The button that applies changed fields without a script, and staff's link for the past.
-    fn other_forms(&self, shown: &Shown) -> Markup {
+    fn other_forms(&self, shown: &Shown) -> Html {
         let ctx = self.ctx;
         let is_past = shown.refusal().is_some_and(|problem| problem.code() == Code::InThePast);
         let is_wanted = self.opened_from == OpenedFrom::Staff || is_past && self.old.is_none();

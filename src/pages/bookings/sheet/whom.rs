@@ -1,6 +1,6 @@
 //! For whom the sheet books: the visitor, a guest, another member, or an outside customer.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::bookings::wire::info::{GuestRequest, parse_info};
 use mesto_booking::model::{NewInfo, Space, User};
 use mesto_booking::values::{UserId, gate};
@@ -135,7 +135,7 @@ impl Sheet<'_> {
     }
 
     /// The choice in the sheet's head; nothing for a visitor who can book only for themselves.
-    pub(super) fn whom_choice(&self, shown: &Shown) -> Markup {
+    pub(super) fn whom_choice(&self, shown: &Shown) -> Html {
         let rights = &shown.rights;
         let locale = &self.ctx.locale;
         let mut options = vec![(Whom::Me, "sheet-for-me")];
@@ -158,7 +158,7 @@ impl Sheet<'_> {
     }
 
     /// The fields of every choice. The style hides those of the choices that are not made.
-    pub(super) fn whom_rows(&self, shown: &Shown) -> Markup {
+    pub(super) fn whom_rows(&self, shown: &Shown) -> Html {
         let ctx = self.ctx;
         let rights = &shown.rights;
         let typed = self.form.text("user");
@@ -191,7 +191,7 @@ impl Sheet<'_> {
     }
 
     /// The name of an outside customer suggests the known ones.
-    fn guest_fields(&self, shown: &Shown) -> Markup {
+    fn guest_fields(&self, shown: &Shown) -> Html {
         let ctx = self.ctx;
         let whom = self.whom();
         let mut name = Field::text("guest/name", ctx.locale.t("guest-name"));

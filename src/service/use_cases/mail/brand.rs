@@ -1,6 +1,6 @@
 //! Branding in emails: the HTML layout with logo, name, accent colour and legal links.
 
-use maud::{DOCTYPE, Markup, html};
+use maud::{DOCTYPE, Html, html};
 use mesto_booking::model::{Branding, LegalLinks};
 use mesto_booking::query;
 
@@ -48,7 +48,7 @@ impl Brand {
     }
 
     /// A whole HTML part. Mail programs drop style sheets, and Outlook lays out only tables.
-    pub(super) fn document(&self, texts: &Texts, title: &str, body: &Markup) -> Markup {
+    pub(super) fn document(&self, texts: &Texts, title: &str, body: &Html) -> Html {
         let (accent, _) = self.colours();
 
         html! {
@@ -79,7 +79,7 @@ impl Brand {
         }
     }
 
-    pub(super) fn button(&self, link: &str, label: &str) -> Markup {
+    pub(super) fn button(&self, link: &str, label: &str) -> Html {
         let (accent, text) = self.colours();
         html! {
             table role="presentation" style="margin:16px 0" {
@@ -96,7 +96,7 @@ impl Brand {
         }
     }
 
-    fn header(&self) -> Markup {
+    fn header(&self) -> Html {
         html! {
             @if let Some(Image { info, .. }) = &self.logo {
                 // Outlook knows only the attributes, and needs both.

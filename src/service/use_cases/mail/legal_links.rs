@@ -1,6 +1,6 @@
 //! The owner's legal links at the end of every email, as text and as HTML.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::{LegalLinks, LegalPage};
 
 use super::i18n::Texts;
@@ -18,7 +18,7 @@ pub(super) fn as_text(links: &LegalLinks, texts: &Texts) -> String {
     paragraph
 }
 
-pub(super) fn as_html(links: &LegalLinks, texts: &Texts) -> Markup {
+pub(super) fn as_html(links: &LegalLinks, texts: &Texts) -> Html {
     html! {
         @if !links.is_empty() {
             p style="color:#52605a;font-size:13px" {

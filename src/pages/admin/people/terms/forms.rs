@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::problem::{Code, Problem};
 use mesto_booking::query::terms::Term;
 use mesto_booking::values::{LocalDate, Month};
@@ -25,7 +25,7 @@ pub(super) struct Fields<'a> {
 }
 
 impl Fields<'_> {
-    pub(super) async fn of(&self, action: Action) -> Result<Markup, Failure> {
+    pub(super) async fn of(&self, action: Action) -> Result<Html, Failure> {
         Ok(match action {
             Action::Plan => self.plan(),
             Action::Team => self.team(),
@@ -37,7 +37,7 @@ impl Fields<'_> {
         })
     }
 
-    fn plan(&self) -> Markup {
+    fn plan(&self) -> Html {
         let MemberDetails { plans, timeline, .. } = self.member;
         let options = plans.iter().map(|plan| (plan.id.to_string(), plan.name.to_string()));
         let options = options.chain([(String::new(), self.t("membership-no-plan"))]);
@@ -53,7 +53,7 @@ impl Fields<'_> {
         }
     }
 
-    fn team(&self) -> Markup {
+    fn team(&self) -> Html {
         let MemberDetails { teams, timeline, .. } = self.member;
         let options = teams.iter().map(|team| (team.id.to_string(), team.name.to_string()));
         let options = std::iter::once((String::new(), self.t("team-no-team"))).chain(options);
@@ -67,7 +67,7 @@ impl Fields<'_> {
         }
     }
 
-    async fn desk(&self) -> Result<Markup, Failure> {
+    async fn desk(&self) -> Result<Html, Failure> {
         let locale = &self.admin_ctx.ctx.locale;
         let terms = self.member.timeline.desks.iter();
         let kept = terms.filter(|term| !term.period.ends_before(self.today()));
@@ -92,7 +92,7 @@ impl Fields<'_> {
     }
 
     /// Every desk in use, by hall.
-    async fn desk_options(&self) -> Result<Markup, Failure> {
+    async fn desk_options(&self) -> Result<Html, Failure> {
         let AdminContext { ctx, admin, .. } = self.admin_ctx;
         let staff = (*admin).into();
         let chosen = self.values.text("desk");
@@ -123,7 +123,7 @@ impl Fields<'_> {
         })
     }
 
-    fn pause(&self) -> Markup {
+    fn pause(&self) -> Html {
         let next_month = Month::of(self.today()).next();
         html! {
             p { (self.t("terms-pause-why")) }
@@ -136,12 +136,12 @@ impl Fields<'_> {
         }
     }
 
-    fn resume(&self) -> Markup {
+    fn resume(&self) -> Html {
         let first = self.date("from", "terms-resume-from", Some(self.today())).required(true);
         self.show(first.refused_as(Code::MonthClosed))
     }
 
-    fn end(&self) -> Markup {
+    fn end(&self) -> Html {
         let end_of_month = Month::of(self.today()).dates().last();
         let last = self.date("until", "last-day", self.member.allowance.until.or(end_of_month));
         html! {
@@ -153,7 +153,7 @@ impl Fields<'_> {
 
     /// The fields `{prefix}from` and `{prefix}until`. Fees are for whole months, so a change of
     /// running terms is suggested for the next one.
-    fn period(&self, prefix: &str, is_running: bool) -> Markup {
+    fn period(&self, prefix: &str, is_running: bool) -> Html {
         if !dates::are_offered(&self.admin_ctx.ctx) {
             return html! {};
         }
@@ -177,7 +177,7 @@ impl Fields<'_> {
         Field::input("date", name, self.t(label)).value(self.value(name, suggested))
     }
 
-    fn cancel_box(&self, label: &str) -> Markup {
+    fn cancel_box(&self, label: &str) -> Html {
         let is_ticked = self.problem.is_none() || self.values.has("cancel_bookings");
         self.show(Field::checkbox("cancel_bookings", self.t(label), is_ticked))
     }
@@ -195,7 +195,7 @@ impl Fields<'_> {
         self.member.allowance.today
     }
 
-    fn show(&self, field: Field) -> Markup {
+    fn show(&self, field: Field) -> Html {
         field.show(&self.admin_ctx.ctx, self.problem)
     }
 

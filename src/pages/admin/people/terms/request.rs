@@ -1,6 +1,6 @@
 //! The change that a form of a member's terms asks for.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::memberships::wire::leaving::MembershipEndRequest;
 use mesto_api::memberships::wire::pause::{PauseRequest, ResumeRequest};
 use mesto_api::wire::Fields;
@@ -87,7 +87,7 @@ fn desk_move(form: &Form) -> Result<DeskMove, Failure> {
 }
 
 /// The hidden fields that name a planned change.
-pub(in crate::admin::people) fn withdrawal_fields(planned: Planned) -> Markup {
+pub(in crate::admin::people) fn withdrawal_fields(planned: Planned) -> Html {
     let (kind, day) = match planned {
         Planned::NextPlan => ("plan", None),
         Planned::NextTeam => ("team", None),

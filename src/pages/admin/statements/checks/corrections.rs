@@ -1,6 +1,6 @@
 //! This check names the corrections of closed months, each with the bookings that have changed.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::{Line, Payer};
 use mesto_booking::values::Month;
 use mesto_service::use_cases::PayerStatement;
@@ -42,7 +42,7 @@ async fn in_words(
     entry: &PayerStatement,
     line: &Line,
     month: Month,
-) -> Result<Markup, Failure> {
+) -> Result<Html, Failure> {
     let locale = &subject.ctx.locale;
     let payer = entry.figures.payer;
     let mut changed = subject.ctx.service().changed_bookings(admin, payer, month).await?;

@@ -8,7 +8,7 @@ mod prices;
 mod program;
 mod recipients;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::{Desk, MembershipPlan, Payer};
 use mesto_service::use_cases::{Drafts, Invoice, Statement};
 use mesto_service::{Consistency, Failure};
@@ -26,7 +26,7 @@ const MAX_NAMED: usize = 5;
 /// One thing to check.
 pub(super) struct Check {
     title: String,
-    details: Markup,
+    details: Html,
     fix: Fix,
 }
 
@@ -73,7 +73,7 @@ pub(super) async fn find(
     Ok(checks)
 }
 
-pub(super) fn card(locale: &Locale, checks: &[Check]) -> Markup {
+pub(super) fn card(locale: &Locale, checks: &[Check]) -> Html {
     let (open, folded) = checks.split_at(OPEN_ROWS.min(checks.len()));
     html! {
         section.card #checks {
@@ -90,7 +90,7 @@ pub(super) fn card(locale: &Locale, checks: &[Check]) -> Markup {
 }
 
 /// The warning in the form that closes the month.
-pub(super) fn before_closing(locale: &Locale, checks: &[Check]) -> Markup {
+pub(super) fn before_closing(locale: &Locale, checks: &[Check]) -> Html {
     html! {
         @if !checks.is_empty() {
             div.alert {
@@ -103,7 +103,7 @@ pub(super) fn before_closing(locale: &Locale, checks: &[Check]) -> Markup {
 }
 
 impl Check {
-    fn row(&self, locale: &Locale) -> Markup {
+    fn row(&self, locale: &Locale) -> Html {
         let label = locale.t(self.fix.message);
         html! {
             li {
@@ -170,13 +170,13 @@ impl Subject<'_> {
 }
 
 /// Such as "Anna, Boris and 3 more".
-fn some_names<'a>(locale: &Locale, names: impl ExactSizeIterator<Item = &'a str>) -> Markup {
+fn some_names<'a>(locale: &Locale, names: impl ExactSizeIterator<Item = &'a str>) -> Html {
     let count = names.len();
     let first: Vec<_> = names.take(MAX_NAMED).map(|name| name_or_erased(locale, name)).collect();
     html! { (first.join(", ")) (and_more(locale, count)) }
 }
 
-fn and_more(locale: &Locale, all: usize) -> Markup {
+fn and_more(locale: &Locale, all: usize) -> Html {
     html! {
         @if all > MAX_NAMED {
             " " (locale.t_with("review-and-more", &[("count", (all - MAX_NAMED).into())]))

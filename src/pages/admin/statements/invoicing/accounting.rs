@@ -1,7 +1,7 @@
 //! The settings for the accounting program, and the numbers of invoices. They have no Undo.
 
 use axum::response::Response;
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::statements::wire::price::{InvoicingPatch, ProgramBody};
 use mesto_booking::model::{MAX_INVOICE_NUMBER, Program, Sequence};
 use mesto_booking::values::{Change, Code, Name};
@@ -36,7 +36,7 @@ pub(in crate::admin::statements) const fn program_name(program: Program) -> &'st
     }
 }
 
-pub(super) fn program_fold(ctx: &PageContext, prices: &Prices, sent: Sent<'_>) -> Markup {
+pub(super) fn program_fold(ctx: &PageContext, prices: &Prices, sent: Sent<'_>) -> Html {
     let sent = sent.filter(|(form, _)| form.has("program"));
     let setting = Setting { ctx, id: PROGRAM, action: ACTION, sent };
     let draft = setting.draft();
@@ -71,7 +71,7 @@ pub(super) fn program_fold(ctx: &PageContext, prices: &Prices, sent: Sent<'_>) -
     setting.show(state, &fields)
 }
 
-pub(super) fn numbers_fold(ctx: &PageContext, prices: &Prices, sent: Sent<'_>) -> Markup {
+pub(super) fn numbers_fold(ctx: &PageContext, prices: &Prices, sent: Sent<'_>) -> Html {
     let sent = sent.filter(|(form, _)| form.has("next_number"));
     let setting = Setting { ctx, id: NUMBERS, action: ACTION, sent };
     let draft = setting.draft();

@@ -4,7 +4,7 @@ pub(crate) mod accounting;
 pub(crate) mod terms;
 
 use axum::response::Response;
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::problem::Problem;
 use mesto_service::Failure;
 
@@ -39,7 +39,7 @@ impl Setting<'_> {
         Draft::new(self.ctx, self.sent)
     }
 
-    fn show(&self, state: Markup, fields: &Markup) -> Markup {
+    fn show(&self, state: Html, fields: &Html) -> Html {
         let Self { ctx, id, action, sent } = *self;
         let form = html! {
             form.stack method="post" action=(action) data-send {

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use axum::response::Response;
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_api::problem::Code;
 use mesto_api::statements::wire::price::InvoicingPatch;
 use mesto_booking::model::MAX_DUE_DAYS;
@@ -44,7 +44,7 @@ pub(in crate::admin::statements) fn first_month_in_words(locale: &Locale, first:
     locale.t_with("first-month-is", &[("month", month_and_year(locale, first).into())])
 }
 
-pub(super) fn fold(ctx: &PageContext, prices: &Prices, sent: Sent<'_>) -> Markup {
+pub(super) fn fold(ctx: &PageContext, prices: &Prices, sent: Sent<'_>) -> Html {
     let sent = sent.filter(|(form, _)| form.path() == PATH && !form.has("first_month"));
     let setting = Setting { ctx, id: TERMS, action: PATH, sent };
     let draft = setting.draft();
@@ -74,7 +74,7 @@ pub(super) fn fold(ctx: &PageContext, prices: &Prices, sent: Sent<'_>) -> Markup
     setting.show(in_words(locale, prices), &fields)
 }
 
-fn in_words(locale: &Locale, prices: &Prices) -> Markup {
+fn in_words(locale: &Locale, prices: &Prices) -> Html {
     let history = &prices.list.invoicing;
     let settings = history.of(prices.current);
     let mut later = history.0.range(prices.current.next()..);
@@ -91,7 +91,7 @@ fn in_words(locale: &Locale, prices: &Prices) -> Markup {
     }
 }
 
-pub(super) fn first_month_fold(ctx: &PageContext, prices: &Prices, sent: Sent<'_>) -> Markup {
+pub(super) fn first_month_fold(ctx: &PageContext, prices: &Prices, sent: Sent<'_>) -> Html {
     let sent = sent.filter(|(form, _)| form.has("first_month"));
     let setting = Setting { ctx, id: FIRST_MONTH, action: PATH, sent };
     let locale = &ctx.locale;
@@ -168,7 +168,7 @@ fn patch_of(form: &Form) -> Result<InvoicingPatch, Failure> {
 }
 
 /// Says which invoices have the fees of two months, or of none, when fees in advance are switched.
-fn remark_on_switching(locale: &Locale, form: &Form, review: &Review) -> Markup {
+fn remark_on_switching(locale: &Locale, form: &Form, review: &Review) -> Html {
     let changes = review.payers.iter().flat_map(|payer| &payer.months);
     let first_changed = changes.map(|change| change.first).min();
     let Some(month) = first_changed.filter(|_| is_edited(form, "fees_in_advance")) else {

@@ -1,6 +1,6 @@
 //! The filters of the list of payers, and their form.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::{Item, Line, Payer};
 use mesto_booking::values::{Code, Month, TeamId};
 use mesto_service::shared::PersonSearch;
@@ -142,7 +142,7 @@ impl Filter {
         ctx: &PageContext,
         statement: &Statement,
         invoices: &[Invoice<'_>],
-    ) -> Markup {
+    ) -> Html {
         let locale = &ctx.locale;
         let month = statement.month;
         let kinds: Vec<_> = invoices.iter().map(|invoice| Kind::of(statement, invoice)).collect();

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::{Item, Line, Overage, Payer};
 use mesto_service::use_cases::statements::invoices;
 use mesto_service::use_cases::{Invoice, PayerStatement, Statement};
@@ -18,7 +18,7 @@ pub(super) fn row(
     entry: &PayerStatement,
     line: &Line,
     has_bookings: bool,
-) -> Markup {
+) -> Html {
     // A plan or a desk without a fee still says what the member has. A team's, or its change, does not.
     let is_no_fee = line.item.is_fee() && line.code.is_none();
     if is_no_fee && has_amounts(statement) && (line.item == Item::Team || line.corrects.is_some()) {
@@ -55,7 +55,7 @@ pub(super) fn row(
     }
 }
 
-fn small_print_and_amount(locale: &Locale, statement: &Statement, line: &Line) -> Markup {
+fn small_print_and_amount(locale: &Locale, statement: &Statement, line: &Line) -> Html {
     let cost = line.owed.and_then(|owed| owed.cost);
     let currency = statement.prices.currency(statement.month);
     html! {
@@ -86,7 +86,7 @@ pub(in crate::admin::statements) fn amounts_card(
     locale: &Locale,
     statement: &Statement,
     entry: &PayerStatement,
-) -> Markup {
+) -> Html {
     let owed: Vec<_> = entry.figures.lines.iter().filter(|line| line.owed.is_some()).collect();
     if !has_amounts(statement) || owed.is_empty() {
         return html! {};
@@ -123,7 +123,7 @@ pub(in crate::admin::statements) fn amounts_card(
 }
 
 /// The number and the billing details with which an invoice was closed.
-fn closed_head(invoice: &Invoice<'_>) -> Markup {
+fn closed_head(invoice: &Invoice<'_>) -> Html {
     html! {
         @if let Some(number) = invoice.closed_number {
             p.user-text {

@@ -4,7 +4,7 @@ mod filter;
 mod lines;
 mod row;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::{Item, Overage, Payer};
 use mesto_booking::values::Month;
 use mesto_service::use_cases::statements::invoices;
@@ -38,7 +38,7 @@ pub(super) fn card(
     statement: &Statement,
     invoices: &[Invoice<'_>],
     filter: &Filter,
-) -> Markup {
+) -> Html {
     let locale = &ctx.locale;
     let found = filter.apply(statement, invoices);
     let is_month_empty = invoices.is_empty() || filter.is_everybody();
@@ -61,7 +61,7 @@ pub(super) fn card(
     }
 }
 
-fn total_row(locale: &Locale, statement: &Statement, found: &[&Invoice<'_>]) -> Markup {
+fn total_row(locale: &Locale, statement: &Statement, found: &[&Invoice<'_>]) -> Html {
     let has_amounts = has_amounts(statement);
     let all_lines = found.iter().flat_map(|invoice| &invoice.lines).map(|(_, line)| *line);
     let total = invoices::total(all_lines.clone());

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use mesto_booking::model::{Item, Line, Overage, Payer};
 use mesto_booking::values::Code;
 use mesto_service::use_cases::{Invoice, Statement};
@@ -26,7 +26,7 @@ pub(super) struct Row<'a> {
 }
 
 impl Row<'_> {
-    pub(super) fn show(&self, is_alone: bool) -> Markup {
+    pub(super) fn show(&self, is_alone: bool) -> Html {
         let Self { ctx, statement, invoice, .. } = *self;
         let locale = &ctx.locale;
         let has_amounts = has_amounts(statement);
@@ -69,7 +69,7 @@ impl Row<'_> {
     }
 
     /// Those of each person that a team pays for stand under their name.
-    fn lines(&self) -> Markup {
+    fn lines(&self) -> Html {
         let Self { ctx, statement, invoice, filter } = *self;
         html! {
             @for own in invoice.lines.chunk_by(|(one, _), (other, _)| one.figures.payer == other.figures.payer) {
@@ -93,7 +93,7 @@ impl Row<'_> {
         }
     }
 
-    fn actions(&self) -> Markup {
+    fn actions(&self) -> Html {
         let Self { ctx, statement, invoice, filter } = *self;
         let locale = &ctx.locale;
         let payer = invoice.payer;
@@ -133,7 +133,7 @@ impl Row<'_> {
 }
 
 /// Such as "3 × Resident · G-12 +2 h".
-fn summary(locale: &Locale, invoice: &Invoice<'_>, has_amounts: bool) -> Markup {
+fn summary(locale: &Locale, invoice: &Invoice<'_>, has_amounts: bool) -> Html {
     // In hundredths.
     let mut counted: Vec<(String, i64)> = Vec::new();
     let mut fees = BTreeSet::new();
