@@ -4,6 +4,8 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::Context as _;
+use minijinja::syntax::SyntaxConfig;
+use minijinja::value::Serde;
 use minijinja::{Environment, UndefinedBehavior, Value, context};
 use serde::Serialize;
 
@@ -52,24 +54,25 @@ fn save<T: Serialize>(
 }
 
 fn peers_page(results: &Results) -> anyhow::Result<String> {
-    let values = context! { clients => results.clients(), ..Value::from_serialize(results) };
+    let values = context! { clients => results.clients(), ..Value::from(Serde(results)) };
     render(include_str!("../templates/peers.md.j2"), values)
 }
 
 fn reads_page(reads: &Reads) -> anyhow::Result<String> {
-    render(include_str!("../templates/reads.md.j2"), reads)
+    render(include_str!("../templates/reads.md.j2"), Serde(reads))
 }
 
 fn distances_page(distances: &Distances) -> anyhow::Result<String> {
-    render(include_str!("../templates/distance.md.j2"), distances)
+    render(include_str!("../templates/distance.md.j2"), Serde(distances))
 }
 
-fn render(template: &str, values: impl Serialize) -> anyhow::Result<String> {
+fn render(template: &str, values: impl Into<Value>) -> anyhow::Result<String> {
+    let mut syntax = SyntaxConfig::builder();
+    syntax.trim_blocks(true).lstrip_blocks(true).keep_trailing_newline(true);
+
     let mut environment = Environment::new();
     environment.set_undefined_behavior(UndefinedBehavior::Strict);
-    environment.set_trim_blocks(true);
-    environment.set_lstrip_blocks(true);
-    environment.set_keep_trailing_newline(true);
+    environment.set_syntax(syntax.build()?);
     environment.add_filter("number", number);
     environment.add_filter("fixed", fixed);
     environment.add_filter("ms", ms);
