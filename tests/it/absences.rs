@@ -77,6 +77,21 @@ const RULES: &[Rule] = &[
         ],
         &[],
     ),
+    // These follow the compiler's version of Unicode. A test pins the one use for every character.
+    (&["src/booking"], &["to_lowercase"], &["src/booking/rules/statements/matching.rs"]),
+    (
+        &["src/booking"],
+        &[
+            "to_uppercase",
+            "is_lowercase",
+            "is_uppercase",
+            "is_alphabetic",
+            "is_alphanumeric",
+            "is_numeric",
+            "escape_debug",
+        ],
+        &[],
+    ),
     (&["src/booking", "raft/src"], &["HashMap", "HashSet"], &[]),
     // A booking's texts leave the domain only through `booking_details`.
     (&["src/service", "src/api", "src/pages"], &["query::attendee", "query::attendees"], &[]),

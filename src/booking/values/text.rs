@@ -397,6 +397,22 @@ fn is_domain(text: &str) -> bool {
 mod tests {
     use super::*;
 
+    /// Stored texts are parsed again when they are read, so a compiler's newer Unicode tables must
+    /// not trim or refuse more.
+    #[test]
+    fn the_same_characters_are_spaces_and_controls_as_in_the_releases() {
+        for character in '\0'..=char::MAX {
+            let is_space = matches!(
+                u32::from(character),
+                0x9..=0xd | 0x20 | 0x85 | 0xa0 | 0x1680 | 0x2000..=0x200a | 0x2028 | 0x2029 | 0x202f | 0x205f | 0x3000
+            );
+            let is_control = matches!(u32::from(character), 0x0..=0x1f | 0x7f..=0x9f);
+
+            assert_eq!(character.is_whitespace(), is_space, "{character:?}");
+            assert_eq!(character.is_control(), is_control, "{character:?}");
+        }
+    }
+
     #[test]
     fn an_email_is_strict_and_lower_case() {
         let email: Email = " Anna.Ivanova+desk@Example.COM ".parse().unwrap();

@@ -101,3 +101,17 @@ fn fold_case(letter: char) -> char {
         _ => letter,
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The hash is that of release 0.7.0, which has the tables of Unicode 17.
+    #[test]
+    fn every_character_folds_as_in_the_releases() {
+        let folded: String = ('\0'..=char::MAX).map(fold_case).collect();
+
+        let released = "102c55b715b015475c426438bdaed6fd894d85d9fbbe699ebde0b66f5dee219c";
+        assert_eq!(blake3::hash(folded.as_bytes()).to_hex().as_str(), released);
+    }
+}
