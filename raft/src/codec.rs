@@ -60,6 +60,8 @@ pub(crate) fn decode_first<T: DeserializeOwned>(bytes: &[u8]) -> Result<(T, usiz
 
 #[cfg(test)]
 mod tests {
+    use std::assert_matches;
+
     use super::*;
 
     #[test]
@@ -71,23 +73,23 @@ mod tests {
     #[test]
     fn damage_is_refused() {
         let bytes = encode(&(7_u64, vec![1_u8, 2, 3]));
-        assert!(matches!(decode::<(u64, Vec<u8>)>(&[]), Err(CodecError::Empty)));
-        assert!(matches!(
+        assert_matches!(decode::<(u64, Vec<u8>)>(&[]), Err(CodecError::Empty));
+        assert_matches!(
             decode::<(u64, Vec<u8>)>(&bytes[..bytes.len() - 1]),
             Err(CodecError::Malformed(_))
-        ));
+        );
         let mut longer = bytes.clone();
         longer.extend([0, 0]);
-        assert!(matches!(decode::<(u64, Vec<u8>)>(&longer), Err(CodecError::Trailing(2))));
+        assert_matches!(decode::<(u64, Vec<u8>)>(&longer), Err(CodecError::Trailing(2)));
         let mut other = bytes;
         other[0] = 9;
-        assert!(matches!(decode::<(u64, Vec<u8>)>(&other), Err(CodecError::Version(9))));
+        assert_matches!(decode::<(u64, Vec<u8>)>(&other), Err(CodecError::Version(9)));
     }
 
     #[test]
     fn a_corrupt_length_is_refused_without_reserving_it() {
         // 253 announces a 64-bit length; here it claims an exabyte.
         let bytes = [VERSION, 253, 0, 0, 0, 0, 0, 0, 0, 16];
-        assert!(matches!(decode::<Vec<u8>>(&bytes), Err(CodecError::Malformed(_))));
+        assert_matches!(decode::<Vec<u8>>(&bytes), Err(CodecError::Malformed(_)));
     }
 }

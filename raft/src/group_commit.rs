@@ -155,6 +155,8 @@ fn gather_batch(first: Submission, waiting: &mut mpsc::Receiver<Submission>) -> 
 
 #[cfg(test)]
 mod tests {
+    use std::assert_matches;
+
     use bytes::Bytes;
 
     use std::sync::Mutex;
@@ -205,7 +207,7 @@ mod tests {
         }
         let rest: Vec<_> = (0..10).map(|_| queue.put(traced(b"b")).expect("room")).collect();
         gate.add_permits(2);
-        assert!(matches!(first.answer.await, Ok(ForwardOutcome::Applied { index: 0, .. })));
+        assert_matches!(first.answer.await, Ok(ForwardOutcome::Applied { index: 0, .. }));
         for (index, ticket) in rest.into_iter().enumerate() {
             let reply = Bytes::new();
             assert_eq!(

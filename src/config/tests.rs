@@ -1,5 +1,6 @@
 //! Tests of parsing and validation, and of their error messages.
 
+use std::assert_matches;
 use std::path::Path;
 
 use super::*;
@@ -163,7 +164,7 @@ fn invalid_toml_is_refused_with_its_line() {
 
 #[test]
 fn a_file_without_nodes_is_refused() {
-    assert!(matches!(parse(""), Err(ConfigError::Syntax { .. })));
+    assert_matches!(parse(""), Err(ConfigError::Syntax { .. }));
     assert_eq!(unsound(parse("nodes = []")), ["nodes"]);
 }
 
@@ -290,7 +291,7 @@ mod secrets {
         let path = &config.security.secret_file;
         create_secret_file(path).expect("it is created");
         fs::set_permissions(path, fs::Permissions::from_mode(0o640)).expect("it is opened up");
-        assert!(matches!(config.cluster_secret(), Err(SecretError::Exposed { mode: 0o640, .. })));
+        assert_matches!(config.cluster_secret(), Err(SecretError::Exposed { mode: 0o640, .. }));
         fs::set_permissions(path, fs::Permissions::from_mode(0o660)).expect("as `fsGroup` does");
         assert!(config.cluster_secret().is_ok());
     }

@@ -236,6 +236,7 @@ impl Engine for DiskEngine {
 
 #[cfg(test)]
 mod tests {
+    use std::assert_matches;
     use std::fs;
     use std::sync::Arc;
     use std::sync::mpsc::channel;
@@ -278,7 +279,7 @@ mod tests {
         fs::remove_dir_all(root.path().join(JOURNAL)).expect("the journal is removed");
         let failure = (0..4_000_u32)
             .find_map(|key| engine.insert(Tree::Log, &key.to_be_bytes(), value()).err());
-        assert!(matches!(failure, Some(StorageError::Io { .. })), "{failure:?}");
+        assert_matches!(failure, Some(StorageError::Io { .. }));
         assert!(engine.is_failed());
         let poisoned = |outcome| matches!(outcome, Err(StorageError::Poisoned { .. }));
         assert!(poisoned(engine.get(Tree::State, b"a").map(drop)));

@@ -39,6 +39,8 @@ impl Drop for FileLock {
 
 #[cfg(test)]
 mod tests {
+    use std::assert_matches;
+
     use super::*;
 
     #[test]
@@ -49,7 +51,7 @@ mod tests {
         let _childs_copy = file.try_clone().expect("a second descriptor");
 
         let lock = FileLock::exclusive(file).expect("it is free");
-        assert!(matches!(FileLock::exclusive(open()), Err(TryLockError::WouldBlock)));
+        assert_matches!(FileLock::exclusive(open()), Err(TryLockError::WouldBlock));
 
         drop(lock);
         assert!(FileLock::exclusive(open()).is_ok());

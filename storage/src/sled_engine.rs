@@ -325,6 +325,8 @@ fn failed(action: &str, error: sled::Error) -> StorageError {
 
 #[cfg(test)]
 mod tests {
+    use std::assert_matches;
+
     use super::*;
 
     fn value(byte: u8) -> Value {
@@ -385,6 +387,6 @@ mod tests {
         let root = tempfile::tempdir().expect("a temporary directory");
         fs::create_dir(root.path().join("db")).expect("a directory where the file should be");
         let opened = open_database(root.path(), 1024 * 1024, |_| panic!("it waits"));
-        assert!(matches!(opened, Err(StorageError::Io { .. })));
+        assert_matches!(opened, Err(StorageError::Io { .. }));
     }
 }

@@ -1,5 +1,7 @@
 //! The build profiles in `Cargo.toml` are what their comments say.
 
+use std::assert_matches;
+
 use toml::{Table, Value};
 
 /// The settings of a library in a profile, with those that the profile inherits.
@@ -30,6 +32,6 @@ fn exceptions(profile: &str) -> Vec<String> {
 fn dist_optimises_every_library() {
     for library in [exceptions("release"), exceptions("dist")].concat() {
         let level = settings("dist", &library).get("opt-level").and_then(Value::as_integer);
-        assert!(matches!(level, None | Some(3)), "{library} has opt-level {level:?}");
+        assert_matches!(level, None | Some(3), "{library} has opt-level {level:?}");
     }
 }

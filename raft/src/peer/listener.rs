@@ -320,6 +320,8 @@ async fn answer(
 
 #[cfg(test)]
 mod tests {
+    use std::assert_matches;
+
     use tokio::io::AsyncWriteExt;
     use tokio::sync::oneshot;
     use tokio::time::Instant;
@@ -495,7 +497,7 @@ mod tests {
 
         let soon = Duration::from_millis(50);
         let slow = transport.call(Lane::Forward, &server.address, "slow".into(), soon);
-        assert!(matches!(slow.await, Err(TransportError::Lost(_))));
+        assert_matches!(slow.await, Err(TransportError::Lost(_)));
         assert_eq!(ask(&transport, &server, "next").await, Ok("next".into()));
         assert_eq!(transport.idle_connections(), 1);
         server.stop().await;
@@ -510,7 +512,7 @@ mod tests {
         for _ in 0..5 {
             let call =
                 transport.call(Lane::Forward, &address, "?".into(), Duration::from_millis(5));
-            assert!(matches!(call.await, Err(TransportError::Unreachable(_))));
+            assert_matches!(call.await, Err(TransportError::Unreachable(_)));
         }
         let own = self::transport(b"secret");
         let never = Box::pin(pending());
@@ -619,7 +621,7 @@ mod tests {
         let server = serve("127.0.0.1:0").await;
         let transport = transport(b"secret");
         let stranger = ask(&transport, &server, "stranger").await;
-        assert!(matches!(stranger, Err(TransportError::Lost(_))));
+        assert_matches!(stranger, Err(TransportError::Lost(_)));
         let mut frames = transport.connect(&server.address).await.expect("it serves").frames;
         let length = u32::try_from(MAX_FRAME_BYTES + 1).expect("it fits");
         let sent = frames.stream.write_all(&length.to_le_bytes()).await;
@@ -635,7 +637,7 @@ mod tests {
     async fn no_frame_is_read_from_a_client_without_the_key() {
         let server = serve("127.0.0.1:0").await;
         let other = ask(&transport(b"another"), &server, "hello").await;
-        assert!(matches!(other, Err(TransportError::Lost(_))));
+        assert_matches!(other, Err(TransportError::Lost(_)));
         // A recorded response to one challenge is not valid for the next.
         let handshake = || async {
             let request = http_client().get(format!("http://{}/peer", server.address));

@@ -356,6 +356,8 @@ fn split(frame: &[u8]) -> Result<([u8; MAC_BYTES], &[u8]), FrameError> {
 
 #[cfg(test)]
 mod tests {
+    use std::assert_matches;
+
     use super::*;
 
     fn party(node: NodeId) -> Party {
@@ -419,12 +421,13 @@ mod tests {
         let key = ClusterKey::from_secret(b"secret");
         let frame = sealed(&key).frame;
         let other = ClusterKey::from_secret(b"another");
-        assert!(matches!(open_request(&other, &frame), Err(FrameError::NotAuthentic)));
+        assert_matches!(open_request(&other, &frame), Err(FrameError::NotAuthentic));
         for at in 0..frame.len() {
             let mut changed = frame.to_vec();
             changed[at] ^= 1;
-            assert!(
-                matches!(open_request(&key, &changed), Err(FrameError::NotAuthentic)),
+            assert_matches!(
+                open_request(&key, &changed),
+                Err(FrameError::NotAuthentic),
                 "byte {at}"
             );
         }
@@ -446,7 +449,7 @@ mod tests {
         );
         let request = open_request(&key, &first.frame).expect("an authentic request");
         let answer = request.seal_answer(&key, Ok(vec![]));
-        assert!(matches!(second.open_answer(&key, &answer), Err(FrameError::NotAuthentic)));
+        assert_matches!(second.open_answer(&key, &answer), Err(FrameError::NotAuthentic));
     }
 
     #[test]
@@ -456,7 +459,7 @@ mod tests {
         let later = sealed(&key);
         let request = open_request(&key, &earlier.frame).expect("an authentic request");
         let answer = request.seal_answer(&key, Ok(vec![]));
-        assert!(matches!(later.open_answer(&key, &answer), Err(FrameError::NotAuthentic)));
+        assert_matches!(later.open_answer(&key, &answer), Err(FrameError::NotAuthentic));
     }
 
     #[test]

@@ -1,5 +1,6 @@
 //! Clusters in one process, on simulated time.
 
+use std::assert_matches;
 use std::collections::BTreeMap;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
@@ -116,7 +117,7 @@ async fn a_minority_neither_acknowledges_nor_answers_linearizable_reads() {
     cluster.cut(leader, true);
     let alone = &cluster.nodes[&leader];
     let written = alone.propose(command("desk=alone"), SOON, "test").await;
-    assert!(matches!(written, Err(ProposeError::Unknown | ProposeError::NoLeader)), "{written:?}");
+    assert_matches!(written, Err(ProposeError::Unknown | ProposeError::NoLeader));
     assert_eq!(alone.read_barrier(SOON).await, Err(ReadError::NoLeader));
     let other = cluster.any_but(leader);
     let decided = cluster.propose(other, "desk=majority").await;
@@ -159,7 +160,7 @@ async fn leadership_is_handed_over_without_a_gap() {
     assert!(began.elapsed() < Duration::from_millis(100), "no service for {:?}", began.elapsed());
     assert_ne!(cluster.leader().await, leader);
     let refused = cluster.nodes[&leader].transfer_leader(Some(9)).await;
-    assert!(matches!(refused, Err(ControlError::Refused(_))), "{refused:?}");
+    assert_matches!(refused, Err(ControlError::Refused(_)));
 }
 
 #[tokio::test(start_paused = true)]
@@ -198,7 +199,7 @@ async fn members_come_and_go_and_a_removed_id_never_returns() {
     let itself = cluster.nodes[&leader].add_node(leader, place(leader)).await;
     assert_eq!(itself, Ok(()), "who leads is a voter already");
     let back = cluster.nodes[&leader].add_node(gone, place(gone)).await;
-    assert!(matches!(back, Err(ControlError::Refused(_))), "{back:?}");
+    assert_matches!(back, Err(ControlError::Refused(_)));
 }
 
 /// Consensus accepts one change at a time and refuses the next. A caller that retries after a lost
@@ -231,7 +232,7 @@ async fn a_member_that_the_record_has_no_room_for_is_refused() {
     cluster.start(4).await;
     let long = |bytes: usize| Address { http: "h".repeat(bytes), ..place(4) };
     let refused = cluster.nodes[&1].add_node(4, long(2_500)).await;
-    assert!(matches!(refused, Err(ControlError::Refused(_))), "{refused:?}");
+    assert_matches!(refused, Err(ControlError::Refused(_)));
     let added = cluster.nodes[&1].add_node(4, long(1_500)).await;
     added.expect("there is room for it, twice over");
     cluster.propose(4, "desk=x").await;
@@ -271,7 +272,7 @@ async fn removal_that_would_lose_the_majority_is_refused() {
     let needed = followers[1];
     cluster.kill(dead).await;
     let wrong = cluster.nodes[&leader].remove_node(needed).await;
-    assert!(matches!(wrong, Err(ControlError::Refused(_))), "{wrong:?}");
+    assert_matches!(wrong, Err(ControlError::Refused(_)));
     cluster.propose(leader, "desk=served").await;
     let right = cluster.nodes[&leader].remove_node(dead).await;
     assert_eq!(right, Ok(()));
@@ -290,7 +291,7 @@ async fn removal_of_a_stopped_voter_of_two_is_refused_before_it_is_logged() {
     let node = &cluster.nodes[&leader];
     let last_log = node.status().last_log;
     let answer = node.remove_node(stopped).await;
-    assert!(matches!(answer, Err(ControlError::Refused(_))), "{answer:?}");
+    assert_matches!(answer, Err(ControlError::Refused(_)));
     assert_eq!(node.status().last_log, last_log);
 }
 
@@ -347,11 +348,11 @@ async fn another_secret_is_not_heard() {
     cluster.secret = b"another";
     cluster.start(4).await;
     let refused = cluster.nodes[&1].add_node(4, place(4)).await;
-    assert!(matches!(refused, Err(ControlError::Refused(_))), "{refused:?}");
+    assert_matches!(refused, Err(ControlError::Refused(_)));
     // Nor does the stranger hear this cluster, where it is asked to take the others in.
     let initial_members = BTreeMap::from([(1, place(1)), (4, place(4))]);
     let refused = cluster.nodes[&4].initialize(initial_members).await;
-    assert!(matches!(refused, Err(ControlError::Refused(_))), "{refused:?}");
+    assert_matches!(refused, Err(ControlError::Refused(_)));
 }
 
 #[tokio::test(start_paused = true)]
@@ -458,7 +459,7 @@ async fn large_batch_lost_by_a_deposed_leader_does_not_block_its_next_term() {
         cluster.cut(leader, true);
         let large_batch = (0..64).map(|_| node.propose(command("lost=x"), SOON, "test"));
         for outcome in futures_util::future::join_all(large_batch).await {
-            assert!(matches!(outcome, Err(ProposeError::Unknown)), "{outcome:?}");
+            assert_matches!(outcome, Err(ProposeError::Unknown));
         }
         // Fewer than it lost, so that its log is longer than the one that counts.
         for _ in 0..30 {
@@ -506,7 +507,7 @@ async fn a_learner_that_does_not_answer_is_not_made_a_voter() {
     // The node can report its identity, and do nothing more.
     cluster.disks[&4].0.fail_writes(true);
     let refused = cluster.nodes[&leader].add_node(4, place(4)).await;
-    assert!(matches!(refused, Err(ControlError::Refused(_))), "{refused:?}");
+    assert_matches!(refused, Err(ControlError::Refused(_)));
     let status = cluster.nodes[&leader].status();
     let voters: Vec<_> = status.members.iter().filter(|member| member.voter).collect();
     assert_eq!(voters.len(), 3, "the majority is still two of three");

@@ -1,5 +1,6 @@
 //! Health checks: wrong clocks, disks put back from copies, changed addresses and other clusters.
 
+use std::assert_matches;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
@@ -67,10 +68,7 @@ async fn a_leader_whose_clock_jumps_stamps_the_right_time_and_hands_over() {
         assert_eq!(severity, Severity::Refusing);
         assert_eq!(ready(&cluster).len(), 2);
         let refused = cluster.nodes[&other].transfer_leader(Some(leader)).await;
-        assert!(
-            matches!(&refused, Err(ControlError::Refused(why)) if why.contains("the clock")),
-            "{refused:?}"
-        );
+        assert_matches!(&refused, Err(ControlError::Refused(why)) if why.contains("the clock"));
 
         cluster.offset_clock(leader, 0);
         sleep(A_WHILE).await;
@@ -275,7 +273,7 @@ async fn a_node_at_another_address_says_so_until_it_is_updated() {
     let update = async |cluster: &Cluster| {
         cluster.nodes[&leader].update_node(moved, Some(peer.clone()), None).await
     };
-    assert!(matches!(update(&cluster).await, Err(ControlError::Refused(_))), "nobody is there");
+    assert_matches!(update(&cluster).await, Err(ControlError::Refused(_)), "nobody is there");
     let taken = cluster.nodes[&leader].update_node(moved, None, Some(place(leader).http));
     assert_eq!(
         taken.await,
@@ -305,10 +303,7 @@ async fn leadership_is_not_handed_to_a_dead_node() {
     cluster.kill(dead).await;
     let refused = cluster.nodes[&other].transfer_leader(Some(dead)).await;
     let expected = format!("node {dead} is down");
-    assert!(
-        matches!(&refused, Err(ControlError::Refused(why)) if why.contains(&expected)),
-        "{refused:?}"
-    );
+    assert_matches!(&refused, Err(ControlError::Refused(why)) if why.contains(&expected));
     assert_eq!(cluster.leader().await, leader);
 }
 

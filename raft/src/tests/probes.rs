@@ -2,6 +2,7 @@
 //!
 //! The simulator has the table of faults.
 
+use std::assert_matches;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
@@ -80,7 +81,7 @@ async fn a_faulty_node_is_not_given_the_lead_until_it_has_recovered() {
     assert!(problems.iter().map(|problem| problem.kind).eq([ProblemKind::Network]), "{problems:?}");
 
     let refused = cluster.nodes[&leader].transfer_leader(Some(faulty)).await;
-    assert!(matches!(refused, Err(ControlError::Refused(_))));
+    assert_matches!(refused, Err(ControlError::Refused(_)));
     cluster.nodes[&leader].step_down().await;
     let successor = cluster.leader().await;
     assert!(![leader, faulty].contains(&successor));
@@ -152,7 +153,7 @@ async fn a_node_that_restarts_behind_a_firewall_is_not_reported_as_stopped() {
 
     cluster.start(follower).await;
     sleep(Duration::from_secs(4)).await;
-    assert!(matches!(fault(&cluster), Some(MemberFault::Problem(_))));
+    assert_matches!(fault(&cluster), Some(MemberFault::Problem(_)));
 }
 
 #[tokio::test(start_paused = true)]

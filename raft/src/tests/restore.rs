@@ -1,5 +1,6 @@
 //! Backups, and restores from a backup or a surviving disk.
 
+use std::assert_matches;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -160,10 +161,7 @@ async fn the_last_disk_of_a_cluster_gives_all_that_is_in_its_log() {
         cluster.kill(id).await;
     }
     let refused = SurvivingDisk::open(cluster.disks[&2].0.engine(), &(7..=8)).err();
-    assert!(
-        matches!(&refused, Some(RestoreError::Unfit(why)) if why.contains("has format 6")),
-        "another build's: {refused:?}"
-    );
+    assert_matches!(&refused, Some(RestoreError::Unfit(why)) if why.contains("has format 6"), "another build's: {refused:?}");
     let survivor = SurvivingDisk::open(cluster.disks[&2].0.engine(), &REGISTER.formats())
         .expect("it is whole");
     let info = survivor.info().expect("its log reads");
@@ -273,10 +271,7 @@ async fn damage_is_refused_and_so_is_a_store_that_is_not_empty() {
     let nothing = SurvivingDisk::open(MemoryDisk::new().engine(), &REGISTER.formats()).err();
     assert!(nothing.is_some(), "an empty disk is no cluster's");
     let refused = restore_onto(RestoreSource::Backup(reader(&bytes)), &disks).await;
-    assert!(
-        matches!(&refused, Err(RestoreError::Unfit(why)) if why.contains("not empty")),
-        "{refused:?}"
-    );
+    assert_matches!(&refused, Err(RestoreError::Unfit(why)) if why.contains("not empty"));
 }
 
 #[tokio::test(start_paused = true)]

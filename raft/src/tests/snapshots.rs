@@ -1,5 +1,6 @@
 //! Snapshots: catching up by one, and damaged or missing ones.
 
+use std::assert_matches;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
@@ -212,10 +213,7 @@ async fn a_leader_without_room_for_a_file_serves_and_sends_one_when_there_is_roo
         cluster.propose(leader, &format!("desk={number}")).await;
     }
     let refused = cluster.nodes[&leader].snapshot().await;
-    assert!(
-        matches!(&refused, Err(ControlError::Refused(why)) if why.contains("no room")),
-        "{refused:?}"
-    );
+    assert_matches!(&refused, Err(ControlError::Refused(why)) if why.contains("no room"));
     tokio::time::sleep(Duration::from_secs(2)).await;
     assert!(cluster.nodes[&leader].status().purged >= Some(60));
     cluster.start(away).await;

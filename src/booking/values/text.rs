@@ -395,6 +395,8 @@ fn is_domain(text: &str) -> bool {
 #[cfg(test)]
 #[expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 mod tests {
+    use std::assert_matches;
+
     use super::*;
 
     /// Stored texts are parsed again when they are read, so a compiler's newer Unicode tables must
@@ -438,7 +440,7 @@ mod tests {
         }
         assert_eq!("".parse::<Email>(), Err(TextError::Empty));
         let long = format!("{}@{}.com", "a".repeat(64), "b".repeat(190));
-        assert!(matches!(long.parse::<Email>(), Err(TextError::TooLong { .. })));
+        assert_matches!(long.parse::<Email>(), Err(TextError::TooLong { .. }));
     }
 
     #[test]

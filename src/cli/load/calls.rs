@@ -149,6 +149,8 @@ fn judge(kind: RequestKind, answer: Result<(u16, Bytes), String>, retried: bool)
 
 #[cfg(test)]
 mod tests {
+    use std::assert_matches;
+
     use super::*;
 
     fn outcome(kind: RequestKind, status: u16, code: &str) -> RequestOutcome {
@@ -212,10 +214,7 @@ mod tests {
             (RequestKind::Availability, 401, "unauthorized"),
         ] {
             let judged = outcome(kind, status, code);
-            assert!(
-                matches!(judged, RequestOutcome::Unexpected(_)),
-                "{kind:?} {status}: {judged:?}"
-            );
+            assert_matches!(judged, RequestOutcome::Unexpected(_), "{kind:?} {status}: {judged:?}");
         }
     }
 

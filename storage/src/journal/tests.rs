@@ -1,5 +1,6 @@
 //! Tests of the journal: a model, torn writes, damage and segment reuse.
 
+use std::assert_matches;
 use std::collections::BTreeMap;
 use std::os::unix::fs::MetadataExt;
 
@@ -368,7 +369,7 @@ fn a_record_that_no_segment_holds_is_refused() {
     let root = tempfile::tempdir().expect("a temporary directory");
     let journal = open(root.path());
     let outcome = journal.write(Tree::Log, &[(vec![1], Some(value(&[0; 5000])))]);
-    assert!(matches!(outcome, Err(StorageError::TooLarge { .. })));
+    assert_matches!(outcome, Err(StorageError::TooLarge { .. }));
     put(&journal, Tree::Log, &[1], b"short");
     assert_eq!(all(&journal, Tree::Log).len(), 1);
 }
@@ -390,7 +391,7 @@ fn a_record_fits_its_segment_exactly() {
     let journal = open(root.path());
     let more = value(&vec![1; longest + 1]);
     let refused = journal.write(Tree::Log, &[(b"key".to_vec(), Some(more))]);
-    assert!(matches!(refused, Err(StorageError::TooLarge { .. })));
+    assert_matches!(refused, Err(StorageError::TooLarge { .. }));
     let segments = || recovery::list(root.path()).expect("a list").len();
     put(&journal, Tree::Log, b"key", &vec![1; longest]);
     assert_eq!(segments(), 1);
@@ -443,10 +444,10 @@ fn after_a_failed_sync_nothing_counts_as_durable() {
         let segment = inner.segments.get_mut(&active).expect("the active one");
         segment.file = Arc::new(null);
     }
-    assert!(matches!(journal.flush(), Err(StorageError::Io { .. })));
-    assert!(matches!(journal.flush(), Err(StorageError::Poisoned { .. })));
+    assert_matches!(journal.flush(), Err(StorageError::Io { .. }));
+    assert_matches!(journal.flush(), Err(StorageError::Poisoned { .. }));
     let more = journal.write(Tree::Log, &[(b"b".to_vec(), Some(value(b"2")))]);
-    assert!(matches!(more, Err(StorageError::Poisoned { .. })));
+    assert_matches!(more, Err(StorageError::Poisoned { .. }));
 }
 
 /// A trimmed segment whose removal never reached the disk reappears after a power cut, and its

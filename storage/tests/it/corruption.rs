@@ -1,5 +1,6 @@
 //! Corruption is detected and named, and never taken for an empty store.
 
+use std::assert_matches;
 use std::sync::Arc;
 
 use mesto_storage::{
@@ -62,8 +63,9 @@ fn every_flipped_bit_in_metadata_is_noticed() {
         let disk = filled();
         let key = disk.corrupt_value(Tree::Meta, seed).expect("there is a value");
         let outcome = open_log(&disk).and_then(|log| log.get_meta("vote"));
-        assert!(
-            matches!(outcome, Err(StorageError::Corruption { .. })),
+        assert_matches!(
+            outcome.err(),
+            Some(StorageError::Corruption { .. }),
             "seed {seed}, key {}",
             String::from_utf8_lossy(&key)
         );
@@ -93,7 +95,7 @@ fn a_moved_chunk_is_noticed() {
     let stored = entries(&disk, Tree::Log);
     let value = Value::try_from(stored[1].1.clone()).expect("it was a value");
     disk.engine().insert(Tree::Log, &stored[2].0, value).expect("an insert succeeds");
-    assert!(matches!(open_log(&disk), Err(StorageError::Corruption { .. })));
+    assert_matches!(open_log(&disk).err(), Some(StorageError::Corruption { .. }));
 }
 
 #[test]
@@ -104,7 +106,7 @@ fn a_chunk_that_is_cut_off_anywhere_is_noticed() {
         let value = Value::try_from(whole[..length].to_vec()).expect("shorter than before");
         disk.engine().insert(Tree::Log, &key, value).expect("an insert succeeds");
         let opened = open_log(&disk);
-        assert!(matches!(opened, Err(StorageError::Corruption { .. })), "{length} bytes");
+        assert_matches!(opened.err(), Some(StorageError::Corruption { .. }), "{length} bytes");
     }
 }
 
@@ -164,7 +166,7 @@ fn fragments_that_do_not_make_one_record_are_noticed() {
         ("longer than any", vec![(1, 0, longest + 1, 5)]),
     ] {
         let found = fragments(&parts);
-        assert!(matches!(found, Err(StorageError::Corruption { .. })), "{what}: {found:?}");
+        assert_matches!(found, Err(StorageError::Corruption { .. }), "{what}: {found:?}");
     }
 }
 
@@ -177,7 +179,7 @@ fn a_lost_beginning_is_noticed() {
         settle(&mut writer);
     }
     disk.engine().remove(Tree::Log, &entries(&disk, Tree::Log)[0].0).expect("it is removed");
-    assert!(matches!(open_log(&disk), Err(StorageError::Corruption { .. })));
+    assert_matches!(open_log(&disk).err(), Some(StorageError::Corruption { .. }));
 }
 
 #[test]
@@ -190,10 +192,10 @@ fn a_damaged_or_lost_head_of_the_state_is_noticed() {
         let value = Value::try_from(value).expect("as long as before");
         disk.engine().insert(Tree::State, &head.0, value).expect("an insert succeeds");
         let opened = open_state(&disk);
-        assert!(matches!(opened, Err(StorageError::Corruption { .. })), "bit {bit}");
+        assert_matches!(opened.err(), Some(StorageError::Corruption { .. }), "bit {bit}");
     }
     disk.engine().remove(Tree::State, &head.0).expect("it is removed");
-    assert!(matches!(open_state(&disk), Err(StorageError::Corruption { .. })));
+    assert_matches!(open_state(&disk).err(), Some(StorageError::Corruption { .. }));
 }
 
 /// A truncated file may well hold a valid earlier state. The entries that the log has purged since
@@ -205,7 +207,7 @@ fn state_behind_the_purged_log_is_refused() {
     log.purge_to(4, b"mark".to_vec(), ignore());
     settle(&mut writer);
     let refused = open_state(&disk).err().expect("entry 4 is lost");
-    assert!(matches!(refused, StorageError::Corruption { .. }));
+    assert_matches!(refused, StorageError::Corruption { .. });
     let said = refused.to_string();
     assert!(said.contains("ends at entry 3") && said.contains("purged up to 4"), "{said}");
 }
@@ -232,7 +234,7 @@ fn a_torn_last_record_is_removed() {
 fn values_and_keys_above_their_limits_are_refused() {
     assert!(Value::try_from(vec![0; mesto_storage::MAX_VALUE_BYTES]).is_ok());
     let too_large = Value::try_from(vec![0; mesto_storage::MAX_VALUE_BYTES + 1]);
-    assert!(matches!(too_large, Err(StorageError::TooLarge { limit_bytes: 7168, .. })));
+    assert_matches!(too_large, Err(StorageError::TooLarge { limit_bytes: 7168, .. }));
     for disk in [crate::fixtures::Disk::memory(), crate::fixtures::Disk::sled()] {
         let engine = disk.open().engine;
         let long = vec![0; mesto_storage::MAX_KEY_BYTES + 1];
@@ -296,12 +298,12 @@ fn a_memtable_that_cannot_be_written_ends_the_state() {
         assert_eq!(persisted.is_ok(), expected, "{writes}: {persisted:?}");
         assert!(state.stats().failed);
         let again = state.commit(state.transaction(), applied(5));
-        assert!(matches!(again, Err(StorageError::Poisoned { .. })));
+        assert_matches!(again, Err(StorageError::Poisoned { .. }));
         for wait in [State::when_room, State::persist] {
             let (done, receiver) = answer();
             wait(&state, done);
             let told = receiver.try_recv().expect("an answer at once");
-            assert!(matches!(told, Err(StorageError::Poisoned { .. })));
+            assert_matches!(told, Err(StorageError::Poisoned { .. }));
         }
         assert!(!state.writer.step(), "nothing is tried again");
         drop(state);
@@ -323,14 +325,14 @@ fn an_entry_that_cannot_be_read_ends_the_state() {
     let state = StateFixture::open(disk.engine());
     let (block, _) = entries(&disk, Tree::State).swap_remove(1);
     disk.engine().remove(Tree::State, &block).expect("a removal succeeds");
-    assert!(matches!(state.read(|view| view.get(b"b")), Ok(None)));
+    assert_matches!(state.read(|view| view.get(b"b")), Ok(None));
     assert!(state.failure().is_none());
     let read = state.read(|view| view.get(b"a"));
-    assert!(matches!(read, Err(StorageError::Corruption { .. })));
+    assert_matches!(read, Err(StorageError::Corruption { .. }));
     let why = state.failure().expect("the state has ended");
     assert!(why.to_string().contains("of the state is missing"));
     let commit = state.commit(state.transaction(), applied(4));
-    assert!(matches!(commit, Err(StorageError::Poisoned { .. })));
+    assert_matches!(commit, Err(StorageError::Poisoned { .. }));
 }
 
 /// A damaged or missing table or manifest is reported at open, or by the read that needs it.
@@ -362,11 +364,11 @@ fn every_flipped_bit_in_a_piece_is_noticed() {
             damaged[bit / 8] ^= 1 << (bit % 8);
             put(key, damaged);
             let opened = read_all();
-            assert!(matches!(opened, Err(StorageError::Corruption { .. })), "bit {bit}");
+            assert_matches!(opened.err(), Some(StorageError::Corruption { .. }), "bit {bit}");
         }
         disk.engine().remove(Tree::State, key).expect("a removal succeeds");
         let opened = read_all();
-        assert!(matches!(opened, Err(StorageError::Corruption { .. })), "a piece is missing");
+        assert_matches!(opened.err(), Some(StorageError::Corruption { .. }), "a piece is missing");
         put(key, value.clone());
     }
     assert!(read_all().is_ok());

@@ -1,5 +1,6 @@
 //! The data directory: its lock, its marker, refused opens, and `verify`.
 
+use std::assert_matches;
 use std::fs;
 use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
@@ -67,8 +68,8 @@ fn store_keeps_its_identity_across_opens() {
 fn directory_cannot_be_opened_twice() {
     let root = tempfile::tempdir().expect("a temporary directory");
     let first = open(root.path()).expect("the directory opens");
-    assert!(matches!(open(root.path()), Err(StorageError::Locked { .. })));
-    assert!(matches!(verify(root.path()), Err(StorageError::Locked { .. })));
+    assert_matches!(open(root.path()).err(), Some(StorageError::Locked { .. }));
+    assert_matches!(verify(root.path()), Err(StorageError::Locked { .. }));
     assert!(DataDir::is_in_use(root.path()));
     drop(first);
     assert!(!DataDir::is_in_use(root.path()));
@@ -113,13 +114,13 @@ fn a_database_that_vanished_or_was_swapped_is_refused() {
 
     let id = fs::read(one.join("mesto.marker")).expect("the marker is there");
     fs::copy(two.join("mesto.marker"), one.join("mesto.marker")).expect("a copy is made");
-    assert!(matches!(open(&one), Err(StorageError::Refused { .. })), "another's marker");
+    assert_matches!(open(&one).err(), Some(StorageError::Refused { .. }), "another's marker");
 
     fs::remove_file(one.join("mesto.marker")).expect("a file is removed");
-    assert!(matches!(open(&one), Err(StorageError::Refused { .. })), "data without a marker");
+    assert_matches!(open(&one).err(), Some(StorageError::Refused { .. }), "data without a marker");
 
     fs::write(one.join("mesto.marker"), &id[..20]).expect("a file is written");
-    assert!(matches!(open(&one), Err(StorageError::Corruption { .. })), "half a marker");
+    assert_matches!(open(&one).err(), Some(StorageError::Corruption { .. }), "half a marker");
 
     let newer = String::from_utf8(id.clone()).expect("a marker is a text");
     let newer = newer.replace("storage 2\n", "storage 3\nsomething else\n");
@@ -144,7 +145,7 @@ fn a_database_that_vanished_or_was_swapped_is_refused() {
     }
     drop(open(&one).expect("all is well again"));
     fs::remove_dir_all(one.join("db")).expect("the database is removed");
-    assert!(matches!(open(&one), Err(StorageError::Refused { .. })), "the database is gone");
+    assert_matches!(open(&one).err(), Some(StorageError::Refused { .. }), "the database is gone");
 
     // One part is there and sound, the other opens as an empty one.
     let fresh = root.path().join("fresh");
@@ -153,7 +154,11 @@ fn a_database_that_vanished_or_was_swapped_is_refused() {
     fs::rename(fresh.join("db/journal"), one.join("db/journal")).expect("a part is moved");
     fs::create_dir(one.join("db/state")).expect("a directory is made");
     fs::write(one.join("db/state/db"), b"").expect("a file is written");
-    assert!(matches!(open(&one), Err(StorageError::Refused { .. })), "it opens as an empty one");
+    assert_matches!(
+        open(&one).err(),
+        Some(StorageError::Refused { .. }),
+        "it opens as an empty one"
+    );
 }
 
 /// A crash between stamp and marker: the next open finishes the job.
@@ -306,11 +311,11 @@ fn a_database_that_lost_its_end_is_refused() {
         bytes[used / 2..].fill(0);
         fs::write(&path, &bytes).expect("a file is written");
         let outcome = open(root.path());
-        assert!(
-            matches!(outcome, Err(StorageError::Refused { .. } | StorageError::Corruption { .. })),
-            "{}: {:?}",
-            path.display(),
-            outcome.err()
+        assert_matches!(
+            outcome.err(),
+            Some(StorageError::Refused { .. } | StorageError::Corruption { .. }),
+            "{}",
+            path.display()
         );
         fs::write(&path, &sound).expect("a file is repaired");
     }
@@ -319,8 +324,8 @@ fn a_database_that_lost_its_end_is_refused() {
 #[test]
 fn verify_refuses_a_path_that_is_not_a_data_directory() {
     let root = tempfile::tempdir().expect("a temporary directory");
-    assert!(matches!(verify(root.path()), Err(StorageError::Refused { .. })));
-    assert!(matches!(verify(&root.path().join("absent")), Err(StorageError::Refused { .. })));
+    assert_matches!(verify(root.path()), Err(StorageError::Refused { .. }));
+    assert_matches!(verify(&root.path().join("absent")), Err(StorageError::Refused { .. }));
 }
 
 #[test]
@@ -333,8 +338,9 @@ fn directory_is_unusable_until_it_is_filled() {
     let id = directory.storage_id();
     drop(directory);
     for attempt in [open(&path), DataDir::begin(&path, &DataDirOptions::default())] {
-        assert!(
-            matches!(attempt, Err(StorageError::Refused { .. })),
+        assert_matches!(
+            attempt.err(),
+            Some(StorageError::Refused { .. }),
             "what was broken off is neither opened nor begun again"
         );
     }

@@ -5,6 +5,7 @@
 //! `MESTO_GOLDEN=write cargo test -p mesto-storage --test it formats` writes files that are
 //! missing; it never changes one that is there.
 
+use std::assert_matches;
 use std::fmt::Write as _;
 use std::fs;
 use std::path::PathBuf;
@@ -144,7 +145,7 @@ fn a_snapshot_is_written_as_ever_and_an_old_one_restores() {
     fs::write(directory.path().join("earlier"), earlier).expect("a file is written");
     let reader = files.open("earlier").expect("the file is there");
     let refused = SnapshotRestore::new(reader, &other).map(drop);
-    assert!(matches!(refused, Err(StorageError::Refused { .. })), "it is not called damaged");
+    assert_matches!(refused, Err(StorageError::Refused { .. }), "it is not called damaged");
 }
 
 /// A version that this program does not know is refused, not guessed at.
@@ -162,6 +163,6 @@ fn unknown_versions_are_refused() {
         let outcome = log.and_then(|()| {
             StateFixture::try_open(disk.engine(), StateOptions::default()).map(drop)
         });
-        assert!(matches!(outcome, Err(StorageError::Corruption { .. })), "{}", tree.name());
+        assert_matches!(outcome, Err(StorageError::Corruption { .. }), "{}", tree.name());
     }
 }

@@ -1,5 +1,6 @@
 //! The log under disk failures and misuse.
 
+use std::assert_matches;
 use std::ops::RangeInclusive;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -28,12 +29,12 @@ fn a_failed_flush_is_final_for_everyone() {
     log.append(vec![record(1, vec![1])], first);
     log.put_meta("vote", vec![1], true, second);
     disk.fail_next_flush();
-    assert!(matches!(wait(&mut writer, &first_answer), Err(StorageError::Io { .. })));
-    assert!(matches!(second_answer.try_recv(), Ok(Err(StorageError::Io { .. }))));
+    assert_matches!(wait(&mut writer, &first_answer), Err(StorageError::Io { .. }));
+    assert_matches!(second_answer.try_recv(), Ok(Err(StorageError::Io { .. })));
 
     let (later, later_answer) = answer();
     log.append(vec![record(2, vec![2])], later);
-    assert!(matches!(later_answer.try_recv(), Ok(Err(StorageError::Poisoned { .. }))));
+    assert_matches!(later_answer.try_recv(), Ok(Err(StorageError::Poisoned { .. })));
     assert!(log.stats().failed);
     assert!(!writer.step(), "nothing is retried");
 }
@@ -62,7 +63,7 @@ fn a_full_disk_fails_the_write_and_all_after_it() {
     disk.fail_writes(false);
     let (done, result) = answer();
     log.append(vec![record(2, vec![1])], done);
-    assert!(matches!(result.try_recv(), Ok(Err(StorageError::Poisoned { .. }))));
+    assert_matches!(result.try_recv(), Ok(Err(StorageError::Poisoned { .. })));
 }
 
 #[test]
@@ -73,10 +74,10 @@ fn a_gap_is_refused() {
     log.append(vec![record(1, vec![]), record(2, vec![])], done);
     let (done, result) = answer();
     log.append(vec![record(4, vec![])], done);
-    assert!(matches!(result.try_recv(), Ok(Err(StorageError::Misuse { .. }))));
+    assert_matches!(result.try_recv(), Ok(Err(StorageError::Misuse { .. })));
     // A caller that appends after a gap has a different view of the log, so the pending appends
     // fail too.
-    assert!(matches!(before.try_recv(), Ok(Err(_))));
+    assert_matches!(before.try_recv(), Ok(Err(_)));
     assert!(log.stats().failed);
 }
 
@@ -103,10 +104,10 @@ fn a_record_above_the_limit_is_refused() {
     let (log, mut writer) = open(&disk);
     let (done, result) = answer();
     log.append(vec![record(1, vec![0; mesto_storage::MAX_RECORD_BYTES])], done);
-    assert!(matches!(wait(&mut writer, &result), Ok(())));
+    assert_matches!(wait(&mut writer, &result), Ok(()));
     let (done, result) = answer();
     log.append(vec![record(2, vec![0; mesto_storage::MAX_RECORD_BYTES + 1])], done);
-    assert!(matches!(result.try_recv(), Ok(Err(StorageError::TooLarge { .. }))));
+    assert_matches!(result.try_recv(), Ok(Err(StorageError::TooLarge { .. })));
 }
 
 #[test]
@@ -125,7 +126,7 @@ fn a_queue_above_its_limit_is_refused() {
     assert_eq!(log.stats().queued_bytes, 100, "just as much");
     let (done, result) = answer();
     log.append(vec![record(3, vec![0; 1])], done);
-    assert!(matches!(result.try_recv(), Ok(Err(StorageError::TooLarge { .. }))));
+    assert_matches!(result.try_recv(), Ok(Err(StorageError::TooLarge { .. })));
 }
 
 #[test]
@@ -136,7 +137,7 @@ fn purged_records_cannot_be_truncated() {
     log.purge_to(3, vec![], ignore());
     let (done, result) = answer();
     log.truncate_from(3, done);
-    assert!(matches!(result.try_recv(), Ok(Err(StorageError::Misuse { .. }))));
+    assert_matches!(result.try_recv(), Ok(Err(StorageError::Misuse { .. })));
     settle(&mut writer);
     assert_eq!(log.first_index(), Some(4));
 }
@@ -150,11 +151,11 @@ fn dropped_writer_notifies_waiting_callers() {
     log.append(vec![record(1, vec![])], done);
     log.when_durable(1, written);
     drop(writer);
-    assert!(matches!(result.try_recv(), Ok(Err(StorageError::Closed))));
-    assert!(matches!(written_result.try_recv(), Ok(Err(StorageError::Closed))));
+    assert_matches!(result.try_recv(), Ok(Err(StorageError::Closed)));
+    assert_matches!(written_result.try_recv(), Ok(Err(StorageError::Closed)));
     let (done, result) = answer();
     log.truncate_from(1, done);
-    assert!(matches!(result.try_recv(), Ok(Err(StorageError::Closed))));
+    assert_matches!(result.try_recv(), Ok(Err(StorageError::Closed)));
 }
 
 /// An engine that does something right after the next page of the log was read from it.
@@ -252,13 +253,13 @@ fn when_durable_waits_for_the_record_that_counts() {
 
     let (done, below) = answer();
     log.when_durable(1, done);
-    assert!(matches!(below.try_recv(), Ok(Ok(()))), "record 1 is durable");
+    assert_matches!(below.try_recv(), Ok(Ok(())), "record 1 is durable");
     let (done, above) = answer();
     log.when_durable(2, done);
     assert!(above.try_recv().is_err(), "the new record 2 is not");
 
     writer.step();
-    assert!(matches!(above.try_recv(), Ok(Ok(()))));
+    assert_matches!(above.try_recv(), Ok(Ok(())));
 
     // Written is not enough: the flush may fail afterwards.
     log.append(vec![record(4, vec![3])], ignore());
@@ -266,7 +267,7 @@ fn when_durable_waits_for_the_record_that_counts() {
     log.when_durable(4, done);
     disk.fail_next_flush();
     writer.step();
-    assert!(matches!(last.try_recv(), Ok(Err(_))));
+    assert_matches!(last.try_recv(), Ok(Err(_)));
 }
 
 /// If a queued batch is truncated, only its remaining records become durable.
@@ -284,7 +285,7 @@ fn records_truncated_before_their_write_are_not_durable() {
     log.when_durable(2, done);
     assert!(second.try_recv().is_err(), "the new one is not written yet");
     settle(&mut writer);
-    assert!(matches!(second.try_recv(), Ok(Ok(()))));
+    assert_matches!(second.try_recv(), Ok(Ok(())));
 }
 
 /// A metadata value that nobody needs at once does not keep the records beside it from being
@@ -347,7 +348,7 @@ fn log_without_a_recorded_start_is_damaged() {
         engine.remove(Tree::Meta, &key).expect("a removal succeeds");
     }
     let opened = Log::open(disk.engine(), LogOptions::default());
-    assert!(matches!(opened, Err(StorageError::Corruption { .. })));
+    assert_matches!(opened.err(), Some(StorageError::Corruption { .. }));
 }
 
 #[test]
@@ -406,7 +407,7 @@ fn a_writer_thread_serves_many_callers() {
                         *next += 1;
                     }
                     let answered = result.recv_timeout(Duration::from_secs(10));
-                    assert!(matches!(answered, Ok(Ok(()))));
+                    assert_matches!(answered, Ok(Ok(())));
                     durable.fetch_add(1, Ordering::SeqCst);
                 }
             });
@@ -505,7 +506,7 @@ fn write_failure_in_an_appending_thread_fails_the_log() {
         let (done, result) = answer();
         log.append_here(vec![record(index, vec![])], done);
         let answered = result.recv_timeout(Duration::from_secs(10));
-        assert!(matches!(answered, Ok(Err(_))));
+        assert_matches!(answered, Ok(Err(_)));
     }
     assert!(log.stats().failed);
     log.append(vec![record(records + 3, vec![])], ignore());

@@ -1,5 +1,6 @@
 //! Read snapshots and imports: consistent while commits go on, atomic when they take over.
 
+use std::assert_matches;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -223,13 +224,13 @@ fn an_import_with_another_digest_changes_nothing() {
     let mut import = state.import().expect("no other import is alive");
     import.put_page(vec![(b"a".to_vec(), vec![1])]).expect("a page is written");
     let wrong = digest_of(&some_model(1, 0));
-    assert!(matches!(import.finish(applied(9), wrong), Err(StorageError::Corruption { .. })));
+    assert_matches!(import.finish(applied(9), wrong), Err(StorageError::Corruption { .. }));
     assert!(content(&state).is_empty());
 
     let mut import = state.import().expect("the last one is over");
     import.put_page(some_model(900, 1).into_iter().collect()).expect("a page is written");
     let falling = import.put_page(vec![(b"a".to_vec(), vec![])]);
-    assert!(matches!(falling, Err(StorageError::Corruption { .. })));
+    assert_matches!(falling, Err(StorageError::Corruption { .. }));
     drop(import);
     assert!(entries(&disk, Tree::State).len() > 1);
     while state.writer.step() {}

@@ -1,5 +1,6 @@
 //! Offline compaction of a data directory.
 
+use std::assert_matches;
 use std::fs;
 use std::path::Path;
 
@@ -112,7 +113,7 @@ fn a_store_that_is_in_use_or_cut_off_is_not_rewritten() {
     fill(&path, 5);
     copy(&path.join("db"), &old);
     let running = open(&path);
-    assert!(matches!(compact(&path), Err(StorageError::Locked { .. })));
+    assert_matches!(compact(&path), Err(StorageError::Locked { .. }));
     drop(running);
     fs::rename(path.join("db"), path.join("db.aside")).expect("a rename");
     fs::rename(old, path.join("db")).expect("a rename");

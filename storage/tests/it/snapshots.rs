@@ -1,5 +1,6 @@
 //! Snapshot files: built beside commits, restored, and every damage noticed.
 
+use std::assert_matches;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -89,7 +90,7 @@ fn every_damage_is_noticed() {
             while !restore.step()? {}
             Ok(())
         });
-        assert!(matches!(restored, Err(StorageError::Corruption { .. })));
+        assert_matches!(restored, Err(StorageError::Corruption { .. }));
         state_model::check(&state, &model, 1);
         while state.writer.step() {}
     };

@@ -3,6 +3,7 @@
 //! This covers transactions that read their own writes, the digest, memtables flushed at any
 //! moment, reopenings, room and back pressure.
 
+use std::assert_matches;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -297,7 +298,7 @@ fn a_stale_transaction_cannot_be_committed() {
     let mut stale = state.transaction();
     stale.put(b"a", vec![1]);
     state.commit(state.transaction(), applied(1)).expect("an empty group is fine");
-    assert!(matches!(state.commit(stale, applied(2)), Err(StorageError::Misuse { .. })));
+    assert_matches!(state.commit(stale, applied(2)), Err(StorageError::Misuse { .. }));
     assert!(content(&state).is_empty());
 }
 
@@ -308,7 +309,7 @@ fn the_applied_index_always_advances() {
     state.commit(state.transaction(), applied(5)).expect("a commit succeeds");
     for index in [4, 5] {
         let back = state.commit(state.transaction(), applied(index));
-        assert!(matches!(back, Err(StorageError::Misuse { .. })));
+        assert_matches!(back, Err(StorageError::Misuse { .. }));
     }
 }
 
@@ -320,7 +321,7 @@ fn oversized_write_is_latched_and_refused() {
     transaction.put(b"a", vec![0; mesto_storage::MAX_VALUE_BYTES]);
     assert!(transaction.error().is_none(), "the limit itself is allowed");
     transaction.put(b"b", vec![0; mesto_storage::MAX_VALUE_BYTES + 1]);
-    assert!(matches!(transaction.error(), Some(StorageError::TooLarge { .. })));
+    assert_matches!(transaction.error(), Some(StorageError::TooLarge { .. }));
     assert!(state.commit(transaction, applied(1)).is_err());
     assert!(content(&state).is_empty());
 
@@ -328,7 +329,7 @@ fn oversized_write_is_latched_and_refused() {
     transaction.put(&[7; mesto_storage::MAX_KEY_BYTES + 1], vec![]);
     assert!(state.commit(transaction, applied(1)).is_err());
     let huge = Applied { record: vec![0; 4097], ..applied(1) };
-    assert!(matches!(state.commit(state.transaction(), huge), Err(StorageError::TooLarge { .. })));
+    assert_matches!(state.commit(state.transaction(), huge), Err(StorageError::TooLarge { .. }));
 }
 
 /// After a failed read nothing is decided any more: reads answer nothing, the commit refuses.

@@ -1,5 +1,6 @@
 //! Read and write amplification of the tables under several key patterns, in calls to the engine.
 
+use std::assert_matches;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -260,7 +261,7 @@ fn commits_wait_behind_two_full_memtables_or_four_small_ones_until_the_writer_is
         }
         drop(counted.state.writer);
         let told = room.expect("there was a memtable").try_recv();
-        assert!(matches!(told, Ok(Err(StorageError::Closed))));
+        assert_matches!(told, Ok(Err(StorageError::Closed)));
     }
 }
 
@@ -278,7 +279,7 @@ fn flushed_state_survives_a_power_cut_and_a_missing_head_is_detected() {
     assert_eq!(found.1.to_string().len(), 32);
     disk.engine().remove(Tree::State, &[0]).expect("it is removed");
     let opened = StateFixture::try_open(disk.engine(), StateOptions::default());
-    assert!(matches!(opened, Err(StorageError::Corruption { .. })));
+    assert_matches!(opened.err(), Some(StorageError::Corruption { .. }));
 }
 
 fn until(holds: impl Fn() -> bool) {

@@ -1,6 +1,6 @@
 //! Tests of what all calls share: consistency, event streams, headers, load shedding and OpenAPI.
 
-use std::{collections::BTreeSet, time::Duration};
+use std::{assert_matches, collections::BTreeSet, time::Duration};
 
 use axum::http::StatusCode;
 use futures_util::{FutureExt, StreamExt, future::join_all, pin_mut};
@@ -162,7 +162,7 @@ async fn events_are_followed_live_and_resumed_without_a_gap() {
         .expect("the space is there")
         .items();
     pin_mut!(future);
-    assert!(matches!(future.next().await, Some(StreamItem::Reset { .. })));
+    assert_matches!(future.next().await, Some(StreamItem::Reset { .. }));
     assert_eq!(app.service.events().feeders(), 1, "one feeder, however many look");
 }
 

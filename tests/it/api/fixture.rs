@@ -1,5 +1,6 @@
 //! The fixture of API tests: the real router over an in-memory replica, with a manual clock.
 
+use std::assert_matches;
 use std::sync::Arc;
 
 use axum::{
@@ -318,10 +319,7 @@ impl Response {
         assert_eq!(self.body["request_id"], self.header("x-request-id"), "{self:?}");
         assert!(self.body["title"].is_string() && self.body["detail"].is_string(), "{self:?}");
         assert!(self.body["retryable"].is_boolean() && self.body["errors"].is_array(), "{self:?}");
-        assert!(
-            matches!(self.body["outcome"].as_str(), Some("not_applied" | "unknown")),
-            "{self:?}"
-        );
+        assert_matches!(self.body["outcome"].as_str(), Some("not_applied" | "unknown"), "{self:?}");
         assert!(!self.text.contains("panicked") && !self.text.contains(".rs"), "{self:?}");
         self.index();
     }

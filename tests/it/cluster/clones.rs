@@ -1,5 +1,6 @@
 //! Copies of a single node's machine that ship to its archive, and other slips with one node.
 
+use std::assert_matches;
 use std::fs;
 use std::os::unix::fs::{MetadataExt as _, chown};
 use std::path::{Path, PathBuf};
@@ -187,7 +188,7 @@ fn a_rolled_back_server_says_what_it_lacks_and_how_to_get_it_back() {
     assert!(!alarm.contains("is a copy") && !alarm.contains("the real one"), "{alarm}");
     let times: Vec<jiff::Timestamp> =
         alarm.split(' ').filter_map(|word| word.parse().ok()).collect();
-    assert!(matches!(times[..], [from, to] if from < began && began < to), "{alarm}");
+    assert_matches!(times[..], [from, to] if from < began && began < to, "{alarm}");
 
     let commands = alarm.split('`').filter_map(|part| part.strip_prefix("mesto "));
     let restores: Vec<&str> = commands.filter(|line| line.starts_with("restore ")).collect();

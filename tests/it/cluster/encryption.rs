@@ -1,5 +1,6 @@
 //! TLS between real nodes, checked on the bytes that cross their peer ports.
 
+use std::assert_matches;
 use std::fs;
 use std::sync::Arc;
 
@@ -124,7 +125,7 @@ async fn peers_switch_to_tls_with_the_format_and_then_show_no_data() {
         let is_last = upgrade.is_finished();
         let key = format!("key-{number}");
         let booked = cluster.book_surely(&anna, cell, &key, number % 3 + 1).await;
-        assert!(matches!(booked.status.as_u16(), 201 | 409), "{booked:?}");
+        assert_matches!(booked.status.as_u16(), 201 | 409, "{booked:?}");
         if is_last {
             break;
         }

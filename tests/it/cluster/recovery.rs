@@ -1,5 +1,6 @@
 //! Tests of restarting nodes, catching up, and checking their stored data.
 
+use std::assert_matches;
 use std::fs;
 use std::time::Duration;
 
@@ -195,7 +196,7 @@ async fn a_wiped_disk_is_refused_under_its_old_id() {
     let ready = cluster.http.get(cluster.url(wiped, "/readyz")).send().await.expect("a response");
     assert_eq!(ready.status(), 503);
     let write = cluster.book(wiped, &anna, &cells[1], None).await.expect("a response");
-    assert!(matches!(write.status.as_u16(), 401 | 503), "{write:?}");
+    assert_matches!(write.status.as_u16(), 401 | 503, "{write:?}");
     // Nor does it help to add it once more: it is a member, which has forgotten what it promised.
     let (http, peer) = cluster.addresses(wiped);
     let id = wiped.to_string();

@@ -7,6 +7,8 @@ mod brute;
 mod generate;
 mod model;
 
+use std::assert_matches;
+
 use crate::checker::history::History;
 use crate::checker::object::steps::{BookingStep, HolderStep, Standing};
 use crate::checker::search::{Found, Item, Step, search};
@@ -453,7 +455,7 @@ fn long_histories_pass_in_few_steps() {
 fn running_out_of_budget_is_a_failure() {
     let history = generate::fine(Shape { operations: 200, unknown: 0, ..SMALL }, 1);
     let verdict = checker::check(&history, 100);
-    assert!(matches!(verdict, Verdict::OutOfBudget { .. }), "{verdict}");
+    assert_matches!(verdict, Verdict::OutOfBudget { .. }, "{verdict}");
     assert!(!verdict.is_linearizable());
     assert!(checker::check(&history, BUDGET).is_linearizable());
 }

@@ -1,5 +1,7 @@
 //! Tests of the admin pages without scripts: access and actions.
 
+use std::assert_matches;
+
 use axum::http::StatusCode;
 use serde_json::{Value, json};
 
@@ -535,8 +537,9 @@ async fn a_front_desk_has_the_bookings_and_blocks_of_its_space_and_nothing_else(
         ["/admin/spaces/moika/blocks", "/admin/spaces/moika/clear", "/admin/spaces/moika/book"]
     {
         let response = desk.open(path).await;
-        assert!(
-            matches!(response.status, StatusCode::FORBIDDEN | StatusCode::NOT_FOUND),
+        assert_matches!(
+            response.status,
+            StatusCode::FORBIDDEN | StatusCode::NOT_FOUND,
             "{path}: {}",
             response.text
         );

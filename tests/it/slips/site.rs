@@ -1,5 +1,6 @@
 //! Three machines set up by `init` and `join`, their processes and clocks, and the steps so far.
 
+use std::assert_matches;
 use std::collections::BTreeSet;
 use std::fmt::Display;
 use std::fs;
@@ -169,7 +170,7 @@ impl Site {
     pub(super) fn ask(&self, machine: u64, line: &str) -> Result<String, String> {
         let output = self.command(machine, line).output().expect("mesto runs");
         let said = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
-        assert!(matches!(output.status.code(), Some(0..=2)), "`mesto {line}` crashed: {said}");
+        assert_matches!(output.status.code(), Some(0..=2), "`mesto {line}` crashed: {said}");
         if output.status.success() { Ok(said) } else { Err(said) }
     }
 

@@ -2,6 +2,8 @@
 //!
 //! Records are altered, removed, added and moved.
 
+use std::assert_matches;
+
 use mesto_booking::model::{Break, ChainHash, Command, HOLD_MS, LedgerRecord, Walked};
 use mesto_booking::query::{AuditFilter, MAX_WALKED};
 use mesto_booking::store::state_walk::StateWalk;
@@ -114,7 +116,7 @@ fn record_under_the_wrong_key_is_misplaced() {
         let mut store = world.store.clone();
         store.delete(&key);
         store.put(&other, value.clone());
-        assert!(matches!(verdict(&store), Err(Break::Misplaced(..))));
+        assert_matches!(verdict(&store), Err(Break::Misplaced(..)));
     }
 }
 

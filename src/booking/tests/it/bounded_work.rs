@@ -1,5 +1,7 @@
 //! Bounded work: one entry and one query do a limited amount, and the rest follows without gaps.
 
+use std::assert_matches;
+
 use mesto_booking::model::mail::{MAX_ATTEMPTS, max_failed_emails};
 use mesto_booking::model::{
     AccessCommand, BulkCancel, CheckIn, Command, Limited, MAX_INVITES, MAX_REPORTED,
@@ -39,7 +41,7 @@ fn commands_are_refused_while_timers_catch_up() {
     let mut book = || world.submit(Actor::Member(users[0]), create.clone()).result;
     assert_eq!(book(), Err(Refusal::CatchingUp));
     let booked = book();
-    assert!(matches!(booked, Ok(Outcome::Booking(_))), "{booked:?}");
+    assert_matches!(booked, Ok(Outcome::Booking(_)));
     let first = query::bookings_of_user(&world.store, users[1], None, None, 1, world.now);
     assert_eq!(first.items[0].released_at, Some(world.now));
 }
@@ -126,7 +128,7 @@ fn newest_abandoned_emails_are_kept() {
     assert_eq!(report(MAX_REPORTED + 1), Err(Refusal::BadCommand));
     let reports = usize::from(MAX_FAILED) / MAX_REPORTED;
     for _ in 0..=reports {
-        assert!(matches!(report(MAX_REPORTED), Ok(Outcome::Cursor(_))));
+        assert_matches!(report(MAX_REPORTED), Ok(Outcome::Cursor(_)));
     }
     let outbox = query::mail_outbox(&world.store);
     assert_eq!((outbox.dead, outbox.pushed_out.get()), (MAX_FAILED, Some(64)));

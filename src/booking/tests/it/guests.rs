@@ -1,5 +1,7 @@
 //! Guests and titles: the host's limits, emails, and erasure.
 
+use std::assert_matches;
+
 use mesto_booking::model::{
     AccessCommand, Booking, BookingStatus, Guest, MAX_GUEST_EMAILS_PER_DAY, NewInfo, Quota, Role,
 };
@@ -96,7 +98,7 @@ fn without_the_rule_only_staff_have_guests() {
     book(&mut world, anna, place, true).unwrap();
     assert_eq!(guest_emails(&world), 1);
     let twice = book(&mut world, anna, place, true);
-    assert!(matches!(twice, Err(Refusal::SlotTaken { .. })));
+    assert_matches!(twice, Err(Refusal::SlotTaken { .. }));
 }
 
 #[test]

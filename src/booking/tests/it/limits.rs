@@ -1,5 +1,7 @@
 //! Limits: they are enforced, and the largest allowed values fit the store.
 
+use std::assert_matches;
+
 use mesto_booking::model::{
     BookingStatus, CheckIn, Command, DeskDraft, Invalid, Length, Lengths, Limited,
     MAX_BUFFER_MINUTES, MAX_DAYS_AHEAD, MAX_DESKS_PER_HALL, MAX_FEATURES, MAX_HALLS_PER_SPACE,
@@ -162,7 +164,7 @@ fn deciding_a_booking_reads_no_more_days_than_can_be_booked() {
     let stamp = Stamp { format: NEWEST, index: world.index + 1, now: world.now };
     let mut counted = Counted::new(world.store);
     let reply = decode_reply(&apply(&mut counted, stamp, &bytes)).unwrap();
-    assert!(matches!(reply.result, Ok(Outcome::Booking(_))), "{reply:?}");
+    assert_matches!(reply.result, Ok(Outcome::Booking(_)), "{reply:?}");
     let days = usize::from(MAX_DAYS_AHEAD);
     assert!((days..days + 100).contains(&counted.longest_scan.get()));
 }
@@ -293,7 +295,7 @@ fn the_fullest_day_of_a_desk_and_of_a_user_fits_the_store() {
     };
     let rows = (0..145).map(row).collect();
     let outcome = world.must(Actor::Operator, commands::import(space, rows));
-    assert!(matches!(outcome, Outcome::Imported { accepted: 145, refused: 0, .. }));
+    assert_matches!(outcome, Outcome::Imported { accepted: 145, refused: 0, .. });
     world.assert_values_fit();
     assert!(world.largest_value() > 4_000, "the timetables hold all of them");
 }
@@ -409,10 +411,7 @@ fn a_zone_keeps_its_id_under_another_name_and_is_named_once() {
     let first = zones[0];
     let id = Some(first);
     let renamed = put(vec![zone(None, "new"), zone(id, "silent")]);
-    assert!(
-        matches!(renamed, Ok(Outcome::Hall { ref zones, .. }) if zones[1] == first),
-        "{renamed:?}"
-    );
+    assert_matches!(renamed, Ok(Outcome::Hall { ref zones, .. }) if zones[1] == first);
     let twice = put(vec![zone(id, "silent"), zone(id, "loud")]);
     assert_eq!(twice, Err(Refusal::Invalid(Invalid::Zones)));
 }

@@ -1,5 +1,6 @@
 //! Removals over several entries: each is bounded, and nothing of a deleted space stays behind.
 
+use std::assert_matches;
 use std::collections::BTreeSet;
 
 use mesto_booking::model::{
@@ -103,10 +104,7 @@ fn removing_a_hall_cancels_its_bookings_ahead_and_no_others() {
     let target = RemovalTarget::Hall(halls[0]);
     let refused =
         world.submit(Actor::Operator, removal(target, false, RemovalProgress::default())).result;
-    assert!(
-        matches!(&refused, Err(Refusal::BookingsAhead { bookings, more: true }) if bookings.len() == 100),
-        "{refused:?}"
-    );
+    assert_matches!(&refused, Err(Refusal::BookingsAhead { bookings, more: true }) if bookings.len() == 100);
     let by_member =
         world.submit(Actor::Member(users[0]), removal(target, true, RemovalProgress::default()));
     assert_eq!(by_member.result, Err(Refusal::Forbidden));

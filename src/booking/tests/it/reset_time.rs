@@ -1,5 +1,7 @@
 //! A state that was written a year in the future, after its time is set back.
 
+use std::assert_matches;
+
 use mesto_booking::model::{
     AccessCommand, Assertion, ProviderSettings, ProviderSignIn, Role, SsoCommand,
 };
@@ -35,7 +37,7 @@ fn time_reset_caps_lifetimes_from_the_future() {
         })
     };
     let made = world.submit_as(Actor::Operator, key, b"", invite()).result;
-    assert!(matches!(made, Ok(Outcome::Invite(_))));
+    assert_matches!(made, Ok(Outcome::Invite(_)));
     world.must(Actor::System, sign_in(2));
 
     reset_time(&mut world.store, now);

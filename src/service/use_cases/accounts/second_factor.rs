@@ -356,6 +356,8 @@ fn uri(email: Option<&Email>, secret: &str) -> String {
 
 #[cfg(test)]
 mod tests {
+    use std::assert_matches;
+
     use super::*;
     use mesto_booking::values::Added;
 
@@ -419,7 +421,7 @@ mod tests {
     fn a_recovery_code_is_read_as_people_type_it() {
         let factor = factor();
         for good in ["ABCD-EFGH-ABCD-EFGH", "abcdefghabcdefgh", " abcd efgh abcd-efgh"] {
-            assert!(matches!(prove(&factor, good, 0), Some(FactorProof::Recovery(_))), "{good}");
+            assert_matches!(prove(&factor, good, 0), Some(FactorProof::Recovery(_)), "{good}");
         }
         for bad in ["ABCD-EFGH-ABCD-EFG", "ABCD-EFGH-ABCD-EFGA", "ÄBCD-EFGH-ABCD-EFGH"] {
             assert_eq!(prove(&factor, bad, 0), None, "{bad}");

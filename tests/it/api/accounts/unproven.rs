@@ -1,5 +1,7 @@
 //! An unproven address gives nothing that is meant for its owner.
 
+use std::assert_matches;
+
 use mesto_service::use_cases::StreamItem;
 use mesto_service::{Consistency, Viewer};
 use serde_json::{Value, json};
@@ -61,7 +63,7 @@ async fn an_unverified_member_is_a_stranger_to_private_spaces_until_verified() {
     let follow =
         app.service.follow(Viewer::User(caller), "nevsky", None, Consistency::Linearizable);
     let mut stream = follow.await.expect("a stream");
-    assert!(matches!(stream.next().await, Some(StreamItem::Ready { .. })));
+    assert_matches!(stream.next().await, Some(StreamItem::Ready { .. }));
 
     require_verification(&app).await;
     make_private(&app).await;

@@ -1,5 +1,7 @@
 //! A bulk cancel that keeps the time closed, and bookings that their users did not choose.
 
+use std::assert_matches;
+
 use serde_json::{Value, json};
 
 use crate::api::{
@@ -87,10 +89,7 @@ async fn a_group_is_emailed_to_its_organiser_and_leaves_a_moved_seat_when_it_is_
     let id = group["id"].as_str().expect("an id");
     let sent = club.emails().await;
     let own = Vec::from_iter(sent.iter().filter(|it| it.to == email("anna")));
-    assert!(
-        matches!(own[..], [it] if it.text.contains("D, N-0") && it.text.contains(id)),
-        "{own:?}"
-    );
+    assert_matches!(own[..], [it] if it.text.contains("D, N-0") && it.text.contains(id), "{own:?}");
     let seat = group["bookings"][0]["id"].as_str().expect("an id");
     succeeded(club.try_move("boris", seat, "03-17", (9, 10)).await);
     succeeded(club.call("anna", post(&format!("/api/v1/bookings/groups/{id}/cancel"))).await);

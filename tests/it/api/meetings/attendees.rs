@@ -1,5 +1,7 @@
 //! Attendees of a room, and visitors without a desk.
 
+use std::assert_matches;
+
 use serde_json::{Value, json};
 
 use super::path;
@@ -262,10 +264,7 @@ async fn listing_a_members_new_address_keeps_the_meeting_in_their_calendar() {
     club.set("boris", json!({"email": email("bo")})).await;
     succeeded(club.call("anna", patch(&path(&booking, "")).json(&attendees(&["bo"]))).await);
     let calendars = Vec::from_iter(club.emails().await.into_iter().filter_map(|it| it.calendar));
-    assert!(
-        matches!(&calendars[..], [(text, _)] if text.contains("METHOD:REQUEST")),
-        "{calendars:?}"
-    );
+    assert_matches!(&calendars[..], [(text, _)] if text.contains("METHOD:REQUEST"), "{calendars:?}");
 }
 
 #[tokio::test]

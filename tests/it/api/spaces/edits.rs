@@ -1,5 +1,7 @@
 //! Edits of desks and opening hours that affect bookings, and availability that obeys the rules.
 
+use std::assert_matches;
+
 use serde_json::{Value, json};
 
 use crate::api::{
@@ -29,10 +31,7 @@ async fn a_member_is_told_when_their_desk_goes_out_of_service_comes_back_or_is_r
         club.edit_desk(field, value).await;
         assert_eq!(club.booking("anna", &booking).await["unavailable"], mark);
         let sent = club.emails().await;
-        assert!(
-            matches!(&sent[..], [it] if it.to == email("anna") && it.text.contains(said)),
-            "{field}: {sent:?}"
-        );
+        assert_matches!(&sent[..], [it] if it.to == email("anna") && it.text.contains(said), "{field}: {sent:?}");
     }
     club.edit_desk("x", json!(120)).await;
     assert_eq!(last_text(&club, "anna").await, "");

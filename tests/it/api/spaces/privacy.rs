@@ -1,5 +1,7 @@
 //! Tests of private spaces, of the list of people, and of users who may not be booked for.
 
+use std::assert_matches;
+
 use axum::http::StatusCode;
 use mesto_service::use_cases::StreamItem;
 use mesto_service::{Consistency, Viewer};
@@ -115,11 +117,11 @@ async fn an_open_stream_ends_when_its_viewer_may_no_longer_see_the_space() {
     let mut stranger = follow(Viewer::Stranger).await.expect("a stream");
     let mut member = follow(Viewer::User(caller)).await.expect("a stream");
     for stream in [&mut stranger, &mut member] {
-        assert!(matches!(stream.next().await, Some(StreamItem::Ready { .. })));
+        assert_matches!(stream.next().await, Some(StreamItem::Ready { .. }));
     }
     set_visibility(&app, "members").await;
     assert_eq!(stranger.next().await, None);
-    assert!(matches!(member.next().await, Some(StreamItem::Change(_))));
+    assert_matches!(member.next().await, Some(StreamItem::Change(_)));
 
     app.send(delete("/api/v1/sessions/current").token(&anna)).await;
     app.book(&boris, &desks[0], "10:00", "11:00").await;

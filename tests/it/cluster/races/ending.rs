@@ -3,6 +3,7 @@
 //! The history checker judges what the clients saw.
 
 use std::{
+    assert_matches,
     sync::atomic::{AtomicU64, Ordering},
     time::Duration,
 };
@@ -165,7 +166,7 @@ async fn a_desk_that_is_given_back_has_one_winner_while_the_leader_is_killed() {
     }
 
     let verdict = checker::check(&race.history.lock(), BUDGET);
-    assert!(matches!(verdict, Verdict::Linearizable { .. }), "{verdict:?}");
+    assert_matches!(verdict, Verdict::Linearizable { .. });
 
     // Each booking begins where the one before it ended.
     for node in cluster.ids() {

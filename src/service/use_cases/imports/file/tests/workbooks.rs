@@ -1,5 +1,6 @@
 //! Tests of XLSX files.
 
+use std::assert_matches;
 use std::io::{Cursor, Write as _};
 
 use proptest::prelude::*;
@@ -102,7 +103,7 @@ fn a_small_file_cannot_take_much_memory() {
         file[at..at + 4].copy_from_slice(&1_u32.to_le_bytes());
     }
     let code = refusal(file, FileKind::Desks).code();
-    assert!(matches!(code, "unpacks_too_large" | "unreadable_file"), "{code}");
+    assert_matches!(code, "unpacks_too_large" | "unreadable_file", "{code}");
 }
 
 /// Adds a sheet whose rows have commas between their cells.
