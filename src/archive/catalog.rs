@@ -236,7 +236,7 @@ impl Archive {
 
     /// `bases`, and the segments that follow the first of them.
     pub(crate) fn catalog(&self, bases: &[Base]) -> anyhow::Result<Catalog> {
-        let start = bases.first().map(Base::log_start).unwrap_or_default();
+        let start = bases.first().map_or_default(Base::log_start);
         Ok(Catalog { bases: bases.to_vec(), segments: self.segments(&start)? })
     }
 
@@ -263,7 +263,7 @@ impl Archive {
         recipient: Option<&AgeRecipient>,
         fill: impl FnOnce(&mut dyn Write) -> anyhow::Result<()>,
     ) -> anyhow::Result<Object> {
-        let name = name + &recipient.map(AgeRecipient::suffix).unwrap_or_default();
+        let name = name + &recipient.map_or_default(AgeRecipient::suffix);
         let mut upload = self.store.create(&name)?;
 
         let mut file = Counting { inner: &mut upload, bytes: 0 };

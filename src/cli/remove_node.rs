@@ -29,7 +29,7 @@ pub(super) struct RemoveNodeArgs {
 pub(super) async fn run(args: &RemoveNodeArgs) -> anyhow::Result<()> {
     let client = args.cluster.client()?;
     let view = client.expect(Method::GET, "/api/v1/cluster", None).await;
-    let voters = view.as_ref().map(voter_ids).unwrap_or_default();
+    let voters = view.as_ref().map_or_default(voter_ids);
     let (id, members) = match &args.peer {
         Some(peer) => {
             let members = peer_addresses(&view?);

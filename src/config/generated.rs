@@ -88,7 +88,7 @@ pub fn generate(node: &NodeSettings, has_metrics_token: bool, settings: &str) ->
     let NodeSettings { id, http, peer, .. } = node;
     let listens = [("http_listen", &node.http_listen), ("peer_listen", &node.peer_listen)];
     let listens = listens.map(|(key, address)| {
-        address.as_ref().map_or_else(String::new, |address| format!("{key} = \"{address}\"\n"))
+        address.as_ref().map_or_default(|address| format!("{key} = \"{address}\"\n"))
     });
     let metrics = if has_metrics_token { "metrics_token_file = \"metrics.token\"\n" } else { "" };
 

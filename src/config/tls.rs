@@ -56,7 +56,7 @@ impl TlsSettings {
             return self.acme_domains.clone();
         };
         let fields = read_chain("tls.cert_file", file).and_then(|chain| Fields::of(&chain[0]));
-        fields.map(|fields| fields.names).unwrap_or_default()
+        fields.map_or_default(|fields| fields.names)
     }
 
     /// Converts the domains to lower case, and returns every unsound value.

@@ -93,7 +93,7 @@ fn copy_finding(node: &Node) -> Option<(&'static str, String)> {
 }
 
 fn takeover_advice(node: &Node) -> String {
-    let old = node.ancestor().map(|ancestor| ancestor.cluster).unwrap_or_default();
+    let old = node.ancestor().map_or_default(|ancestor| ancestor.cluster);
     // A new restore would lack what people have done on this copy.
     let unfence = format!("run `mesto cluster unfence --rival {old}`");
     if node.is_used_since_restore() {

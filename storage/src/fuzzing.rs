@@ -34,7 +34,7 @@ pub fn examples(name: &str) -> Vec<Vec<u8>> {
             log::fuzzing::examples(&[record(7, 0), record(8, 40), record(9, 9_000), record(10, 3)])
         }
         "stored_fact" => {
-            frame(b"fact", b"content").map(|value| vec![value.into_bytes()]).unwrap_or_default()
+            frame(b"fact", b"content").map_or_default(|value| vec![value.into_bytes()])
         }
         "state_head" => state::fuzzing::head_examples(),
         "state_block" => state::fuzzing::block_examples(),

@@ -313,7 +313,7 @@ fn failed(action: &str, error: sled::Error) -> StorageError {
     match error {
         sled::Error::Io(source) => StorageError::io(action, source),
         sled::Error::Corruption { at, .. } => {
-            let place = at.map_or_else(String::new, |at| format!(", at {at:?} of the file"));
+            let place = at.map_or_default(|at| format!(", at {at:?} of the file"));
             StorageError::corruption(format!("could not {action}{place}"))
         }
         other => StorageError::Io {

@@ -177,11 +177,8 @@ async fn whole(
             .map(|what| format!("an answer that is none: {what}")),
     );
     for judgement in &judgements {
-        let kept = judgement
-            .file
-            .as_ref()
-            .map(|file| format!(" (kept in {})", file.display()))
-            .unwrap_or_default();
+        let kept =
+            judgement.file.as_ref().map_or_default(|file| format!(" (kept in {})", file.display()));
         failures.extend(
             judgement
                 .faults

@@ -9,7 +9,7 @@ fn settings(profile: &str, library: &str) -> Table {
     let profiles = profiles();
     let own = &profiles[profile];
     let parent = own.get("inherits").and_then(Value::as_str);
-    let mut settings = parent.map(|parent| settings(parent, library)).unwrap_or_default();
+    let mut settings = parent.map_or_default(|parent| settings(parent, library));
 
     let exception = own.get("package").and_then(|packages| packages.get(library));
     settings.extend(exception.and_then(Value::as_table).cloned().unwrap_or_default());

@@ -53,7 +53,7 @@ impl DiskTimer {
 
     pub(crate) fn speed(&self) -> DiskSpeed {
         let mut speed = DiskSpeed {
-            waiting: self.began_at.map(|at| at.elapsed()).unwrap_or_default(),
+            waiting: self.began_at.map_or_default(|at| at.elapsed()),
             shortest: Duration::ZERO,
             longest: self.samples.iter().copied().max().unwrap_or_default(),
         };

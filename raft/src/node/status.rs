@@ -91,7 +91,7 @@ impl ObservedStatus {
             has_data: report.as_ref().is_some_and(|report| report.has_data),
             stalled: report.as_ref().is_some_and(|report| report.stalled),
             stall_ms: report.as_ref().map_or(0, |report| report.stall_ms),
-            notes: report.as_ref().map(|report| report.notes.clone()).unwrap_or_default(),
+            notes: report.as_ref().map_or_default(|report| report.notes.clone()),
             problem: report.and_then(|report| report.problem),
         }
     }

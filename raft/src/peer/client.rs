@@ -156,7 +156,7 @@ impl Peers {
         let route = self.route_to(to)?;
         let is_short = gate::HAS_SHORT_POLLS.is_enabled(route.from.format);
         let known = self.statuses.lock().get(&to.0).cloned();
-        let tag = known.as_ref().map(|known| known.tag).unwrap_or_default();
+        let tag = known.as_ref().map_or_default(|known| known.tag);
         let request = if is_short { codec::encode(&tag) } else { report::request() };
 
         let began = Instant::now();

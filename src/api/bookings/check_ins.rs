@@ -175,5 +175,5 @@ pub(crate) async fn qr(
 pub(crate) fn origin(headers: &HeaderMap) -> String {
     let host = host_of(headers);
     let scheme = if is_forwarded_https(headers) { "https" } else { "http" };
-    host.map_or(String::new(), |host| format!("{scheme}://{host}"))
+    host.map_or_default(|host| format!("{scheme}://{host}"))
 }

@@ -116,7 +116,7 @@ fn candidates(
     user: Option<UserId>,
     within: Interval,
 ) -> BTreeSet<BookingId> {
-    let own = user.map_or_else(Vec::new, |user| super::stays(store, user, within));
+    let own = user.map_or_default(|user| super::stays(store, user, within));
     let of_space = super::occupied(store, space, within).into_values().flatten();
     let of_space = of_space.map(|taken| taken.booking).take(MAX_READ_AT_DOOR);
     own.iter().map(|stay| stay.booking).chain(of_space).collect()

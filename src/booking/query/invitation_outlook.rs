@@ -31,9 +31,9 @@ pub fn invitation_outlooks(
     is_by_staff: bool,
 ) -> Vec<InvitationOutlook> {
     let host_address = super::user(view.store, host).and_then(|account| account.email);
-    let listed = booking.map_or_else(Vec::new, |booking| super::attendees(view.store, booking));
+    let listed = booking.map_or_default(|booking| super::attendees(view.store, booking));
     let emailed_in_series =
-        booking.map_or_else(Vec::new, |booking| emailed_in_series(view.store, booking));
+        booking.map_or_default(|booking| emailed_in_series(view.store, booking));
     let mut limit = DailyLimit::of(view, host);
 
     let outlook = |person: &Person| {
@@ -125,6 +125,6 @@ pub fn picked_members(
     booking: Option<&Booking>,
     people: &[Person],
 ) -> Vec<bool> {
-    let listed = booking.map(|booking| super::attendees(store, booking)).unwrap_or_default();
+    let listed = booking.map_or_default(|booking| super::attendees(store, booking));
     people.iter().map(|person| person.is_picked_among(&listed)).collect()
 }

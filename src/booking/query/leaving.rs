@@ -80,7 +80,7 @@ pub fn last_change(store: &dyn Store, user: UserId) -> Option<LastChange> {
 /// The log indexes of the endings that the entry at `index` has undone.
 pub fn undone_endings(store: &dyn Store, user: UserId, index: u64) -> Vec<u64> {
     let undone = keys::UNDONE_ENDINGS.get(store, user).filter(|(undo, _)| *undo == index);
-    undone.map(|(_, endings)| endings).unwrap_or_default()
+    undone.map_or_default(|(_, endings)| endings)
 }
 
 /// The terms that the end in these `dates` of a member has cut off.

@@ -27,10 +27,9 @@ pub fn space_at_desk(store: &dyn Store, desk: &Desk) -> Option<Arc<Space>> {
 
 /// A digest of the names of a space's halls, and of the labels of a hall's desks.
 pub fn names_digest(store: &dyn Store, halls_of: Option<SpaceId>, desks_of: Option<HallId>) -> u64 {
-    let halls = halls_of.map_or_else(Vec::new, |space| halls(store, space));
-    let desks = desks_of
-        .and_then(|id| hall(store, id))
-        .map_or_else(Vec::new, |hall| desks_of_hall(store, &hall));
+    let halls = halls_of.map_or_default(|space| halls(store, space));
+    let desks =
+        desks_of.and_then(|id| hall(store, id)).map_or_default(|hall| desks_of_hall(store, &hall));
 
     let names = halls.iter().map(|hall| hall.name.as_str());
     digest_of_names(names.chain(desks.iter().map(|desk| desk.label.as_str())))

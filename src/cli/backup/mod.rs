@@ -86,7 +86,7 @@ fn local_config() -> Option<Config> {
 }
 
 pub(super) fn local_s3_options() -> S3Options {
-    local_config().map_or_else(S3Options::default, |config| config.backup.s3_options())
+    local_config().map_or_default(|config| config.backup.s3_options())
 }
 
 pub(super) fn show_time(time_ms: u64) -> String {

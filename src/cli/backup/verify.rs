@@ -104,9 +104,8 @@ fn find_branches(
             if is_latest_only {
                 catalog.bases.drain(..catalog.bases.len() - 1);
             }
-            let label = fork
-                .map(|index| format!(", branch {number} from index {index}"))
-                .unwrap_or_default();
+            let label =
+                fork.map_or_default(|index| format!(", branch {number} from index {index}"));
             branches.push(Branch { archive: folder.archive.clone(), catalog, label });
         }
     }

@@ -244,7 +244,7 @@ impl Fixture {
 
 /// An instant as the API writes it.
 pub(super) fn rfc3339(seconds: i64) -> String {
-    jiff::Timestamp::from_second(seconds).map(|instant| instant.to_string()).unwrap_or_default()
+    jiff::Timestamp::from_second(seconds).map_or_default(|instant| instant.to_string())
 }
 
 #[cfg(test)]

@@ -206,8 +206,7 @@ impl<'a> Machine<'a> {
         setup::write_secrets(self.config, &setup, store)?;
 
         let mut former_ids = Replacement::read(&self.config.data_dir(self.node))
-            .map(|earlier| earlier.former_ids)
-            .unwrap_or_default();
+            .map_or_default(|earlier| earlier.former_ids);
         if !former_ids.contains(&self.node.id) {
             former_ids.push(self.node.id);
         }

@@ -350,7 +350,7 @@ fn assemble(mut nodes: Vec<NodeStatus>, digests: &Digests) -> Status {
         .or_else(|| nodes.iter().find_map(|node| node.view["cluster"].as_str()))
         .map(str::to_owned);
 
-    let members = best.map(members_of).unwrap_or_default();
+    let members = best.map_or_default(members_of);
     let commit = nodes
         .iter()
         .filter(|node| node.view["cluster"].as_str() == cluster.as_deref())

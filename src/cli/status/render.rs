@@ -43,7 +43,7 @@ impl Status {
             (None, None) => String::new(),
         };
 
-        let term = self.term.map_or_else(String::new, |term| format!(", term {term}"));
+        let term = self.term.map_or_default(|term| format!(", term {term}"));
         format!("cluster {name} ({cluster}){leader}{term}")
     }
 

@@ -15,7 +15,7 @@ use crate::node::is_present;
 /// Gives each such node the id of the member at its address. After a rejoin, its number in the file
 /// may be another member's id.
 pub(super) fn identify(nodes: &mut [NodeStatus]) {
-    let members = best_informed(nodes).map(members_of).unwrap_or_default();
+    let members = best_informed(nodes).map_or_default(members_of);
     let true_id = |node: &NodeStatus| {
         if node.has_reported() {
             return Some(node.id);

@@ -108,7 +108,7 @@ impl Effective {
 
         let from: Option<Sender> = config.mail.from.parse().ok();
         let origin = StatedOrigin {
-            sender: from.as_ref().map(|sender| sender.email.to_string()).unwrap_or_default(),
+            sender: from.as_ref().map_or_default(|sender| sender.email.to_string()),
             public_url: config.public_url(&local.http),
         };
 

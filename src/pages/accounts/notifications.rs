@@ -56,7 +56,7 @@ fn reminder_field(ctx: &PageContext, chosen: Option<u16>) -> Field {
     let times = times.map(|minutes| (minutes.to_string(), lead_time_label(ctx, minutes)));
 
     let options = std::iter::once(never).chain(times);
-    let chosen = chosen.map(|minutes| minutes.to_string()).unwrap_or_default();
+    let chosen = chosen.map_or_default(|minutes| minutes.to_string());
     Field::select("reminder_minutes", ctx.locale.t("notices-remind"), options, &chosen)
 }
 

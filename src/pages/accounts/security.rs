@@ -160,7 +160,7 @@ fn tokens_card(ctx: &PageContext, tokens: &[ApiToken], result: &FormResult<'_>) 
     let locale = &ctx.locale;
     let utc: TimeZoneName = "UTC".parse().expect("UTC is the name of a zone");
     let name = Field::text("name", locale.t("token-name"))
-        .value(result.refused.map_or_else(String::new, |form| form.text("name")))
+        .value(result.refused.map_or_default(|form| form.text("name")))
         .required(true);
 
     let [(first_scope, _), (last_scope, _), (staff_scope, _)] = SCOPES;

@@ -94,7 +94,7 @@ impl ListParams {
         let pairs = [
             ("actor", self.actor.clone()),
             ("account", self.account.clone()),
-            ("booking", self.booking.map(|id| id.to_string()).unwrap_or_default()),
+            ("booking", self.booking.map_or_default(|id| id.to_string())),
             ("kind", self.kind.clone()),
             ("proof", if self.proof { "yes" } else { "" }.to_owned()),
             ("before", Cursor(before).to_string()),

@@ -136,13 +136,13 @@ impl ListParams {
 
     /// The filters that an export follows.
     fn export_filters(&self) -> [(&'static str, String); 3] {
-        let date = |date: Option<LocalDate>| date.map(|date| date.to_string()).unwrap_or_default();
+        let date = |date: Option<LocalDate>| date.map_or_default(|date| date.to_string());
         [("space", self.space.clone()), ("from", date(self.from)), ("to", date(self.to))]
     }
 
     /// The link to the page after a cursor, with the same filters.
     fn link(&self, after: String) -> String {
-        let date = |date: Option<LocalDate>| date.map(|date| date.to_string()).unwrap_or_default();
+        let date = |date: Option<LocalDate>| date.map_or_default(|date| date.to_string());
         let pairs = [
             ("space", self.space.clone()),
             ("user", self.user.clone()),
@@ -273,7 +273,7 @@ fn filters(ctx: &PageContext, params: &ListParams, spaces: &[Space]) -> Html {
     let status =
         Field::select("status", locale.t("state"), once(any()).chain(states), &params.status);
     let day = |name, label, date: Option<LocalDate>| {
-        let value = date.map(|date| date.to_string()).unwrap_or_default();
+        let value = date.map_or_default(|date| date.to_string());
         Field::input("date", name, locale.t(label)).value(value).show(ctx, None)
     };
 

@@ -100,7 +100,7 @@ async fn bulk_cancel_page(
     let path = format!("/admin/spaces/{}/clear", details.slug);
     let halls = whole.halls.iter().map(|(hall, _)| (hall.id.to_string(), hall.name.to_string()));
     let halls = std::iter::once((String::new(), locale.t("hall-any"))).chain(halls);
-    let typed = |name| sent.map(|form| form.text(name)).unwrap_or_default();
+    let typed = |name| sent.map_or_default(|form| form.text(name));
     let hall = Field::select("hall", locale.t("clear-hall"), halls, &typed("hall"));
     let notice = Field::text("notice", locale.t("clear-notice"))
         .value(typed("notice"))

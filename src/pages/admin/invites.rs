@@ -224,7 +224,7 @@ fn plan_fields(
 
     let locale = &ctx.locale;
     let problem = sent.map(|(_, problem)| problem);
-    let typed = |name| sent.map(|(form, _)| form.text(name)).unwrap_or_default();
+    let typed = |name| sent.map_or_default(|(form, _)| form.text(name));
 
     let no_plan = (String::new(), locale.t("membership-no-plan"));
     let named = plans.iter().map(|plan| (plan.id.to_string(), plan.name.to_string()));
@@ -258,7 +258,7 @@ fn new_form(
     });
     let roles = plain_roles.into_iter().chain(front_desk_roles);
 
-    let typed = sent.map(|(form, _)| addresses::addresses(form)).unwrap_or_default();
+    let typed = sent.map_or_default(|(form, _)| addresses::addresses(form));
     let malformed = addresses::first_malformed(&typed)
         .map(|text| locale.t_with("invite-malformed", &[("text", text.clone().into())]));
     let email = Field::textarea("email", locale.t("invite-emails"), 2)

@@ -215,7 +215,7 @@ fn until(
     let offered = ends.iter().rfind(|at| at.ms_since(now) <= OFFERED_MS);
     let chosen = match refused {
         Some((form, _)) => form.text("ends_at"),
-        None => offered.copied().map(links::instant).unwrap_or_default(),
+        None => offered.copied().map_or_default(links::instant),
     };
 
     let options = ends.iter().map(|at| (links::instant(*at), locale.time(*at, zone)));

@@ -40,7 +40,7 @@ pub(crate) fn for_plan<'a>(ctx: &PageContext, desks: impl Iterator<Item = &'a De
         @for (zone, desk) in zones {
             @let notice_ms = ctx.service().deadlines(desk.space, &[desk.id]).cancel_notice_ms;
             @for (is_binding, starts) in [(true, Some(Instant::EPOCH)), (false, None)] {
-                div hidden data-terms=(zone.map(|id| id.to_string()).unwrap_or_default())
+                div hidden data-terms=(zone.map_or_default(|id| id.to_string()))
                     data-notice-ms=(notice_ms) data-binding[is_binding]
                 {
                     (before_booking(ctx, desk.space, &[desk.id], starts))

@@ -98,7 +98,7 @@ impl ListParams {
     }
 
     fn link(&self, next: Next) -> String {
-        let text = |date: Option<LocalDate>| date.map(|date| date.to_string()).unwrap_or_default();
+        let text = |date: Option<LocalDate>| date.map_or_default(|date| date.to_string());
         let pairs = [
             ("show", self.name().to_owned()),
             ("from", text(self.from)),
@@ -114,7 +114,7 @@ impl ListParams {
                 input type="hidden" name="show" value=(self.name());
                 @for (name, date) in [("from", self.from), ("to", self.to)] {
                     (Field::input("date", name, ctx.locale.t(name))
-                        .value(date.map(|date| date.to_string()).unwrap_or_default())
+                        .value(date.map_or_default(|date| date.to_string()))
                         .show(ctx, None))
                 }
                 button { (ctx.locale.t("show")) }

@@ -128,7 +128,7 @@ impl RequestedCalendar<'_> {
     fn space_switch(&self) -> Html {
         let name = &self.calendar().space.details.name;
         let link = |space: &Space| {
-            let date = self.params.date.map(|date| date.to_string()).unwrap_or_default();
+            let date = self.params.date.map_or_default(|date| date.to_string());
             let path = format!("/spaces/{}/calendar", space.details.slug);
             links::with_given(&path, [("view", self.view.name().to_owned()), ("date", date)])
         };
@@ -161,7 +161,7 @@ impl RequestedCalendar<'_> {
             "desk",
             locale.t_of("desk-kind-name", calendar.kind, &[]),
             std::iter::once(all).chain(desks),
-            &self.desk.map(|id| id.to_string()).unwrap_or_default(),
+            &self.desk.map_or_default(|id| id.to_string()),
         );
         let date = Field::input("date", "date", locale.t("date")).value(calendar.date.to_string());
 

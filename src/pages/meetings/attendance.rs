@@ -69,7 +69,7 @@ async fn page(ctx: &PageContext, token: &str, refused: Option<Failure>) -> PageR
 
     let locale = &ctx.locale;
     let problem = refused.map(mesto_api::problem::Problem::from);
-    let mut status = problem.as_ref().map(|problem| problem.code().status()).unwrap_or_default();
+    let mut status = problem.as_ref().map_or_default(|problem| problem.code().status());
 
     let body = match ctx.service().invitation(token).await {
         Ok(shown) => {

@@ -183,7 +183,7 @@ fn request_form(
 ) -> Html {
     let locale = &ctx.locale;
     let problem = sent.and_then(|(_, problem)| problem);
-    let typed = |name: &str| sent.map(|(form, _)| form.text(name)).unwrap_or_default();
+    let typed = |name: &str| sent.map_or_default(|(form, _)| form.text(name));
 
     let free = room.slots.iter().filter(|(_, is_free)| *is_free).map(|(slot, _)| *slot);
     let time = |at| (links::instant(at), locale.time(at, &all.time_zone));
@@ -198,7 +198,7 @@ fn request_form(
     let to = to.or_else(|| ends.clone().filter(within_hour).max()).or_else(|| ends.min());
     let chosen = |name, usual: Option<Instant>| match sent {
         Some((form, _)) => on_date(form, name, &all.time_zone),
-        None => usual.map(links::instant).unwrap_or_default(),
+        None => usual.map_or_default(links::instant),
     };
 
     let starts = free.clone().map(|slot| time(slot.starts()));
@@ -212,7 +212,7 @@ fn request_form(
         let name = field.name().to_owned();
         field.value(typed(&name)).attribute("autocomplete", name).required(true).show(ctx, problem)
     };
-    let given = sent.map(|(form, _)| questions::given(form, &room.questions)).unwrap_or_default();
+    let given = sent.map_or_default(|(form, _)| questions::given(form, &room.questions));
 
     html! {
         form.stack method="post" action=(path(space)) data-send {

@@ -102,7 +102,7 @@ async fn page(ctx: &PageContext, space: &Space, sent: Option<(&Form, &Problem)>)
 }
 
 fn typed(sent: Option<(&Form, &Problem)>, name: &str) -> String {
-    sent.map(|(form, _)| form.text(name)).unwrap_or_default()
+    sent.map_or_default(|(form, _)| form.text(name))
 }
 
 fn person_fields(ctx: &PageContext, sent: Option<(&Form, &Problem)>) -> Html {
@@ -183,7 +183,7 @@ pub(crate) async fn create(ctx: PageContext, Path(name): Path<String>, form: For
         let request = VisitorRequest {
             name: form.text("name"),
             email: form.optional("email"),
-            expected_at: at.map(links::instant).unwrap_or_default(),
+            expected_at: at.map_or_default(links::instant),
             host: Some(picker::resolve(&ctx, "host", &form.text("host")).await?)
                 .filter(|host| !host.is_empty()),
         };

@@ -18,7 +18,7 @@ pub(super) fn card(ctx: &PageContext, user: UserId, month: &MemberMonth, is_curr
         // An allowance of nothing only has a price, which is listed with the rates.
         shown.retain(|balance| balance.allowance.amount != Some(0));
     }
-    let rates = prices.as_ref().map(|prices| rates(locale, prices, &shown)).unwrap_or_default();
+    let rates = prices.as_ref().map_or_default(|prices| rates(locale, prices, &shown));
     let has_limits = !shown.is_empty() || month.left_ms().is_some();
 
     let name = month_name(locale, month.month);

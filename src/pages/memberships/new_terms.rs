@@ -16,7 +16,7 @@ pub(crate) fn choice(ctx: &PageContext, sent: Option<&Form>) -> Html {
         (String::new(), locale.t("terms-this-month")),
         (NEXT_MONTH.to_owned(), locale.t("terms-next-month")),
     ];
-    let chosen = sent.map(|form| form.text(TERMS_FROM)).unwrap_or_default();
+    let chosen = sent.map_or_default(|form| form.text(TERMS_FROM));
 
     html! {
         @if ctx.service().is_enabled(gate::HAS_STATEMENTS) {

@@ -183,7 +183,7 @@ fn invite_card(ctx: &PageContext, mine: &MyTeam, sent: Option<(&Form, &Problem)>
     // The address is all that the form sends, so every refusal is about it.
     let refusal = problem.filter(|problem| problem.code() != Code::InvalidFields);
     let email = Field::email("email", locale.t("email"))
-        .value(sent.map(|(form, _)| form.text("email")).unwrap_or_default())
+        .value(sent.map_or_default(|(form, _)| form.text("email")))
         .hint(locale.t("team-invite-hint"))
         .required(true)
         .flag("autofocus", sent.is_some())

@@ -401,7 +401,7 @@ fn allowance_refusal(locale: &Locale, quota: &serde_json::Value) -> String {
 
     let text = |name: &str| quota[name].as_str().unwrap_or_default();
     let kinds = kind_name(locale, text("desk_kind").parse().unwrap_or_default());
-    let month = text("month").parse().map(|month| month_name(locale, month)).unwrap_or_default();
+    let month = text("month").parse().map_or_default(|month| month_name(locale, month));
     let id = if left.is_empty() { "allowance-nothing-left" } else { "allowance-only-left" };
     locale.t_with(id, &[("kinds", kinds.into()), ("month", month.into()), ("left", left.into())])
 }

@@ -294,5 +294,5 @@ fn state_of(booking: &Booking) -> String {
 
 /// The id of the signed-in user, or an empty text for any other visitor.
 fn reader(ctx: &PageContext) -> String {
-    ctx.caller().map(|caller| caller.user.to_string()).unwrap_or_default()
+    ctx.caller().map_or_default(|caller| caller.user.to_string())
 }

@@ -197,7 +197,7 @@ pub(crate) fn document(
     page: &Page,
 ) -> Html {
     let theme = (locale.theme != Theme::Auto).then(|| locale.theme.name());
-    let branding = ctx.map_or_else(Branding::default, |ctx| ctx.service().local_branding());
+    let branding = ctx.map_or_default(|ctx| ctx.service().local_branding());
     let logo = branding.logo.map(logo_url);
     let footer_ctx = if page.once { None } else { ctx };
     let user = ctx.and_then(PageContext::caller).map(|caller| caller.user);

@@ -177,7 +177,7 @@ impl DayView<'_> {
     fn time(&self, name: &str, minutes: &BTreeSet<u16>, chosen: Option<u16>) -> Html {
         let locale = &self.ctx.locale;
         let options = minutes.iter().map(|minute| (clock(*minute), locale.minute(*minute)));
-        let chosen = chosen.map(clock).unwrap_or_default();
+        let chosen = chosen.map_or_default(clock);
         Field::select(name, locale.t(name), options, &chosen).class("time").show(self.ctx, None)
     }
 

@@ -95,7 +95,7 @@ impl Offers {
 
 fn times_to_judge(view: &DayView<'_>, desk: &Desk, cells: &[Cell]) -> Vec<Interval> {
     let chosen = view.chosen_for(desk);
-    let mut parts = chosen.map(|chosen| chosen.free_parts(view.day, cells)).unwrap_or_default();
+    let mut parts = chosen.map_or_default(|chosen| chosen.free_parts(view.day, cells));
     parts.retain(|part| view.may_move_to(desk, *part));
     parts
 }

@@ -76,7 +76,7 @@ impl Search<'_> {
     fn space_switch(&self, spaces: &[Space]) -> Html {
         let shown = &self.day().space;
         let link_to = |space: &Space| {
-            let date = self.params.date.map(|date| date.to_string()).unwrap_or_default();
+            let date = self.params.date.map_or_default(|date| date.to_string());
             links::with_given(&format!("/spaces/{}", space.details.slug), [("date", date)])
         };
 

@@ -130,7 +130,7 @@ fn slot_names(view: &DayView<'_>, hall: &Hall) -> serde_json::Value {
 
     let by_zone = zones.chain([None]).map(|zone| {
         let names = view.columns(zone).iter().map(|at| locale.minute(slots[*at].local_minute));
-        let key = zone.map(|zone| zone.to_string()).unwrap_or_default();
+        let key = zone.map_or_default(|zone| zone.to_string());
         (key, names.collect::<serde_json::Value>())
     });
     serde_json::Value::Object(by_zone.collect())

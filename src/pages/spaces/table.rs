@@ -19,7 +19,7 @@ pub(super) struct Action {
 pub(super) fn show(search: &Search<'_>) -> Html {
     let locale = &search.ctx.locale;
     let view = search.view();
-    let caption = view.chosen.map(|chosen| chosen.dated(locale, view.day)).unwrap_or_default();
+    let caption = view.chosen.map_or_default(|chosen| chosen.dated(locale, view.day));
     let free_times = locale.t("free-times");
 
     let mut desks: Vec<_> = view.desks().filter(|(desk, _)| view.fits(desk)).collect();

@@ -258,14 +258,13 @@ impl TimeRange {
     /// From when to when, on a page that names the day.
     pub(crate) fn span(&self, locale: &Locale, day: &Day) -> String {
         let interval = Interval::new(self.from, self.to);
-        interval
-            .map_or(String::new(), |interval| locale.span(interval, &day.space.details.time_zone))
+        interval.map_or_default(|interval| locale.span(interval, &day.space.details.time_zone))
     }
 
     /// From when to when, with the date.
     pub(crate) fn dated(&self, locale: &Locale, day: &Day) -> String {
         let interval = Interval::new(self.from, self.to);
-        interval.map_or(String::new(), |interval| {
+        interval.map_or_default(|interval| {
             locale.interval(interval, &day.space.details.time_zone, Some(day.today))
         })
     }

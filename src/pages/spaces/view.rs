@@ -160,7 +160,7 @@ impl<'a> DayView<'a> {
             "{}: {state}{}{}{features}",
             desk.label,
             // The script that shows a desk takes the sentence apart at its dots.
-            why.map_or_else(String::new, |why| format!(": {}", why.replace(" · ", ", "))),
+            why.map_or_default(|why| format!(": {}", why.replace(" · ", ", "))),
             zone.unwrap_or_default()
         )
     }

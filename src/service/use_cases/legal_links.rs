@@ -9,6 +9,6 @@ impl Service {
     /// Returns the links from this node's state. It is one lookup and needs no quorum.
     pub fn local_legal_links(&self) -> LegalLinks {
         let read = self.read_local(|view| query::legal_links(view.store));
-        read.map(|indexed| indexed.value).unwrap_or_default()
+        read.map_or_default(|indexed| indexed.value)
     }
 }

@@ -159,7 +159,7 @@ fn check(node: &mut Node) {
         .collect();
     let told = node.told.lock().expect("not poisoned");
     for (index, bytes) in told.acknowledged.range(floor + 1..) {
-        let versions = node.versions.get(index).map(Vec::as_slice).unwrap_or_default();
+        let versions = node.versions.get(index).map_or_default(Vec::as_slice);
         let found = records.get(index).unwrap_or_else(|| panic!("record {index} is lost"));
         let age = |wanted: &Vec<u8>| versions.iter().rposition(|version| version == wanted);
         assert!(age(found) >= age(bytes), "record {index} is older than the acknowledged one");

@@ -6,7 +6,7 @@ use super::processes::Cluster;
 
 async fn problems(cluster: &Cluster, id: u64) -> String {
     let view = cluster.view(id).await;
-    view.map(|view| view["problems"].to_string()).unwrap_or_default()
+    view.map_or_default(|view| view["problems"].to_string())
 }
 
 #[tokio::test(flavor = "multi_thread")]

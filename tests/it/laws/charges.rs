@@ -352,7 +352,7 @@ fn check_sources(
                         "a team pays outside its dates",
                         detail,
                     )?;
-                    paying.map(|(_, allowances, _)| allowances.to_vec()).unwrap_or_default()
+                    paying.map_or_default(|(_, allowances, _)| allowances.to_vec())
                 }
                 AllowanceSource::Pass(id) => {
                     let Some(pass) = passes.iter().find(|it| it.id == id) else {

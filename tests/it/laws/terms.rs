@@ -93,7 +93,7 @@ pub(super) fn follow(world: &mut World) {
                         .and_then(|it| it.allowances.into_inner())
                         .unwrap_or_default(),
                     team: user.team(),
-                    team_allowances: team.map(|it| it.allowances).unwrap_or_default(),
+                    team_allowances: team.map_or_default(|it| it.allowances),
                     ..Terms::default()
                 }
             });

@@ -73,7 +73,7 @@ impl Node {
             let superseded = inner.superseded();
             let ancestor = inner.real_ancestor();
             let seen = inner.others.lock().rivals();
-            let relatives = inner.relatives().map(|(_, all)| all).unwrap_or_default();
+            let relatives = inner.relatives().map_or_default(|(_, all)| all);
             let absent = superseded.map(|record| record.by).into_iter().chain(ancestor);
             let mut known: Vec<Announcement> =
                 seen.into_iter().map(|seen| seen.announcement).collect();

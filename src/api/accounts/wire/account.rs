@@ -429,8 +429,8 @@ impl UserBody {
             UserStatus::Erased => "erased",
         };
         let (role, space) = show_role(user.role);
-        let plan_dates = user.plan_period().map(|(_, dates)| dates).unwrap_or_default();
-        let team_dates = user.team_period().map(|(_, dates)| dates).unwrap_or_default();
+        let plan_dates = user.plan_period().map_or_default(|(_, dates)| dates);
+        let team_dates = user.team_period().map_or_default(|(_, dates)| dates);
 
         Self {
             id: user.id.to_string(),

@@ -233,7 +233,7 @@ impl RuleBody {
             overridden: matches!(result.verdict, Verdict::Overridden(_)),
             code: refusal.map(|refusal| refusal::code(refusal).as_str().to_owned()),
             detail: refusal.map(ToString::to_string),
-            members: refusal.map(refusal::members).unwrap_or_default(),
+            members: refusal.map_or_default(refusal::members),
         }
     }
 }

@@ -126,7 +126,7 @@ impl SpaceDocument {
     }
 
     fn lengths(&self) -> Lengths {
-        let lengths = self.rules.as_ref().map(RulesBody::lengths).unwrap_or_default();
+        let lengths = self.rules.as_ref().map_or_default(RulesBody::lengths);
         let slot_minutes = self.slot_minutes.unwrap_or(DEFAULT_SLOT_MINUTES);
         let mut zones = self.halls.iter().flat_map(|hall| &hall.zones);
         let has_other_slots = zones.any(|zone| zone.rules.slot_minutes.flatten().is_some());
@@ -186,8 +186,8 @@ impl SpaceDocument {
             opening_hours: opening_hours?,
             closures: closures?,
             slot_minutes: self.slot_minutes.unwrap_or(DEFAULT_SLOT_MINUTES),
-            rules: self.rules.as_ref().map(RulesBody::parse).unwrap_or_default(),
-            questions: self.rules.as_ref().map(|rules| rules.questions(fields)).unwrap_or_default(),
+            rules: self.rules.as_ref().map_or_default(RulesBody::parse),
+            questions: self.rules.as_ref().map_or_default(|rules| rules.questions(fields)),
             open: self.open.unwrap_or(true),
             visibility: self.visibility.unwrap_or(VisibilityBody::Public).parse().stored(),
         };

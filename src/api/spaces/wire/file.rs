@@ -63,8 +63,7 @@ impl HallDocument {
             rules: whole
                 .zone_rules
                 .get(&zone.id)
-                .map(|own| ZoneRulesBody::show(own, slot_minutes))
-                .unwrap_or_default(),
+                .map_or_default(|own| ZoneRulesBody::show(own, slot_minutes)),
         };
         let desk = |desk: &Desk| {
             let of_zone =

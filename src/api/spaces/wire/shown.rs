@@ -161,8 +161,7 @@ impl HallBody {
             kind: zone.kind.to_string(),
             rules: rules
                 .get(&zone.id)
-                .map(|own| ZoneRulesBody::show(own, Some(slot_minutes)))
-                .unwrap_or_default(),
+                .map_or_default(|own| ZoneRulesBody::show(own, Some(slot_minutes))),
         };
         Self {
             id: hall.id.to_string(),

@@ -96,7 +96,7 @@ impl Applier<'_> {
         list.retain(|(_, listed)| {
             let desks = halls.entry(listed.wanted.hall).or_insert_with(|| {
                 let hall = keys::HALL.get(self.store, (block.space, listed.wanted.hall));
-                hall.map(|hall| self.desks(&hall).collect()).unwrap_or_default()
+                hall.map_or_default(|hall| self.desks(&hall).collect())
             });
             let time =
                 Interval::new(listed.interval.starts().max(self.now()), listed.interval.ends());

@@ -152,7 +152,7 @@ impl Applier<'_> {
             None if former.is_some() => keys::FORMER_ASSIGNMENT.delete(self.store, desk.id),
             None => {}
         }
-        former.and_then(ahead).map_or_else(Vec::new, |assignment| assignment.releases)
+        former.and_then(ahead).map_or_default(|assignment| assignment.releases)
     }
 
     pub(super) fn release_desk(

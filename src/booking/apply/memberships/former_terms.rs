@@ -125,7 +125,7 @@ impl Applier<'_> {
     fn member_with_desks(&self, user: UserId) -> BTreeSet<Subject> {
         let assigned = keys::ASSIGNED_DESK.all_of(self.store, user);
         let last = keys::LAST_MEMBERSHIP_CHANGE.get(self.store, user);
-        let lost = last.map(|last| last.desks).unwrap_or_default();
+        let lost = last.map_or_default(|last| last.desks);
 
         let mut subjects = BTreeSet::from([Subject::Member(user), Subject::LastChange(user)]);
         subjects.extend(assigned.iter().map(|record| Subject::Desk(record.desk)));

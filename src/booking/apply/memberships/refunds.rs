@@ -48,7 +48,7 @@ impl Applier<'_> {
         quantity: i64,
     ) -> bool {
         let allowances =
-            team_grant(self.store, team, month).map_or_else(Vec::new, |grant| grant.allowances);
+            team_grant(self.store, team, month).map_or_default(|grant| grant.allowances);
         let mut all = balance::of_team(self.store, team, &allowances, month).into_iter();
         all.any(|balance| {
             balance.key() == key && balance.left().is_some_and(|left| i64::from(left) <= quantity)

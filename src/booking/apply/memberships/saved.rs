@@ -205,7 +205,7 @@ impl Applier<'_> {
         is_undone: impl Fn(&SavedChange) -> bool,
     ) {
         let undone = self.saved_changes(user, month).into_iter().rfind(is_undone);
-        let saved = undone.map_or_else(Vec::new, |change| {
+        let saved = undone.map_or_default(|change| {
             keys::SAVED_DAY.all_of(self.store, ((user, month), change.index))
         });
         let (own, others): (Vec<_>, _) = saved

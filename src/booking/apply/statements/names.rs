@@ -84,7 +84,7 @@ impl Applier<'_> {
         let names = keys::INVOICE_NAME.all_of(self.store, user);
         let kept = names
             .last()
-            .map_or_else(Vec::new, |(last, _)| self.months_to_invoice(Payer::Member(user), *last));
+            .map_or_default(|(last, _)| self.months_to_invoice(Payer::Member(user), *last));
 
         for (month, _) in names.iter().filter(|(month, _)| !kept.contains(month)) {
             keys::INVOICE_NAME.delete(self.store, (user, *month));

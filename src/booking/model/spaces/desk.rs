@@ -268,7 +268,7 @@ impl DeskSpec {
     pub fn retain_changes(&mut self, old: Option<&Desk>) {
         // No `..`, so that a new field must be compared too.
         let DeskSpec { kind, capacity, size, room, code } = self;
-        kind.take_if(|kind| *kind == old.map(Desk::kind).unwrap_or_default());
+        kind.take_if(|kind| *kind == old.map_or_default(Desk::kind));
         capacity.0 = capacity.if_different(old.and_then(|old| old.capacity.as_ref()));
         size.0 = size.if_different(old.and_then(|old| old.size.as_ref()));
         code.take_if(|code| old.is_some_and(|old| old.code.as_ref() == Some(code)));

@@ -148,7 +148,7 @@ impl SpaceDetails {
 
     /// Sets the lengths that a request states. `old` are the details that it replaces.
     pub fn set_lengths(&mut self, wanted: Lengths, old: Option<&SpaceDetails>) {
-        let stored = old.map_or_else(Rules::default, |old| old.rules).lengths();
+        let stored = old.map_or_default(|old| old.rules).lengths();
         let old_slot_minutes = old.map_or(self.slot_minutes, |old| old.slot_minutes);
         let meant = wanted.meant(stored, old_slot_minutes, self.slot_minutes);
 

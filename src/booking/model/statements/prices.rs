@@ -129,7 +129,7 @@ pub struct InvoicingHistory(pub BTreeMap<Month, Invoicing>);
 
 impl InvoicingHistory {
     pub fn of(&self, month: Month) -> Invoicing {
-        self.0.range(..=month).next_back().map(|(_, settings)| *settings).unwrap_or_default()
+        self.0.range(..=month).next_back().map_or_default(|(_, settings)| *settings)
     }
 
     /// The first month that Mesto invoices, if the owner has named one.

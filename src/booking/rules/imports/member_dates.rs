@@ -96,7 +96,7 @@ fn is_new_period<Id: Copy + Eq>(
     }
 
     let same = stored.filter(|(id, _)| named.is_none_or(|named| named == Some(*id)));
-    let period = same.map(|(_, period)| period).unwrap_or_default();
+    let period = same.map_or_default(|(_, period)| period);
     let new_start = change.start.filter(|start| period.from != Some(start.date));
     let new_end = end.filter(|end| period.until != end.date.previous());
     for day in new_start.iter().chain(&new_end) {

@@ -52,7 +52,7 @@ impl Terms {
             all.push(PlanTerms {
                 plan,
                 charges_guests: grant.as_ref().is_some_and(|grant| grant.charges_guests),
-                allowances: grant.map(|grant| grant.allowances).unwrap_or_default(),
+                allowances: grant.map_or_default(|grant| grant.allowances),
                 days: dates.into_iter().collect::<DaysOfMonth>(),
             });
         }

@@ -84,9 +84,9 @@ impl Terms {
         Terms {
             plan,
             charges_guests: of_plan.as_ref().is_some_and(|grant| grant.charges_guests),
-            plan_allowances: of_plan.map(|grant| grant.allowances).unwrap_or_default(),
+            plan_allowances: of_plan.map_or_default(|grant| grant.allowances),
             team,
-            team_allowances: of_team.map(|grant| grant.allowances).unwrap_or_default(),
+            team_allowances: of_team.map_or_default(|grant| grant.allowances),
             ..Terms::default()
         }
     }

@@ -193,7 +193,7 @@ pub(crate) fn readable<T>(key: &[u8], read: Result<T, codec::DecodeError>) -> T 
 
 /// Returns the timetable under a key, or an empty timetable if there is none.
 fn get_timetable<L: TimetableRow>(store: &dyn Store, key: &[u8]) -> Timetable<L> {
-    store.get(key).map_or_else(Timetable::default, |bytes| read_timetable(key, bytes))
+    store.get(key).map_or_default(|bytes| read_timetable(key, bytes))
 }
 
 /// Decodes the timetable that is stored under `key`. Panics like [`get`].

@@ -58,9 +58,7 @@ pub(crate) fn attendees_to_invite(store: &dyn Store, booking: &Booking) -> Vec<P
 pub fn dates_of(store: &dyn Store, meeting: Meeting) -> Vec<Booking> {
     match meeting {
         Meeting::Booking(id) => Vec::from_iter(bookings::booking(store, id)),
-        Meeting::Series(id) => {
-            bookings::series(store, id).map_or_else(Vec::new, |(_, dates)| dates)
-        }
+        Meeting::Series(id) => bookings::series(store, id).map_or_default(|(_, dates)| dates),
     }
 }
 

@@ -130,7 +130,7 @@ fn saved_values(desk: &Desk) -> Values {
 /// A desk is saved whole, so the fields that a fold lacks are sent as they are saved.
 fn completed(form: &Form, old: Option<&Desk>) -> Form {
     let mut complete = form.clone();
-    for (name, value) in old.map(saved_values).unwrap_or_default() {
+    for (name, value) in old.map_or_default(saved_values) {
         if !form.has(name) {
             complete.set(name, value);
         }
@@ -161,7 +161,7 @@ pub(super) fn below_table(ctx: &PageContext, space: &str, floor: &Floor) -> Html
 
 /// The text of an optional value, blank if there is none.
 fn text_of(value: Option<impl ToString>) -> String {
-    value.map(|value| value.to_string()).unwrap_or_default()
+    value.map_or_default(|value| value.to_string())
 }
 
 /// The desk that a path names; `None` for a new one.

@@ -131,7 +131,7 @@ pub(crate) async fn download(
         }
         // The things to check say which price is missing.
         Err(Failure::Fields(errors)) if errors.len() == 1 && errors[0].code == "no_price" => {
-            let month = selection.month.map(|month| month.to_string()).unwrap_or_default();
+            let month = selection.month.map_or_default(|month| month.to_string());
             let page = links::with_given("/admin/statement", [("month", month)]);
             Ok(Flash::refusal(field_errors::wording(&ctx.locale, &errors[0])).at(ctx, &page, ""))
         }

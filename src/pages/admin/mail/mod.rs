@@ -145,7 +145,7 @@ async fn render(admin_ctx: &AdminContext, trigger: Trigger<'_>) -> PageResult {
 
     let has_server = value(view, "transport") == "smtp";
     let me = service.me(caller, Consistency::LOCAL).await?.value;
-    let own_address = me.email.map(String::from).unwrap_or_default();
+    let own_address = me.email.map_or_default(String::from);
     // A refused form goes first, so that its error is seen without scrolling.
     let shows_test = matches!(trigger, Trigger::Test(..)) || (has_server && sent.is_none());
 

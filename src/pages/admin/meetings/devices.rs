@@ -90,7 +90,7 @@ async fn devices_page(
 fn add_form(ctx: &PageContext, places: &RoomsBySpace, sent: Option<(&Form, &Problem)>) -> Html {
     let locale = &ctx.locale;
     let problem = sent.map(|(_, problem)| problem);
-    let typed = |name| sent.map(|(form, _)| form.text(name)).unwrap_or_default();
+    let typed = |name| sent.map_or_default(|(form, _)| form.text(name));
     let option = |value: String, label: String| {
         html! {
             option value=(value) selected[value == typed("place")] { (label) }

@@ -64,7 +64,7 @@ fn rows(
         )
         .join("\n");
         let key = question.map(|question| &question.key);
-        let label = question.map(|question| question.label.to_string()).unwrap_or_default();
+        let label = question.map_or_default(|question| question.label.to_string());
         let label_field = Field::text(&name(number, "label"), locale.t("question-label"));
         let options_field =
             Field::textarea(&name(number, "options"), locale.t("question-options"), 4);

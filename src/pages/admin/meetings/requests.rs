@@ -141,7 +141,7 @@ fn reason_field(ctx: &PageContext, id: &str, sent: RefusedForm<'_>) -> Html {
     let sent = sent.filter(|(form, _)| form.text("reason_field") == id);
     let label = ctx.locale.t("decline-reason");
     let field = Field::text("reason", &label)
-        .value(sent.map(|(form, _)| form.text("reason")).unwrap_or_default())
+        .value(sent.map_or_default(|(form, _)| form.text("reason")))
         .attribute("id", id)
         .attribute("placeholder", label)
         .hide_label();

@@ -55,10 +55,8 @@ pub(in crate::admin) fn terms(
     let units = [Unit::Days, Unit::Hours]
         .map(|unit| (unit.name().to_owned(), locale.t(&format!("allowance-unit-{}", unit.name()))));
 
-    let amount = current
-        .and_then(|allowance| allowance.amount)
-        .map(|amount| amount.to_string())
-        .unwrap_or_default();
+    let amount =
+        current.and_then(|allowance| allowance.amount).map_or_default(|amount| amount.to_string());
     let mut amount_field =
         Field::input("number", &format!("{prefix}amount"), locale.t("allowance-amount"));
     if let Some(Allowance { amount: None, overage, .. }) = current {
@@ -71,7 +69,7 @@ pub(in crate::admin) fn terms(
             &format!("{prefix}kinds"),
             &locale.t("allowance-for"),
             none.into_iter().chain(choices),
-            &current.map(|allowance| kinds_value(allowance.kinds)).unwrap_or_default(),
+            &current.map_or_default(|allowance| kinds_value(allowance.kinds)),
         ))
         (draft.field(amount_field, &amount))
         div data-is-new[(amount.is_empty() || prefix.is_empty()) && sent.is_none()] {
@@ -168,7 +166,7 @@ fn code_fields(ctx: &PageContext, draft: Draft<'_>, rows: &[Row<'_>]) -> Html {
             div.side-by-side {
                 @for (position, row) in rows.iter().enumerate() {
                     @let label = locale.t_with("beyond-code", &[("row", (position + 1).into())]);
-                    @let code = row.code.map(ToString::to_string).unwrap_or_default();
+                    @let code = row.code.map_or_default(ToString::to_string);
                     (draft.field(Field::text(&format!("{}code", row.prefix), label), &code))
                 }
             }

@@ -20,7 +20,7 @@ pub(in crate::admin) fn fields(
     let first = format!("{prefix}from");
     let sent = sent.filter(|(form, _)| !form.all(&first).is_empty());
     let field = |name: &str, label| {
-        let typed = sent.map(|(form, _)| form.text(name)).unwrap_or_default();
+        let typed = sent.map_or_default(|(form, _)| form.text(name));
         Field::input("date", name, ctx.locale.t(label)).value(typed)
     };
 
@@ -38,7 +38,7 @@ pub(in crate::admin) fn code_field(
     (name, label): (&str, &str),
     stored: Option<&text::Code>,
 ) -> Html {
-    let stored = stored.map(ToString::to_string).unwrap_or_default();
+    let stored = stored.map_or_default(ToString::to_string);
     html! {
         @if are_offered(ctx) { (draft.field(Field::text(name, ctx.locale.t(label)), &stored)) }
     }

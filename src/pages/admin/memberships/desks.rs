@@ -58,7 +58,7 @@ async fn list_page(
 
     let free = desks.iter().filter(|desk| can_be_assigned(ctx, desk));
     let options = free.map(|desk| (desk.id.to_string(), full_name(whole, desk)));
-    let chosen = sent.map(|(form, _)| form.text("desk")).unwrap_or_default();
+    let chosen = sent.map_or_default(|(form, _)| form.text("desk"));
     let problem = sent.map(|(_, problem)| problem);
     let desk = Field::select("desk", locale.t("desk"), options, &chosen).show(ctx, problem);
 
@@ -188,7 +188,7 @@ fn new_form(
 ) -> Html {
     let locale = &ctx.locale;
     let problem = sent.map(|(_, problem)| problem);
-    let typed = |name| sent.map(|(form, _)| form.text(name)).unwrap_or_default();
+    let typed = |name| sent.map_or_default(|(form, _)| form.text(name));
     let owner = typed("assigned_to");
     let owner =
         Picker { name: "assigned_to", label: locale.t("who"), value: &owner, required: true };
@@ -220,7 +220,7 @@ fn end_form(ctx: &PageContext, whole: &WholeSpace, assignment: &Assignment<'_>) 
     let has_begun = period.from <= Some(today);
     let suggested = if has_begun { period.until.or(Month::of(today).dates().last()) } else { None };
     let last_day = Field::input("date", "ending_until", locale.t("last-day"))
-        .value(suggested.map(|date| date.to_string()).unwrap_or_default())
+        .value(suggested.map_or_default(|date| date.to_string()))
         .required(has_begun);
 
     html! {

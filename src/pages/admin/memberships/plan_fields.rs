@@ -117,7 +117,7 @@ impl PlanFields<'_> {
     }
 
     fn name_field(&self) -> Html {
-        let name = self.plan.map(|plan| plan.name.to_string()).unwrap_or_default();
+        let name = self.plan.map_or_default(|plan| plan.name.to_string());
         let field = Field::text("name", self.ctx.locale.t("place-name"))
             .required(true)
             .refused_as(Code::PlanNameTaken);
@@ -219,7 +219,7 @@ impl PlanFields<'_> {
             None => locale.t("plan-cap-none"),
         };
 
-        let stored = hours.map(|hours| hours.to_string()).unwrap_or_default();
+        let stored = hours.map_or_default(|hours| hours.to_string());
         let field = Field::input("number", "hours_per_month", locale.t("membership-hours"))
             .hint(locale.t("membership-hours-hint"));
         self.fold(CAP, &state, &self.draft(CAP).field(field, &stored))

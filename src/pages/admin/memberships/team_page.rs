@@ -178,7 +178,7 @@ fn members_card(ctx: &PageContext, people: &TeamMembers, sent: RefusedForm<'_>) 
     let today = ctx.service().latest_date();
 
     let sent = sent.filter(|(form, _)| form.has("user"));
-    let typed = sent.map(|(form, _)| form.text("user")).unwrap_or_default();
+    let typed = sent.map_or_default(|(form, _)| form.text("user"));
     let picker = Picker { name: "user", label: locale.t("who"), value: &typed, required: true };
 
     html! {

@@ -142,7 +142,7 @@ pub(super) fn fields(
     let locale = &ctx.locale;
     let draft = Draft::new(ctx, sent);
     let problem = sent.map(|(_, problem)| problem);
-    let current = team.map(|team| team.name.to_string()).unwrap_or_default();
+    let current = team.map_or_default(|team| team.name.to_string());
     let name =
         Field::text("name", locale.t("place-name")).required(true).refused_as(Code::TeamNameTaken);
     let zones = zones(places).into_iter().map(|(id, name)| (id.to_string(), name));
@@ -150,7 +150,7 @@ pub(super) fn fields(
     let codes = team.and_then(|team| team.codes.as_ref());
     let own_code = codes.and_then(|codes| codes.own.as_ref());
     let first_day = team.and_then(|team| team.dates.get()?.from);
-    let first_day = first_day.map(|date| date.to_string()).unwrap_or_default();
+    let first_day = first_day.map_or_default(|date| date.to_string());
 
     html! {
         (ctx.hidden_fields())
@@ -182,7 +182,7 @@ pub(super) fn fields(
 fn billing_fields(ctx: &PageContext, draft: Draft<'_>, team: Option<&Team>) -> Html {
     let locale = &ctx.locale;
     let email = team.and_then(|team| team.billing_email.cloned()).map(String::from);
-    let paying = team.map(Team::paying_months).unwrap_or_default().latest();
+    let paying = team.map_or_default(Team::paying_months).latest();
 
     let mut pays_from = Field::input("month", "pays_from", locale.t("team-pays-from"))
         .hint(locale.t("team-pays-from-hint"));

@@ -265,7 +265,7 @@ pub(crate) async fn show_invitation(
     let path = form.submit(ctx, || service.invitation_link(admin, &ctx.context, user.id)).await?;
 
     let title = locale.t("imported-link");
-    let link = Field::text("link", user.email.map(String::from).unwrap_or_default())
+    let link = Field::text("link", user.email.map_or_default(String::from))
         .value(format!("{}{}", ctx.origin(), path.reveal()))
         .flag("readonly", true);
     let main = html! {

@@ -306,7 +306,7 @@ fn table(
                                 @if user.plan.is_some() {
                                     (super::plan_name(
                                         ctx,
-                                        &user.plan.map(|id| id.to_string()).unwrap_or_default(),
+                                        &user.plan.map_or_default(|id| id.to_string()),
                                         &directory.plans,
                                     ))
                                 }

@@ -79,7 +79,7 @@ fn plan_name(ctx: &PageContext, value: &str, plans: &[MembershipPlan]) -> String
 
 /// A user's team as the value of a form field: its id, or empty.
 fn team_value(user: &User) -> String {
-    user.team().map(|id| id.to_string()).unwrap_or_default()
+    user.team().map_or_default(|id| id.to_string())
 }
 
 fn team_name(ctx: &PageContext, id: Option<TeamId>, teams: &[Team]) -> String {

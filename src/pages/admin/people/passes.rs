@@ -85,7 +85,7 @@ pub(super) fn card(
         overage: false,
     };
 
-    let typed = |name: &str| sent.map(|(form, _)| form.text(name)).unwrap_or_default();
+    let typed = |name: &str| sent.map_or_default(|(form, _)| form.text(name));
     let expiry =
         Field::input("date", "expires_on", locale.t("pass-expires")).value(typed("expires_on"));
     let name = Field::text("name", locale.t("pass-name")).value(typed("name"));
@@ -151,7 +151,7 @@ fn listed_form(
     }
     sort_by_name(&mut options, |(_, text)| text.as_str());
 
-    let chosen = sent.map(|(form, _)| form.text(LISTED)).unwrap_or_default();
+    let chosen = sent.map_or_default(|(form, _)| form.text(LISTED));
     let pass =
         Field::select(LISTED, locale.t("statement-pass"), options, &chosen).errors_at("/code");
     let first_day = first_day_field(ctx, member, sent).attribute("id", "listed-pass-from");

@@ -147,7 +147,7 @@ pub(super) fn description(view: &PlaceView<'_>) -> Html {
 
     let locale = &ctx.locale;
     let own = view.place.room().cloned().unwrap_or_default();
-    let text = own.description.map(String::from).unwrap_or_default();
+    let text = own.description.map_or_default(String::from);
     let excerpt: String = text.chars().take(MAX_EXCERPT_CHARS).collect();
     let saved = html! {
         @if text.is_empty() { (locale.t("place-no-description")) } @else { (excerpt) }

@@ -183,7 +183,7 @@ fn default_plan_state(view: &SettingsView<'_>, body: &SettingsBody) -> String {
     let locale = &view.ctx.locale;
     let stored = body.default_plan.as_deref().unwrap_or_default();
     let chosen = default_plans(view.ctx, view.plans).find(|(value, _)| value == stored);
-    let name = chosen.map(|(_, name)| name).unwrap_or_default();
+    let name = chosen.map_or_default(|(_, name)| name);
 
     // The former default plan may still be in effect.
     let this_month = Month::in_utc_at(Instant::from_ms(view.ctx.service().now_ms()));
@@ -243,7 +243,7 @@ fn retention_fields(view: &SettingsView<'_>, body: &SettingsBody, draft: Draft<'
     let locale = &view.ctx.locale;
     let days = |name: &str, label: &str, hint: &str, stored: Option<u16>| {
         let field = Field::input("number", name, locale.t(label)).hint(locale.t(hint));
-        draft.field(field, &stored.map(|days| days.to_string()).unwrap_or_default())
+        draft.field(field, &stored.map_or_default(|days| days.to_string()))
     };
 
     html! {

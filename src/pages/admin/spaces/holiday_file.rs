@@ -78,7 +78,7 @@ pub(in crate::admin) async fn submit(
         };
     }
 
-    let bytes = upload.file(FILE).map(|file| file.bytes.clone()).unwrap_or_default();
+    let bytes = upload.file(FILE).map_or_default(|file| file.bytes.clone());
     match ctx.service().read_holidays(bytes, &details.time_zone).await? {
         Ok(file) => {
             let days = days_of(ctx, &file, &details);
@@ -150,7 +150,7 @@ fn days_of(ctx: &PageContext, file: &HolidayFile, details: &SpaceDetails) -> For
     let mut form = Form::of_query(ctx, "");
     for (number, day) in new.iter().enumerate().take(MAX_LISTED) {
         let date = day.date.to_string();
-        form.set(&field(&date, "reason"), day.reason.clone().map(String::from).unwrap_or_default());
+        form.set(&field(&date, "reason"), day.reason.clone().map_or_default(String::from));
         form.set(&field(&date, "closed"), part_text(*day.part));
         if number < room {
             form.set(&field(&date, "add"), "yes");

@@ -57,7 +57,7 @@ fn holidays_of(closures: &[Closure]) -> Vec<Holiday> {
     let holiday = |run: &[Closure]| Holiday {
         first: run[0].date,
         last: run[run.len() - 1].date,
-        reason: run[0].reason.as_ref().map(ToString::to_string).unwrap_or_default(),
+        reason: run[0].reason.as_ref().map_or_default(ToString::to_string),
         part: *run[0].part,
     };
     closures.chunk_by(follows).map(holiday).collect()
@@ -66,7 +66,7 @@ fn holidays_of(closures: &[Closure]) -> Vec<Holiday> {
 /// The closed part of a day as a form sends it.
 pub(super) fn part_text(part: Option<Opening>) -> String {
     let times = part.map(|part| [part.opens_minute(), part.closes_minute()].map(show_minute));
-    times.map(|times| times.join("-")).unwrap_or_default()
+    times.map_or_default(|times| times.join("-"))
 }
 
 fn part_in_words(locale: &Locale, part: Opening) -> String {

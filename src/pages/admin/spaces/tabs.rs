@@ -154,7 +154,7 @@ pub(super) async fn render(
     let outside = read(|consistency| service.outside_hours(&staff, consistency, space)).await?;
     let instructions =
         read(|consistency| service.arrival_instructions(admin, consistency, space)).await?;
-    let instructions = instructions.indexed.value.map(String::from).unwrap_or_default();
+    let instructions = instructions.indexed.value.map_or_default(String::from);
     let spaces = all_spaces(ctx).await?.indexed.value;
 
     let locale = &ctx.locale;

@@ -136,7 +136,7 @@ impl ZoneFields<'_> {
                     "slot_minutes",
                     &locale.t("editor-zone-slot"),
                     slot_options(locale, slot_minutes),
-                    &slot_minutes.map(|minutes| minutes.to_string()).unwrap_or_default(),
+                    &slot_minutes.map_or_default(|minutes| minutes.to_string()),
                 ))
                 @for (switch, own) in of_space.zip(own_switches) { (self.switch(switch, own)) }
                 @for rule in &RULES { (editor.field(ctx, self.draft(), rule)) }

@@ -185,7 +185,7 @@ impl ProviderFields<'_> {
         let role_claim = settings.and_then(|settings| settings.role_claim.clone());
         let team_claim = settings.and_then(|settings| settings.team_claim.cloned());
         let plan_claim = settings.and_then(|settings| settings.plan_claim.clone());
-        let (roles, plans) = provider.map(stored_rows).unwrap_or_default();
+        let (roles, plans) = provider.map_or_default(stored_rows);
 
         let has_claims = role_claim.is_some() || plan_claim.is_some() || team_claim.is_some();
         html! {
@@ -290,10 +290,11 @@ fn stored_rows(provider: &Provider) -> (Pairs, Pairs) {
         (value.clone(), role)
     });
 
-    let plans =
-        provider.settings.plans.iter().map(|(value, plan)| {
-            (value.clone(), plan.map(|id| id.to_string()).unwrap_or_default())
-        });
+    let plans = provider
+        .settings
+        .plans
+        .iter()
+        .map(|(value, plan)| (value.clone(), plan.map_or_default(|id| id.to_string())));
     (roles.collect(), plans.collect())
 }
 

@@ -140,7 +140,7 @@ fn fields(ctx: &PageContext, draft: Draft<'_>, own_name: &str, saved: Billing) -
 }
 
 fn text_of(saved: Option<impl Into<String>>) -> String {
-    saved.map(Into::into).unwrap_or_default()
+    saved.map_or_default(Into::into)
 }
 
 pub(crate) async fn change(

@@ -35,7 +35,7 @@ const CREDIT: &str = "credit";
 
 /// The page, for the invoice of a month. Without one it is for the next invoice.
 pub(super) fn path(payer: Payer, month: Option<Month>) -> String {
-    let month = month.map(|month| month.to_string()).unwrap_or_default();
+    let month = month.map_or_default(|month| month.to_string());
     links::with_given(&format!("/admin/charges/{payer}"), [("month", month)])
 }
 

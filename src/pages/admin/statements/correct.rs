@@ -94,11 +94,9 @@ async fn form_page(
     let stored = fields_of(details);
     let value = |name: &str| match sent {
         Some((form, _)) => form.text(name),
-        None => stored
-            .iter()
-            .find(|(own, _)| *own == name)
-            .map(|(_, value)| value.clone())
-            .unwrap_or_default(),
+        None => {
+            stored.iter().find(|(own, _)| *own == name).map_or_default(|(_, value)| value.clone())
+        }
     };
     let summary = undo::summary(staff_ctx, "correct-which", found.indexed.value.clone())?;
     let problem = sent.map(|(_, problem)| problem);

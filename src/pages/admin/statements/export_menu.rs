@@ -162,7 +162,7 @@ impl ExportMenu<'_> {
     }
 
     fn link(&self, subject: ExportKind, parameters: &[Parameter], format: &str) -> String {
-        let payer = self.payer.map(|payer| payer.to_string()).unwrap_or_default();
+        let payer = self.payer.map_or_default(|payer| payer.to_string());
         let mut pairs = vec![("month", self.month.to_string()), ("payer", payer)];
         pairs.extend(parameters.iter().cloned());
         pairs.push(("format", format.to_owned()));

@@ -295,7 +295,7 @@ fn actions(
     let sent =
         sent.filter(|(form, _)| form.has("until") && form.text("extra") == extra.id.to_string());
     let month_ends = Month::of(extras.usual_date.max(from)).dates().last();
-    let suggested = until.or(month_ends).map(|date| date.to_string()).unwrap_or_default();
+    let suggested = until.or(month_ends).map_or_default(|date| date.to_string());
     let last_day =
         Field::input("date", "until", locale.t("last-day")).refused_as(Code::MonthClosed);
 

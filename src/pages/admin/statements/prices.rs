@@ -260,7 +260,7 @@ pub(crate) async fn set(admin_ctx: AdminContext, form: Form) -> PageResult {
             (Some(code), _) => code,
             (None, Some(name)) => {
                 let taken = ctx.service().codes_in_use(admin).await?;
-                code_from(&name, &taken).map(String::from).unwrap_or_default()
+                code_from(&name, &taken).map_or_default(String::from)
             }
             (None, None) => return Err(Failure::field("/description", "missing_field", "name it")),
         };

@@ -35,7 +35,7 @@ pub(super) fn kept(ctx: &PageContext, page: &str) -> String {
 
 pub(in crate::admin) fn link(ctx: &PageContext) -> Option<Html> {
     let page = month_page(ctx)?;
-    let anchor = rows::opened_in(&page).map(|id| format!("#{id}")).unwrap_or_default();
+    let anchor = rows::opened_in(&page).map_or_default(|id| format!("#{id}"));
     Some(
         html! { a.to-list href={ (page) (anchor) } { (icon("left")) (ctx.locale.t("statement")) } },
     )

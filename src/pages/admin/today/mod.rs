@@ -85,7 +85,7 @@ impl Params {
     fn pairs(&self) -> [(&'static str, String); 6] {
         [
             ("space", self.space.clone()),
-            ("date", self.date.map(|date| date.to_string()).unwrap_or_default()),
+            ("date", self.date.map_or_default(|date| date.to_string())),
             ("q", self.q.clone()),
             ("hall", self.hall.clone()),
             ("tab", self.tab.map_or("", Tab::name).to_owned()),

@@ -39,7 +39,7 @@ pub(super) fn section(screen: &TodayView<'_>) -> Html {
     let ctx = screen.ctx;
     let mut found = Vec::new();
     for listed in &screen.today.waits {
-        let name = listed.user.as_ref().map(|user| people::name(ctx, user)).unwrap_or_default();
+        let name = listed.user.as_ref().map_or_default(|user| people::name(ctx, user));
         let place = place(ctx, &screen.today, &listed.waiting.wait.wanted);
         if screen.search.matches(&[&name, &place]) {
             found.push(row(screen, listed, &name, &place));

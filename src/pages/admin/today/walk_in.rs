@@ -37,7 +37,7 @@ pub(super) fn form(screen: &TodayView<'_>, sent: Option<(&Form, &Problem)>) -> H
     let ctx = screen.ctx;
     let locale = &screen.ctx.locale;
     let problem = sent.map(|(_, problem)| problem);
-    let value = |name: &str| sent.map(|(form, _)| form.text(name)).unwrap_or_default();
+    let value = |name: &str| sent.map_or_default(|(form, _)| form.text(name));
 
     let name =
         Field::text("guest/name", locale.t("guest-name")).value(value("guest/name")).required(true);
@@ -105,7 +105,7 @@ pub(super) fn places(screen: &TodayView<'_>, sent: Option<(&Form, &Problem)>) ->
     let longest = std::iter::once((String::new(), locale.t("walk-in-longest")));
 
     let problem = sent.map(|(_, problem)| problem);
-    let value = |name: &str| sent.map(|(form, _)| form.text(name)).unwrap_or_default();
+    let value = |name: &str| sent.map_or_default(|(form, _)| form.text(name));
     let place = Field::select("place", locale.t("desk"), desks, &value("place"))
         .required(true)
         .errors_at("/desk")

@@ -426,7 +426,7 @@ async fn conflicts_page(
     let label = |id: &str| {
         let mut desks = when.day.desks.iter().map(|(desk, _)| desk);
         let desk = desks.find(|desk| desk.id.to_string() == id);
-        desk.map(|desk| desk.label.to_string()).unwrap_or_default()
+        desk.map_or_default(|desk| desk.label.to_string())
     };
     let lines = request.seats.iter().enumerate().map(|(number, seat)| {
         let pointer = format!("/seats/{number}/");
@@ -439,7 +439,7 @@ async fn conflicts_page(
             error: part
                 .map(|part| errors::of_part(&ctx.locale, part))
                 .or_else(|| error.map(|error| errors::field(&ctx.locale, error))),
-            alternatives: part.map(|part| part.alternatives.clone()).unwrap_or_default(),
+            alternatives: part.map_or_default(|part| part.alternatives.clone()),
         }
     });
     let lines: Vec<SeatLine> = lines.collect();

@@ -24,7 +24,7 @@ const SUCCESSOR: &str = "user";
 pub(super) fn form(ctx: &PageContext, id: SeriesId, sent: Option<(&Form, &Problem)>) -> Html {
     let locale = &ctx.locale;
     let sent = sent.filter(|(form, _)| form.has(SUCCESSOR));
-    let typed = sent.map(|(form, _)| form.text(SUCCESSOR)).unwrap_or_default();
+    let typed = sent.map_or_default(|(form, _)| form.text(SUCCESSOR));
     let label = locale.t("series-successor");
     let problem = sent.map(|(_, problem)| problem);
 

@@ -212,7 +212,7 @@ fn holiday_form(ctx: &PageContext, id: SeriesId, refused: Option<&Refused<'_>>) 
     let refused = refused.filter(|refused| refused.form.path().ends_with("/cancel"));
     let date = |name: &str, label: &str| {
         Field::input("date", name, ctx.locale.t(label))
-            .value(refused.map(|refused| refused.form.text(name)).unwrap_or_default())
+            .value(refused.map_or_default(|refused| refused.form.text(name)))
             .required(true)
             .show(ctx, refused.map(|refused| &refused.problem))
     };

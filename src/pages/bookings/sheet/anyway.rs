@@ -82,7 +82,7 @@ impl Sheet<'_> {
         let checked = service.check(&self.ctx.context, &order.caller, Consistency::LOCAL, &query);
 
         // A booking that the dry run refuses is refused when it is tried, too.
-        let displaced = checked.await.map(|checked| checked.value.displaced).unwrap_or_default();
+        let displaced = checked.await.map_or_default(|checked| checked.value.displaced);
         displaced.iter().any(|series| !self.form.all(DISPLACES).contains(&series.id.to_string()))
     }
 

@@ -199,7 +199,7 @@ impl Sheet<'_> {
             ("moving", old.shown.details.booking.id.to_string()),
             ("desk", wanted.desk.to_string()),
             ("starts_at", links::instant(wanted.starts_at)),
-            ("ends_at", wanted.ends_at.map(links::instant).unwrap_or_default()),
+            ("ends_at", wanted.ends_at.map_or_default(links::instant)),
             (BACK, self.form.text(BACK)),
         ];
         let path = format!("/spaces/{}/book", old.space.details.slug);

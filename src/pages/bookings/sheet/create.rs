@@ -108,7 +108,7 @@ impl Sheet<'_> {
 
         let mut form = self.form.clone();
         form.set("starts_at", links::instant(wanted.starts_at));
-        form.set("ends_at", wanted.ends_at.map(links::instant).unwrap_or_default());
+        form.set("ends_at", wanted.ends_at.map_or_default(links::instant));
         if let Some((desk, _)) =
             self.ctx.service().desk_with_space(self.ctx.viewer(), wanted.desk).await?
         {

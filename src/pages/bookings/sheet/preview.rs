@@ -72,7 +72,7 @@ impl Sheet<'_> {
         let mut preview = Preview::default();
         if self.every().is_some() {
             let series = self.wanted_series(first, zone).await.ok().flatten();
-            preview.dates = series.map(|series| self.dates_of(&series, zone)).unwrap_or_default();
+            preview.dates = series.map_or_default(|series| self.dates_of(&series, zone));
             preview.until_error = self.until_error(day.date, &preview.dates);
         }
         preview.fingerprint = self.fingerprint(desk.id, time, &preview.dates);

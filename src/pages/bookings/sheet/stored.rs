@@ -35,8 +35,8 @@ impl Sheet<'_> {
         let time = old.booking.charged();
         let date = dates::local_date(time.starts(), zone);
         let single = [
-            ("title", old.title.clone().map(String::from).unwrap_or_default()),
-            ("description", old.description.clone().map(String::from).unwrap_or_default()),
+            ("title", old.title.clone().map_or_default(String::from)),
+            ("description", old.description.clone().map_or_default(String::from)),
             ("desk", old.booking.desk.to_string()),
             ("date", date.to_string()),
             ("starts_at", ClockTime::of_start(time.starts(), zone).to_string()),

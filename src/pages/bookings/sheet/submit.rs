@@ -133,7 +133,7 @@ impl Sheet<'_> {
 
         let zone = &space.details.time_zone;
         let series = self.wanted_series(wanted, zone).await?;
-        let dates = series.map(|series| self.dates_of(&series, zone)).unwrap_or_default();
+        let dates = series.map_or_default(|series| self.dates_of(&series, zone));
         let from = wanted.starts_at;
         let time = TimeRange { from, to: wanted.ends_at.unwrap_or(from) };
 

@@ -205,7 +205,7 @@ impl Sheet<'_> {
 
     fn heading(&self, shown: &Shown) -> String {
         let locale = &self.ctx.locale;
-        let kind = shown.place.chosen.as_ref().map(|(desk, _)| desk.kind()).unwrap_or_default();
+        let kind = shown.place.chosen.as_ref().map_or_default(|(desk, _)| desk.kind());
         match (&self.old, self.opened_from) {
             (Some(_), _) => locale.t("sheet-title-change"),
             (None, OpenedFrom::Guest) if !shown.rights.may_host => locale.t("guest-book"),

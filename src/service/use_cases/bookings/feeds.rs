@@ -249,12 +249,10 @@ pub(crate) fn event_of(
     booking: &Booking,
     texts: impl IntoIterator<Item = String>,
 ) -> IcalEvent {
-    let label = query::desk(view.store, booking.desk)
-        .map(|desk| desk.label.to_string())
-        .unwrap_or_default();
+    let label = query::desk(view.store, booking.desk).map_or_default(|desk| desk.label.to_string());
     let space = query::space(view.store, booking.space);
     let address = space.as_ref().and_then(|space| space.details.address.cloned());
-    let space_name = space.map(|space| space.details.name.to_string()).unwrap_or_default();
+    let space_name = space.map_or_default(|space| space.details.name.to_string());
     let hall = query::hall(view.store, booking.hall).map(|hall| hall.name.to_string());
 
     let room = (booking.kind() == DeskKind::Room).then(|| label.clone());

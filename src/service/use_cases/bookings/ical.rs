@@ -217,7 +217,7 @@ impl IcalWriter {
             let length =
                 timestamp(event.interval.ends()).duration_since(timestamp(event.interval.starts()));
             self.local("DTEND", zone, first.saturating_add(length));
-            let end = until.map(|until| format!(";UNTIL={}", utc(until))).unwrap_or_default();
+            let end = until.map_or_default(|until| format!(";UNTIL={}", utc(until)));
             self.line("RRULE", &format!("{rule}{end}"));
             for at in skipped {
                 self.local("EXDATE", zone, *at);

@@ -97,7 +97,7 @@ fn scan(view: &ReadView<'_>, space: &Space) -> OutsideHours {
 
                 // Staff may have booked it anyway.
                 let booking = query::booking(view.store, taken.booking);
-                let overrides = booking.map(|booking| booking.overrides()).unwrap_or_default();
+                let overrides = booking.map_or_default(|booking| booking.overrides());
                 if schedule.is_open_despite(overrides, taken.interval) {
                     continue;
                 }

@@ -19,7 +19,7 @@ impl Service {
     /// quorum.
     pub fn local_branding(&self) -> Branding {
         let read = self.read_local(|view| query::branding(view.store));
-        read.map(|indexed| indexed.value).unwrap_or_default()
+        read.map_or_default(|indexed| indexed.value)
     }
 
     #[boxed]

@@ -123,7 +123,7 @@ impl Service {
     /// Returns this node's report, with the problems of its settings, its replica and its mail.
     pub fn own_report(&self, view: &ClusterView) -> NodeReport {
         let configurator = self.configurator.get();
-        let mut report = configurator.map(|configurator| configurator.report()).unwrap_or_default();
+        let mut report = configurator.map_or_default(|configurator| configurator.report());
         let problems = view.problems.iter();
         let problems = problems.map(|problem| (problem.kind.to_owned(), problem.message.clone()));
         report.problems.extend(problems);

@@ -105,7 +105,7 @@ fn write_row(
         Text(whole.item),
         Text(&Vec::from_iter(line.kinds.listed().map(DeskKind::name)).join(", ")),
         Text(whole.unit),
-        Date(&booking.map(|booking| booking.date.to_string()).unwrap_or_default()),
+        Date(&booking.map_or_default(|booking| booking.date.to_string())),
         Date(&start),
         Date(&end),
         Text(&text(place.map(|place| place.slug.as_str()).or(whole.space))),
@@ -117,10 +117,10 @@ fn write_row(
         Hundredths(Some(quantity)),
         Key(&text(code)),
         Text(&text(note)),
-        Date(&line.corrects.map(|month| month.to_string()).unwrap_or_default()),
-        Text(&booking.map(|booking| booking.booking.to_string()).unwrap_or_default()),
-        Date(&whole.from.map(|date| date.to_string()).unwrap_or_default()),
-        Date(&whole.until.map(|date| date.to_string()).unwrap_or_default()),
+        Date(&line.corrects.map_or_default(|month| month.to_string())),
+        Text(&booking.map_or_default(|booking| booking.booking.to_string())),
+        Date(&whole.from.map_or_default(|date| date.to_string())),
+        Date(&whole.until.map_or_default(|date| date.to_string())),
     ])
 }
 

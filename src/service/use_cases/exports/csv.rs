@@ -184,12 +184,12 @@ impl Csv {
     }
 
     pub fn optional(&mut self, number: Option<u64>) {
-        self.field(&number.map_or(String::new(), |number| number.to_string()));
+        self.field(&number.map_or_default(|number| number.to_string()));
     }
 
     /// Writes a number that is given in hundredths.
     pub fn hundredths(&mut self, number: Option<i64>) {
-        self.decimal(&number.map(decimal_text).unwrap_or_default());
+        self.decimal(&number.map_or_default(decimal_text));
     }
 
     /// Writes a number that has a decimal point. Where the separator is a semicolon, that becomes a

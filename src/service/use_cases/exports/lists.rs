@@ -29,7 +29,7 @@ pub(super) const PLAN: Heading<'_> = ("plan", 16);
 pub(super) const SPACE: Heading<'_> = ("space_slug", 16);
 
 pub(super) fn text(value: Option<impl ToString>) -> String {
-    value.map(|value| value.to_string()).unwrap_or_default()
+    value.map_or_default(|value| value.to_string())
 }
 
 /// Writes the header row.
@@ -249,7 +249,7 @@ fn names(
 ) -> [String; 6] {
     let booking = &details.booking;
     let user = query::user(view.store, booking.user);
-    let (email, name) = user.map(|user| (user.email, user.display_name)).unwrap_or_default();
+    let (email, name) = user.map_or_default(|user| (user.email, user.display_name));
     let guest = details.guest.as_ref().map(|guest| &guest.person);
     let unnamed = booking.is_guest().then(|| UNNAMED_GUEST.to_owned());
 

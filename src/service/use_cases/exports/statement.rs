@@ -39,8 +39,8 @@ pub(super) fn write(writer: &mut SpreadsheetWriter, statement: &Statement) -> Re
     for row in StatementRow::all(statement) {
         let kinds = Vec::from_iter(row.line.kinds.listed().map(DeskKind::name)).join(", ");
         let [from, until] =
-            [row.from, row.until].map(|date| date.map(|date| date.to_string()).unwrap_or_default());
-        let corrects = row.line.corrects.map(|month| month.to_string()).unwrap_or_default();
+            [row.from, row.until].map(|date| date.map_or_default(|date| date.to_string()));
+        let corrects = row.line.corrects.map_or_default(|month| month.to_string());
         let payer = row.payer.to_string();
         let note = row.note.unwrap_or_default();
         let names = [row.team, row.email, row.name, row.plan].map(Option::unwrap_or_default);

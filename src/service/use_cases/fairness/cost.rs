@@ -171,7 +171,7 @@ fn changed_booking(
 ) -> usize {
     let booking = query::booking(view.store, id);
     let listed =
-        booking.map_or_else(Vec::new, |booking| view.details(&booking, Actor::Operator).attendees);
+        booking.map_or_default(|booking| view.details(&booking, Actor::Operator).attendees);
 
     let people = people.unwrap_or_default();
     let is_new = |person: &&Person| listed.iter().all(|attendee| attendee.person != **person);

@@ -259,7 +259,7 @@ impl<R: RowResolver> ImportState<R> {
                         .service
                         .read_local(|view| preview::of_batch(view, &prepared.batch, index));
                     // The rows are stored, so a failed read must not fail the import.
-                    read.map(|indexed| indexed.value).unwrap_or_default()
+                    read.map_or_default(|indexed| indexed.value)
                 });
             }
 

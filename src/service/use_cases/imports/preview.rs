@@ -96,8 +96,7 @@ pub(super) fn of_batch(
             let booking = &rows[index].booking;
             let title = &rows[index].title;
             let user = query::user(view.store, booking.user);
-            let (email, name) =
-                user.map(|user| (user.email, user.display_name)).unwrap_or_default();
+            let (email, name) = user.map_or_default(|user| (user.email, user.display_name));
             let desk = query::desk(view.store, booking.desk);
             let hall = desk.as_ref().and_then(|desk| query::hall(view.store, desk.hall));
             let zone = query::space(view.store, *space).map(|space| space.details.time_zone);
@@ -136,7 +135,7 @@ fn listed(view: &ReadView<'_>, dates: &ImportedDates, field: Field) -> Option<St
         ListedPeriod {
             from: period.start.date,
             until: period.end.and_then(|end| end.date.previous()),
-            name: name.map(String::from).unwrap_or_default(),
+            name: name.map_or_default(String::from),
         }
     }));
     (!cell.is_empty()).then_some(cell)

@@ -58,7 +58,7 @@ pub(super) struct RowError {
 impl RowError {
     /// The error of a request whose fields are named as the columns are.
     pub(super) fn into_failure(self) -> Failure {
-        let pointer = self.field.map(|field| format!("/{}", field.name())).unwrap_or_default();
+        let pointer = self.field.map_or_default(|field| format!("/{}", field.name()));
         Failure::field(&pointer, "out_of_range", self.detail)
     }
 

@@ -83,7 +83,7 @@ impl TokenEmail {
             EmailKind::AddressChanged => ("address-changed", "/sign-in".to_owned()),
         };
 
-        let about = self.about.as_ref().map(|about| format!("\n\n{about}")).unwrap_or_default();
+        let about = self.about.as_ref().map_or_default(|about| format!("\n\n{about}"));
         self.render_link(id, public_url, &path, &[("about", &about)])
     }
 

@@ -33,7 +33,7 @@ impl Service {
             let logo = branding.logo.and_then(|id| self.image_in(view, id));
             Brand { branding, logo, legal_links: query::legal_links(view.store) }
         });
-        read.map(|indexed| indexed.value).unwrap_or_default()
+        read.map_or_default(|indexed| indexed.value)
     }
 }
 

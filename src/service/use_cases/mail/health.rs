@@ -191,7 +191,7 @@ impl MailHealth {
     /// emails of each, so that a bad one cannot hide the end of an outage.
     pub(crate) fn probe_rank(&self, id: &str, to: &str) -> (u64, bool) {
         let rank = |failing: &Failing| (failing.last_attempt, id <= failing.last_email.as_str());
-        self.failing.get(to).map(rank).unwrap_or_default()
+        self.failing.get(to).map_or_default(rank)
     }
 }
 

@@ -129,7 +129,7 @@ impl TokenSource {
         let unreachable = |error: reqwest::Error| {
             // The outer errors repeat the URL, and the innermost one says what happened.
             let cause = iter::successors(error.source(), |cause| (*cause).source()).last();
-            let cause = cause.map(ToString::to_string).unwrap_or_default();
+            let cause = cause.map_or_default(ToString::to_string);
             self.report(SmtpProblem::TokenUnreachable).quoting(&cause, &self.secrets)
         };
 

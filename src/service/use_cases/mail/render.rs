@@ -53,7 +53,7 @@ impl BookingEmail {
         // The plain text.
         let listed: String =
             rows.iter().map(|(name, value)| format!("{name}: {value}\n")).collect();
-        let link = self.link.as_ref().map(|link| format!("{open}: {link}\n\n")).unwrap_or_default();
+        let link = self.link.as_ref().map_or_default(|link| format!("{open}: {link}\n\n"));
         let text = format!("{greeting}\n\n{summary}\n\n{listed}\n{link}{footer}\n");
 
         // The same as HTML.

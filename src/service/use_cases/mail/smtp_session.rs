@@ -310,7 +310,7 @@ impl<'a> SmtpSession<'a> {
         error: &Error,
         classify: impl FnOnce(u16, &str) -> SendError,
     ) -> SmtpReport {
-        let text = causes(error).last().map(ToString::to_string).unwrap_or_default();
+        let text = causes(error).last().map_or_default(ToString::to_string);
 
         let Some(code) = error.status().map(u16::from) else {
             let problem = match error {

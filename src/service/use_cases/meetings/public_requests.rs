@@ -146,7 +146,7 @@ impl Service {
             let spaces = query::spaces(view.store, None, query::MAX_PAGE_ITEMS).items.into_iter();
             spaces.filter(|space| self.open_rooms(view, &space.id.to_string()).is_ok()).collect()
         });
-        read.map(|indexed| indexed.value).unwrap_or_default()
+        read.map_or_default(|indexed| indexed.value)
     }
 
     /// A space and its rooms that the public may ask for, by name. A space without any is not

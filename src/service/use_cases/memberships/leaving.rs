@@ -146,7 +146,7 @@ impl Service {
         self.replica.wait_applied(index, self.read_deadline()).await?;
         let cancelled = self.read_local(|view| {
             let last = leaving::last_change(view.store, user);
-            cancelled_by(view, &last.map(|last| last.endings).unwrap_or_default())
+            cancelled_by(view, &last.map_or_default(|last| last.endings))
         })?;
 
         for booking in cancelled.value.iter().filter(|booking| booking.local.date <= until) {

@@ -86,8 +86,7 @@ impl Present {
     /// The member's assignments of a desk, and the present and later ones of others.
     fn owners_of(&self, view: &ReadView<'_>, desk: DeskId) -> Vec<Term<UserId>> {
         let own = self.terms_at(desk).into_iter().map(|term| (self.user.id, term.period));
-        let mut others =
-            query::desk(view.store, desk).map(|it| it.assignments()).unwrap_or_default();
+        let mut others = query::desk(view.store, desk).map_or_default(|it| it.assignments());
         others.retain(|(owner, _)| *owner != self.user.id);
 
         own.chain(others).map(|(id, period)| Term { id, name: String::new(), period }).collect()

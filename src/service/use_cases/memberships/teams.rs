@@ -150,7 +150,7 @@ fn resolve(
     change.until.0 = change.until.if_different(old_dates.until.as_ref());
     change.customer_ref.0 =
         change.customer_ref.0.if_different(old.and_then(|old| old.customer_ref.as_ref()));
-    let old_paying = old.map(Team::paying_months).unwrap_or_default();
+    let old_paying = old.map_or_default(Team::paying_months);
     change.pays_for_members.take_if(|paying| old_paying.clone().changed(*paying) == old_paying);
     change.billing_email.0 =
         change.billing_email.0.if_different(old.and_then(|old| old.billing_email.as_ref()));

@@ -121,7 +121,7 @@ impl Comparison<'_> {
             let desk = query::desk(self.after.store, series.desk);
             AffectedSeries {
                 member: self.name(series.user),
-                desk: desk.map(|desk| desk.label.into()).unwrap_or_default(),
+                desk: desk.map_or_default(|desk| desk.label.into()),
                 ends: self.ends_earlier(&series),
                 series,
             }
@@ -135,7 +135,7 @@ impl Comparison<'_> {
     }
 
     fn name(&self, user: UserId) -> String {
-        query::user(self.after.store, user).map(|user| user.name().to_string()).unwrap_or_default()
+        query::user(self.after.store, user).map_or_default(|user| user.name().to_string())
     }
 }
 

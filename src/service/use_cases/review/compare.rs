@@ -149,8 +149,7 @@ impl<'a> Comparison<'a> {
         let months = self.months(payer, &eventful);
         let mut statements =
             months.iter().flat_map(|month| month.after.iter().chain(&month.before));
-        let name =
-            statements.next().map(|statement| statement.name().to_owned()).unwrap_or_default();
+        let name = statements.next().map_or_default(|statement| statement.name().to_owned());
         let mut change = PayerChange {
             payer,
             name,

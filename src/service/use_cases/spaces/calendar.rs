@@ -408,7 +408,7 @@ fn show_booking(view: &ReadView<'_>, booking: &Booking) -> CalendarBooking {
     // The title and the guest are in a record of their own, which most bookings do not have.
     let details = (booking.info.is_some() && (can_open || is_invited))
         .then(|| view.details(booking, caller.actor()));
-    let (title, guest) = details.map(|details| (details.title, details.guest)).unwrap_or_default();
+    let (title, guest) = details.map_or_default(|details| (details.title, details.guest));
 
     // Staff see every name. Members see it if its user has agreed to that, and the booking is
     // certain.

@@ -194,7 +194,7 @@ impl Service {
                 query::space_by_id_or_slug(view.store, space).ok_or(Failure::NotFound("space"))?;
             let halls = query::halls(view.store, space.id);
             let old = hall.map(|name| hall_named(&halls, name)).transpose()?;
-            let desks = old.map_or_else(Vec::new, |old| query::desks_of_hall(view.store, old));
+            let desks = old.map_or_default(|old| query::desks_of_hall(view.store, old));
 
             let mut floor = draft.clone();
             resolve_floor(&mut floor, &halls, old, &desks)?;

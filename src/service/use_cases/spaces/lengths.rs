@@ -46,9 +46,9 @@ impl Service {
         of_space: u16,
     ) -> u16 {
         let new = wanted.clone().over(stored).own_slot_minutes().unwrap_or(of_space);
-        let lengths = stored.map(|rules| rules.lengths).unwrap_or_default();
+        let lengths = stored.map_or_default(|rules| rules.lengths);
         self.settle(&mut wanted.lengths, lengths, [old.slot_minutes_in(stored), new]);
-        let stored_hours = stored.map(|rules| rules.hours_per_day).unwrap_or_default();
+        let stored_hours = stored.map_or_default(|rules| rules.hours_per_day);
         settle_daily_hours(&mut wanted.hours_per_day, stored_hours);
         new
     }
@@ -63,7 +63,7 @@ impl Service {
     ) {
         if let Some(limits) = wanted.room.as_mut().and_then(|room| room.limits.as_mut()) {
             let old = old.slot_minutes_in(stored.and_then(|desk| zones.get(&desk.zone?)));
-            let stored = stored.map(Desk::own_limits).unwrap_or_default();
+            let stored = stored.map_or_default(Desk::own_limits);
             self.settle(&mut limits.lengths, stored.lengths, [old, new]);
             settle_daily_hours(&mut limits.hours_per_day, stored.hours_per_day);
         }

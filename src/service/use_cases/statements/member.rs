@@ -70,7 +70,7 @@ impl Service {
 
             // This says for which days a fee is owed, and keeps the price list from a member.
             statement.apply_prices(PriceList::without_prices(view.store));
-            (statement, team.map(|team| people_of(view, team)).unwrap_or_default())
+            (statement, team.map_or_default(|team| people_of(view, team)))
         });
         let Indexed { value: (mut statement, mut colleagues), index } = first.await?;
 
@@ -130,7 +130,7 @@ impl Service {
         month: Month,
     ) -> Result<Vec<Row>, Failure> {
         let read = self.read_as_admin_at(admin, Consistency::LOCAL, |view| {
-            let rows = |figures: Option<PayerMonth>| figures.map(|it| it.rows).unwrap_or_default();
+            let rows = |figures: Option<PayerMonth>| figures.map_or_default(|it| it.rows);
             let then = rows(closed::payer_month(view.judged(), payer, month));
             let now = rows(closed::lines_now(view.judged(), payer, month));
 

@@ -200,13 +200,11 @@ impl Service {
         let visit = |view: &ReadView<'_>, booking: Booking| {
             if booking.has_no_host() {
                 let person = view.details(&booking, admin.actor()).guest.map(|guest| guest.person);
-                let contact = person
-                    .map(|person| Contact {
-                        name: Some(person.name),
-                        email: person.email,
-                        ..Contact::default()
-                    })
-                    .unwrap_or_default();
+                let contact = person.map_or_default(|person| Contact {
+                    name: Some(person.name),
+                    email: person.email,
+                    ..Contact::default()
+                });
                 let key = (
                     contact.name.clone().map(String::from),
                     contact.email.clone().map(String::from),

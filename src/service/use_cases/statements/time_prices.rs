@@ -44,7 +44,7 @@ impl Service {
     /// The currency of a month's amounts, in this node's state.
     pub fn currency_in(&self, month: Month) -> Currency {
         let read = self.read_local(|view| PriceList::without_prices(view.store).currency(month));
-        read.map(|read| read.value).unwrap_or_default()
+        read.map_or_default(|read| read.value)
     }
 }
 

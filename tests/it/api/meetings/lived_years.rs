@@ -342,8 +342,7 @@ impl Years {
             assert_eq!(by_api, expected, "the API for {name} in week {}", self.now);
 
             // An untrusted host's title does not reach an outsider.
-            let dates =
-                self.calendars.get(&email(name)).map(CalendarApp::occurrences).unwrap_or_default();
+            let dates = self.calendars.get(&email(name)).map_or_default(CalendarApp::occurrences);
             let shown =
                 Vec::from_iter(dates.iter().filter(|own| self.window().contains(&own.starts)));
             let starts = Vec::from_iter(shown.iter().map(|own| own.starts));

@@ -12,7 +12,7 @@ use crate::api::{
 async fn last_text(club: &Club, name: &str) -> String {
     let mut sent = club.emails().await;
     sent.retain(|it| it.to == email(name));
-    sent.pop().map(|it| it.text).unwrap_or_default()
+    sent.pop().map_or_default(|it| it.text)
 }
 
 #[tokio::test]

@@ -125,7 +125,7 @@ fn charge_late(
         let former_terms = Terms {
             team: Some(team),
             team_allowances: team_grant(store, team, month)
-                .map_or_else(Vec::new, |grant| grant.allowances),
+                .map_or_default(|grant| grant.allowances),
             ..terms.clone()
         };
         let mut former_budget = with_former_team(store, month, &former_terms, budget);
@@ -183,8 +183,7 @@ fn cover(
     days: &mut [DayToCharge],
 ) {
     for (team, key) in former_allowances(days, present) {
-        let granted =
-            team_grant(store, team, month).map_or_else(Vec::new, |grant| grant.allowances);
+        let granted = team_grant(store, team, month).map_or_default(|grant| grant.allowances);
         let Some(allowance) =
             granted.iter().find(|allowance| AllowanceKey::of(key.source, allowance) == key)
         else {

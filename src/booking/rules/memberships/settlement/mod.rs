@@ -82,7 +82,7 @@ pub fn terms(store: &dyn Store, user: UserId, month: Month) -> Terms {
 /// The terms that a member had in a month, whatever it was last charged by.
 pub(crate) fn terms_by_history(store: &dyn Store, user: UserId, month: Month) -> Terms {
     let user = keys::USER.get(store, user);
-    user.map_or_else(Terms::default, |user| Terms::of(store, &user, month))
+    user.map_or_default(|user| Terms::of(store, &user, month))
 }
 
 /// Settles a member's month. `edit` changes the list of the stored bookings, for a booking that is

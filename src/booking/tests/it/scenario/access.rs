@@ -159,9 +159,8 @@ impl Story {
             .email
             .as_ref()
             .map_or("anybody", |email| email.as_str().split('@').next().unwrap());
-        let used = invite
-            .used
-            .map_or(String::new(), |used| format!(", used by {}", self.name_of_user(used.by)));
+        let used =
+            invite.used.map_or_default(|used| format!(", used by {}", self.name_of_user(used.by)));
         format!(
             "i{} for {whom} as {} until {}{used}",
             number.unwrap() + 1,

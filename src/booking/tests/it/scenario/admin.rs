@@ -88,7 +88,7 @@ impl Story {
         draft.plan.width = line.small("width").unwrap_or(draft.plan.width);
         let zones = line.options.get("zones").copied();
         let zones: Vec<&str> = zones.into_iter().flat_map(|names| names.split(',')).collect();
-        let known = old.map_or_else(Vec::new, |hall| hall.zones);
+        let known = old.map_or_default(|hall| hall.zones);
         let zone = |name: &&str| ZoneDraft {
             id: known.iter().find(|zone| zone.name.as_str() == *name).map(|zone| zone.id),
             name: name.parse().unwrap(),
@@ -138,7 +138,7 @@ impl Story {
         for desk in query::desks_of_hall(&self.world.store, &hall) {
             let mut zones = hall.zones.iter();
             let zone = zones.find(|zone| Some(zone.id) == desk.zone);
-            let zone = zone.map_or(String::new(), |zone| format!("@{}", zone.name));
+            let zone = zone.map_or_default(|zone| format!("@{}", zone.name));
             let off = if desk.active { "" } else { "!" };
             write!(text, "\n{}{zone}{off} v{}", desk.label, desk.version).unwrap();
         }

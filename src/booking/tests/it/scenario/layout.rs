@@ -34,10 +34,8 @@ impl Story {
                 let hall = self.halls.get(name).copied();
                 let mut draft = hall_draft(name);
                 let old = hall.and_then(|id| query::hall(&self.world.store, id));
-                let zones = line
-                    .options
-                    .get("zones")
-                    .map_or(Vec::new(), |names| names.split(',').collect());
+                let zones: Vec<_> =
+                    line.options.get("zones").map_or_default(|names| names.split(',').collect());
                 draft.plan.width = line.small("width").unwrap_or(draft.plan.width);
                 draft.zones = zones
                     .into_iter()

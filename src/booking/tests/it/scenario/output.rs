@@ -256,8 +256,7 @@ impl Story {
             Outcome::User(user) => {
                 let email = user.email.as_ref().map_or("nobody", |email| email.as_str());
                 let role = self.show_role(user.role);
-                let name =
-                    user.display_name.as_ref().map_or(String::new(), |name| format!(" {name:?}"));
+                let name = user.display_name.as_ref().map_or_default(|name| format!(" {name:?}"));
                 let suspended = if user.is_active() { "" } else { " suspended" };
                 let verified = user.email_verified_at.map_or("", |_| " verified");
                 format!(
@@ -371,7 +370,7 @@ impl Story {
 
     fn show_block(&self, block: &Block) -> String {
         let reason = block.reason.as_ref();
-        let reason = reason.map_or(String::new(), |why| format!(" {why}"));
+        let reason = reason.map_or_default(|why| format!(" {why}"));
         format!(
             "{} {} {}{reason}",
             self.name_of_block(block.id),
@@ -427,7 +426,7 @@ impl Story {
         )
         .unwrap();
         let shown = |what: &str, at: Option<Instant>| {
-            at.map_or(String::new(), |at| format!(" {what} {}", show_time(at)))
+            at.map_or_default(|at| format!(" {what} {}", show_time(at)))
         };
         let came = shown("came", booking.checked_in_at);
         let missed = shown("released", booking.released_at);
@@ -460,7 +459,7 @@ impl Story {
             }
             Refusal::TooLateToCancel { minutes } => format!("{minutes} minutes"),
             Refusal::DeskBlocked { blocked, reason } => {
-                let reason = reason.as_ref().map_or(String::new(), |why| format!(" {why}"));
+                let reason = reason.as_ref().map_or_default(|why| format!(" {why}"));
                 format!("{}{reason}", show(*blocked))
             }
             Refusal::SlotFree { desk } => self.label(*desk),

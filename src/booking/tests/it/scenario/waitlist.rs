@@ -152,7 +152,7 @@ impl Story {
         });
         let desk = wanted.desk.map(|desk| self.label(desk));
         let what = desk.or(zone).unwrap_or(hall.name.as_str().to_owned());
-        let held = wait.held.map_or(String::new(), |held| {
+        let held = wait.held.map_or_default(|held| {
             format!(" held {} until {}", self.name_of(held.booking), show_time(held.until))
         });
         format!(

@@ -81,8 +81,8 @@ impl Story {
         let version = found.as_ref().map_or(0, |hook| hook.version);
         let ahead = line.number("ahead").unwrap_or(0);
         let mut to = MessageId::assigned(self.world.index + 1 + ahead, 0).number();
-        let again = found.as_ref().map_or(Vec::new(), |hook| hook.again.clone());
-        let wanted = found.map_or(Vec::new(), |hook| self.behind(&hook));
+        let again = found.as_ref().map_or_default(|hook| hook.again.clone());
+        let wanted = found.map_or_default(|hook| self.behind(&hook));
         let failed = line.options.get("trouble").map(|word| (trouble(word), 60_000));
         let take = line.small("take").unwrap_or(wanted.len());
         if failed.is_some()

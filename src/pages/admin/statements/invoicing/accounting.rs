@@ -87,7 +87,7 @@ pub(super) fn numbers_fold(ctx: &PageContext, prices: &Prices, sent: Sent<'_>) -
         Field::text("number_prefix", locale.t("numbers-prefix")).attribute("placeholder", "F-");
     let next =
         Field::text("next_number", locale.t("numbers-next")).attribute("inputmode", "numeric");
-    let saved_next = sequence.map(|sequence| sequence.next.to_string()).unwrap_or_default();
+    let saved_next = sequence.map_or_default(|sequence| sequence.next.to_string());
 
     let fields = html! {
         div.side-by-side {

@@ -32,7 +32,7 @@ const FIRST_MONTH: &str = "invoicing-first-month";
 
 /// The page, with the form of the currency open. `from` is the month that its change begins with.
 pub(in crate::admin::statements) fn terms_path(from: Option<Month>) -> String {
-    let from = from.map(|month| month.to_string()).unwrap_or_default();
+    let from = from.map_or_default(|month| month.to_string());
     rows::opened(&links::with_given(PATH, [("from", from)]), TERMS)
 }
 
@@ -105,7 +105,7 @@ pub(super) fn first_month_fold(ctx: &PageContext, prices: &Prices, sent: Sent<'_
         .required(true)
         .hint(locale.t("first-month-hint"))
         .refused_as(Code::MonthClosed);
-    let saved = first.map(|month| month.to_string()).unwrap_or_default();
+    let saved = first.map_or_default(|month| month.to_string());
     setting.show(html! { (state) }, &setting.draft().field(field, &saved))
 }
 

@@ -98,7 +98,7 @@ impl Filter {
 
     /// The link to a month with these filters.
     pub(in crate::admin::statements) fn link(&self, month: Month) -> String {
-        let payer = self.payer.map(|payer| payer.to_string()).unwrap_or_default();
+        let payer = self.payer.map_or_default(|payer| payer.to_string());
         let others = [("q", self.search.clone()), ("payer", payer)];
         links::with_given(PATH, self.hidden(month).into_iter().chain(others))
     }

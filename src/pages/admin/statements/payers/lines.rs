@@ -71,7 +71,7 @@ fn small_print_and_amount(locale: &Locale, statement: &Statement, line: &Line) -
 
 /// Such as "Rooms, correction of Feb 2027: −2 h".
 pub(in crate::admin::statements) fn correction_in_words(locale: &Locale, line: &Line) -> String {
-    let month = line.corrects.map(|month| month_name(locale, month)).unwrap_or_default();
+    let month = line.corrects.map_or_default(|month| month_name(locale, month));
     let with = [("line", lines::subject(locale, line).into()), ("month", month.into())];
     let subject = locale.t_with("review-correction", &with);
 

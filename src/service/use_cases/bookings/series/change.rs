@@ -352,7 +352,7 @@ fn prepare(
         || edit.title.alters(text.title.as_ref())
         || edit.description.alters(text.description.as_ref());
 
-    let bookings = query::series(view.store, id).map(|(_, all)| all).unwrap_or_default();
+    let bookings = query::series(view.store, id).map_or_default(|(_, all)| all);
     if edit.changes_bookings() {
         old.replace_awaited_bookings(from_date);
     }

@@ -47,7 +47,7 @@ impl Service {
             let with_label = |series: Series| {
                 let desk = series.intent.as_ref().map(|own| own.last_part().template.desk);
                 let desk = desk.and_then(|id| query::desk(view.store, id));
-                (series, desk.map(|desk| desk.label.into()).unwrap_or_default())
+                (series, desk.map_or_default(|desk| desk.label.into()))
             };
             all.into_iter().map(with_label).collect()
         })

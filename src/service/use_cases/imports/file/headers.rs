@@ -134,8 +134,7 @@ pub(super) fn columns(
             Some(field) => field.map(|field| (field, 0)),
             None => recognised.map(|(field, rank)| (field, rank + 1)),
         };
-        let mut remark =
-            meaning.map(|(field, _)| Remark::read(kind, field, remark)).unwrap_or_default();
+        let mut remark = meaning.map_or_default(|(field, _)| Remark::read(kind, field, remark));
         remark.is_unclear &= assigned(index).is_none();
 
         let penalty = usize::from(remark.is_unclear) * UNCLEAR_RANK;

@@ -5,7 +5,7 @@
 
 use mesto_booking::model::{
     Desk, Hall, Invalid, Limited, MAX_COMMAND_BYTES, MAX_DESKS_PER_COMMAND, MAX_DESKS_PER_HALL,
-    MAX_HALLS_PER_SPACE, RecordKind, ZoneRules,
+    MAX_HALLS_PER_SPACE, RecordKind,
 };
 use mesto_booking::values::{Added, HallId, SpaceId, ZoneId};
 use mesto_booking::{Command, Refusal};
@@ -100,7 +100,7 @@ fn hall_fits(
     stored: Option<&WholeSpace>,
     hall: Option<&Hall>,
 ) -> Result<bool, Refusal> {
-    let rules_of = |zone| stored.map_or_else(ZoneRules::default, |whole| whole.rules_of(zone));
+    let rules_of = |zone| stored.map_or_default(|whole| whole.rules_of(zone));
     let draft = plan.draft(hall, rules_of);
     // An unchanged hall is not proposed.
     if hall.zip(stored).is_some_and(|(hall, whole)| is_as_drafted(hall, whole, &draft)) {

@@ -282,7 +282,7 @@ impl Service {
 
         let old_details = stored.map_or(&details, |whole| &whole.space.details);
         let halls = stored.map_or(&[][..], |whole| &whole.halls);
-        let zones = stored.map(|whole| whole.zone_rules.clone()).unwrap_or_default();
+        let zones = stored.map_or_default(|whole| whole.zone_rules.clone());
         let resolved = resolve_halls(&plan.halls, halls)?;
 
         for (hall, named) in plan.halls.iter_mut().zip(&resolved) {

@@ -137,7 +137,7 @@ impl Facts {
 
         // The first booking is covered first. The year's offices book in different orders, so the
         // member's own allowance must not be shared between two payers, or a pass between two plans.
-        let first = days.first().map(|day| self.status(member, *day)).unwrap_or_default();
+        let first = days.first().map_or_default(|day| self.status(member, *day));
         let statuses: Vec<Status> = days.iter().map(|day| self.status(member, *day)).collect();
         let has_one_payer = statuses.iter().all(|status| status.is_in_team == first.is_in_team);
         let has_one_plan = statuses.iter().all(|status| status.plan == first.plan);
