@@ -89,7 +89,7 @@ impl FromStr for Address {
 }
 
 fn is_host(host: &str) -> bool {
-    if let Some(inner) = host.strip_prefix('[').and_then(|rest| rest.strip_suffix(']')) {
+    if let Some(inner) = host.strip_circumfix('[', ']') {
         return inner.parse::<Ipv6Addr>().is_ok();
     }
 

@@ -102,7 +102,7 @@ fn owners(processes: &BTreeMap<u64, u32>) -> HashMap<String, u64> {
         };
         for target in files.flatten().filter_map(|file| fs::read_link(file.path()).ok()) {
             let target = target.to_string_lossy();
-            let number = target.strip_prefix("socket:[").and_then(|rest| rest.strip_suffix(']'));
+            let number = target.strip_circumfix("socket:[", ']');
             if let Some(number) = number {
                 owners.insert(number.to_owned(), *node);
             }

@@ -64,7 +64,7 @@ pub fn waiting_router(kind: &'static str, cause: watch::Receiver<String>) -> Rou
 
 /// Whether this is the path of a probe, which is let through however busy the node is.
 pub(crate) fn is_probe(path: &str) -> bool {
-    let path = path.strip_prefix("/api/v1").unwrap_or(path);
+    let path = path.trim_prefix("/api/v1");
     matches!(path, "/livez" | "/readyz" | "/metrics")
 }
 

@@ -100,10 +100,9 @@ impl IfMatch {
 
         // Our tags are strong. A proxy that compresses responses makes them weak or adds a suffix,
         // with the same version.
-        let quoted = text.strip_prefix("W/").unwrap_or(text);
+        let quoted = text.trim_prefix("W/");
         let content = quoted
-            .strip_prefix('"')
-            .and_then(|rest| rest.strip_suffix('"'))
+            .strip_circumfix('"', '"')
             .filter(|content| !content.contains('"'))
             .ok_or_else(invalid)?;
 

@@ -41,7 +41,7 @@ pub(crate) fn without_coding(tag: &[u8]) -> &[u8] {
 fn next_tag(list: &[u8]) -> Option<(&[u8], &[u8])> {
     let begins = list.iter().position(|byte| !matches!(byte, b' ' | b'\t' | b','))?;
     let tag = &list[begins..];
-    let quoted = tag.strip_prefix(b"W/").unwrap_or(tag).strip_prefix(b"\"")?;
+    let quoted = tag.trim_prefix(b"W/").strip_prefix(b"\"")?;
     let ends = quoted.iter().position(|byte| *byte == b'"')?;
     Some((&quoted[..ends], &quoted[ends + 1..]))
 }

@@ -41,7 +41,7 @@ impl FromStr for Server {
                     _ => return Err("the scheme must be https:// or http://".to_owned()),
                 };
 
-                let rest = rest.strip_suffix('/').unwrap_or(rest);
+                let rest = rest.trim_suffix('/');
                 if rest.contains(['/', '?', '#', '@']) {
                     return Err("write only the scheme, the host and the port".to_owned());
                 }

@@ -163,7 +163,7 @@ fn addresses(entry: &str) -> (Vec<PastedAddress<'_>>, &str) {
         }
 
         let address = word.trim_matches(['\'', '‘', '’']).trim_end_matches('.');
-        let address = address.strip_prefix("mailto:").unwrap_or(address);
+        let address = address.trim_prefix("mailto:");
         let before = &entry[from..start];
         let is_bracketed = before.trim_end().ends_with('<');
 
@@ -211,7 +211,7 @@ fn name(text: &str) -> Option<String> {
     let is_edge = |character: char| character.is_whitespace() || ",\"“”<>".contains(character);
     let text = text.trim_start_matches(|character| is_edge(character) || ")]".contains(character));
     let text = text.trim_end_matches(|character| is_edge(character) || "([".contains(character));
-    let text = text.strip_prefix('\'').and_then(|rest| rest.strip_suffix('\'')).unwrap_or(text);
+    let text = text.strip_circumfix('\'', '\'').unwrap_or(text);
 
     let mut words = Vec::from_iter(text.split_whitespace());
     if words.first().is_some_and(|first| CONJUNCTIONS.split('|').any(|word| word == *first)) {

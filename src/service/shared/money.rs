@@ -115,7 +115,7 @@ pub fn parse_signed(pointer: &str, typed: &str, currency: Currency) -> Result<Am
 
     // The dash of `20.-` stands for no cents.
     let trailing = number.strip_suffix(MINUS).filter(|rest| rest.ends_with(char::is_numeric));
-    let bracketed = cleaned.strip_prefix('(').and_then(|rest| rest.strip_suffix(')'));
+    let bracketed = cleaned.strip_circumfix('(', ')');
     let size = match (bracketed, trailing) {
         (Some(inner), _) => inner.to_owned(),
         (None, Some(rest)) => format!("{before}{rest}"),

@@ -96,7 +96,7 @@ impl Drop for Dev {
 }
 
 fn last_leader(printed: &str) -> u16 {
-    let leader = |line: &str| line.strip_prefix("node ")?.strip_suffix(" leads")?.parse().ok();
+    let leader = |line: &str| line.strip_circumfix("node ", " leads")?.parse().ok();
     printed.lines().rev().find_map(leader).expect("a leader")
 }
 

@@ -226,7 +226,7 @@ impl Visit<'_> for Weaver<'_> {
         for field in &literal.fields {
             let (left, right) = range(field);
             let behind = self.source[right..to].trim_start();
-            let behind = behind.strip_prefix(',').unwrap_or(behind);
+            let behind = behind.trim_prefix(',');
             let without = format!("{}{behind}", &self.source[from..left]);
             let found = self.take(left, Genre::StructField).into_iter();
             all.extend(found.map(|it| (it.number, without.clone())));

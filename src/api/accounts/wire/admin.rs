@@ -126,7 +126,7 @@ pub struct NextTeamBody {
 /// Parses a month, written as `2027-03` or `2027-03-01`.
 fn first_of_month(fields: &mut Fields, pointer: &str, text: &str) -> Option<Month> {
     let text = text.trim();
-    let month = text.parse().or_else(|_| text.strip_suffix("-01").unwrap_or(text).parse());
+    let month = text.parse().or_else(|_| text.trim_suffix("-01").parse());
     if month.is_err() {
         let why = "it must be the first of a month, such as 2027-03-01; allowances are by month";
         fields.refuse(pointer, "malformed", why);

@@ -93,7 +93,7 @@ fn bad_field(pointer: &str, error: &serde_json::Error) -> Problem {
     if let Some(name) = name_after("unknown field `") {
         // The pointer may end with the field already.
         let segment = format!("/{}", escape(&name));
-        let parent = pointer.strip_suffix(&segment).unwrap_or(pointer);
+        let parent = pointer.trim_suffix(&segment);
         return Problem::field(
             &format!("{parent}{segment}"),
             "unknown_field",

@@ -43,9 +43,7 @@ pub(super) fn ends(period: &str) -> [String; 2] {
         return ["00:00", "24:00"].map(str::to_owned);
     }
 
-    let range = OPENERS
-        .into_iter()
-        .fold(period.as_str(), |text, word| text.strip_prefix(word).unwrap_or(text));
+    let range = OPENERS.into_iter().fold(period.as_str(), |text, word| text.trim_prefix(word));
     let (opens, closes) = JOINERS
         .into_iter()
         .find_map(|word| range.split_once(word))
@@ -149,7 +147,7 @@ fn split_am_pm(text: &str) -> (&str, Option<u16>) {
 
 /// Splits a time into the text of its hour and, if it has any, that of its minutes.
 fn split_hour_and_minutes(text: &str) -> Option<(&str, Option<&str>)> {
-    let digits = text.strip_suffix('h').unwrap_or(text);
+    let digits = text.trim_suffix('h');
     let parts: Vec<&str> = digits.split([':', '.', 'h']).collect();
     match parts[..] {
         [hour] if hour.len() <= 2 => Some((hour, None)),

@@ -62,7 +62,7 @@ impl FromStr for Color {
     type Err = NotAColor;
 
     fn from_str(text: &str) -> Result<Self, NotAColor> {
-        let hex = text.strip_prefix('#').unwrap_or(text);
+        let hex = text.trim_prefix('#');
         // A seventh digit is enough to know that the text is too long.
         let digits: Option<Vec<u8>> =
             hex.chars().map(|digit| u8::try_from(digit.to_digit(16)?).ok()).take(7).collect();

@@ -118,10 +118,7 @@ pub(super) fn token_url(tenant: &str) -> Option<String> {
 
 /// The inverse of [`token_url`].
 pub(super) fn tenant(token_url: &str) -> &str {
-    token_url
-        .strip_prefix(TOKEN_URL.0)
-        .and_then(|rest| rest.strip_suffix(TOKEN_URL.1))
-        .unwrap_or(token_url)
+    token_url.strip_circumfix(TOKEN_URL.0, TOKEN_URL.1).unwrap_or(token_url)
 }
 
 #[cfg(test)]

@@ -114,7 +114,7 @@ impl Params {
 
 /// The column that a `sort` parameter names. A leading `-` means descending, and is ignored here.
 fn column(sort: &str) -> Option<(&'static str, SortKey)> {
-    let name = sort.strip_prefix('-').unwrap_or(sort);
+    let name = sort.trim_prefix('-');
     COLUMNS.into_iter().find(|(own, _)| *own == name)
 }
 

@@ -157,7 +157,7 @@ impl Typed for MailDomain {
     const EXPECTED: Expected = Expected::Domain;
 
     fn canonical(text: String) -> Option<String> {
-        ascii_host(text.strip_prefix('@').unwrap_or(&text))
+        ascii_host(text.trim_prefix('@'))
     }
 }
 

@@ -33,7 +33,7 @@ impl PersonSearch {
         let typed = self.0.concat();
         let digits = String::from_iter(phone.chars().filter(char::is_ascii_digit));
         // A national number begins with a zero that the international one lacks.
-        typed.len() >= 4 && digits.contains(typed.strip_prefix('0').unwrap_or(&typed))
+        typed.len() >= 4 && digits.contains(typed.trim_prefix('0'))
     }
 
     /// Whether each word of the search starts a word of one of these texts.

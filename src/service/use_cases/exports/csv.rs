@@ -63,7 +63,7 @@ fn without_formulas(text: &str, cell_ends: &str) -> String {
 /// A cell without the apostrophes that [`Csv::name`] adds, or the `="007"` that other programs
 /// write for the same purpose.
 pub(crate) fn unguarded(cell: &str) -> Cow<'_, str> {
-    let quoted = cell.strip_prefix("=\"").and_then(|rest| rest.strip_suffix('"'));
+    let quoted = cell.strip_circumfix("=\"", '"');
     if let Some(text) = quoted.filter(|text| !text.contains('"')) {
         return text.into();
     }

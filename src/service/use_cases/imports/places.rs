@@ -237,8 +237,7 @@ impl Places {
         for (at, joiner) in joints.take(if depth == 0 { 0 } else { MAX_JOINTS }) {
             let left = location[..at].trim();
             let right = location[at + joiner.len()..].trim();
-            let right =
-                if joiner == "(" { right.strip_suffix(')').unwrap_or(right) } else { right };
+            let right = if joiner == "(" { right.trim_suffix(')') } else { right };
 
             for (name, rest) in [(left, right), (right, left)] {
                 let halls = self.halls.equal(name).iter().map(|(_, id)| Some(*id));

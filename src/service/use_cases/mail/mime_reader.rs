@@ -83,7 +83,7 @@ fn decoded_words(header: &str) -> String {
     let mut bytes = Vec::new();
     let mut follows_encoded = false;
     for (number, word) in header.split(' ').enumerate() {
-        let encoded = word.strip_prefix(WORD_START).and_then(|rest| rest.strip_suffix(WORD_END));
+        let encoded = word.strip_circumfix(WORD_START, WORD_END);
         let decoded = encoded.and_then(|encoded| BASE64_STANDARD.decode(encoded).ok());
 
         if number > 0 && !(follows_encoded && decoded.is_some()) {

@@ -71,7 +71,7 @@ pub fn could_ever_call(allowed: &[IpNetwork], url: &Url) -> bool {
 
 /// Whether a name leads to the machine itself wherever it is asked for (RFC 6761, section 6.3).
 fn is_this_machine(name: &str) -> bool {
-    let name = name.strip_suffix('.').unwrap_or(name);
+    let name = name.trim_suffix('.');
     name == "localhost" || name.ends_with(".localhost")
 }
 

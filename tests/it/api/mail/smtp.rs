@@ -198,7 +198,7 @@ pub(super) fn shown_subject(message: &str) -> String {
     let mut spaces = String::new();
     let mut after_encoded = false;
     for word in raw.expect("a subject").split(' ') {
-        let encoded = word.strip_prefix("=?utf-8?b?").and_then(|it| it.strip_suffix("?="));
+        let encoded = word.strip_circumfix("=?utf-8?b?", "?=");
         if !word.is_empty() {
             if !(after_encoded && encoded.is_some()) {
                 shown.push_str(&spaces);

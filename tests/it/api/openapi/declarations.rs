@@ -48,7 +48,7 @@ fn path_parameters_match_their_routes() {
 
     for (path, operations) in document["paths"].as_object().expect("paths") {
         let in_route: Vec<&str> =
-            path.split('/').filter_map(|part| part.strip_prefix('{')?.strip_suffix('}')).collect();
+            path.split('/').filter_map(|part| part.strip_circumfix('{', '}')).collect();
 
         for (method, operation) in operations.as_object().expect("operations") {
             let parameters = operation["parameters"].as_array().expect("parameters");

@@ -174,7 +174,7 @@ impl<'a> Check<'a> {
         }
 
         if let Some(reference) = &schema.reference {
-            let name = reference.strip_prefix("#/components/schemas/").unwrap_or(reference);
+            let name = reference.trim_prefix("#/components/schemas/");
             self.part(self.schemas.named(name), value, place, declared);
         }
         for part in &schema.all_of {

@@ -339,7 +339,7 @@ fn tokens(cell: &str) -> Option<Vec<DateToken>> {
             rest
         } else if first.is_alphabetic() {
             let (word, rest) = run(char::is_alphabetic);
-            let rest = rest.strip_prefix('.').unwrap_or(rest);
+            let rest = rest.trim_prefix('.');
             match word {
                 // German for "on", before a date.
                 "am" if tokens.is_empty() => {}

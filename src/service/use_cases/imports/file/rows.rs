@@ -386,7 +386,7 @@ impl Values<'_> {
             }
             Some(cell) => {
                 // Removes the quotes that `guest_cell` adds.
-                let unquoted = cell.strip_prefix('“').and_then(|rest| rest.strip_suffix('”'));
+                let unquoted = cell.strip_circumfix('“', '”');
                 (true, unquoted.filter(|name| is_no_name(name)).or(Some(cell)))
             }
             None => (false, None),

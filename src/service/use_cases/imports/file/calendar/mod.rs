@@ -22,7 +22,7 @@ const BEGINNING: &[u8] = b"BEGIN:VCALENDAR";
 const MAX_RULES: usize = 2_000;
 
 pub(super) fn is_calendar(bytes: &[u8]) -> bool {
-    let bytes = bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(bytes);
+    let bytes = bytes.trim_prefix("\u{feff}".as_bytes());
     let start = bytes.trim_ascii_start().get(..BEGINNING.len());
     start.is_some_and(|start| start.eq_ignore_ascii_case(BEGINNING))
 }
