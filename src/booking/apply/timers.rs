@@ -59,7 +59,7 @@ impl Applier<'_> {
 
         let next = keys::timer::first(self.store).map(|timer| timer.due);
         self.head.next_due = next;
-        if next.is_none_or(is_later) { Ok(()) } else { Err(Refusal::CatchingUp) }
+        next.is_none_or(is_later).ok_or(Refusal::CatchingUp)
     }
 
     fn fire(&mut self, timer: Timer) {

@@ -146,7 +146,7 @@ impl Registration {
             Registration::Invitation => Err(Closed::Invitation),
             Registration::Domains(domains) => {
                 let is_listed = domains.iter().any(|domain| email.is_of(domain));
-                if is_listed { Ok(()) } else { Err(Closed::Domain) }
+                is_listed.ok_or(Closed::Domain)
             }
         }
     }

@@ -199,7 +199,7 @@ fn check_name(name: &str, currency: Currency) -> Result<(), Problem> {
         return Ok(());
     };
     let is_meant = meant.iter().any(|other| other.eq_ignore_ascii_case(code));
-    if is_meant { Ok(()) } else { Err(Problem::OtherCurrency) }
+    is_meant.ok_or(Problem::OtherCurrency)
 }
 
 /// Parses a number that may have this many decimals.

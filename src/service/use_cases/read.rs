@@ -106,7 +106,7 @@ impl Service {
         if is_within(MAX_IDLE_STALENESS) {
             let _ = self.replica.read_barrier(bound).await;
         }
-        if is_within(bound) { Ok(()) } else { Err(ReadError::TooStale) }
+        is_within(bound).ok_or(ReadError::TooStale)
     }
 
     /// A linearizable read that requires the admin role in the state that it reads.

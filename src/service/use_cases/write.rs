@@ -259,7 +259,7 @@ impl Service {
             self.replica.read_barrier(self.read_deadline()).await?;
         }
 
-        if is_active() { Ok(()) } else { Err(Failure::UpgradePending(needed)) }
+        is_active().ok_or(Failure::UpgradePending(needed))
     }
 }
 

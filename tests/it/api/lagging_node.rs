@@ -157,7 +157,7 @@ impl Replica for Behind {
                 self.catch_up().await;
             }
             let applied = *self.own.applied().borrow();
-            (applied >= index).then_some(()).ok_or(ReadError::Timeout)
+            (applied >= index).ok_or(ReadError::Timeout)
         }
         .boxed()
     }

@@ -61,8 +61,7 @@ impl Configurator for Settings {
     ) -> BoxFuture<'a, Result<(), Vec<FieldError>>> {
         let lacks_tls =
             |it: &FieldError| SmtpProblem::of_report(&it.detail) == Some(SmtpProblem::Tls);
-        let pass =
-            move |errors: Vec<FieldError>| errors.iter().all(lacks_tls).then_some(()).ok_or(errors);
+        let pass = move |errors: Vec<FieldError>| errors.iter().all(lacks_tls).ok_or(errors);
         let checked = self.live.check(new, changed);
         checked.map(move |result| result.or_else(pass)).boxed()
     }

@@ -34,7 +34,7 @@ pub(in crate::apply) fn check_wrapped(store: &dyn Store, wrapped: &Wrapped) -> R
         return Err(Refusal::BadCommand);
     }
     let is_active = keys::DATA_KEY.get(store).is_some_and(|active| active.id == wrapped.key);
-    if is_active { Ok(()) } else { Err(Refusal::DataKeyChanged) }
+    is_active.ok_or(Refusal::DataKeyChanged)
 }
 
 impl Applier<'_> {

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use super::layout::Space;
 use super::{
     desk_kind::{DeskKind, MAX_CAPACITY, MIN_DESK_SIDE, Size},
-    layout::{FloorPlan, MAX_FEATURES, MAX_PLAN_SIDE, Point, check},
+    layout::{FloorPlan, MAX_FEATURES, MAX_PLAN_SIDE, Point},
     lengths::Lengths,
     removal::Archived,
     room::{Room, RoomChange, RoomLimits},
@@ -238,9 +238,9 @@ impl<Z> DeskDraft<Z> {
     }
 
     pub fn validate(&self, plan: &FloorPlan) -> Result<(), Invalid> {
-        check(plan.holds(self.at), Invalid::DeskPosition)?;
-        check(self.rotation_degrees < 360, Invalid::DeskRotation)?;
-        check(self.features.len() <= MAX_FEATURES, Invalid::DeskFeatures)?;
+        plan.holds(self.at).ok_or(Invalid::DeskPosition)?;
+        (self.rotation_degrees < 360).ok_or(Invalid::DeskRotation)?;
+        (self.features.len() <= MAX_FEATURES).ok_or(Invalid::DeskFeatures)?;
         self.spec.validate()
     }
 }

@@ -162,10 +162,9 @@ impl SpaceDetails {
     }
 
     pub fn validate(&self) -> Result<(), Invalid> {
-        check(
-            (MIN_SLOT_MINUTES..=MAX_SLOT_MINUTES).contains(&self.slot_minutes),
-            Invalid::SlotMinutes,
-        )?;
+        (MIN_SLOT_MINUTES..=MAX_SLOT_MINUTES)
+            .contains(&self.slot_minutes)
+            .ok_or(Invalid::SlotMinutes)?;
         check_closures(&self.closures)?;
         check_questions(self.questions(), self)?;
         check_size(self)?;
@@ -278,19 +277,19 @@ impl HallDraft {
     pub fn validate(&self) -> Result<(), Invalid> {
         let plan = &self.plan;
         let sides = 1..=MAX_PLAN_SIDE;
-        check(sides.contains(&plan.width) && sides.contains(&plan.height), Invalid::PlanSize)?;
-        check(plan.walls.len() <= MAX_WALLS, Invalid::Walls)?;
-        check(
-            plan.walls.iter().all(|wall| plan.holds(wall.from) && plan.holds(wall.to)),
-            Invalid::Walls,
-        )?;
-        check(plan.labels.len() <= MAX_PLAN_LABELS, Invalid::PlanLabels)?;
-        check(plan.labels.iter().all(|label| plan.holds(label.at)), Invalid::PlanLabels)?;
+        (sides.contains(&plan.width) && sides.contains(&plan.height)).ok_or(Invalid::PlanSize)?;
+        (plan.walls.len() <= MAX_WALLS).ok_or(Invalid::Walls)?;
+        plan.walls
+            .iter()
+            .all(|wall| plan.holds(wall.from) && plan.holds(wall.to))
+            .ok_or(Invalid::Walls)?;
+        (plan.labels.len() <= MAX_PLAN_LABELS).ok_or(Invalid::PlanLabels)?;
+        plan.labels.iter().all(|label| plan.holds(label.at)).ok_or(Invalid::PlanLabels)?;
 
-        check(self.zones.len() <= MAX_ZONES, Invalid::Zones)?;
+        (self.zones.len() <= MAX_ZONES).ok_or(Invalid::Zones)?;
         let names: BTreeSet<_> = self.zones.iter().map(|zone| &zone.name).collect();
-        check(names.len() == self.zones.len(), Invalid::Zones)?;
-        check(self.text_bytes() <= MAX_HALL_TEXT_BYTES, Invalid::HallText)?;
+        (names.len() == self.zones.len()).ok_or(Invalid::Zones)?;
+        (self.text_bytes() <= MAX_HALL_TEXT_BYTES).ok_or(Invalid::HallText)?;
         self.zones.iter().try_for_each(|zone| zone.rules.validate())
     }
 
@@ -320,24 +319,19 @@ pub struct FloorDraft {
 impl FloorDraft {
     pub fn validate(&self) -> Result<(), Invalid> {
         self.hall.validate()?;
-        check(self.desks.len() <= MAX_DESKS_PER_HALL, Invalid::FloorDesks)?;
+        (self.desks.len() <= MAX_DESKS_PER_HALL).ok_or(Invalid::FloorDesks)?;
 
         // No desk may be named twice.
         let mut seen = BTreeSet::new();
         let mut ids = self.desks.iter().filter_map(|desk| desk.id);
-        check(ids.all(|id| seen.insert(id)), Invalid::FloorDesks)?;
+        ids.all(|id| seen.insert(id)).ok_or(Invalid::FloorDesks)?;
 
         let zone_count = self.hall.zones.len();
         for desk in &self.desks {
             let has_valid_zone = desk.zone.is_none_or(|number| usize::from(number) < zone_count);
-            check(has_valid_zone, Invalid::Zones)?;
+            has_valid_zone.ok_or(Invalid::Zones)?;
             desk.validate(&self.hall.plan)?;
         }
         Ok(())
     }
-}
-
-/// Fails with `otherwise` unless the condition holds.
-pub(super) fn check(holds: bool, otherwise: Invalid) -> Result<(), Invalid> {
-    if holds { Ok(()) } else { Err(otherwise) }
 }

@@ -1,6 +1,6 @@
 //! Booking limits that an admin sets for a space, and the overrides of zones.
 
-use super::layout::{MAX_SLOT_MINUTES, MIN_SLOT_MINUTES, SpaceDetails, check};
+use super::layout::{MAX_SLOT_MINUTES, MIN_SLOT_MINUTES, SpaceDetails};
 use super::lengths::{Length, Lengths, fewest_slots, most_slots};
 use crate::model::meetings::question::{self, check_questions};
 use crate::model::{Invalid, Question};
@@ -189,17 +189,15 @@ impl Rules {
         let mut pairs = shortest.into_iter().zip(longest);
         let is_in_order = pairs.all(|(least, most)| most.is_none() || least <= most);
 
-        check(self.minimum_notice_minutes <= MAX_NOTICE_MINUTES, Invalid::MinimumNotice)?;
-        check(self.days_ahead <= MAX_DAYS_AHEAD, Invalid::DaysAhead)?;
-        check(!longest.contains(&Some(0)), Invalid::LongestSlots)?;
-        check(
-            self.guests_per_member.get() <= Some(MAX_GUESTS_PER_MEMBER),
-            Invalid::GuestsPerMember,
-        )?;
-        check(!shortest.contains(&Some(0)) && is_in_order, Invalid::ShortestSlots)?;
-        check(self.buffer_minutes <= MAX_BUFFER_MINUTES, Invalid::BufferMinutes)?;
-        check(self.cancel_notice_minutes <= MAX_NOTICE_MINUTES, Invalid::CancelNotice)?;
-        check(self.check_in.is_none_or(CheckIn::is_valid), Invalid::CheckIn)
+        (self.minimum_notice_minutes <= MAX_NOTICE_MINUTES).ok_or(Invalid::MinimumNotice)?;
+        (self.days_ahead <= MAX_DAYS_AHEAD).ok_or(Invalid::DaysAhead)?;
+        (!longest.contains(&Some(0))).ok_or(Invalid::LongestSlots)?;
+        (self.guests_per_member.get() <= Some(MAX_GUESTS_PER_MEMBER))
+            .ok_or(Invalid::GuestsPerMember)?;
+        (!shortest.contains(&Some(0)) && is_in_order).ok_or(Invalid::ShortestSlots)?;
+        (self.buffer_minutes <= MAX_BUFFER_MINUTES).ok_or(Invalid::BufferMinutes)?;
+        (self.cancel_notice_minutes <= MAX_NOTICE_MINUTES).ok_or(Invalid::CancelNotice)?;
+        self.check_in.is_none_or(CheckIn::is_valid).ok_or(Invalid::CheckIn)
     }
 }
 
@@ -347,7 +345,7 @@ pub fn check_closures(closures: &[Closure]) -> Result<(), Invalid> {
         return Err(Invalid::Closures);
     }
 
-    check(reasons_fit(closures), Invalid::ClosureReasons)
+    reasons_fit(closures).ok_or(Invalid::ClosureReasons)
 }
 
 fn reasons_fit(closures: &[Closure]) -> bool {
@@ -367,5 +365,5 @@ pub fn make_room(closures: &mut Vec<Closure>, today: LocalDate) {
 /// The limits of closures leave no room for the longer encoding of a record with newer fields.
 pub(super) fn check_size(record: &impl Serialize) -> Result<(), Invalid> {
     let is_newer = gate::KEEPS_LENGTHS.is_enabled(codec::format_of(&codec::encode(record)));
-    check(!is_newer || question::fits(record), Invalid::ClosureReasons)
+    (!is_newer || question::fits(record)).ok_or(Invalid::ClosureReasons)
 }

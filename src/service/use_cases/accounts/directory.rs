@@ -177,7 +177,7 @@ fn may_search(view: &ReadView<'_>, role: Role) -> bool {
 }
 
 pub(crate) fn require_directory(view: &ReadView<'_>) -> Result<(), Failure> {
-    if sees_members(view) { Ok(()) } else { Err(Failure::Forbidden) }
+    sees_members(view).ok_or(Failure::Forbidden)
 }
 
 /// The account with this id or email, for a caller who may open accounts.

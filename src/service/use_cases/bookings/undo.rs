@@ -253,5 +253,5 @@ fn check_may_restore(
     let may_restore = booking.cancelled_at.is_none()
         || caller.manages(booking.space)
         || query::events_of_entry(view.store, booking.index).any(is_own_cancellation);
-    if may_restore { Ok(()) } else { Err(Failure::Forbidden) }
+    may_restore.ok_or(Failure::Forbidden)
 }

@@ -83,7 +83,7 @@ impl Applier<'_> {
             .any(|listed| listed.attendee.user == Some(id) && listed.attendee.accepted.is_some());
 
         let is_willing = user.privacy().bookable_by_others && (is_teammate || has_accepted);
-        if is_willing { Ok(()) } else { Err(unknown) }
+        is_willing.ok_or(unknown)
     }
 
     fn drop_private_texts(&mut self, series: &Series, intent: &Intent, upcoming: &[Booking]) {

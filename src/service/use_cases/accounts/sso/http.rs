@@ -44,7 +44,7 @@ impl Http {
     /// is not.
     pub(super) fn check(&self, url: &Url) -> Result<(), HttpError> {
         let is_allowed = is_secure(url) && (self.is_loopback_issuer || !is_loopback(url));
-        if is_allowed { Ok(()) } else { Err(HttpError::Insecure) }
+        is_allowed.ok_or(HttpError::Insecure)
     }
 
     async fn send(&self, request: HttpRequest) -> Result<HttpResponse, HttpError> {
