@@ -24,7 +24,7 @@ pub(super) struct DirectoryStore(pub(super) PathBuf);
 /// Creates a folder and its parents, durably and for this user only.
 pub(super) fn create_folder(path: &Path) -> io::Result<()> {
     if let Some(parent) = path.parent()
-        && !parent.as_os_str().is_empty()
+        && !parent.is_empty()
         && !parent.exists()
     {
         create_folder(parent)?;

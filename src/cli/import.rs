@@ -141,7 +141,7 @@ fn read(path: &Path) -> anyhow::Result<Bytes> {
 }
 
 /// Draws a bar, or writes a line now and then, until it is dropped.
-async fn show_progress(client: &Client, node: &Address) -> std::convert::Infallible {
+async fn show_progress(client: &Client, node: &Address) -> ! {
     let bar = progress::rows("importing");
     let mut written = Instant::now();
     let path = format!("{PATH}?consistency=local");

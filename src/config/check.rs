@@ -131,7 +131,7 @@ fn backup(config: &Config, found: &mut Problems) {
         let in_data = config.nodes.iter().any(|node| to.starts_with(&node.data));
         found.unless(!in_data, "backup.to", "must not be inside a node's data directory");
         found.unless(
-            !to.as_os_str().is_empty(),
+            !to.is_empty(),
             "backup.to",
             "is empty; leave it out to turn continuous backup off",
         );

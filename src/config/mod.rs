@@ -184,7 +184,7 @@ impl Config {
         let name = path.display().to_string();
         let text =
             read_text(path).map_err(|source| ConfigError::Read { path: name.clone(), source })?;
-        let directory = path.parent().filter(|parent| !parent.as_os_str().is_empty());
+        let directory = path.parent().filter(|parent| !parent.is_empty());
         let config = Self::parse(&text, &name, directory.unwrap_or_else(|| Path::new(".")))?;
         Ok((config, text))
     }

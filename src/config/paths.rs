@@ -24,7 +24,7 @@ pub(super) fn resolve_all(config: &mut Config, directory: &Path) -> Vec<ConfigPr
         ("tls.key_file", config.tls.key_file.as_mut()),
         ("tls.acme_ca_file", config.tls.acme_ca_file.as_mut()),
         ("mail.spool", config.mail.spool.as_mut()),
-        ("backup.to", archive.filter(|to| !Location::is_url(to) && !to.as_os_str().is_empty())),
+        ("backup.to", archive.filter(|to| !Location::is_url(to) && !to.is_empty())),
     ];
     let others = others.into_iter().filter_map(|(key, path)| Some((key.to_owned(), path?)));
 

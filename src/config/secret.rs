@@ -216,7 +216,7 @@ pub fn write_private_file(path: &Path, text: &str) -> anyhow::Result<()> {
 }
 
 pub(super) fn folder_of(path: &Path) -> &Path {
-    let parent = path.parent().filter(|parent| !parent.as_os_str().is_empty());
+    let parent = path.parent().filter(|parent| !parent.is_empty());
     parent.unwrap_or(Path::new("."))
 }
 

@@ -500,7 +500,7 @@ fn parents_to_sync(path: &Path) -> Vec<&Path> {
     for parent in path.ancestors().skip(1) {
         // The parent of a bare relative name is the working directory. A service may have no right
         // to read that, so it is synced only if it gains a name.
-        if parent.as_os_str().is_empty() {
+        if parent.is_empty() {
             if !path.exists() {
                 parents.push(Path::new("."));
             }

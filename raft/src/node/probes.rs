@@ -199,7 +199,7 @@ impl Inner {
 
     /// Tells the other voters for as long as the disk hangs. A follower writes small appends on the
     /// consensus thread, so a hung disk can silence it. This runs on another thread.
-    pub(super) async fn announce_hung_disk(&self) -> std::convert::Infallible {
+    pub(super) async fn announce_hung_disk(&self) -> ! {
         loop {
             self.tick(HUNG_DISK_INTERVAL).await;
             if self.probes.lock().has_hung_disk() {

@@ -1,6 +1,6 @@
 //! Live changes of a space, as a stream of server-sent events (SSE).
 
-use std::{convert::Infallible, sync::Arc, time::Duration};
+use std::{sync::Arc, time::Duration};
 
 use axum::{
     extract::State,
@@ -105,14 +105,14 @@ pub async fn stream(
     let stream = subscription.items().map(move |item| {
         // Moves the permit into the closure, so that it is held for as long as the stream lives.
         let _permit = &permit;
-        Ok::<Event, Infallible>(show_item(&item, &zone))
+        Ok::<Event, !>(show_item(&item, &zone))
     });
     let keep_alive = Duration::from_millis(app.service.limits().event_keep_alive_ms);
     Ok(sse(stream, keep_alive))
 }
 
 fn sse(
-    stream: impl Stream<Item = Result<Event, Infallible>> + Send + 'static,
+    stream: impl Stream<Item = Result<Event, !>> + Send + 'static,
     keep_alive: Duration,
 ) -> Response {
     let events =

@@ -5,7 +5,6 @@
 mod directory;
 mod nodes;
 
-use std::convert::Infallible;
 use std::path::PathBuf;
 use std::process::ExitCode;
 use std::time::Duration;
@@ -157,7 +156,7 @@ fn greet(directory: &DevDirectory, nodes: &mut Nodes<'_>, has_example: bool) -> 
 
 /// Prints each new leader. The highest term decides, because a leader that is cut off takes itself
 /// for one.
-async fn report_leaders(client: &Client, config: &Config) -> Infallible {
+async fn report_leaders(client: &Client, config: &Config) -> ! {
     let mut reported_term = None;
     loop {
         for node in &config.nodes {

@@ -3,7 +3,7 @@
 //! A sign-in on the pages stores only these two names as the session's label. Sessions from the API
 //! and from earlier releases have the beginning of a `User-Agent` there, so both forms are read.
 
-use std::{convert::Infallible, sync::Arc};
+use std::sync::Arc;
 
 use axum::{
     extract::FromRequestParts,
@@ -70,9 +70,9 @@ impl Browser {
 }
 
 impl FromRequestParts<Arc<App>> for Browser {
-    type Rejection = Infallible;
+    type Rejection = !;
 
-    async fn from_request_parts(parts: &mut Parts, _app: &Arc<App>) -> Result<Self, Infallible> {
+    async fn from_request_parts(parts: &mut Parts, _app: &Arc<App>) -> Result<Self, !> {
         let sent = parts.headers.get(header::USER_AGENT);
         Ok(Self::of(sent.and_then(|value| value.to_str().ok()).unwrap_or_default()))
     }

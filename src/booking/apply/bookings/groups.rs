@@ -15,7 +15,6 @@ use crate::rules::statements::amounts;
 use crate::store::keys;
 use crate::store::lookups::is_stranger;
 use crate::values::{Amount, GroupId, Since, SpaceId, UserId, gate};
-use std::convert::Infallible;
 
 impl Applier<'_> {
     /// Books several desks of one space for the same time, all or none.
@@ -135,7 +134,7 @@ impl Applier<'_> {
         // The closure always fails, so none of its bookings is kept.
         let Err(refusal) = self.atomically(|applier| {
             applier.book_parts(space, &parts, &Draft::default())?;
-            Err::<Infallible, _>(refusal)
+            Err::<!, _>(refusal)
         });
         refusal
     }
