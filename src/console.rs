@@ -8,6 +8,7 @@
 use std::backtrace::{Backtrace, BacktraceStatus};
 use std::fs::File;
 use std::io::{self, ErrorKind, Write as _};
+use std::mem::DropGuard;
 use std::os::fd::{AsFd as _, BorrowedFd};
 use std::os::unix::fs::MetadataExt as _;
 use std::panic::PanicHookInfo;
@@ -147,13 +148,9 @@ fn flush_within(timeout: Duration) {
     }
 }
 
-/// Calls [`flush`] when it is dropped, which a panic does too.
-pub(crate) struct FlushOnDrop;
-
-impl Drop for FlushOnDrop {
-    fn drop(&mut self) {
-        flush();
-    }
+/// Calls [`flush`] when the result is dropped, which a panic does too.
+pub(crate) fn flush_on_drop() -> DropGuard<(), impl FnOnce(())> {
+    DropGuard::new((), |()| flush())
 }
 
 /// How many lines were dropped since the process started.
@@ -262,7 +259,7 @@ mod tests {
             unblock().expect("two threads");
             std::panic::set_hook(Box::new(write_panic));
             let _ = std::panic::catch_unwind(|| {
-                let _flush = FlushOnDrop;
+                let _flush = flush_on_drop();
                 for _ in 0..20_000 {
                     write_output(b"one of many\n");
                 }

@@ -1,6 +1,7 @@
 //! `mesto config` and `mesto mail`: the cluster's stored settings, and a test of its mail server.
 
 use std::io::{self, BufRead as _, IsTerminal as _};
+use std::mem::DropGuard;
 use std::process::{Command, ExitStatus};
 
 use anyhow::{Context as _, bail, ensure};
@@ -232,7 +233,7 @@ fn read_line(key: &str) -> anyhow::Result<String> {
     let stdin = io::stdin();
     let _no_echo = if stdin.is_terminal() {
         print_error(&format!("{key}:"));
-        if ConfigSecret::of_key(key).is_some() { NoEcho::new() } else { None }
+        if ConfigSecret::of_key(key).is_some() { turn_off_echo() } else { None }
     } else {
         None
     };
@@ -246,20 +247,10 @@ fn read_line(key: &str) -> anyhow::Result<String> {
     Ok(line.to_owned())
 }
 
-/// Turns off the terminal's echo until it is dropped.
-struct NoEcho;
-
-impl NoEcho {
-    fn new() -> Option<Self> {
-        let status = Command::new("stty").arg("-echo").status();
-        status.ok().filter(ExitStatus::success).map(|_| Self)
-    }
-}
-
-impl Drop for NoEcho {
-    fn drop(&mut self) {
-        let _ = Command::new("stty").arg("echo").status();
-    }
+/// Turns off the terminal's echo until the result is dropped.
+fn turn_off_echo() -> Option<DropGuard<(), impl FnOnce(())>> {
+    Command::new("stty").arg("-echo").status().ok().filter(ExitStatus::success)?;
+    Some(DropGuard::new((), |()| drop(Command::new("stty").arg("echo").status())))
 }
 
 /// Returns the body of a successful response. Otherwise the error has one line for each invalid

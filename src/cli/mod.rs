@@ -241,7 +241,7 @@ struct DemoArgs {
 /// Parses the process's arguments, runs the command and returns the exit code.
 pub fn run() -> ExitCode {
     set_panic_hook();
-    let _flush = console::FlushOnDrop;
+    let _flush = console::flush_on_drop();
 
     let line = CommandLine::parse();
     let opens_store = matches!(

@@ -17,7 +17,8 @@
 
 use std::fmt;
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::mem::DropGuard;
+use std::path::Path;
 use std::sync::Arc;
 
 use crate::data_dir::{check_belongs, database_path, is_unfinished, lock, snapshots_path};
@@ -141,27 +142,20 @@ pub fn verify_with(
     if let Some(part) = DiskEngine::missing(&database) {
         report.damages.push(format!("{} is missing", database.join(part).display()));
     } else {
-        let temp = TempCopy(path.join(TEMP_NAME));
-        remove_directory(&temp.0)?;
-        copy_directory(&database, &temp.0)?;
-        check_database(&temp.0, marker, &mut report, visit);
+        // The copy is removed however the check ends, because it may be what has filled the disk.
+        let copy = DropGuard::new(path.join(TEMP_NAME), |copy| {
+            if let Err(error) = remove_directory(&copy) {
+                tracing::warn!(%error, "a copy was left behind");
+            }
+        });
+        remove_directory(&copy)?;
+        copy_directory(&database, &copy)?;
+        check_database(&copy, marker, &mut report, visit);
     }
 
     check_snapshots(&snapshots_path(path), &mut report)?;
     check_reach(&mut report);
     Ok(report)
-}
-
-/// The copy of the database. It is removed however the check ends, because it may be what has
-/// filled the disk.
-struct TempCopy(PathBuf);
-
-impl Drop for TempCopy {
-    fn drop(&mut self) {
-        if let Err(error) = remove_directory(&self.0) {
-            tracing::warn!(%error, "a copy was left behind");
-        }
-    }
 }
 
 /// Opens, checks and closes the `copy` of the database, and reports each error or panic as damage.

@@ -1,5 +1,6 @@
 //! The log writer (group commit): writes all queued changes, syncs once, and notifies each caller.
 
+use std::mem::DropGuard;
 use std::sync::Arc;
 
 use super::chunk::{self, decode, index_of, key};
@@ -38,18 +39,6 @@ struct WrittenGroup {
     needs_flush: bool,
 }
 
-/// Takes the writer out of [`Shared`] and drops it when [`LogWriter::run`] ends.
-struct WriterGuard<'a>(&'a Shared);
-
-impl Drop for WriterGuard<'_> {
-    fn drop(&mut self) {
-        // Dropping the writer calls the waiting callers back, so it happens after the lock is
-        // released.
-        let writer = self.0.writer.lock().take();
-        drop(writer);
-    }
-}
-
 impl Drop for LogWriter {
     fn drop(&mut self) {
         let dones = self.written.take().map(|group| group.dones);
@@ -83,7 +72,12 @@ impl LogWriter {
         // function ends, even by a panic, so that no caller waits for ever.
         let shared = Arc::clone(&self.shared);
         *shared.writer.lock() = Some(self);
-        let _guard = WriterGuard(&shared);
+        let _guard = DropGuard::new(&shared, |shared| {
+            // Dropping the writer calls the waiting callers back, so it happens after the lock is
+            // released.
+            let writer = shared.writer.lock().take();
+            drop(writer);
+        });
 
         loop {
             // The writer's lock is held for one step only, and not while this thread sleeps.
