@@ -204,6 +204,13 @@ fn elections_must_leave_room_for_heartbeats() {
 }
 
 #[test]
+fn an_underscore_in_the_senders_domain_is_named() {
+    let config = format!("{ONE_NODE}\n[mail]\nfrom = \"mesto@my_host\"");
+    let error = parse(&config).expect_err("it is no domain of email").to_string();
+    assert!(error.contains("mail.from") && error.contains("underscore"), "{error}");
+}
+
+#[test]
 fn nodes_must_be_distinct() {
     let two = |id: u64, http: &str, peer: &str, data: &str| {
         parse(&format!(

@@ -107,6 +107,13 @@ mod tests {
         assert!(forget("mesto", false).to_str().is_ok_and(|line| line.contains("Max-Age=0")));
     }
 
+    /// A room's display renews the cookie that it was sent, whatever that holds.
+    #[test]
+    fn a_sent_value_outside_ascii_can_be_set_again() {
+        let line = set("mesto", "место", 60, false);
+        assert!(line.as_bytes().starts_with("mesto=место; ".as_bytes()));
+    }
+
     #[test]
     fn x_forwarded_proto_counts_only_when_trusted() {
         let https = headers("x-forwarded-proto", "https");
