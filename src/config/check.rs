@@ -328,7 +328,7 @@ fn mail(config: &Config, found: &mut Problems) {
     found.unless(
         from.len() <= 320 && !from.contains(char::is_control) && from.parse().is_ok_and(is_sender),
         "mail.from",
-        "must be an address such as `Mesto <mesto@example.com>`, in ASCII before the @",
+        "must be an address such as `Mesto <mesto@example.com>`, in ASCII before the @, and with no underscore after it",
     );
 
     let url = config.mail.public_url.as_deref();

@@ -59,13 +59,14 @@ pub(crate) fn is_secure(headers: &HeaderMap, setting: SecureCookies) -> bool {
     }
 }
 
-/// A `Set-Cookie` line. The value is ours, so it holds nothing that a cookie may not.
+/// A `Set-Cookie` line. The value is ours or was sent as a cookie, so it holds nothing that a
+/// header may not.
 pub(crate) fn set(name: &str, value: &str, max_age_s: u64, secure: bool) -> HeaderValue {
     let (prefix, attribute) = if secure { (PREFIX, "; Secure") } else { ("", "") };
     let line = format!(
         "{prefix}{name}={value}; Path=/; Max-Age={max_age_s}; HttpOnly; SameSite=Lax{attribute}"
     );
-    HeaderValue::try_from(line).expect("names and values of our cookies are visible ASCII")
+    HeaderValue::from_bytes(line.as_bytes()).expect("a cookie has no control characters")
 }
 
 /// The line that makes a browser forget a cookie.
