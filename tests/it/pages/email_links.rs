@@ -14,6 +14,7 @@ async fn forgotten_password_is_reset_from_the_sign_in_page() {
     let page = browser.open("/sign-in").await;
     assert!(!page.links("/password-reset").is_empty(), "{}", page.text);
     let page = browser.open("/password-reset").await;
+    assert!(page.text.contains("<title>New password"), "{}", page.text);
     let form = page.form("/password-reset").fill("email", "anna@example.com");
     let sent = browser.submit(&form).await;
     assert_eq!(sent.status, StatusCode::OK, "{}", sent.text);
