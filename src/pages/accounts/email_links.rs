@@ -35,6 +35,10 @@ use crate::{
     },
 };
 
+/// The messages that title the pages of each kind of link.
+const RESET_TITLE: &str = "password-new";
+const VERIFICATION_TITLE: &str = "email-verify";
+
 /// The token of an email's link.
 fn token_of(query: Option<&str>) -> Option<String> {
     let mut pairs = form_urlencoded::parse(query.unwrap_or("").as_bytes());
@@ -80,7 +84,7 @@ pub(crate) async fn password_form(ctx: PageContext, RawQuery(query): RawQuery) -
             None => forgotten_form(&ctx, "", Some(&dead_link())),
         },
     };
-    Ok(page(&ctx, main, None))
+    Ok(page(&ctx, RESET_TITLE, main, None))
 }
 
 /// Sends a reset email, or sets the new password.
@@ -111,7 +115,8 @@ async fn set_password(
         Code::TokenInvalid => forgotten_form(ctx, "", Some(problem)),
         _ => new_password_form(ctx, token, link.as_ref(), show_on_plan, Some(problem)),
     };
-    let finish = |outcome| result_page(ctx, outcome, "password-reset-done", form_again);
+    let finish =
+        |outcome| result_page(ctx, outcome, RESET_TITLE, "password-reset-done", form_again);
 
     let body = PasswordResetBody { token: token.to_owned(), password: form.text("password") };
     let (token, password) = match body.parse() {
@@ -156,7 +161,7 @@ async fn send_reset_email(ctx: &PageContext, address: IpAddr, form: &Form) -> Pa
 
     let form_again =
         |ctx: &PageContext, problem: &Problem| forgotten_form(ctx, &typed, Some(problem));
-    result_page(ctx, sent, "password-reset-sent", form_again)
+    result_page(ctx, sent, RESET_TITLE, "password-reset-sent", form_again)
 }
 
 /// Shows the button that verifies an address, or confirms a change of address, by an email's token.
@@ -175,7 +180,7 @@ pub(crate) async fn address_form(ctx: PageContext, RawQuery(query): RawQuery) ->
         Some(lead) => verification_form(&ctx, &token, Some(lead), None),
         None => dead_verification(&ctx, is_verified(&ctx).await),
     };
-    Ok(page(&ctx, main, None))
+    Ok(page(&ctx, VERIFICATION_TITLE, main, None))
 }
 
 /// Whether the visitor is signed in, with a verified address.
@@ -262,7 +267,7 @@ pub(crate) async fn address(
         Code::TokenInvalid => dead_verification(ctx, is_verified),
         _ => verification_form(ctx, &token, None, Some(problem)),
     };
-    result_page(&ctx, verified, "email-verification-done", form_again)
+    result_page(&ctx, verified, VERIFICATION_TITLE, "email-verification-done", form_again)
 }
 
 /// Sends a verification email to the signed-in user.
@@ -276,13 +281,14 @@ pub(crate) async fn ask_for_verification(ctx: PageContext, form: Form) -> PageRe
             section.narrow { h1 { (ctx.locale.t("email-verify")) } (alert(ctx, Some(problem))) }
         }
     };
-    result_page(&ctx, sent, "email-verification-sent", form_again)
+    result_page(&ctx, sent, VERIFICATION_TITLE, "email-verification-sent", form_again)
 }
 
 /// Shows the message `done` after a success, and `form_again` after a problem with the form.
 fn result_page(
     ctx: &PageContext,
     outcome: Result<u64, Failure>,
+    title: &str,
     done: &str,
     form_again: impl Fn(&PageContext, &Problem) -> Html,
 ) -> PageResult {
@@ -299,7 +305,7 @@ fn result_page(
                     (success_message(ctx, done))
                 }
             };
-            return Ok(page(ctx, main, None));
+            return Ok(page(ctx, title, main, None));
         }
         Err(failure) => Problem::from(failure),
     };
@@ -314,14 +320,14 @@ fn result_page(
             | Code::EmailDomainRefused
     );
     if is_about_the_form {
-        Ok(page(ctx, form_again(ctx, &problem), Some(&problem)))
+        Ok(page(ctx, title, form_again(ctx, &problem), Some(&problem)))
     } else {
         Err(problem.into())
     }
 }
 
-fn page(ctx: &PageContext, main: Html, problem: Option<&Problem>) -> Response<Body> {
-    Page::new(ctx.locale.t("letters"), NavItem::SignIn, main).status_of(problem).show(ctx)
+fn page(ctx: &PageContext, title: &str, main: Html, problem: Option<&Problem>) -> Response<Body> {
+    Page::new(ctx.locale.t(title), NavItem::SignIn, main).status_of(problem).show(ctx)
 }
 
 fn success_message(ctx: &PageContext, message: &str) -> Html {
