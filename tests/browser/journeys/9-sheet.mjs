@@ -308,8 +308,8 @@ export const journeys = {
 
     await page.reload();
     await page.locator("#sheet[inert]").waitFor();
-    // Playwright chooses as a browser without `inert` lets people do.
-    await page.selectOption("#sheet [name=ends_at]", "12:00");
+    // This chooses as a browser without `inert` lets people do.
+    await page.selectOption("#sheet [name=ends_at]", "12:00", { force: true });
     await page.evaluate("releasePosts()");
 
     await until(async () => (await page.inputValue("#sheet [name=title]")) === "Sync", "the draft is back");
