@@ -203,7 +203,10 @@ export const alone = {
     kill(first);
     await row.getByRole("button", { name: "Check in" }).click();
     await toast(page, `${name} checked in`).waitFor();
-    assert.ok(place > 0 && Math.abs((await scrolled()) - place) < 2, "the list keeps its place");
+    // The row has left the list. If it was the last, the list no longer scrolls as far.
+    const end = await page.locator("#today-rows").evaluate(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight);
+    const expected = Math.min(place, end);
+    assert.ok(expected > 0 && Math.abs((await scrolled()) - expected) < 2, `the list keeps its place at ${expected} px`);
     await page.getByRole("button", { name: "Undo" }).click();
     await page.locator(`#today-expected #${id}`).waitFor();
     await cluster("start", first);
