@@ -19,10 +19,10 @@ use crate::cluster::processes::{Cluster, OPERATOR};
 /// other tests and the system choose from.
 const PORTS: [(u16, u16); 3] = [(9611, 9621), (9612, 9622), (9613, 9623)];
 
-/// Whoever listens here may use [`PORTS`]. Unlike a mutex, this also holds between processes.
+/// A listener on this port is the lock on [`PORTS`]. Unlike a mutex, it holds between processes.
 const LOCK_PORT: u16 = 9610;
 
-/// What the release was asked to book.
+/// The bookings that were sent to the release.
 #[derive(Deserialize)]
 struct Bookings {
     /// From its responses.
