@@ -515,7 +515,7 @@ mod tests {
     async fn decision_stops_after_its_transaction_fails() {
         let (replica, _) = alone().await;
         let mut transaction = replica.node.state().transaction();
-        transaction.put(b"a key", vec![0; mesto_storage::MAX_VALUE_BYTES + 1]);
+        transaction.put(&[0; mesto_storage::MAX_KEY_BYTES + 1], Vec::new());
         let stamp = mesto_raft::Stamp { index: 9, now_ms: 0, format: 6 };
         let apply = || mesto_raft::App::apply(&BookingApp, &mut transaction, stamp, &[]);
         let unwound = catch_unwind(AssertUnwindSafe(apply));

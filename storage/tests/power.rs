@@ -517,7 +517,99 @@ fn no_power_cut_loses_acknowledged_writes() {
     );
 }
 
-/// The test above can fail: without the repair it does.
+/// The value that entry `index` stores, which differs from the one before in every piece.
+fn large_value(index: u64, bytes: usize) -> Vec<u8> {
+    index.to_le_bytes().repeat(bytes / 8)
+}
+
+/// Replaces one large value again and again, and notes the last index that is durable.
+fn replace_large_value(directory: &DataDir, bytes: usize, durable: &AtomicU64, stop: &AtomicBool) {
+    let (log, log_writer) =
+        Log::open(directory.engine(), LogOptions::default()).expect("the log opens");
+    let (state, state_writer) =
+        State::open(directory.engine(), &log, StateOptions::default()).expect("the state opens");
+
+    std::thread::scope(move |scope| {
+        scope.spawn(move || log_writer.run());
+        scope.spawn(move || state_writer.run());
+        while !stop.load(Ordering::SeqCst) {
+            let index = state.applied().index + 1;
+            let mut transaction = state.transaction();
+            transaction.put(b"large", large_value(index, bytes));
+            let applied = Applied { index, now_ms: index, record: Vec::new() };
+            state.commit(transaction, applied).expect("a commit succeeds");
+
+            let (sender, receiver) = channel();
+            state.persist(Box::new(move |result| sender.send(result).expect("it waits")));
+            receiver.recv().expect("an answer comes").expect("the value is written");
+            state.flush().expect("the value is synced");
+            durable.store(index, Ordering::SeqCst);
+        }
+        drop((log, state));
+    });
+}
+
+/// Asserts that the disk has the whole value of the `durable` index, or of a later one.
+fn check_large_value(path: &Path, bytes: usize, durable: u64) {
+    let directory = open(path).expect("the disk opens");
+    let (log, _writer) = Log::open(directory.engine(), LogOptions::default()).expect("a log");
+    let (state, _state_writer) =
+        State::open(directory.engine(), &log, StateOptions::default()).expect("a state");
+
+    let index = state.applied().index;
+    assert!(index >= durable, "{bytes} bytes: the state went back from {durable} to {index}");
+    let value = large_value(index, bytes);
+    let stored = state.read(|view| view.get(b"large")).expect("the value is read");
+    assert!(stored.as_ref() == Some(&value), "{bytes} bytes: the value at {index} is wrong");
+
+    let mut digest = Digest::EMPTY;
+    digest.add(b"large", &value);
+    assert_eq!(state.digest(), digest);
+}
+
+#[test]
+#[cfg_attr(not(target_os = "linux"), ignore = "needs Linux: the repair of sled's syncs")]
+fn no_power_cut_loses_or_tears_a_large_value() {
+    let _one = ONE_AT_A_TIME.lock();
+    let cuts = from_environment("MESTO_POWER_CUTS", 40).div_ceil(10);
+    let mut rng = Rng::new(from_environment("MESTO_POWER_SEED", 1), "large values");
+    let recorder = record_syncs();
+
+    for bytes in [7 << 10, (7 << 10) + 8, 200 << 10, 2 << 20] {
+        let root = tempfile::tempdir().expect("a temporary directory");
+        for number in 0..cuts {
+            let path = root.path().join(format!("life-{number}"));
+            let disk_copy = root.path().join(format!("life-{}", number + 1));
+            begin_life(&recorder, &path);
+            let directory = open(&path).expect("the disk opens");
+
+            let durable = AtomicU64::new(0);
+            let stop = AtomicBool::new(false);
+            let promised = std::thread::scope(|scope| {
+                let worker =
+                    scope.spawn(|| replace_large_value(&directory, bytes, &durable, &stop));
+                while durable.load(Ordering::SeqCst) == 0 && !worker.is_finished() {
+                    std::thread::sleep(Duration::from_millis(1));
+                }
+                std::thread::sleep(Duration::from_millis(rng.below(60)));
+
+                let _stop =
+                    std::mem::DropGuard::new(&stop, |stop| stop.store(true, Ordering::SeqCst));
+                let recorder = recorder.lock();
+                let promised = durable.load(Ordering::SeqCst);
+                copy(&recorder, &path, &disk_copy, &mut rng);
+                promised
+            });
+
+            check_large_value(&disk_copy, bytes, promised);
+            drop(directory);
+            fs::remove_dir_all(&path).expect("an old life is removed");
+        }
+    }
+    observe_syncs_for_tests(None);
+}
+
+/// The tests above can fail: without the repair it does.
 #[test]
 #[cfg_attr(not(target_os = "linux"), ignore = "needs Linux: the repair of sled's syncs")]
 fn without_the_repair_power_cuts_lose_acknowledged_data() {

@@ -4,7 +4,9 @@ use std::assert_matches;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use mesto_storage::snapshot::{DirSnapshots, SnapshotBuild, SnapshotRestore, check, read_header};
+use mesto_storage::snapshot::{
+    DirSnapshots, SnapshotBuild, SnapshotRestore, StreamCheck, check, read_header,
+};
 use mesto_storage::{MemoryDisk, SnapshotFiles, State, StorageError};
 
 use crate::fixtures::{Disk, StateFixture};
@@ -58,6 +60,38 @@ fn a_snapshot_restores_the_state_on_both_disks() {
         opened.snapshots.remove("snap-1").expect("removing twice is fine");
         assert!(opened.snapshots.open("snap-1").is_err());
     }
+}
+
+#[test]
+fn values_of_any_size_are_stored_and_restored() {
+    // Around the largest length that two bytes hold, and above one block of a snapshot and two.
+    let lengths = [7 * 1024 + 1, 65_534, 65_535, 65_536, 200 << 10, 2 << 20, 4 << 20, 9 << 20];
+
+    let disk = Disk::sled();
+    let (opened, mut state, mut model) = grown_state(&disk, 1);
+    let mut transaction = state.transaction();
+    for length in lengths {
+        let key = format!("key/0{length}").into_bytes();
+        let value: Vec<u8> = (1..=251).cycle().take(length).collect();
+        transaction.put(&key, value.clone());
+        model.insert(key, value);
+    }
+    state.commit(transaction, state_model::applied(41)).expect("a commit succeeds");
+    state.flush_memtables().expect("the values reach the engine");
+    state_model::check(&state, &model, 41);
+
+    build(opened.snapshots.as_ref(), &state, "large");
+    let reader = opened.snapshots.open("large").expect("the file is there");
+    let mut bytes = vec![0; usize::try_from(reader.len()).expect("it is small")];
+    reader.read_at(0, &mut bytes).expect("the file is read");
+    let mut stream = StreamCheck::default();
+    bytes.chunks(100_000).try_for_each(|piece| stream.push(piece)).expect("the stream is sound");
+    assert_eq!(stream.finish().expect("the stream is whole").entries, model.len() as u64);
+
+    let (_target_opened, target, _) = grown_state(&Disk::memory(), 2);
+    let mut restore = SnapshotRestore::new(reader, &target).expect("a restore begins");
+    while !restore.step().expect("a page is read") {}
+    state_model::check(&target, &model, 41);
 }
 
 #[test]

@@ -314,20 +314,17 @@ fn the_applied_index_always_advances() {
 }
 
 #[test]
-fn oversized_write_is_latched_and_refused() {
+fn oversized_key_is_latched_and_refused() {
     let opened = Disk::memory().open();
     let state = open(&opened, StateOptions::default());
     let mut transaction = state.transaction();
-    transaction.put(b"a", vec![0; mesto_storage::MAX_VALUE_BYTES]);
+    transaction.put(&[7; mesto_storage::MAX_KEY_BYTES], vec![]);
     assert!(transaction.error().is_none(), "the limit itself is allowed");
-    transaction.put(b"b", vec![0; mesto_storage::MAX_VALUE_BYTES + 1]);
+    transaction.put(&[7; mesto_storage::MAX_KEY_BYTES + 1], vec![]);
     assert_matches!(transaction.error(), Some(StorageError::TooLarge { .. }));
     assert!(state.commit(transaction, applied(1)).is_err());
     assert!(content(&state).is_empty());
 
-    let mut transaction = state.transaction();
-    transaction.put(&[7; mesto_storage::MAX_KEY_BYTES + 1], vec![]);
-    assert!(state.commit(transaction, applied(1)).is_err());
     let huge = Applied { record: vec![0; 4097], ..applied(1) };
     assert_matches!(state.commit(state.transaction(), huge), Err(StorageError::TooLarge { .. }));
 }

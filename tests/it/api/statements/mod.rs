@@ -17,6 +17,7 @@ mod former_members;
 mod invited_plans;
 mod invoicing;
 mod known_customers;
+mod large;
 mod last_day;
 mod late_changes;
 mod late_prices;
