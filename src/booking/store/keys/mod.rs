@@ -274,11 +274,13 @@ mod tests {
     }
 
     #[test]
-    #[should_panic(expected = "more than the store takes")]
-    fn oversized_value_is_not_written() {
+    fn a_record_of_any_size_is_read_back() {
         let mut store = crate::store::MemoryStore::new();
-        put_bytes(&mut store, &[1], vec![0; MAX_VALUE_BYTES]);
-        put_bytes(&mut store, &[1], vec![0; MAX_VALUE_BYTES + 1]);
+        for numbers in [7_200, 200 * 1024, 2 * 1024 * 1024] {
+            let record = vec![1_u64; numbers];
+            put(&mut store, &[1], &record);
+            assert!(get(&store, &[1]) == Some(record), "{numbers}");
+        }
     }
 
     #[test]
