@@ -210,7 +210,7 @@ impl<'a> Applier<'a> {
         }
 
         let stored = StoredReply { fingerprint, index, result, draw };
-        keys::stored_reply::put_new(self.store, dedup, self.stamp.now, &stored);
+        keys::stored_reply::put_new(self.store, dedup, self.stamp, &stored);
         Reply { index, replayed: false, result: stored.result, draw }
     }
 

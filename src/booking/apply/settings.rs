@@ -72,7 +72,7 @@ fn check_origins(settings: &Settings) -> Result<(), Refusal> {
     let Some(origins) = settings.allowed_origins.as_ref() else {
         return Ok(());
     };
-    let is_too_large = codec::encode(settings).len() + SPARE_BYTES > MAX_VALUE_BYTES;
+    let is_too_large = codec::encode(settings).len() + SPARE_BYTES > MAX_VALUE_BYTES.at(12);
     if origins.len() > MAX_ORIGINS || is_too_large {
         return Err(Refusal::Invalid(Invalid::Origins));
     }
@@ -138,7 +138,7 @@ impl Applier<'_> {
         }
 
         let (new, removed) = old.changed(&change.values, by_admin, self.stamp.index);
-        if codec::encode(&new).len() > MAX_VALUE_BYTES {
+        if codec::encode(&new).len() > MAX_VALUE_BYTES.at(self.stamp.format) {
             return Err(Refusal::BadCommand);
         }
 

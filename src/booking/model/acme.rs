@@ -88,7 +88,7 @@ impl AcmeRecord {
     /// Whether each value that the record is stored as is within the store's size limit.
     pub(crate) fn fits(&self) -> bool {
         fn fits(value: &impl Serialize) -> bool {
-            codec::encode(value).len() <= MAX_VALUE_BYTES
+            codec::encode(value).len() <= MAX_VALUE_BYTES.at(12)
         }
 
         match self {

@@ -67,6 +67,7 @@ limited! {
     RollingSeries = "rolling_series", "rolling series of an account";
     StackedSeries = "stacked_series", "rolling series of an account on one desk at the same time";
     CustomerBookings = "customer_bookings", "bookings of a customer that can change at once";
+    ChangedBookings = "changed_bookings", "bookings that one request cancels or changes";
 }
 
 impl Limited {

@@ -227,7 +227,6 @@ pub(crate) use memberships::timeline::Vacated;
 pub(crate) use memberships::undo::{
     DefaultOfMonth, FormerTerms, Subject, SubjectTerms, UndoableEntry,
 };
-pub(crate) use reply::MAX_REPLY_BYTES;
 pub(crate) use settings::Closed;
 pub(crate) use statements::customer::Customer;
 pub use statements::customer::{

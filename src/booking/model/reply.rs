@@ -39,12 +39,9 @@ impl Reply {
     }
 }
 
-/// More than the longest reply, which is a series with all its bookings.
-pub(crate) const MAX_REPLY_BYTES: usize = 256 * 1024;
-
 /// Reads the bytes that apply returned.
 pub fn decode_reply(bytes: &[u8]) -> Result<Reply, codec::DecodeError> {
-    let (reply, draw) = codec::decode_with::<Reply, _, MAX_REPLY_BYTES>(bytes)?;
+    let (reply, draw) = codec::decode_with::<Reply, _, { codec::MAX_DECODED_BYTES }>(bytes)?;
     Ok(Reply { draw, ..reply })
 }
 

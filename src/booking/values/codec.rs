@@ -11,16 +11,17 @@
 //! | `2` | the value and its addition (`encode_with`) |
 //! | `3`, a format | one of the above, in a [`format`](mod@format) later than the oldest |
 //!
-//! Decoding trusts nothing: it is limited in size (a corrupt length can't make it allocate), it
-//! refuses unknown versions and bytes left over, and the values' own types check themselves.
+//! Decoding trusts nothing: it is limited in size, it refuses unknown versions and bytes left over,
+//! and the values' own types check themselves.
 
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 use crate::values::format;
 
-/// The longest value that [`decode`] takes, in bytes: more than the store holds in one value.
-pub const MAX_DECODED_BYTES: usize = 64 * 1024;
+/// The most bytes that decoding a record or a reply may claim. It only stops a damaged length: no
+/// record comes near it.
+pub(crate) const MAX_DECODED_BYTES: usize = 1 << 30;
 
 const VERSION: u8 = 1;
 /// A value with an addition behind it.
@@ -155,9 +156,6 @@ fn decode_body<T: DeserializeOwned, const LIMIT: usize>(
     let (value, used) = decoded.map_err(|_| DecodeError::Malformed)?;
     if used == body.len() { Ok(value) } else { Err(DecodeError::LeftOver(body.len() - used)) }
 }
-
-/// The longest value that the store takes, in bytes.
-pub(crate) const MAX_VALUE_BYTES: usize = 7 * 1024;
 
 #[cfg(test)]
 mod tests {

@@ -401,3 +401,13 @@ pub const HAS_ALLOWED_ORIGINS: Gate = Gate(12);
 pub const REPLIES_WITH_PRICES: Gate = Gate(12);
 /// Whether an Undo restores a desk that was assigned to somebody who had already left.
 pub const RESTORES_DESKS_OF_LEAVERS: Gate = Gate(12);
+
+// Format 13.
+
+/// Whether each [`Limit`](crate::values::Limit) has its raised value, and counts nothing that has
+/// expired.
+pub const RAISES_LIMITS: Gate = Gate(13);
+/// Whether work that passes the limit of one entry is refused, or continues in later entries.
+pub const FINISHES_LONG_WORK: Gate = Gate(13);
+/// Whether a booking is charged anew when only its desk changes.
+pub const SETTLES_CHANGED_DESKS: Gate = Gate(13);

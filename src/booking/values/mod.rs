@@ -11,6 +11,7 @@ pub mod ids;
 pub mod instant;
 pub(crate) mod invalid;
 pub mod language;
+pub mod limit;
 pub mod meter;
 pub mod money;
 pub mod month;
@@ -32,6 +33,7 @@ pub use ids::{
     SpaceId, TeamId, TeamInvitationId, UserId, VisitorId, WaitId, WebhookId, ZoneId,
 };
 pub use instant::{DAY_MS, HOUR_MS, Instant, Interval, MINUTE_MS, UtcDay};
+pub use limit::Limit;
 pub use meter::Meter;
 pub use money::{Amount, Currency, MAX_DECIMALS};
 pub use month::{Month, MonthError};
@@ -43,4 +45,4 @@ pub use text::{
     StreetAddress, TextError, TimeZoneName, Title, WebAddress,
 };
 
-pub(crate) use codec::MAX_VALUE_BYTES;
+pub(crate) use limit::MAX_VALUE_BYTES;

@@ -42,7 +42,7 @@ impl Applier<'_> {
             is_discreet: false,
         });
         let parts: Vec<PlannedBooking<'_>> = parts.collect();
-        check_shared_answers(answers.as_deref())?;
+        check_shared_answers(answers.as_deref(), self.stamp.format)?;
 
         let id = GroupId::assigned(self.stamp.index, self.next_ordinal);
         let draft = Draft { group: Some(id), ..Draft::with_shared_answers(answers) };

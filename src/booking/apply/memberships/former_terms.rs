@@ -54,8 +54,8 @@ impl Applier<'_> {
     }
 
     fn keep_former_terms(&mut self, changed: &[FormerTerms]) {
-        // Only a plan with hundreds of zones, or a desk with hundreds of owners, is this large.
-        let is_too_large = |former| codec::encode(former).len() > MAX_VALUE_BYTES;
+        let max_bytes = MAX_VALUE_BYTES.at(self.stamp.format);
+        let is_too_large = |former| codec::encode(former).len() > max_bytes;
         if changed.iter().any(is_too_large) {
             return;
         }

@@ -104,7 +104,7 @@ pub(crate) fn check_questions(
 
 /// Whether the record of a space or a zone with these details fits one value of the store.
 pub(crate) fn fits(details: &impl Serialize) -> bool {
-    codec::encode(details).len() + RECORD_OVERHEAD_BYTES <= MAX_VALUE_BYTES
+    codec::encode(details).len() + RECORD_OVERHEAD_BYTES <= MAX_VALUE_BYTES.at(12)
 }
 
 /// Refuses more answers than an honest proposer sends, which might not fit one value of the store.
@@ -116,8 +116,8 @@ pub(crate) fn check_answers(answers: Option<&[Answer]>) -> Result<(), Refusal> {
 }
 
 /// As [`check_answers`], for answers that several desks share.
-pub(crate) fn check_shared_answers(answers: Option<&[Answer]>) -> Result<(), Refusal> {
-    if answers.is_some_and(|answers| codec::encode(&answers).len() > MAX_VALUE_BYTES) {
+pub(crate) fn check_shared_answers(answers: Option<&[Answer]>, format: u32) -> Result<(), Refusal> {
+    if answers.is_some_and(|answers| codec::encode(&answers).len() > MAX_VALUE_BYTES.at(format)) {
         return Err(Refusal::BadCommand);
     }
     Ok(())

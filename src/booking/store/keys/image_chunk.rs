@@ -24,7 +24,7 @@ pub fn bytes(store: &dyn Store, image: ImageId) -> Vec<u8> {
 pub(crate) fn put(store: &mut dyn StoreMut, part: &ImagePart) {
     let offsets = (part.offset..).step_by(CHUNK_BYTES);
     for (chunk, offset) in part.bytes.chunks(CHUNK_BYTES).zip(offsets) {
-        super::put_bytes(store, &key(part.info.id, offset), chunk.to_vec());
+        store.put(&key(part.info.id, offset), chunk.to_vec());
     }
 }
 

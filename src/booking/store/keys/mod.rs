@@ -76,7 +76,7 @@ pub(crate) use tables::*;
 
 use crate::model::{Booking, Desk, Timetable, TimetableRow};
 use crate::store::{Store, StoreMut};
-use crate::values::{MAX_VALUE_BYTES, SpaceId, UserId, codec};
+use crate::values::{SpaceId, UserId, codec};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use smallvec::SmallVec;
@@ -218,39 +218,19 @@ fn change_timetable<L: TimetableRow>(
 
     change(&mut timetable);
     match timetable.into_bytes() {
-        Some(bytes) => put_bytes(store, key, bytes),
+        Some(bytes) => store.put(key, bytes),
         None => store.delete(key),
     }
 }
 
 pub(crate) fn put<T: Serialize>(store: &mut dyn StoreMut, key: &[u8], value: &T) {
-    put_bytes(store, key, codec::encode(value));
-}
-
-pub(crate) fn put_bytes(store: &mut dyn StoreMut, key: &[u8], bytes: Vec<u8>) {
-    check_length(key, &bytes);
-    store.put(key, bytes);
+    store.put(key, codec::encode(value));
 }
 
 /// Writes a value under a key that contains the index of the entry being applied, and so has no
 /// value yet.
 pub(crate) fn put_new<T: Serialize>(store: &mut dyn StoreMut, key: &[u8], value: &T) {
-    put_new_bytes(store, key, codec::encode(value));
-}
-
-/// Writes bytes under a key that certainly has no value yet; see [`StoreMut::put_new`].
-fn put_new_bytes(store: &mut dyn StoreMut, key: &[u8], bytes: Vec<u8>) {
-    check_length(key, &bytes);
-    store.put_new(key, bytes);
-}
-
-fn check_length(key: &[u8], bytes: &[u8]) {
-    assert!(
-        bytes.len() <= MAX_VALUE_BYTES,
-        "a value of kind {:#04x} has {} bytes, more than the store takes",
-        key[0],
-        bytes.len()
-    );
+    store.put_new(key, codec::encode(value));
 }
 
 #[cfg(test)]

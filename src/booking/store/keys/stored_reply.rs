@@ -1,9 +1,8 @@
 //! Idempotency: stored replies, so that a repeated request gets the same reply.
 //!
 //! Key: `0x40`, kind of dedup key 1 (0 client's, 1 node's), generation 4, dedup key 16.
-//! Value: [`StoredReply`]. A reply that is too long for one value, such as that of a year's series,
-//! is stored in parts: each under the key followed by the part's number. The key itself then holds
-//! [`IN_PARTS`].
+//! Value: [`StoredReply`]. Formats before 13 store a reply above [`MAX_VALUE_BYTES`] in parts: each
+//! under the key followed by the part's number. The key itself then holds [`IN_PARTS`].
 //!
 //! Time is divided into generations of one day. A reply is stored in the current generation and
 //! looked up in the current and the previous one, so it is found for one to two days. Older
@@ -14,8 +13,9 @@
 //! become the leader. A reply that expired then would cause a duplicate booking, or tell its owner
 //! that another user has the desk. So nodes' keys live as long as clients' keys.
 
-use crate::model::{DedupKey, Draw, Fingerprint, MAX_REPLY_BYTES, Outcome, Refusal, Reply};
+use crate::model::{DedupKey, Draw, Fingerprint, Outcome, Refusal, Reply};
 use crate::store::{Order, Store, StoreMut};
+use crate::values::codec::MAX_DECODED_BYTES;
 use crate::values::{DAY_MS, Instant, MAX_VALUE_BYTES, Stamp, codec};
 use serde::{Deserialize, Serialize};
 
@@ -86,7 +86,7 @@ fn read(store: &dyn Store, key: &[u8]) -> Option<StoredReply> {
     let value = store.get(key)?;
     let bytes = if value == [IN_PARTS] { join_parts(store, key) } else { value };
 
-    let decoded = codec::decode_with::<StoredReply, _, MAX_REPLY_BYTES>(&bytes);
+    let decoded = codec::decode_with::<StoredReply, _, MAX_DECODED_BYTES>(&bytes);
     let (reply, draw) = super::readable(key, decoded);
     Some(StoredReply { draw, ..reply })
 }
@@ -101,21 +101,22 @@ fn join_parts(store: &dyn Store, key: &[u8]) -> Vec<u8> {
 pub(crate) fn put_new(
     store: &mut dyn StoreMut,
     dedup: DedupKey,
-    now: Instant,
+    stamp: Stamp,
     reply: &StoredReply,
 ) {
     let (key_space, bytes) = split(dedup);
-    let key = key(key_space, generation(now), &bytes);
+    let key = key(key_space, generation(stamp.now), &bytes);
 
     let mut value = codec::encode_with(reply, reply.draw.as_ref());
-    if value.len() > MAX_VALUE_BYTES {
-        for (part, number) in value.chunks(MAX_VALUE_BYTES).zip(0u8..) {
-            super::put_bytes(store, &[&key[..], &[number]].concat(), part.to_vec());
+    let part_bytes = MAX_VALUE_BYTES.at(stamp.format);
+    if value.len() > part_bytes {
+        for (part, number) in value.chunks(part_bytes).zip(0u8..) {
+            store.put(&[&key[..], &[number]].concat(), part.to_vec());
         }
         value = vec![IN_PARTS];
     }
 
-    super::put_new_bytes(store, &key, value);
+    store.put_new(&key, value);
 }
 
 /// Returns the time at which all replies given up to `now` have expired: the end of the next

@@ -18,6 +18,7 @@ mod guests;
 mod idempotent_secrets;
 mod images;
 mod imports;
+mod large;
 mod limits;
 mod properties;
 mod queries;

@@ -55,7 +55,7 @@ impl Applier<'_> {
         let WaitOptions { hold, moves_booking, answers, details } = options;
         let people = details.as_ref().map_or(&[][..], |details| &details.attendees);
         check_people(people)?;
-        check_shared_answers(answers.as_deref())?;
+        check_shared_answers(answers.as_deref(), self.stamp.format)?;
         placements.check()?;
         placements.all().try_for_each(check_coherent)?;
         if !is_within_bounds(&wanted) {

@@ -647,7 +647,7 @@ mod tests {
             ..Series::new(SeriesId::from_number(u64::MAX), (space, desk), user, rule, Instant::MAX)
         };
 
-        let spare = MAX_VALUE_BYTES.checked_sub(codec::encode(&series).len());
+        let spare = MAX_VALUE_BYTES.at(12).checked_sub(codec::encode(&series).len());
         assert!(spare > Some(0), "{spare:?}");
     }
 }

@@ -1,0 +1,1 @@
+//! Large use of bookings, series, waitlists and meetings.

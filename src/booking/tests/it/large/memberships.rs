@@ -1,0 +1,1 @@
+//! Large use of memberships, charges and invoices.

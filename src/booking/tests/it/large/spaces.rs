@@ -1,0 +1,1 @@
+//! Large use of spaces, accounts, settings and webhooks.
