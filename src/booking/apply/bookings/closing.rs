@@ -1,11 +1,11 @@
 //! The effects of a block or a bulk cancel beyond the bookings that it cancels.
 //!
-//! It also affects running bookings, the waitlist, and desks that are added later.
+//! It also affects running bookings and the waitlist.
 
 use crate::apply::Applier;
 use crate::model::{
-    Approval, Block, BlockDraft, Booking, Desk, EventKind, MAX_BLOCKS_PER_DESK,
-    MAX_DESKS_PER_BLOCK, MAX_WAITS_PER_SPACE, Unavailable, WaitNews, WantedDesks,
+    Approval, Block, Booking, Desk, EventKind, MAX_WAITS_PER_SPACE, Unavailable, WaitNews,
+    WantedDesks,
 };
 use crate::store::keys;
 use crate::store::keys::block_timetable::Blocked;
@@ -110,50 +110,6 @@ impl Applier<'_> {
             self.record(block.space, due);
         }
         !list.is_empty()
-    }
-
-    /// Blocks a new or restored desk for the closings of its space, hall or zone.
-    pub(in crate::apply) fn join_closings(&mut self, desk: &Desk) {
-        if !self.is_enabled(gate::CLOSING_REACHES_EVERYBODY) {
-            return;
-        }
-
-        let now = self.now();
-        let all = keys::CLOSING.all_entries_of(self.store, desk.space);
-        let ahead = all.into_iter().filter(|(_, ends)| *ends > now);
-        let mut blocks = Vec::from_iter(
-            ahead.filter_map(|(id, _)| keys::BLOCK.get(self.store, (desk.space, id))),
-        );
-        blocks.retain(|block| block.closes.is_some_and(|area| area.includes(desk)));
-
-        // A closing has many blocks. The one with the fewest desks takes the new desk.
-        blocks.sort_by_key(|block| block.desks.len());
-        for block in blocks {
-            let starts = block.interval.starts().max(now);
-            let rest = Interval::new(starts, block.interval.ends()).expect("it has not ended");
-            let timetable = keys::block_timetable::get(self.store, desk.space, desk.id);
-            let is_covered = timetable.iter().any(|blocked| blocked.interval.covers(rest));
-            if !is_covered && timetable.len() < MAX_BLOCKS_PER_DESK {
-                self.add_to_closing(block, desk.id, rest);
-            }
-        }
-    }
-
-    fn add_to_closing(&mut self, mut block: Block, desk: DeskId, rest: Interval) {
-        if block.desks.len() >= MAX_DESKS_PER_BLOCK {
-            let draft = BlockDraft { desks: [desk].into(), interval: rest, reason: block.reason };
-            self.store_block(block.space, draft, rest, block.closes.get());
-            return;
-        }
-
-        block.desks.push(desk);
-        block.desks.sort_unstable();
-        keys::BLOCK.save(self.store, &block);
-        let blocked = Blocked { interval: block.interval, block: block.id };
-        keys::block_timetable::insert(self.store, block.space, desk, blocked, self.stamp.now);
-
-        let Block { id, space, desks, interval, .. } = block;
-        self.record(space, EventKind::Blocked { block: id, desks, interval });
     }
 }
 

@@ -9,13 +9,14 @@
 
 use crate::apply::Applier;
 use crate::model::{
-    Block, BlockDraft, Booking, ClosedArea, EventKind, InTheWay, Limited, MAX_BLOCKS_PER_DESK,
-    MAX_IN_THE_WAY, MAX_RESTORED_BY_UNDO, MoveTo, Outcome, RecordKind, Refusal,
+    Block, BlockDraft, Booking, ClosedArea, Desk, EventKind, InTheWay, Limited,
+    MAX_BLOCKS_PER_DESK, MAX_DESKS_PER_BLOCK, MAX_IN_THE_WAY, MAX_RESTORED_BY_UNDO, MoveTo,
+    Outcome, RecordKind, Refusal,
 };
 use crate::rules::bookings::origin::Origin;
 use crate::store::keys;
 use crate::store::keys::block_timetable::Blocked;
-use crate::values::{Added, BlockId, BookingId, DAY_MS, Interval, Notice, SpaceId, gate};
+use crate::values::{Added, BlockId, BookingId, DAY_MS, DeskId, Interval, Notice, SpaceId, gate};
 
 /// How long a block is kept after its end, in milliseconds. It stays longer where no new ones come.
 const BLOCK_RETENTION_MS: u64 = 90 * DAY_MS;
@@ -245,5 +246,49 @@ impl Applier<'_> {
                 .expect("the order of ends names blocks that are there");
             self.forget_block(&block);
         }
+    }
+
+    /// Blocks a new or restored desk for the closings of its space, hall or zone.
+    pub(in crate::apply) fn join_closings(&mut self, desk: &Desk) {
+        if !self.is_enabled(gate::CLOSING_REACHES_EVERYBODY) {
+            return;
+        }
+
+        let now = self.now();
+        let all = keys::CLOSING.all_entries_of(self.store, desk.space);
+        let ahead = all.into_iter().filter(|(_, ends)| *ends > now);
+        let mut blocks = Vec::from_iter(
+            ahead.filter_map(|(id, _)| keys::BLOCK.get(self.store, (desk.space, id))),
+        );
+        blocks.retain(|block| block.closes.is_some_and(|area| area.includes(desk)));
+
+        // A closing has many blocks. The one with the fewest desks takes the new desk.
+        blocks.sort_by_key(|block| block.desks.len());
+        for block in blocks {
+            let starts = block.interval.starts().max(now);
+            let rest = Interval::new(starts, block.interval.ends()).expect("it has not ended");
+            let timetable = keys::block_timetable::get(self.store, desk.space, desk.id);
+            let is_covered = timetable.iter().any(|blocked| blocked.interval.covers(rest));
+            if !is_covered && timetable.len() < MAX_BLOCKS_PER_DESK {
+                self.add_to_closing(block, desk.id, rest);
+            }
+        }
+    }
+
+    fn add_to_closing(&mut self, mut block: Block, desk: DeskId, rest: Interval) {
+        if block.desks.len() >= MAX_DESKS_PER_BLOCK {
+            let draft = BlockDraft { desks: [desk].into(), interval: rest, reason: block.reason };
+            self.store_block(block.space, draft, rest, block.closes.get());
+            return;
+        }
+
+        block.desks.push(desk);
+        block.desks.sort_unstable();
+        keys::BLOCK.save(self.store, &block);
+        let blocked = Blocked { interval: block.interval, block: block.id };
+        keys::block_timetable::insert(self.store, block.space, desk, blocked, self.stamp.now);
+
+        let Block { id, space, desks, interval, .. } = block;
+        self.record(space, EventKind::Blocked { block: id, desks, interval });
     }
 }
