@@ -5,7 +5,8 @@ use std::assert_matches;
 use mesto_booking::model::{
     AccessCommand, Assertion, ProviderSettings, ProviderSignIn, Role, SsoCommand,
 };
-use mesto_booking::values::{Added, Change, DAY_MS, TokenHash};
+use mesto_booking::rules::statements::amounts::cost_of;
+use mesto_booking::values::{Added, Amount, BookingId, Change, DAY_MS, TokenHash};
 use mesto_booking::{Actor, Command, DedupKey, Outcome, query, reset_time};
 
 use crate::{
@@ -114,4 +115,15 @@ fn a_change_of_terms_at_the_wrong_time_holds_from_the_current_month() {
     let month = Month::in_utc_at(now);
     let name = |month| team_grant(&world.store, team, month).unwrap().name.to_string();
     assert_eq!([name(month.previous().unwrap()), name(month)], ["Old", "New"]);
+}
+
+#[test]
+fn time_reset_keeps_the_prices_of_bookings() {
+    let mut world = crate::released::rates::world();
+    let booking = query::bookings_oldest(&world.store, BookingId::from_number(0), 1);
+    let cost = |world: &World| cost_of(world.view(), &booking).map(|cost| cost.amount);
+    assert_eq!(cost(&world), Some(Amount(25_000)));
+
+    reset_time(&mut world.store, world.now);
+    assert_eq!(cost(&world), Some(Amount(25_000)));
 }
