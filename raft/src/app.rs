@@ -48,9 +48,9 @@ pub trait App: Send + Sync + 'static {
         true
     }
 
-    /// Adjusts a restored state whose time is set back to `now_ms`.
-    fn reset_time(&self, transaction: &mut Transaction, now_ms: u64) {
-        let _ = (transaction, now_ms);
+    /// Adjusts a restored state whose time is set back to `now_ms`, by its active `format`.
+    fn reset_time(&self, transaction: &mut Transaction, now_ms: u64, format: u32) {
+        let _ = (transaction, now_ms, format);
     }
 
     /// Inspects or adjusts a restored state, once, before the new cluster starts.

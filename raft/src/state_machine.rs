@@ -222,7 +222,7 @@ impl StateMachine {
             && reset_time_ms < batch.now_ms
         {
             batch.now_ms = reset_time_ms;
-            self.app.reset_time(transaction, reset_time_ms);
+            self.app.reset_time(transaction, reset_time_ms, batch.record.format());
         }
         self.app.finish_restore(transaction);
 

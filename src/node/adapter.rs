@@ -60,8 +60,8 @@ impl App for BookingApp {
         catch_unwind(AssertUnwindSafe(search)).unwrap_or(false)
     }
 
-    fn reset_time(&self, transaction: &mut Transaction, now_ms: u64) {
-        mesto_booking::reset_time(&mut Writing(transaction), Instant::from_ms(now_ms));
+    fn reset_time(&self, transaction: &mut Transaction, now_ms: u64, format: u32) {
+        mesto_booking::reset_time(&mut Writing(transaction), Instant::from_ms(now_ms), format);
     }
 }
 

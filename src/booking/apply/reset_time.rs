@@ -19,11 +19,11 @@ use crate::rules::statements::closed;
 use crate::store::keys::anonymization::AnonymizationProgress;
 use crate::store::keys::timer::{Timer, TimerKind};
 use crate::store::{Order, Pair, Store, StoreMut, keys};
-use crate::values::{Added, DAY_MS, Instant, LocalDate, Month, Stamp, UserId, gate};
+use crate::values::{Added, DAY_MS, Instant, LocalDate, Month, Stamp, UserId};
 
 /// Adjusts the state to a cluster whose time is `now`, so that no credential outlasts its lifetime
-/// and no retry waits for the wrong time.
-pub fn reset_time(store: &mut dyn StoreMut, now: Instant) {
+/// and no retry waits for the wrong time. `format` is the state's active format.
+pub fn reset_time(store: &mut dyn StoreMut, now: Instant, format: u32) {
     keys::stored_reply::delete_after(store, now);
     reset_credentials(store, now);
     reset_deliveries(store, now);
@@ -32,7 +32,7 @@ pub fn reset_time(store: &mut dyn StoreMut, now: Instant) {
     });
     reset_former_layouts(store, now);
     reset_statements(store, now);
-    reset_memberships(store, now);
+    reset_memberships(store, now, format);
     resume_pending_work(store, now);
 }
 
@@ -135,7 +135,7 @@ fn reset_sales(store: &mut dyn StoreMut, today: LocalDate) {
 }
 
 /// A change of terms that was made at the wrong time holds from the current month on.
-fn reset_memberships(store: &mut dyn StoreMut, now: Instant) {
+fn reset_memberships(store: &mut dyn StoreMut, now: Instant, format: u32) {
     let month = Month::in_utc_at(now);
     reset_former_terms(store, month);
 
@@ -149,7 +149,7 @@ fn reset_memberships(store: &mut dyn StoreMut, now: Instant) {
     });
 
     // The terms of these months may have changed, and their charges must follow.
-    settle_from(store, month, now);
+    settle_from(store, month, Stamp { index: 0, now, format });
 }
 
 /// Makes former terms end before `month`. Each is stored under its last month, so its key changes.
@@ -178,15 +178,7 @@ fn reset_former_terms(store: &mut dyn StoreMut, month: Month) {
 }
 
 /// Settles every member's months with bookings again, from `first` on.
-fn settle_from(store: &mut dyn StoreMut, first: Month, now: Instant) {
-    // No log entry gives a format here, so the state must tell it: only a format with statements
-    // has stored any sales.
-    let format = if keys::SALES_PROGRESS.get(store).is_some() {
-        gate::HAS_STATEMENTS.format()
-    } else {
-        gate::HAS_ALLOWANCES.format()
-    };
-    let stamp = Stamp { index: 0, now, format };
+fn settle_from(store: &mut dyn StoreMut, first: Month, stamp: Stamp) {
     let occasion = Occasion { stamp, cause: SettlementCause::NewTerms, saved: &[] };
 
     let has_terms = |user: &User| user.status != UserStatus::Erased;

@@ -36,8 +36,8 @@ impl App for KeyNotingApp {
         BookingApp.apply(transaction, stamp, command)
     }
 
-    fn reset_time(&self, transaction: &mut Transaction, now_ms: u64) {
-        BookingApp.reset_time(transaction, now_ms);
+    fn reset_time(&self, transaction: &mut Transaction, now_ms: u64, format: u32) {
+        BookingApp.reset_time(transaction, now_ms, format);
     }
 
     fn finish_restore(&self, transaction: &mut Transaction) {

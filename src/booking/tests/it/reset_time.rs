@@ -22,7 +22,7 @@ fn time_reset_caps_lifetimes_from_the_future() {
     let sign_in = |token| commands::open_session(user, TokenHash::new([token; 32]));
     world.must(Actor::System, sign_in(1));
     let unharmed = world.store.clone();
-    reset_time(&mut world.store, now);
+    reset_time(&mut world.store, now, world.format);
     assert_eq!(world.store, unharmed);
 
     world.now = moment(366, 0);
@@ -41,7 +41,7 @@ fn time_reset_caps_lifetimes_from_the_future() {
     assert_matches!(made, Ok(Outcome::Invite(_)));
     world.must(Actor::System, sign_in(2));
 
-    reset_time(&mut world.store, now);
+    reset_time(&mut world.store, now, world.format);
     let session = query::session_by_token(&world.store, TokenHash::new([2; 32]));
     assert_eq!(session.unwrap().expires_at, now);
     let invites = query::invites(&world.store, None, 9);
@@ -87,7 +87,7 @@ fn time_reset_caps_token_access_from_a_future_sign_in() {
     let Outcome::Session { user, .. } = world.must(Actor::System, sign_in.into()) else {
         panic!("another outcome")
     };
-    reset_time(&mut world.store, now);
+    reset_time(&mut world.store, now, world.format);
     let lapsed = |days| query::have_tokens_lapsed(&world.store, now.plus_ms(days * DAY_MS), user);
     assert_eq!([6, 7].map(lapsed), [false, true]);
 }
@@ -111,7 +111,7 @@ fn a_change_of_terms_at_the_wrong_time_holds_from_the_current_month() {
     let team = save(&mut world, None, "Old");
     world.now = moment(366, 0);
     save(&mut world, Some(team), "New");
-    reset_time(&mut world.store, now);
+    reset_time(&mut world.store, now, world.format);
     let month = Month::in_utc_at(now);
     let name = |month| team_grant(&world.store, team, month).unwrap().name.to_string();
     assert_eq!([name(month.previous().unwrap()), name(month)], ["Old", "New"]);
@@ -124,6 +124,6 @@ fn time_reset_keeps_the_prices_of_bookings() {
     let cost = |world: &World| cost_of(world.view(), &booking).map(|cost| cost.amount);
     assert_eq!(cost(&world), Some(Amount(25_000)));
 
-    reset_time(&mut world.store, world.now);
+    reset_time(&mut world.store, world.now, world.format);
     assert_eq!(cost(&world), Some(Amount(25_000)));
 }

@@ -87,7 +87,7 @@ fn an_anonymous_booking_can_be_cancelled_after_the_time_is_set_back() {
         .map(|(desk, is_guest)| book(&mut world, anna, (desk, hour(2, 10)), is_guest).unwrap());
     keep_for(&mut world, None, Some(32));
     pass_until(&mut world, moment(48, 0));
-    mesto_booking::reset_time(&mut world.store, now);
+    mesto_booking::reset_time(&mut world.store, now, world.format);
     world.now = now;
     for Booking { id, desk, .. } in bookings {
         assert!(query::booking(&world.store, id).unwrap().is_anonymous());
