@@ -16,7 +16,7 @@ use super::{
 };
 use crate::archive::Location;
 
-/// The longest text that is stored, in bytes. All values together must fit into one record.
+/// The longest text that is stored, in bytes. All values together fit into a record of any format.
 const MAX_TEXT_BYTES: usize = 512;
 
 /// The variables that override a key. If several are set for one key, the last wins.

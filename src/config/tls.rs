@@ -11,7 +11,7 @@ use super::{Address, Config, ConfigProblem};
 use crate::tls::{Fields, read_chain};
 
 const LETS_ENCRYPT: &str = "https://acme-v02.api.letsencrypt.org/directory";
-/// This many of the longest names, with their challenges, fit into one value of the state.
+/// This many of the longest names, with their challenges, fit into one value of any format.
 const MAX_DOMAINS: usize = 16;
 const MAX_DIRECTORY_BYTES: usize = 1_024;
 

@@ -64,15 +64,16 @@ impl SettingsChange {
     }
 }
 
-/// The longest domains and links nearly fill the record, so the origins get only what is left.
-fn check_origins(settings: &Settings) -> Result<(), Refusal> {
+/// Where values are limited, the longest domains and links nearly fill the record, so the origins
+/// get only what is left.
+fn check_origins(settings: &Settings, format: u32) -> Result<(), Refusal> {
     /// Later changes can add a former default plan and a higher version, which must still fit.
     const SPARE_BYTES: usize = 32;
 
     let Some(origins) = settings.allowed_origins.as_ref() else {
         return Ok(());
     };
-    let is_too_large = codec::encode(settings).len() + SPARE_BYTES > MAX_VALUE_BYTES.at(12);
+    let is_too_large = codec::encode(settings).len() + SPARE_BYTES > MAX_VALUE_BYTES.at(format);
     if origins.len() > MAX_ORIGINS || is_too_large {
         return Err(Refusal::Invalid(Invalid::Origins));
     }
@@ -93,7 +94,7 @@ impl Applier<'_> {
             self.membership_plan(plan)?;
         }
         let mut new = change.applied_to(&old)?;
-        check_origins(&new)?;
+        check_origins(&new, self.stamp.format)?;
 
         // If the new default plan begins only with the next month, this month keeps its own.
         let has_new_default_plan = new.default_plan != old.default_plan;

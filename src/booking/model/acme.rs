@@ -85,19 +85,17 @@ pub struct Attempt {
 }
 
 impl AcmeRecord {
-    /// Whether each value that the record is stored as is within the store's size limit.
-    pub(crate) fn fits(&self) -> bool {
-        fn fits(value: &impl Serialize) -> bool {
-            codec::encode(value).len() <= MAX_VALUE_BYTES.at(12)
-        }
+    /// Whether each value that the record is stored as is within the limits of `format`.
+    pub(crate) fn fits(&self, format: u32) -> bool {
+        let max_bytes = MAX_VALUE_BYTES.at(format);
 
         match self {
             Self::Certificate(Certificate { directory, key, chain }) => {
                 (1..=MAX_CHAIN).contains(&chain.len())
-                    && chain.iter().all(fits)
-                    && fits(&(directory, key))
+                    && chain.iter().all(|der| codec::encode(der).len() <= max_bytes)
+                    && codec::encode(&(directory, key)).len() <= max_bytes
             }
-            record => fits(record),
+            record => codec::encode(record).len() <= max_bytes,
         }
     }
 

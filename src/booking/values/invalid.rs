@@ -9,7 +9,9 @@ pub enum Invalid {
     #[error("a slot has 15 to 1440 minutes")]
     SlotMinutes,
     /// Too many, or not in order of date with each date once.
-    #[error("closures must be at most 50, in order, each date once")]
+    #[error(
+        "closures must be at most 200 (50 until an upgrade is finished), in order, each date once"
+    )]
     Closures,
     /// More than 31 days.
     #[error("the minimum notice is at most 31 days")]
@@ -106,12 +108,12 @@ pub enum Invalid {
     /// Less than 5, or more than a week.
     #[error("a reminder comes 5 to 10080 minutes before the start")]
     ReminderMinutes,
-    /// More than 3,960 bytes. From format 7, since no older hall can have as many.
+    /// More than 3,960 bytes. Only in formats 7 to 12: no older hall can have as many.
     #[error(
         "a hall's name, plan labels and zone names take at most 3960 bytes together; shorten some"
     )]
     HallText,
-    /// More than 6,000 bytes. From format 7, like [`Self::HallText`].
+    /// More than 6,000 bytes. Only in formats 7 to 12, like [`Self::HallText`].
     #[error("the reasons for closures take at most 6000 bytes together; shorten some")]
     ClosureReasons,
     /// Not 1 to 1,000. From format 7, like the field.
@@ -221,7 +223,7 @@ pub enum Invalid {
     InvoiceNumber,
     #[error("an extra is dated at most a year from today; check the year")]
     ExtraDate,
-    #[error("at most 20 websites can be named, and fewer beside very long domains and links")]
+    #[error("at most 20 websites can be named (fewer long ones until an upgrade is finished)")]
     Origins,
 }
 

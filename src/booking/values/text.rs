@@ -204,8 +204,7 @@ text!(
     line
 );
 text!(
-    /// An `http` or `https` URL in visible ASCII. Three of the longest fit into the settings'
-    /// record beside the longest list of domains.
+    /// An `http` or `https` URL in visible ASCII.
     WebAddress,
     500,
     web_address

@@ -69,13 +69,13 @@ async fn the_longest_preview_is_saved_after_a_question_about_its_bookings() {
     let event = format!("DTSTART:20260304\nDTEND:20270304\nSUMMARY:{}", "я".repeat(40));
 
     let page = preview(&mut owner, &calendar(&[&event])).await;
-    says(&page, "Later days that do not fit: 315");
+    says(&page, "Later days that do not fit: 165");
     let asked = upload(&mut owner, &ticked_forms(&page, PAGE).remove(0), None).await;
     says(&asked, "This change affects bookings");
     assert_eq!(closures(&club).await, json!([]));
 
     assert_eq!(owner.submit(&asked.form(PAGE)).await.status, 303);
-    assert_eq!(closures(&club).await.as_array().map(Vec::len), Some(50));
+    assert_eq!(closures(&club).await.as_array().map(Vec::len), Some(200));
 }
 
 #[tokio::test]

@@ -151,7 +151,7 @@ async fn a_refused_holiday_keeps_its_input_and_is_not_listed() {
     for (first, last, reason, field, said) in [
         ("", "", "Fair", "date", "Choose a date"),
         ("2026-05-08", "2026-05-03", "Fair", "until", "not be before the first"),
-        ("2026-05-01", "9999-12-31", "Fair", "until", "at most 50"),
+        ("2026-05-01", "9999-12-31", "Fair", "until", "at most 200"),
         ("2026-05-01", "", long.as_str(), "reason", "at most 40"),
     ] {
         let form = new_holiday(&mut root, first, last, reason).await;

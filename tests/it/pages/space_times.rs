@@ -151,7 +151,7 @@ async fn a_closure_that_would_be_misread_is_refused() {
         ("2027-05-03 Closed until the 8th of May", range),
         ("2027-05-03 Holidays until 2027-05-08", range),
         ("2027-05-08 - 2027-05-03", "Line 3: A range must not end before"),
-        ("2027-05-01 - 2027-08-31", "at most 50"),
+        ("2027-05-01 - 2027-12-31", "at most 200"),
     ] {
         let text = format!("2027-03-08 8 March\n\n{line}");
         let refused = save(&mut root, "closures", &text).await;

@@ -4,6 +4,7 @@ use std::iter::successors;
 
 use mesto_booking::model::MAX_CLOSURES;
 use mesto_booking::model::spaces::rules::make_room;
+use mesto_booking::values::format::NEWEST;
 use mesto_booking::values::{Added, Closure, DAY_MINUTES, HOUR_MS, Instant, LocalDate, Opening};
 use mesto_service::Service;
 use serde::{Deserialize, Serialize};
@@ -77,6 +78,8 @@ pub(super) fn parse_closures(
     body: &[ClosureBody],
     today: LocalDate,
 ) -> Option<Vec<Closure>> {
+    let max = MAX_CLOSURES.at(NEWEST);
+
     let mut closures = Vec::new();
     let mut upcoming = 0;
     for (number, closure) in body.iter().enumerate() {
@@ -98,10 +101,9 @@ pub(super) fn parse_closures(
 
         // However long a range is, no more of its past dates are kept than fit, and one date beyond
         // the limit is enough to refuse it.
-        let past =
-            successors(last.min(today).previous(), |date| date.previous()).take(MAX_CLOSURES);
+        let past = successors(last.min(today).previous(), |date| date.previous()).take(max);
         let kept_from = past.take_while(|date| *date >= first).last().unwrap_or(first);
-        let dates = kept_from.onwards().take_while(|date| *date <= last).take(2 * MAX_CLOSURES + 1);
+        let dates = kept_from.onwards().take_while(|date| *date <= last).take(2 * max + 1);
         for date in dates {
             upcoming += usize::from(date >= today);
             closures.push(Closure { date, reason: reason.clone(), part });
@@ -112,8 +114,8 @@ pub(super) fn parse_closures(
             fields.refuse(&format!("{at}/until"), "out_of_range", why);
             return None;
         }
-        if first < last && upcoming > MAX_CLOSURES {
-            let why = format!("there can be at most {MAX_CLOSURES} closed dates that are not past");
+        if first < last && upcoming > max {
+            let why = format!("there can be at most {max} closed dates that are not past");
             fields.refuse(&format!("{at}/until"), "out_of_range", why);
             return None;
         }

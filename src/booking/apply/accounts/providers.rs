@@ -43,7 +43,7 @@ impl Applier<'_> {
         {
             return Err(Refusal::BadCommand);
         }
-        if codec::encode(&settings).len() > MAX_SETTINGS_BYTES {
+        if codec::encode(&settings).len() > MAX_SETTINGS_BYTES.at(self.stamp.format) {
             return Err(Refusal::Invalid(Invalid::ProviderSize));
         }
         if let Change::Set(secret) = &client_secret {

@@ -225,9 +225,9 @@ impl Applier<'_> {
         }
     }
 
-    /// Stores an ACME record whose key is newly wrapped, if it still fits one value.
+    /// Stores an ACME record whose key is newly wrapped, if it still fits.
     fn put_rewrapped_acme_record(&mut self, record: &AcmeRecord) {
-        if record.fits() {
+        if record.fits(self.stamp.format) {
             keys::acme::put(self.store, record);
         } else {
             // The leader orders a new certificate, which is better than a key that stays in clear.
@@ -240,7 +240,7 @@ impl Applier<'_> {
         record: &AcmeRecord,
     ) -> Result<Outcome, Refusal> {
         self.require_system()?;
-        if !record.fits() {
+        if !record.fits(self.stamp.format) {
             return Err(Refusal::BadCommand);
         }
         if let Some(key) = record.private_key() {

@@ -35,7 +35,7 @@ impl Applier<'_> {
         let old_version = old.as_ref().map_or(0, |old| old.version);
         check_version(expected_version, old_version)?;
 
-        floor.validate().map_err(Refusal::Invalid)?;
+        floor.validate_in(self.stamp.format).map_err(Refusal::Invalid)?;
         if let Some(hall) = &old {
             self.check_not_archived(hall, floor.desks.iter().map(|desk| (desk.id, &desk.label)))?;
         }

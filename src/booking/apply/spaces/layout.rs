@@ -31,7 +31,7 @@ impl Applier<'_> {
         };
         check_version(expected_revision, old.as_ref().map_or(0, |old| old.schedule_revision))?;
 
-        details.validate().map_err(Refusal::Invalid)?;
+        details.validate_in(self.stamp.format).map_err(Refusal::Invalid)?;
         let owner = keys::SPACE_BY_SLUG.get(self.store, &details.slug);
         if owner.is_some_and(|owner| Some(owner) != id) {
             return Err(Refusal::SlugTaken);
@@ -111,7 +111,7 @@ impl Applier<'_> {
         let old_version = old.as_ref().map_or(0, |old| old.version);
         check_version(expected_version, old_version)?;
 
-        draft.validate().map_err(Refusal::Invalid)?;
+        draft.validate_in(self.stamp.format).map_err(Refusal::Invalid)?;
         self.check_zones(old.as_ref(), &draft)?;
         self.check_name(space, old.as_ref(), &draft)?;
         if old.is_none() && keys::HALL.all_of(self.store, space).len() >= MAX_HALLS_PER_SPACE {

@@ -28,7 +28,7 @@ impl Applier<'_> {
                 rules.lengths.shortest = pinned(rules.lengths.shortest, was.shortest, is.shortest);
             }
             rules.lengths = rules.lengths.map(|length| length.in_minutes(slot_minutes));
-            if rules.validate().is_ok() {
+            if rules.validate_in(self.stamp.format).is_ok() {
                 keys::zone_rules::set(self.store, space.id, zone, &rules);
             }
         }

@@ -7,13 +7,13 @@ use serde::{Deserialize, Serialize};
 use super::{account::Role, second_factor::FactorProof};
 use crate::model::{PrivateKey, Wrappable};
 use crate::values::{
-    Added, AddedChange, Change, ClientLabel, DisplayName, Email, HOUR_MS, Instant, MailDomain,
-    MembershipPlanId, Name, ProviderId, TeamId, TokenHash, UserId,
+    Added, AddedChange, Change, ClientLabel, DisplayName, Email, HOUR_MS, Instant, Limit,
+    MailDomain, MembershipPlanId, Name, ProviderId, TeamId, TokenHash, UserId,
 };
 
 pub const MAX_PROVIDERS: usize = 10;
 /// The longest encoding of a provider's settings.
-pub const MAX_SETTINGS_BYTES: usize = 6_000;
+pub const MAX_SETTINGS_BYTES: Limit = Limit::removed(6_000);
 pub const MAX_CLIENT_SECRET_BYTES: usize = 1_024;
 /// OpenID Connect Core, section 2.
 pub const MAX_SUBJECT_BYTES: usize = 255;

@@ -1,9 +1,9 @@
 //! Stored images: the logo, the picture of each hall's floor, and the photos of rooms.
 //!
-//! An image is larger than a command and than a stored value, so it is uploaded in parts and stored
-//! in chunks. It is *pending* until one more command makes it its owner's and deletes the one
-//! before; readers therefore see one whole image or the other. A timer deletes an image that is
-//! still pending after [`PENDING_MS`].
+//! An image is larger than a command, so it is uploaded in parts, which are stored in chunks. It is
+//! *pending* until one more command makes it its owner's and deletes the one before; readers
+//! therefore see one whole image or the other. A timer deletes an image that is still pending after
+//! [`PENDING_MS`].
 
 use std::fmt;
 

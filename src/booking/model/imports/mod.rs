@@ -15,8 +15,7 @@ use serde::{Deserialize, Serialize};
 pub const MAX_MEMBER_ROWS: usize = 180;
 /// The maximum number of later plans, later teams, pauses and absences in one row.
 pub const MAX_FURTHER_PERIODS: usize = 64;
-/// The maximum number of bookings in one batch. This many of the longest rows fit into a command,
-/// and this many refusals into a stored reply.
+/// The maximum number of bookings in one batch. This many of the longest rows fit into a command.
 pub const MAX_BOOKING_ROWS: usize = 250;
 /// The longest row with a guest takes no more room in a command than this many of the longest
 /// without one.

@@ -78,10 +78,11 @@ pub enum AnswerValue {
     Checkbox(bool),
 }
 
-/// Checks the questions of a record, and that the record still fits one value of the store.
+/// Checks the questions of a record, and that the record still [`fits`].
 pub(crate) fn check_questions(
     questions: &[Question],
     record: &impl Serialize,
+    format: u32,
 ) -> Result<(), Invalid> {
     let keys = BTreeSet::from_iter(questions.iter().map(|question| &question.key));
     let has_its_options = |question: &Question| {
@@ -95,19 +96,19 @@ pub(crate) fn check_questions(
         Err(Invalid::Questions)
     } else if !questions.iter().all(has_its_options) {
         Err(Invalid::QuestionOptions)
-    } else if !questions.is_empty() && !fits(record) {
+    } else if !questions.is_empty() && !fits(record, format) {
         Err(Invalid::QuestionText)
     } else {
         Ok(())
     }
 }
 
-/// Whether the record of a space or a zone with these details fits one value of the store.
-pub(crate) fn fits(details: &impl Serialize) -> bool {
-    codec::encode(details).len() + RECORD_OVERHEAD_BYTES <= MAX_VALUE_BYTES.at(12)
+/// Whether the record of a space or a zone with these details fits a value of `format`.
+pub(crate) fn fits(details: &impl Serialize, format: u32) -> bool {
+    codec::encode(details).len() + RECORD_OVERHEAD_BYTES <= MAX_VALUE_BYTES.at(format)
 }
 
-/// Refuses more answers than an honest proposer sends, which might not fit one value of the store.
+/// Refuses more answers than an honest proposer sends.
 pub(crate) fn check_answers(answers: Option<&[Answer]>) -> Result<(), Refusal> {
     if answers.is_some_and(|answers| answers.len() > MAX_QUESTIONS) {
         return Err(Refusal::BadCommand);
@@ -115,7 +116,7 @@ pub(crate) fn check_answers(answers: Option<&[Answer]>) -> Result<(), Refusal> {
     Ok(())
 }
 
-/// As [`check_answers`], for answers that several desks share.
+/// Refuses answers that several desks share, if they do not fit a value of `format`.
 pub(crate) fn check_shared_answers(answers: Option<&[Answer]>, format: u32) -> Result<(), Refusal> {
     if answers.is_some_and(|answers| codec::encode(&answers).len() > MAX_VALUE_BYTES.at(format)) {
         return Err(Refusal::BadCommand);

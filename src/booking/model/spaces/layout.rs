@@ -18,8 +18,8 @@ use super::{
 use crate::model::meetings::question::{self, check_questions};
 use crate::model::{ImageId, Invalid, Length, Lengths, Question};
 use crate::values::{
-    Added, Change, Closure, HallId, Instant, Label, Name, OpeningHours, Slug, SpaceId,
-    StreetAddress, TimeZoneName, ZoneId,
+    Added, Change, Closure, HallId, Instant, Label, Limit, Name, OpeningHours, Slug, SpaceId,
+    StreetAddress, TimeZoneName, ZoneId, format,
 };
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -39,9 +39,8 @@ pub const MAX_PLAN_LABELS: usize = 30;
 /// The most zones in a hall.
 pub const MAX_ZONES: usize = 20;
 /// The most bytes that a hall's name, the labels of its plan and the names of its zones take
-/// together, so that the hall fits one value of the store. All of them at full length and two bytes
-/// a character just fit.
-pub const MAX_HALL_TEXT_BYTES: usize = 3_960;
+/// together.
+const MAX_HALL_TEXT_BYTES: Limit = Limit::removed(3_960);
 /// The most halls in a space.
 pub const MAX_HALLS_PER_SPACE: usize = 64;
 /// The most desks in a hall.
@@ -162,15 +161,20 @@ impl SpaceDetails {
     }
 
     pub fn validate(&self) -> Result<(), Invalid> {
+        self.validate_in(format::NEWEST)
+    }
+
+    /// As [`Self::validate`], with the limits of `format`.
+    pub(crate) fn validate_in(&self, format: u32) -> Result<(), Invalid> {
         (MIN_SLOT_MINUTES..=MAX_SLOT_MINUTES)
             .contains(&self.slot_minutes)
             .ok_or(Invalid::SlotMinutes)?;
-        check_closures(&self.closures)?;
-        check_questions(self.questions(), self)?;
-        check_size(self)?;
+        check_closures(&self.closures, format)?;
+        check_questions(self.questions(), self, format)?;
+        check_size(self, format)?;
 
-        // With an address, the record may no longer fit one value of the store.
-        if self.address.is_some() && !question::fits(self) {
+        // With an address, the record may be too long for a format that limits values.
+        if self.address.is_some() && !question::fits(self, format) {
             return Err(Invalid::Closures);
         }
 
@@ -198,7 +202,7 @@ pub struct Hall {
     /// Counts changes of this record and of its desks, from 1. Changes of `image` do not count.
     pub version: u32,
     pub archived: Added<7, Archived>,
-    /// The picture under the plan. The largest hall has room for no more than its id.
+    /// The picture under the plan.
     pub image: Added<7, ImageId>,
 }
 
@@ -275,6 +279,11 @@ pub struct ZoneDraft {
 
 impl HallDraft {
     pub fn validate(&self) -> Result<(), Invalid> {
+        self.validate_in(format::NEWEST)
+    }
+
+    /// As [`Self::validate`], with the limits of `format`.
+    pub fn validate_in(&self, format: u32) -> Result<(), Invalid> {
         let plan = &self.plan;
         let sides = 1..=MAX_PLAN_SIDE;
         (sides.contains(&plan.width) && sides.contains(&plan.height)).ok_or(Invalid::PlanSize)?;
@@ -289,8 +298,8 @@ impl HallDraft {
         (self.zones.len() <= MAX_ZONES).ok_or(Invalid::Zones)?;
         let names: BTreeSet<_> = self.zones.iter().map(|zone| &zone.name).collect();
         (names.len() == self.zones.len()).ok_or(Invalid::Zones)?;
-        (self.text_bytes() <= MAX_HALL_TEXT_BYTES).ok_or(Invalid::HallText)?;
-        self.zones.iter().try_for_each(|zone| zone.rules.validate())
+        (self.text_bytes() <= MAX_HALL_TEXT_BYTES.at(format)).ok_or(Invalid::HallText)?;
+        self.zones.iter().try_for_each(|zone| zone.rules.validate_in(format))
     }
 
     fn text_bytes(&self) -> usize {
@@ -318,7 +327,12 @@ pub struct FloorDraft {
 
 impl FloorDraft {
     pub fn validate(&self) -> Result<(), Invalid> {
-        self.hall.validate()?;
+        self.validate_in(format::NEWEST)
+    }
+
+    /// As [`Self::validate`], with the limits of `format`.
+    pub(crate) fn validate_in(&self, format: u32) -> Result<(), Invalid> {
+        self.hall.validate_in(format)?;
         (self.desks.len() <= MAX_DESKS_PER_HALL).ok_or(Invalid::FloorDesks)?;
 
         // No desk may be named twice.

@@ -5,8 +5,8 @@ use super::lengths::{Length, Lengths, fewest_slots, most_slots};
 use crate::model::meetings::question::{self, check_questions};
 use crate::model::{Invalid, Question};
 use crate::values::{
-    Added, AddedChange, AddedFlag, Change, Closure, Interval, LocalDate, MINUTE_MS, OpeningHours,
-    codec, gate,
+    Added, AddedChange, AddedFlag, Change, Closure, Interval, Limit, LocalDate, MINUTE_MS,
+    OpeningHours, codec, format, gate,
 };
 use serde::{Deserialize, Serialize};
 
@@ -26,9 +26,10 @@ pub const MAX_CHECK_IN_MINUTES: u16 = 1440;
 /// The most that `guests_per_member` can be.
 pub const MAX_GUESTS_PER_MEMBER: u16 = 100;
 /// The most closures that a space, or a zone, holds.
-pub const MAX_CLOSURES: usize = 50;
-/// The most bytes that the reasons in one record take together, so that it fits one value of the
-/// store.
+pub const MAX_CLOSURES: Limit = Limit::raised(KEPT_CLOSURES, 200);
+/// Past closures are kept while there are no more than this in all, since each booking reads them.
+const KEPT_CLOSURES: usize = 50;
+/// The most bytes that the reasons in one record take together, before [`gate::RAISES_LIMITS`].
 pub const MAX_REASONS_BYTES: usize = 6_000;
 
 /// The limits of booking (rule 5 of the contract, and the settings for rule 6 and for cancelling).
@@ -325,6 +326,11 @@ impl ZoneRules {
     }
 
     pub fn validate(&self) -> Result<(), Invalid> {
+        self.validate_in(format::NEWEST)
+    }
+
+    /// As [`Self::validate`], with the limits of `format`.
+    pub(crate) fn validate_in(&self, format: u32) -> Result<(), Invalid> {
         self.overlay(Rules::default()).validate()?;
 
         let is_valid = |minutes| (MIN_SLOT_MINUTES..=MAX_SLOT_MINUTES).contains(&minutes);
@@ -332,20 +338,20 @@ impl ZoneRules {
             return Err(Invalid::SlotMinutes);
         }
 
-        check_closures(self.closures.as_deref().unwrap_or_default())?;
-        check_size(self)?;
-        check_questions(self.own_questions().map_or(&[], Vec::as_slice), self)
+        check_closures(self.closures.as_deref().unwrap_or_default(), format)?;
+        check_size(self, format)?;
+        check_questions(self.own_questions().map_or(&[], Vec::as_slice), self, format)
     }
 }
 
 /// Checks that closures are in order of date, with each date once, and within the limit.
-pub fn check_closures(closures: &[Closure]) -> Result<(), Invalid> {
+pub(super) fn check_closures(closures: &[Closure], format: u32) -> Result<(), Invalid> {
     let in_order = closures.windows(2).all(|pair| pair[0].date < pair[1].date);
-    if closures.len() > MAX_CLOSURES || !in_order {
+    if closures.len() > MAX_CLOSURES.at(format) || !in_order {
         return Err(Invalid::Closures);
     }
 
-    reasons_fit(closures).ok_or(Invalid::ClosureReasons)
+    (gate::RAISES_LIMITS.is_enabled(format) || reasons_fit(closures)).ok_or(Invalid::ClosureReasons)
 }
 
 fn reasons_fit(closures: &[Closure]) -> bool {
@@ -353,17 +359,18 @@ fn reasons_fit(closures: &[Closure]) -> bool {
     reasons.map(|reason| reason.as_str().len()).sum::<usize>() <= MAX_REASONS_BYTES
 }
 
-/// Drops the oldest closures before `today`, as far as the others need their room. The statistics
+/// Drops the oldest closures before `today`, until the rest would fit in any format. The statistics
 /// of those days stay, because they follow the [former layouts](super::former).
 pub fn make_room(closures: &mut Vec<Closure>, today: LocalDate) {
     let past = closures.partition_point(|closure| closure.date < today);
-    let fits = |rest: &[Closure]| rest.len() <= MAX_CLOSURES && reasons_fit(rest);
+    let fits = |rest: &[Closure]| rest.len() <= KEPT_CLOSURES && reasons_fit(rest);
     let dropped = (0..past).find(|first| fits(&closures[*first..])).unwrap_or(past);
     closures.drain(..dropped);
 }
 
-/// The limits of closures leave no room for the longer encoding of a record with newer fields.
-pub(super) fn check_size(record: &impl Serialize) -> Result<(), Invalid> {
+/// Where values are limited, the closures leave no room for the longer encoding of a record with
+/// newer fields.
+pub(super) fn check_size(record: &impl Serialize, format: u32) -> Result<(), Invalid> {
     let is_newer = gate::KEEPS_LENGTHS.is_enabled(codec::format_of(&codec::encode(record)));
-    (!is_newer || question::fits(record)).ok_or(Invalid::ClosureReasons)
+    (!is_newer || question::fits(record, format)).ok_or(Invalid::ClosureReasons)
 }

@@ -180,8 +180,10 @@ impl Importer {
 
         match self.admit(view, origin, &row.booking, row.is_guest(), row.occupied.get()) {
             Ok(admitted) => Ok(RowChange::Create(admitted)),
-            // With their reasons, the refusals of a batch would not fit into a stored reply.
-            Err(Refusal::DeskBlocked { blocked, .. }) => {
+            // With their reasons, the refusals of a batch would not fit into a limited value.
+            Err(Refusal::DeskBlocked { blocked, .. })
+                if !gate::RAISES_LIMITS.is_enabled(view.format) =>
+            {
                 Err(Refusal::DeskBlocked { blocked, reason: None })
             }
             Err(refusal) => Err(refusal),

@@ -1,8 +1,7 @@
 //! The ACME records.
 //!
 //! Key: `0x70`, part 1. Values by part: 0 [`Account`], 1 a list of [`Challenge`], 2 [`Attempt`], 3
-//! the directory and key of the [`Certificate`], and from 4 on one certificate of its chain each,
-//! because a whole chain may be too long for one value.
+//! the directory and key of the [`Certificate`], and from 4 on one certificate of its chain each.
 
 use crate::model::{Account, AcmeRecord, Attempt, Certificate, Challenge, MAX_CHAIN};
 use crate::store::{Store, StoreMut};

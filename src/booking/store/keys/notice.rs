@@ -6,7 +6,6 @@
 //! bookings need no field for this rare value. The same entry may also end other bookings (an
 //! expired hold, a no-show) to which the notice does not apply, so the notice lists its bookings.
 
-use crate::model::MAX_BULK_CANCEL_BOOKINGS;
 use crate::store::{Store, StoreMut};
 use crate::values::{BookingId, Notice};
 use serde::{Deserialize, Serialize};
@@ -44,11 +43,6 @@ pub(crate) fn put(
     notice: &Notice,
     mut bookings: Vec<BookingId>,
 ) {
-    assert!(
-        bookings.len() <= MAX_BULK_CANCEL_BOOKINGS,
-        "an entry cancels a bounded number of bookings"
-    );
-
     bookings.sort_unstable();
     let notice = notice.clone();
     super::put(store, &key(index), &StoredNotice { notice, bookings });

@@ -2,7 +2,7 @@
 //!
 //! Key: `0x16`, space 8, zone 8. Value: [`ZoneRules`]. A zone without rules of its own has no
 //! record. They are not part of the hall's record, since a booking reads one zone's rules, not a
-//! floor plan, and since all of them would not fit.
+//! floor plan.
 
 use super::table::Table;
 use crate::model::{Desk, Rules, Space, ZoneRules};

@@ -33,7 +33,7 @@ fn acme_records_need_the_system_actor_and_format_7() {
 
 #[test]
 fn a_chain_may_be_longer_than_a_value_and_is_replaced_whole() {
-    let mut world = World::new();
+    let mut world = World { format: 12, ..World::new() };
     let short = certificate(vec![vec![2]]);
     for stored in [certificate(vec![vec![1; 7_000]; MAX_CHAIN]), short.clone()] {
         world.must(Actor::System, put(AcmeRecord::Certificate(stored.clone())));

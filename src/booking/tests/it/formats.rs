@@ -51,10 +51,10 @@ fn a_name_that_format_6_takes_is_encoded_in_it() {
     }
 }
 
-/// `apply` panics on a value that the store does not take, so each size is either refused or fits.
+/// A build of format 12 panics on a value above 7 KiB, so each size is either refused or fits.
 #[test]
 fn a_hall_with_wide_text_fits_the_store_or_is_refused() {
-    let mut world = World::new();
+    let mut world = World { format: 12, ..World::new() };
     // Ids have their longest encoding from here on.
     world.index = 1 << 40;
     let space = world.make_space("nevsky", |_| {});
@@ -91,7 +91,7 @@ fn closures_with_wide_reasons_fit_the_store_or_are_refused() {
         details.name = "🏠".repeat(60).parse().unwrap();
         details.closures = largest_closures(character);
         let command = commands::put_space(None, details);
-        World::new().submit(Actor::Operator, command).result
+        World { format: 12, ..World::new() }.submit(Actor::Operator, command).result
     };
     assert!(put("休").is_ok());
     assert_eq!(put("🎄"), Err(Refusal::Invalid(Invalid::ClosureReasons)));

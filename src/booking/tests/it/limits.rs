@@ -1,4 +1,4 @@
-//! Limits: they are enforced, and the largest allowed values fit the store.
+//! Limits: they are enforced, and the largest values of format 12 fit the store of its builds.
 
 use std::assert_matches;
 
@@ -216,7 +216,7 @@ fn largest_rules() -> ZoneRules {
 
 #[test]
 fn the_largest_space_fits_the_store() {
-    let mut world = World::new();
+    let mut world = World { format: 12, ..World::new() };
     let mut details = space_details("a");
     details.slug = "s".repeat(40).parse().unwrap();
     details.name = "Ж".repeat(60).parse().unwrap();
@@ -242,7 +242,7 @@ fn the_largest_space_fits_the_store() {
 
 #[test]
 fn the_largest_hall_and_desk_fit_the_store() {
-    let mut world = World::new();
+    let mut world = World { format: 12, ..World::new() };
     let space = world.make_space("nevsky", |_| {});
     let far = Point { x: 10_000, y: 10_000 };
     let mut draft = hall_draft("a");

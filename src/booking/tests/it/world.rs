@@ -1,8 +1,8 @@
 //! The test fixture: an in-memory store, a log index, a manual clock, and a proposer in UTC.
 
 use mesto_booking::model::{
-    Command, DeskDraft, FloorPlan, Grid, HallDraft, ImportRow, MAX_CLOSURES, MAX_IMPORT_ROWS,
-    Point, Rules, Space, SpaceDetails,
+    Command, DeskDraft, FloorPlan, Grid, HallDraft, ImportRow, MAX_IMPORT_ROWS, Point, Rules,
+    Space, SpaceDetails,
 };
 use mesto_booking::query::Page;
 use mesto_booking::values::format::NEWEST;
@@ -17,7 +17,7 @@ use mesto_booking::{
 
 use crate::commands;
 
-/// The longest value that the store takes, in bytes.
+/// The longest value that the builds of format 12 can store, in bytes.
 pub(crate) const MAX_VALUE_BYTES: usize = 7 * 1024;
 /// Day 1 of every scenario, in days since 1970: Monday, 7 October 2024.
 pub(crate) const DAY_ONE: u64 = 20_003;
@@ -202,6 +202,7 @@ impl World {
         lengths.max().unwrap()
     }
 
+    /// Asserts that a build of format 12, which may run beside this one, could store the state.
     #[track_caller]
     pub(crate) fn assert_values_fit(&self) {
         let largest = self.largest_value();
@@ -302,14 +303,14 @@ pub(crate) fn desk_draft(label: &str, zone: Option<ZoneId>, at: Point) -> DeskDr
     DeskDraft { zone, ..DeskDraft::new(label.parse().unwrap(), at) }
 }
 
-/// As many closures as a space may have, each with the longest reason made of this character.
+/// As many closures as format 12 allows, each with the longest reason made of this character.
 pub(crate) fn largest_closures(character: &str) -> Vec<Closure> {
     let closure = |n: u8| Closure {
         part: Default::default(),
         date: LocalDate::new(2025 + u16::from(n / 28), 1, n % 28 + 1).unwrap(),
         reason: Some(character.repeat(40).parse().unwrap()),
     };
-    (0u8..).take(MAX_CLOSURES).map(closure).collect()
+    (0u8..).take(50).map(closure).collect()
 }
 
 /// Follows the cursor of a list to its end, and returns the items of all pages.

@@ -143,7 +143,7 @@ fn days_of(ctx: &PageContext, file: &HolidayFile, details: &SpaceDetails) -> For
     let locale = &ctx.locale;
     let today = earliest_today(ctx.service());
     let upcoming = details.closures.iter().filter(|closure| closure.date >= today).count();
-    let room = MAX_CLOSURES.saturating_sub(upcoming);
+    let room = MAX_CLOSURES.at(ctx.service().replica().format()).saturating_sub(upcoming);
     let is_known = |date| details.closures.iter().any(|closure| closure.date == date);
     let new: Vec<_> = file.days.iter().filter(|day| !is_known(day.date)).collect();
 

@@ -117,7 +117,7 @@ async fn a_document_has_night_hours_and_a_range_of_closures() {
 
     for (closure, said) in [
         (json!({"date": "2027-01-08", "until": "2027-01-01"}), "before"),
-        (json!({"date": "2027-01-01", "until": "9999-01-01"}), "at most 50"),
+        (json!({"date": "2027-01-01", "until": "9999-01-01"}), "at most 200"),
         (json!({"date": "2027-05-03T14:00"}), "block"),
     ] {
         let refused = change(&app, json!({"closures": [closure]})).await;

@@ -32,6 +32,7 @@ pub(super) fn check(
     halls: &[HallPlan],
     stored: Option<&WholeSpace>,
     index: u64,
+    format: u32,
 ) -> Result<(), Failure> {
     let stored_halls = stored.map_or(&[][..], |whole| &whole.halls);
     let refused = |refusal| Failure::refused(refusal, index);
@@ -48,7 +49,7 @@ pub(super) fn check(
         }
         check_desks(plan, hall, desks).map_err(refused)?;
 
-        if !hall_fits(plan, stored, hall).map_err(refused)? {
+        if !hall_fits(plan, stored, hall, format).map_err(refused)? {
             return Err(hall_too_large(&format!("/halls/{number}/zones")));
         }
         if !desks_fit(plan, desks) {
@@ -99,6 +100,7 @@ fn hall_fits(
     plan: &HallPlan,
     stored: Option<&WholeSpace>,
     hall: Option<&Hall>,
+    format: u32,
 ) -> Result<bool, Refusal> {
     let rules_of = |zone| stored.map_or_default(|whole| whole.rules_of(zone));
     let draft = plan.draft(hall, rules_of);
@@ -106,7 +108,7 @@ fn hall_fits(
     if hall.zip(stored).is_some_and(|(hall, whole)| is_as_drafted(hall, whole, &draft)) {
         return Ok(true);
     }
-    draft.validate().map_err(Refusal::Invalid)?;
+    draft.validate_in(format).map_err(Refusal::Invalid)?;
 
     // The largest numbers stand in for those that are not known yet.
     let command = Command::PutHall {

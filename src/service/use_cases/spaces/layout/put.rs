@@ -225,7 +225,7 @@ impl Service {
                 })
                 .await?;
             self.settle_plan(&mut plan, stored.as_ref())?;
-            preflight::check(&plan.halls, stored.as_ref(), index)?;
+            preflight::check(&plan.halls, stored.as_ref(), index, self.replica.format())?;
 
             let (space, is_new) = work.put_details(&plan).await?;
             let whole = work.put_halls(space, &plan.halls).await?;
@@ -253,7 +253,7 @@ impl Service {
         let create = async {
             let index = *self.replica.applied().borrow();
             self.settle_plan(&mut plan, None)?;
-            preflight::check(&plan.halls, None, index)?;
+            preflight::check(&plan.halls, None, index, self.replica.format())?;
 
             let command = Command::PutSpace {
                 space: None,
