@@ -225,6 +225,10 @@ pub enum Invalid {
     ExtraDate,
     #[error("at most 20 websites can be named (fewer long ones until an upgrade is finished)")]
     Origins,
+    #[error(
+        "the desks to add or restore, times the upcoming closings of their space, are at most 19000; take fewer desks at once, or remove some blocks"
+    )]
+    ClosedDesks,
 }
 
 impl Invalid {
@@ -243,7 +247,7 @@ impl Invalid {
             Invalid::Walls => "walls",
             Invalid::PlanLabels => "labels",
             Invalid::Zones => "zones",
-            Invalid::DeskCount | Invalid::DeviceDesks => "desks",
+            Invalid::DeskCount | Invalid::DeviceDesks | Invalid::ClosedDesks => "desks",
             Invalid::DeskPosition => "at",
             Invalid::DeskRotation => "rotation_degrees",
             Invalid::DeskFeatures => "features",

@@ -9,7 +9,7 @@
 
 use crate::apply::Applier;
 use crate::model::{
-    Block, BlockDraft, Booking, ClosedArea, Desk, EventKind, InTheWay, Limited,
+    Block, BlockDraft, Booking, ClosedArea, Desk, EventKind, InTheWay, Invalid, Limited,
     MAX_BLOCKS_PER_DESK, MAX_DESKS_PER_BLOCK, MAX_IN_THE_WAY, MAX_RESTORED_BY_UNDO, MoveTo,
     Outcome, RecordKind, Refusal,
 };
@@ -17,11 +17,14 @@ use crate::rules::bookings::origin::Origin;
 use crate::store::keys;
 use crate::store::keys::block_timetable::Blocked;
 use crate::values::{Added, BlockId, BookingId, DAY_MS, DeskId, Interval, Notice, SpaceId, gate};
+use std::collections::BTreeSet;
 
 /// How long a block is kept after its end, in milliseconds. It stays longer where no new ones come.
 const BLOCK_RETENTION_MS: u64 = 90 * DAY_MS;
 /// How many old blocks of a space are removed for each new one: two, so that sweeping catches up.
 const SWEPT_BLOCKS: usize = 2;
+/// The most times that one command adds a desk to a closing. Each is an event of the ledger.
+const MAX_JOINS: usize = 19_000;
 
 /// The effects of a new block. See
 /// [`Command::CreateBlock`](crate::model::Command::CreateBlock).
@@ -85,14 +88,15 @@ impl Applier<'_> {
 
     /// Checks that the desks belong to the space, and that none has reached its limit of blocks.
     fn check_blockable(&self, space: SpaceId, draft: &BlockDraft) -> Result<(), Refusal> {
+        let max = MAX_BLOCKS_PER_DESK.at(self.stamp.format);
         for desk in &draft.desks {
             let found = keys::DESK.get(self.store, *desk).filter(|desk| desk.space == space);
             found.ok_or(Refusal::NotFound(RecordKind::Desk))?;
 
             let timetable = keys::block_timetable::get(self.store, space, *desk).into_iter();
             let not_ended = timetable.filter(|blocked| blocked.interval.ends() > self.now());
-            if not_ended.count() >= MAX_BLOCKS_PER_DESK {
-                return Err(self.full(Limited::Blocks, MAX_BLOCKS_PER_DESK));
+            if not_ended.count() >= max {
+                return Err(self.full(Limited::Blocks, max));
             }
         }
         Ok(())
@@ -248,29 +252,47 @@ impl Applier<'_> {
         }
     }
 
-    /// Blocks a new or restored desk for the closings of its space, hall or zone.
+    /// The blocks of a space's closings that have not ended.
+    fn closings_ahead(&self, space: SpaceId) -> Vec<Block> {
+        let all = keys::CLOSING.all_entries_of(self.store, space);
+        let ahead = all.into_iter().filter(|(_, ends)| *ends > self.now());
+        ahead.filter_map(|(id, _)| keys::BLOCK.get(self.store, (space, id))).collect()
+    }
+
+    /// Refuses to add or restore more desks than one entry can block for the space's closings.
+    pub(super) fn check_joins(&self, space: SpaceId, desks: usize) -> Result<(), Refusal> {
+        if !self.is_enabled(gate::FINISHES_LONG_WORK) {
+            return Ok(());
+        }
+
+        // A desk joins at most one block for each interval.
+        let blocks = self.closings_ahead(space);
+        let intervals: BTreeSet<Interval> = blocks.iter().map(|block| block.interval).collect();
+        (desks * intervals.len() <= MAX_JOINS).ok_or(Refusal::Invalid(Invalid::ClosedDesks))
+    }
+
+    /// Blocks a new or restored desk for the closings of its space, hall or zone. The command must
+    /// have passed [`Self::check_joins`].
     pub(in crate::apply) fn join_closings(&mut self, desk: &Desk) {
         if !self.is_enabled(gate::CLOSING_REACHES_EVERYBODY) {
             return;
         }
 
-        let now = self.now();
-        let all = keys::CLOSING.all_entries_of(self.store, desk.space);
-        let ahead = all.into_iter().filter(|(_, ends)| *ends > now);
-        let mut blocks = Vec::from_iter(
-            ahead.filter_map(|(id, _)| keys::BLOCK.get(self.store, (desk.space, id))),
-        );
+        let mut blocks = self.closings_ahead(desk.space);
         blocks.retain(|block| block.closes.is_some_and(|area| area.includes(desk)));
 
         // A closing has many blocks. The one with the fewest desks takes the new desk.
         blocks.sort_by_key(|block| block.desks.len());
+        let mut timetable = keys::block_timetable::get(self.store, desk.space, desk.id);
         for block in blocks {
-            let starts = block.interval.starts().max(now);
+            let starts = block.interval.starts().max(self.now());
             let rest = Interval::new(starts, block.interval.ends()).expect("it has not ended");
-            let timetable = keys::block_timetable::get(self.store, desk.space, desk.id);
             let is_covered = timetable.iter().any(|blocked| blocked.interval.covers(rest));
-            if !is_covered && timetable.len() < MAX_BLOCKS_PER_DESK {
+            let has_room = self.is_enabled(gate::FINISHES_LONG_WORK)
+                || timetable.len() < MAX_BLOCKS_PER_DESK.at(self.stamp.format);
+            if !is_covered && has_room {
                 self.add_to_closing(block, desk.id, rest);
+                timetable = keys::block_timetable::get(self.store, desk.space, desk.id);
             }
         }
     }

@@ -44,6 +44,7 @@ impl Applier<'_> {
         if old.is_none() && keys::HALL.all_of(self.store, space).len() >= MAX_HALLS_PER_SPACE {
             return Err(self.full(Limited::Halls, MAX_HALLS_PER_SPACE));
         }
+        self.check_joins(space, floor.desks.iter().filter(|desk| desk.id.is_none()).count())?;
 
         // Zones come before desks, because a desk may be in a zone that only now gets its id.
         let id = id.unwrap_or_else(|| self.make_hall(space));

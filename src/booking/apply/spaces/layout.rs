@@ -284,6 +284,7 @@ impl Applier<'_> {
             .ok_or(Refusal::NotFound(RecordKind::Hall))?;
         self.check_not_archived(&hall, drafts.iter().map(|draft| (draft.id, &draft.label)))?;
         self.check_desks(&hall, &drafts)?;
+        self.check_joins(hall.space, drafts.iter().filter(|draft| draft.id.is_none()).count())?;
 
         if drafts.iter().any(|draft| self.changes_rules(&hall, draft)) {
             self.raise_schedule(hall.space);

@@ -11,15 +11,16 @@
 use crate::apply::Applier;
 use crate::model::{
     Archived, Booking, Desk, EndOfWait, EventKind, Hall, InTheWay, MAX_BULK_CANCEL_BOOKINGS,
-    MAX_IN_THE_WAY, MAX_WAITS_PER_SPACE, Outcome, RecordKind, Refusal, Removal, RemovalProgress,
-    RemovalState, RemovalTarget, Space,
+    MAX_IN_THE_WAY, Outcome, RecordKind, Refusal, Removal, RemovalProgress, RemovalState,
+    RemovalTarget, Space,
 };
 use crate::store::keys;
-use crate::values::{Added, DeskId, Instant, Interval, Label, SpaceId, UtcDay, gate};
+use crate::values::{Added, DeskId, Instant, Interval, Label, Limit, SpaceId, UtcDay, gate};
 use std::collections::BTreeSet;
 
-/// The most seeks of one search for bookings, ahead or in the statistics.
-const MAX_SEEKS: usize = 8_192;
+/// The most seeks of one search for bookings, ahead or in the statistics. A hall needs at most one
+/// for each of its 500 desks on each day that can be booked.
+const MAX_SEEKS: Limit = Limit::raised(8_192, 200_000);
 /// The most waitlist entries that one log entry ends.
 const MAX_ENDED_WAITS: usize = 100;
 
@@ -123,7 +124,13 @@ impl Applier<'_> {
         }
 
         if record.archived().is_some() {
-            let space = record.space();
+            let AffectedDesks { space, desks } = self.scope(&record);
+            let count = match desks {
+                Some(desks) => desks.len(),
+                None => crate::query::number_of_desks(self.store, space),
+            };
+            self.check_joins(space, count)?;
+
             self.set_archived(record, None);
             self.record(space, EventKind::Restored(target));
         }
@@ -188,10 +195,13 @@ impl Applier<'_> {
                 space.archived = Added(archived);
                 space.schedule_revision += 1;
                 self.save_space(&space);
+
+                // Only a restore has checked that the joins fit into one entry.
+                let joins = archived.is_none() || !self.is_enabled(gate::FINISHES_LONG_WORK);
                 if self.is_enabled(gate::STORES_SALES) {
                     for desk in crate::query::desks_of_space(self.store, space.id) {
                         self.follow_archiving(&desk);
-                        if !desk.is_archived() {
+                        if joins && !desk.is_archived() {
                             self.join_closings(&desk);
                         }
                     }
@@ -300,7 +310,7 @@ impl Applier<'_> {
             let day = UtcDay::from_number(step.period);
             // A search that resumes must get past its first day, whose timetables the number of
             // desks bounds.
-            if seeks >= MAX_SEEKS && day > from {
+            if seeks >= MAX_SEEKS.at(self.stamp.format) && day > from {
                 return (found, Some(day));
             }
 
@@ -320,7 +330,7 @@ impl Applier<'_> {
 
     /// Ends the waitlist entries that only the target can satisfy. Returns whether none is left.
     pub(in crate::apply) fn end_waits(&mut self, space: SpaceId, target: RemovalTarget) -> bool {
-        let mut list = keys::wait_of_space::after(self.store, space, None, MAX_WAITS_PER_SPACE);
+        let mut list = keys::wait_of_space::after(self.store, space, None, usize::MAX);
         list.retain(|(_, listed)| match target {
             RemovalTarget::Space(_) => true,
             RemovalTarget::Hall(hall) => listed.wanted.hall == hall,
@@ -347,7 +357,8 @@ impl Applier<'_> {
             }
         };
 
+        let max_seeks = MAX_SEEKS.at(self.stamp.format);
         let mut steps = keys::desk_scan::months(self.store, *space, desks.as_ref()).enumerate();
-        was_left || steps.any(|(seeks, step)| step.desk.is_some() || seeks >= MAX_SEEKS)
+        was_left || steps.any(|(seeks, step)| step.desk.is_some() || seeks >= max_seeks)
     }
 }

@@ -2,7 +2,8 @@
 
 use crate::model::Invalid;
 use crate::values::{
-    Added, BlockId, BookingId, DAY_MS, DeskId, HallId, Instant, Interval, Reason, SpaceId, ZoneId,
+    Added, BlockId, BookingId, DAY_MS, DeskId, HallId, Instant, Interval, Limit, Reason, SpaceId,
+    ZoneId,
 };
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -13,7 +14,7 @@ pub const MAX_DESKS_PER_BLOCK: usize = 64;
 /// that are searched for conflicting bookings.
 pub const MAX_BLOCKED_DESK_DAYS: u64 = 2_048;
 /// The most blocks of one desk that haven't ended.
-pub const MAX_BLOCKS_PER_DESK: usize = 32;
+pub const MAX_BLOCKS_PER_DESK: Limit = Limit::raised(32, 128);
 /// The most bookings in the way of a block that are named, or cancelled, at once.
 pub const MAX_IN_THE_WAY: usize = 100;
 /// The most bookings that the Undo of a block restores.

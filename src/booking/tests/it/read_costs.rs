@@ -1,8 +1,7 @@
 //! Read costs of the rules, which do not grow with history, and the size limits of blocks.
 
 use mesto_booking::model::{
-    BlockDraft, Command, Invalid, Limited, MAX_BLOCKS_PER_DESK, MAX_IN_THE_WAY, MAX_ZONES, Point,
-    ZoneDraft, ZoneRules,
+    BlockDraft, Command, Invalid, Limited, MAX_IN_THE_WAY, MAX_ZONES, Point, ZoneDraft, ZoneRules,
 };
 use mesto_booking::values::format::NEWEST;
 use mesto_booking::values::{BookingId, DeskId, SpaceId, UserId};
@@ -13,7 +12,7 @@ use mesto_booking::{
 use crate::{
     commands,
     counted::Counted,
-    world::{World, desk_draft, hall_draft, hour, import_row, moment},
+    world::{World, all_pages, desk_draft, hall_draft, hour, import_row, moment},
 };
 use std::collections::BTreeSet;
 
@@ -230,12 +229,12 @@ fn largest_blocks_fit_the_store_and_their_number_is_bounded() {
     let mut desks = world.make_desks(hall, &labels[..64]);
     desks.extend(world.make_desks(hall, &labels[64..]));
     let all: BTreeSet<DeskId> = desks[..64].iter().copied().collect();
-    for number in 0..MAX_BLOCKS_PER_DESK as u64 {
+    for number in 0..128 {
         block(&mut world, space, all.clone(), hour(2 + number, 10)).unwrap();
     }
     world.assert_values_fit();
     let full = block(&mut world, space, [desks[0]].into(), hour(2, 12));
-    assert_eq!(full, Err(Limited::Blocks.refusal(32, NEWEST)));
+    assert_eq!(full, Err(Limited::Blocks.refusal(128, NEWEST)));
     let invalid = |world: &mut World, desks, interval| match block(world, space, desks, interval) {
         Err(Refusal::Invalid(invalid)) => invalid,
         other => panic!("{other:?}"),
@@ -250,7 +249,7 @@ fn largest_blocks_fit_the_store_and_their_number_is_bounded() {
     // A block that has ended makes room.
     world.now = moment(2, 11 * 60);
     block(&mut world, space, [desks[0]].into(), hour(3, 12)).unwrap();
-    assert_eq!(query::blocks(&world.store, space, None, 100).items.len(), 33);
+    assert_eq!(all_pages(|after| query::blocks(&world.store, space, after, 100)).len(), 129);
 }
 
 #[test]

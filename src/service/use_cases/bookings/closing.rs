@@ -33,7 +33,9 @@ impl Service {
         space: SpaceId,
         wanted: &NewBulkCancel,
     ) -> Result<Indexed<(Vec<BlockId>, u32)>, Failure> {
-        let found = self.read_local(|view| first_parts(view.store, view.now, space, wanted))?;
+        let max_blocks = MAX_BLOCKS_PER_DESK.at(self.replica().format());
+        let found =
+            self.read_local(|view| first_parts(view.store, view.now, space, wanted, max_blocks))?;
         let mut parts = found.value?;
 
         // A list of desks means just those. Any other selection covers later desks too.
@@ -97,6 +99,7 @@ fn first_parts(
     now: Instant,
     space: SpaceId,
     wanted: &NewBulkCancel,
+    max_blocks: usize,
 ) -> Result<Vec<BlockExtent>, Failure> {
     let interval = wanted.interval;
     let halls = query::halls(store, space);
@@ -128,11 +131,11 @@ fn first_parts(
     let is_full = |desk| {
         let mut blocks = query::desk_blocked(store, desk);
         blocks.retain(|block| block.interval.ends() > now);
-        blocks.len() >= MAX_BLOCKS_PER_DESK
+        blocks.len() >= max_blocks
             && blocks.iter().all(|block| block.interval.ends() != interval.ends())
     };
     if selected.clone().any(is_full) {
-        let max = u32::try_from(MAX_BLOCKS_PER_DESK).expect("it is small");
+        let max = u32::try_from(max_blocks).expect("it is small");
         return Err(Failure::refused(Refusal::Full { max, of: Added(Some(Limited::Blocks)) }, 0));
     }
 
