@@ -2,8 +2,8 @@
 
 use super::{Page, page};
 use crate::model::{
-    Actor, ApiToken, Copier, Credential, Invite, MAX_INVITES, OneTimeToken, Purpose, Role,
-    SecondFactor, Session, SigningKey, User,
+    Actor, ApiToken, Copier, Credential, Invite, OneTimeToken, Purpose, Role, SecondFactor,
+    Session, SigningKey, User,
 };
 use crate::store::lookups::user;
 use crate::store::{Store, keys};
@@ -35,7 +35,7 @@ pub fn invites_about(store: &dyn Store, user: &User) -> Vec<Invite> {
             || (invite.email.is_some() && invite.email == user.email)
     };
 
-    let mut all = keys::INVITE.list(store, None, MAX_INVITES);
+    let mut all = keys::INVITE.all(store);
     all.retain(is_about);
     all
 }

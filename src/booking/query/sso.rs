@@ -1,8 +1,7 @@
 //! Queries of single sign-on, and the rules that find the account for an assertion.
 
 use crate::model::{
-    Assertion, Denial, Invite, LinkedIdentity, MAX_INVITES, PrivateKey, Provider, Role, User,
-    Wrappable,
+    Assertion, Denial, Invite, LinkedIdentity, PrivateKey, Provider, Role, User, Wrappable,
 };
 use crate::store::{Store, keys};
 use crate::values::{Email, Instant, ProviderId, UserId};
@@ -101,12 +100,14 @@ pub fn sso_account(
 
     // The invitation with which the sign-in began comes first, and then the newest one to this
     // address.
-    let mut invites = keys::INVITE.list(store, None, MAX_INVITES).into_iter();
     let invite = assertion
         .invite
         .and_then(|hash| super::invite_by_token(store, hash))
         .filter(|invite| invite.admits(&email, now))
-        .or_else(|| invites.rfind(|invite| invite.email.is_some() && invite.admits(&email, now)));
+        .or_else(|| {
+            let mut all = keys::INVITE.all(store).into_iter();
+            all.rfind(|invite| invite.email.is_some() && invite.admits(&email, now))
+        });
     if invite.is_none() && !settings.create_accounts {
         return Err(Denial::NoAccount);
     }

@@ -7,13 +7,16 @@ use crate::model::{
 };
 use crate::rules::authorization::admission;
 use crate::store::keys;
+use crate::store::keys::invite_room::{self, InviteRoom};
 use crate::values::{
-    Added, AddedFlag, DAY_MS, Email, InviteId, MembershipPlanId, TokenHash, UserId, gate,
+    Added, AddedFlag, DAY_MS, Email, InviteId, MembershipPlanId, Since, TokenHash, UserId, gate,
 };
 
 /// How long an invitation is kept that was used or has expired, in milliseconds. It stays longer
 /// where no new ones come.
 const INVITE_RETENTION_MS: u64 = 30 * DAY_MS;
+/// This many invitations, or more, are read only once a day, and when their room is used up.
+const MANY_INVITES: usize = 500;
 
 impl Applier<'_> {
     pub(in crate::apply) fn create_invite(
@@ -34,20 +37,7 @@ impl Applier<'_> {
             return Err(Refusal::Invalid(Invalid::InviteTtl));
         }
         check_unknown(keys::INVITE_BY_HASH.get(self.store, hash).is_some())?;
-
-        // Invitations whose retention is over do not count towards the limit, and are removed now.
-        let all = keys::INVITE.list(self.store, None, MAX_INVITES);
-        let is_old = |invite: &&Invite| {
-            let ended = invite.used.map_or(invite.expires_at, |used| used.at);
-            self.now().ms_since(ended) > INVITE_RETENTION_MS
-        };
-        let old: Vec<Invite> = all.iter().filter(is_old).cloned().collect();
-        if all.len() - old.len() >= MAX_INVITES {
-            return Err(self.full(Limited::Invitations, MAX_INVITES));
-        }
-        for invite in &old {
-            self.forget_invite(invite);
-        }
+        self.make_room_for_invite()?;
 
         let created_by = match self.actor {
             Actor::Member(user) => Some(user),
@@ -70,6 +60,44 @@ impl Applier<'_> {
         keys::INVITE.save(self.store, &invite);
         self.note(AccountEvent::InviteMade { invite: invite.id, role });
         Ok(invite)
+    }
+
+    /// Removes the invitations whose retention is over, and refuses if there is no room for another.
+    fn make_room_for_invite(&mut self) -> Result<(), Refusal> {
+        let now = self.now();
+
+        // Reading all for each new one would make inviting everybody quadratic.
+        if let Some(mut room) = invite_room::RECORD.get(self.store)
+            && room.counted_on == now.day()
+            && room.left > 0
+        {
+            room.left -= 1;
+            invite_room::RECORD.put(self.store, &room);
+            return Ok(());
+        }
+
+        // At the limit, those that are used or have expired go early.
+        let max = MAX_INVITES.at(self.stamp.format);
+        let is_raised = self.is_enabled(gate::RAISES_LIMITS);
+        let all = keys::INVITE.all(self.store);
+        let needs_room = is_raised && all.len() >= max;
+        let (old, kept): (Vec<Invite>, Vec<Invite>) = all.into_iter().partition(|invite| {
+            let ended = invite.used.map_or(invite.expires_at, |used| used.at);
+            now.ms_since(ended) > INVITE_RETENTION_MS || (needs_room && !invite.is_open(now))
+        });
+        if kept.len() >= max {
+            return Err(self.full(Limited::Invitations, max));
+        }
+
+        for invite in &old {
+            self.forget_invite(invite);
+        }
+        if is_raised && kept.len() >= MANY_INVITES {
+            let left = max - kept.len() - 1;
+            let room = InviteRoom { since: Since, counted_on: now.day(), left };
+            invite_room::RECORD.put(self.store, &room);
+        }
+        Ok(())
     }
 
     pub(in crate::apply) fn create_join_link(
@@ -135,7 +163,7 @@ impl Applier<'_> {
     /// Removes the unused invitations that give a plan. Without it, they would let their holders
     /// book for nothing.
     pub(in crate::apply) fn withdraw_invitations_with(&mut self, plan: MembershipPlanId) {
-        for invite in keys::INVITE.list(self.store, None, MAX_INVITES) {
+        for invite in keys::INVITE.all(self.store) {
             if invite.plan.is_some_and(|given| given.id == plan) && invite.used.is_none() {
                 self.forget_invite(&invite);
             }
@@ -155,7 +183,7 @@ impl Applier<'_> {
 
     /// Removes the open invitations that a user has made. Used ones stay, as a record.
     fn withdraw_invitations_by(&mut self, user: UserId) {
-        for invite in keys::INVITE.list(self.store, None, MAX_INVITES) {
+        for invite in keys::INVITE.all(self.store) {
             if invite.created_by == Some(user) && invite.used.is_none() {
                 self.forget_invite(&invite);
             }
@@ -165,7 +193,7 @@ impl Applier<'_> {
     /// Removes all invitations that name an address.
     pub(in crate::apply) fn forget_invitations_of(&mut self, email: &Email) {
         self.forget_team_invitations_to(email);
-        for invite in keys::INVITE.list(self.store, None, MAX_INVITES) {
+        for invite in keys::INVITE.all(self.store) {
             if invite.email.as_ref() == Some(email) {
                 self.forget_invite(&invite);
             }

@@ -9,7 +9,7 @@ use crate::query;
 use crate::store::{Store, keys};
 use crate::values::{Added, ClientLabel, Instant, ProviderId, SessionId, TokenHash, UserId, gate};
 
-/// The most sessions of one user; opening one more closes the oldest.
+/// The most open sessions of one user; opening one more closes the oldest.
 const MAX_SESSIONS_PER_USER: usize = 200;
 /// How many of a user's oldest sessions are looked at for having expired when one is opened.
 const SWEPT_SESSIONS: usize = 4;
@@ -159,7 +159,18 @@ impl Applier<'_> {
 
     /// Closes the oldest sessions that are over the limit, and a few that have expired.
     fn make_room_for_session(&mut self, user: UserId) {
-        let open = keys::SESSION_OF_USER.all_of(self.store, user);
+        let mut open = keys::SESSION_OF_USER.all_of(self.store, user);
+
+        // At the limit, all that have expired go before any that is still in use.
+        if open.len() >= MAX_SESSIONS_PER_USER && self.is_enabled(gate::RAISES_LIMITS) {
+            for session in query::sessions_of_user(self.store, user) {
+                if session.expires_at <= self.now() {
+                    self.drop_session(&session);
+                }
+            }
+            open = keys::SESSION_OF_USER.all_of(self.store, user);
+        }
+
         let too_many = (open.len() + 1).saturating_sub(MAX_SESSIONS_PER_USER);
         for (position, id) in open.into_iter().take(SWEPT_SESSIONS.max(too_many)).enumerate() {
             let session = keys::SESSION.get(self.store, id);

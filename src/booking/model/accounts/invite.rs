@@ -3,14 +3,14 @@
 use super::account::Role;
 use crate::model::DayStart;
 use crate::values::{
-    Added, AddedFlag, DAY_MS, Email, Instant, InviteId, MembershipPlanId, TokenHash, UserId,
+    Added, AddedFlag, DAY_MS, Email, Instant, InviteId, Limit, MembershipPlanId, TokenHash, UserId,
 };
 use serde::{Deserialize, Serialize};
 
 /// The longest lifetime of an invitation (90 days).
 pub const MAX_INVITE_TTL_MS: u64 = 90 * DAY_MS;
-/// The most invitations that are stored, including recently used and expired ones.
-pub const MAX_INVITES: usize = 500;
+/// The most invitations that are stored. Since it was raised, used and expired ones make room.
+pub const MAX_INVITES: Limit = Limit::raised(500, 10_000);
 
 /// The most people who can register with one link.
 pub const MAX_INVITE_USES: u16 = 5_000;

@@ -38,6 +38,7 @@
 //! | `0x95` | [`identity_of_user`] | user 8, hash of the issuer 32 |
 //! | `0x96` | [`passwords_off`] | |
 //! | `0x97` | [`cluster_config`] | nothing, or secret 1 |
+//! | `0xa9` | [`invite_room`] | |
 
 pub(crate) mod acme;
 pub(crate) mod anonymization;
@@ -52,6 +53,7 @@ pub(crate) mod guest_emails;
 pub(crate) mod guest_of_host;
 pub(crate) mod identity_of_user;
 pub(crate) mod image_chunk;
+pub(crate) mod invite_room;
 pub(crate) mod ledger;
 pub(crate) mod notice;
 pub(crate) mod passwords_off;

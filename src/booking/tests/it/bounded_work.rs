@@ -4,8 +4,8 @@ use std::assert_matches;
 
 use mesto_booking::model::mail::{MAX_ATTEMPTS, max_failed_emails};
 use mesto_booking::model::{
-    AccessCommand, BulkCancel, CheckIn, Command, Limited, MAX_INVITES, MAX_REPORTED,
-    MAX_TIMETABLES_READ, MAX_WAITS_PER_USER, MailCommand, MailFailure, Role, RoleKind, SendAttempt,
+    AccessCommand, BulkCancel, CheckIn, Command, Limited, MAX_REPORTED, MAX_TIMETABLES_READ,
+    MAX_WAITS_PER_USER, MailCommand, MailFailure, Role, RoleKind, SendAttempt,
 };
 use mesto_booking::query::{AuditFilter, BookingFilter, UserFilter};
 use mesto_booking::values::format::NEWEST;
@@ -184,8 +184,8 @@ fn email_attempts_and_retry_queue_are_bounded() {
 }
 
 #[test]
-fn invitations_free_their_slot_a_month_after_they_end() {
-    let mut world = World::new();
+fn in_format_12_invitations_free_their_slot_a_month_after_they_end() {
+    let mut world = World { format: 12, ..World::new() };
     let mut invite = |days: u64, number: usize| {
         world.now = moment(1 + days, 0);
         let mut hash = [0; 32];
@@ -200,10 +200,10 @@ fn invitations_free_their_slot_a_month_after_they_end() {
         };
         world.submit(Actor::Operator, create.into()).result
     };
-    for number in 0..MAX_INVITES {
+    for number in 0..500 {
         assert!(invite(0, number).is_ok());
     }
-    assert_eq!(invite(31, 0), Err(Limited::Invitations.refusal(500, NEWEST)));
+    assert_eq!(invite(31, 0), Err(Limited::Invitations.refusal(500, 12)));
     assert!(invite(32, 0).is_ok());
 }
 

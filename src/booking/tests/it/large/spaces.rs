@@ -17,6 +17,7 @@ use mesto_booking::values::{
 use mesto_booking::{Actor, Command, Interval, Outcome, Refusal, StoreMut, query};
 
 use crate::commands;
+use crate::golden::Golden;
 use crate::world::{
     World, all_pages, hall_draft, hour, import_row, local_of, moment, space_details,
 };
@@ -165,6 +166,7 @@ fn many_invitations_are_removed_a_month_after_they_expire() {
     for number in 0..600 {
         invite(&mut world, number).unwrap();
     }
+    Golden::open("invite_room").pin_records(&world.store, |kind| kind == 0xa9);
     let stored = |world: &World| all_pages(|after| query::invites(&world.store, after, 100)).len();
 
     world.now = moment(31, 0);
