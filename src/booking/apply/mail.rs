@@ -98,6 +98,11 @@ impl Applier<'_> {
         let mut failed = self.failed_email(email)?;
         let mut outbox = keys::MAIL_OUTBOX.get_or_default(self.store);
 
+        // A retry may pass the limit of waiting emails, but not that of their counter.
+        if outbox.waiting == u16::MAX && failed.retry_at.is_none() {
+            return Err(Refusal::Full { max: u16::MAX.into(), of: Added(None) });
+        }
+
         self.forget_failed(&mut outbox, &failed);
         failed.attempts = 0;
         failed.retry_at = Some(self.now());
