@@ -8,7 +8,7 @@ use crate::model::{
     WebhookCommand, WebhookEvent, WebhookState, WebhookUrl, Wrappable,
 };
 use crate::store::keys;
-use crate::values::{Added, Change, MessageId, SpaceId, UserId, WebhookId, gate};
+use crate::values::{Added, Change, Limit, MessageId, SpaceId, UserId, WebhookId, gate};
 
 /// How many secrets one webhook may have, one after the other.
 const MAX_ROTATIONS: usize = u16::MAX as usize;
@@ -226,9 +226,18 @@ impl Applier<'_> {
     /// Moves the cursor to the next event that a webhook wants. An idle one's cursor lags, so a
     /// wider filter would deliver old events.
     fn skip_unwanted(&self, hook: &mut Webhook) {
-        const MAX_RECORDS: usize = 8_192;
-        let from = MessageId::from_number(hook.cursor).origin();
-        for record in keys::ledger::from(self.store, from, MAX_RECORDS) {
+        /// It lags by some thousand entries, of which each may have many events.
+        const MAX_RECORDS: Limit = Limit::raised(8_192, 200_000);
+        const PAGE_RECORDS: usize = 256;
+
+        let first = MessageId::from_number(hook.cursor).origin();
+        let first_page = keys::ledger::from(self.store, first, PAGE_RECORDS);
+        let pages = std::iter::successors(Some(first_page), |page| {
+            let last = &page.last()?.event;
+            Some(keys::ledger::from(self.store, (last.index, last.ordinal + 1), PAGE_RECORDS))
+        });
+
+        for record in pages.flatten().take(MAX_RECORDS.at(self.stamp.format)) {
             if hook.wants(&record.event) || record.event.index == self.stamp.index {
                 break;
             }
