@@ -86,7 +86,8 @@ fn an_administrators_new_host_removes_the_password() {
 
 #[test]
 fn a_refused_change_stores_nothing() {
-    let mut world = World::new();
+    // Later formats take a configuration of any size.
+    let mut world = World { format: 12, ..World::new() };
     let no_data_key = change(&world, "mail.from", "1", Some(wrapped(1)));
     let too_long = change(&world, "mail.from", &"a".repeat(7 * 1_024), None);
     for (command, refusal) in

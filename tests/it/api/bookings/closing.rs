@@ -117,7 +117,7 @@ async fn nothing_is_cancelled_if_a_desk_has_no_room_for_another_block() {
     let club = Club::new(&["anna"]).await;
     let last = club.add_desks(70).await.remove(69);
     club.book("anna", &last, "03-03", (9, 12)).await;
-    for hour in 0..32 {
+    for hour in 0..128 {
         let block = json!({"desks": [club.desk], "starts_at": local("03-20", hour), "ends_at": local("03-20", hour + 1)});
         succeeded(club.admin_post("spaces/berlin/blocks", &block).await);
     }
