@@ -1,8 +1,8 @@
 //! Imports in batches: their bytes, their bounds, and erasing what they store.
 
 use mesto_booking::model::{
-    AccessCommand, Batch, BookingRow, FurtherPeriod, ImportRow, ImportedDates, MAX_BOOKING_ROWS,
-    MAX_COMMAND_BYTES, MAX_MEMBER_ROWS, MemberRow, PeriodKind, Role, RowOutcome,
+    AccessCommand, Batch, BookingRow, FurtherPeriod, ImportRow, ImportedDates, Invalid,
+    MAX_BOOKING_ROWS, MAX_COMMAND_BYTES, MAX_MEMBER_ROWS, MemberRow, PeriodKind, Role, RowOutcome,
 };
 use mesto_booking::values::{
     Added, MembershipPlanId, PasswordHash, Since, TokenHash, UserId, codec,
@@ -177,4 +177,29 @@ fn the_emailed_link_outlasts_a_copied_one() {
     };
     assert_eq!(open(8), Err(Refusal::TokenInvalid));
     assert_eq!(open(7), Ok(Outcome::Done));
+}
+
+/// Each end has an event for every desk of the member, so a batch of thousands would pass the
+/// events that one entry can have.
+#[test]
+fn a_row_lists_at_most_one_absence_without_an_end() {
+    let import = |days: &[u64]| {
+        let absence = |number: &u64| FurtherPeriod {
+            kind: PeriodKind::Absence,
+            start: day(*number),
+            end: None,
+        };
+        let further = Added(Some(days.iter().map(absence).collect()));
+        let dates =
+            ImportedDates { today: day(1).date, plan: None, team: None, end: None, further };
+        let row = MemberRow { dates: Added(Some(Box::new(dates))), ..member("a@b.cd", "A") };
+        match World::new().must(Actor::Operator, members(vec![row])) {
+            Outcome::Batch(outcome) => outcome.rows,
+            other => panic!("{other:?}"),
+        }
+    };
+
+    assert_eq!(import(&[50]), [RowOutcome::Created]);
+    let refusal = Refusal::Invalid(Invalid::MembershipEnded);
+    assert_eq!(import(&[60, 50]), [RowOutcome::Refused(refusal)]);
 }
