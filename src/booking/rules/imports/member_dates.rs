@@ -35,6 +35,14 @@ impl NewDates {
             return Err(Refusal::BadCommand);
         }
 
+        // Each end has an event for every desk of the member, and an entry has only so many.
+        let ends = further
+            .iter()
+            .filter(|period| period.kind == PeriodKind::Absence && period.end.is_none());
+        if ends.count() > 1 && gate::FINISHES_LONG_WORK.is_enabled(view.format) {
+            return Err(Refusal::Invalid(Invalid::MembershipEnded));
+        }
+
         // History lies in closed months, and invoices none of them.
         let has_timelines = gate::IMPORTS_WHOLE_TIMELINES.is_enabled(view.format);
         let closed = if has_timelines && dates.has_history() {
