@@ -178,8 +178,9 @@ fn fits_a_command(actor: Actor, command: &Command) {
 }
 
 #[test]
-fn largest_group_and_series_and_their_replies_fit_the_store() {
+fn largest_group_and_series_and_their_replies_fit_the_store_of_format_12() {
     let (mut world, desks, emails) = large();
+    world.format = 12;
     let user = query::user_by_email(&world.store, &emails[0]).unwrap().id;
     let anna = Actor::Member(user);
     let command = group(&world, &desks, &emails);
@@ -209,15 +210,21 @@ fn largest_group_and_series_and_their_replies_fit_the_store() {
 }
 
 #[test]
-fn the_longest_list_of_conflicts_fits_the_store() {
-    conflicts_fit_the_store("Ж", 75);
-    conflicts_fit_the_store("桌", 50);
-    conflicts_fit_the_store("🪑", 37);
+fn the_longest_list_of_conflicts_fits_the_store_of_format_12() {
+    for (character, with_reason) in [("Ж", 75), ("桌", 50), ("🪑", 37)] {
+        refuse_every_part(12, character, with_reason).assert_values_fit();
+    }
+}
+
+#[test]
+fn every_conflict_names_the_reason_of_its_block() {
+    refuse_every_part(13, "🪑", MAX_OCCURRENCES);
 }
 
 /// Every part is blocked, for a reason of this character; so many conflicts of a series name it.
-fn conflicts_fit_the_store(character: &str, with_reason: usize) {
+fn refuse_every_part(format: u32, character: &str, with_reason: usize) -> World {
     let (mut world, desks, emails) = large();
+    world.format = format;
     let space = query::desk(&world.store, desks[0]).unwrap().space;
     let anna = Actor::Member(query::user_by_email(&world.store, &emails[0]).unwrap().id);
     let group = group(&world, &desks, &emails);
@@ -252,5 +259,5 @@ fn conflicts_fit_the_store(character: &str, with_reason: usize) {
     let command = series(&world, desks[5]);
     assert_eq!(reasons(&mut world, command), (MAX_OCCURRENCES, with_reason));
     assert_eq!(reasons(&mut world, group), (MAX_SEATS, MAX_SEATS));
-    world.assert_values_fit();
+    world
 }
