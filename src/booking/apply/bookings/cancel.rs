@@ -44,7 +44,7 @@ impl Applier<'_> {
     ) -> Result<(), Refusal> {
         // An offer can be declined for as long as it stands.
         if booking.hold.is_some() {
-            return Ok(());
+            return check_not_released(booking);
         }
         may_change(booking, self.now())?;
 
@@ -53,7 +53,7 @@ impl Applier<'_> {
         if origin.policy().has_member_limits {
             may_give_up(self.store, booking, self.now())?;
         }
-        Ok(())
+        check_not_released(booking)
     }
 
     /// Cancels a booking that isn't cancelled yet, without asking whether the caller may.
@@ -124,4 +124,10 @@ impl Applier<'_> {
         let own = stays.into_iter().map(|stay| stay.booking);
         own.chain(self.upcoming_guests(user)).take(limit).collect()
     }
+}
+
+/// Refuses a no-show, which has no desk left to give up. Its start may still be ahead: a booking
+/// that is checked in keeps its window when it moves, and the cluster's time can be set back.
+pub(in crate::apply) fn check_not_released(booking: &Booking) -> Result<(), Refusal> {
+    if booking.released_at.is_some() { Err(Refusal::AlreadyStarted) } else { Ok(()) }
 }

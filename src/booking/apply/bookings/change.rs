@@ -275,6 +275,7 @@ impl Applier<'_> {
         if (old.desk, old.charged()) == (desk, interval) {
             return Ok(old);
         }
+        super::check_not_released(&old)?;
 
         self.save_move(&old, &admitted);
         let moved = self.move_admitted(&old, &admitted)?;
@@ -432,6 +433,20 @@ impl Applier<'_> {
         let had_reason = info.reason.take().is_some();
         if remembers_approvals && (had_reason || leaves_approved_desk) {
             keys::booking_info::put(self.store, old, &info);
+        }
+        Ok(())
+    }
+
+    /// Checks that a booking's next version fits its user's timetable. The rules look at the
+    /// timetable of the desk's present kind, and not at all if a booking only shrinks. That is not
+    /// enough once the desk has changed its kind.
+    pub(super) fn check_fits_user(&self, new: &Booking) -> Result<(), Refusal> {
+        for day in new.interval.days() {
+            let timetable = keys::user_timetable::get(self.store, new.occupant(), new.kind(), day);
+            let mut stays = timetable.overlapping(new.interval);
+            if let Some(other) = stays.find(|stay| stay.booking != new.id) {
+                return Err(Refusal::UserAlreadyBooked { booking: other.booking });
+            }
         }
         Ok(())
     }

@@ -30,5 +30,6 @@ mod undo;
 mod undo_move;
 pub(super) mod waitlist;
 
+pub(super) use cancel::check_not_released;
 pub(super) use change::{Destination, Details, Patch, SAME_VISIT_MS};
 pub(super) use create::Draft;

@@ -116,6 +116,7 @@ impl Applier<'_> {
             .with_moving(Some(place.clone()));
         let case = admission.case(place.desk, to);
         case.is_ok_and(|case| case.admit_by(Rule::OF_SHIFTS).is_ok())
+            && self.check_fits_user(&shifted(place, to)).is_ok()
     }
 
     /// Emails the booking's people. `lost` is the local start that it could not keep.

@@ -153,6 +153,7 @@ impl Applier<'_> {
         } else {
             self.moved_back(&mut last, &moved, to)?
         };
+        self.check_fits_user(&back)?;
         self.commit_keeping_replies(&moved, &mut back);
         for placed in [&moved, &back] {
             self.restore_saved_charges(placed, &[SavedAction::moved(last.index)]);

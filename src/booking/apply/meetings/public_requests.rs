@@ -2,7 +2,7 @@
 //!
 //! A requester is a guest without a host, whose booking always needs approval.
 
-use crate::apply::bookings::Draft;
+use crate::apply::bookings::{Draft, check_not_released};
 use crate::apply::{Applier, check_version};
 use crate::model::meetings::question::check_answers;
 use crate::model::{
@@ -91,6 +91,7 @@ impl Applier<'_> {
 
         may_change(&booking, self.now())?;
         may_give_up(self.store, &booking, self.now())?;
+        check_not_released(&booking)?;
         Ok(Outcome::Booking(self.cancel(booking)))
     }
 }

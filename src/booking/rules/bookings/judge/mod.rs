@@ -61,7 +61,7 @@ pub(crate) use time::{MAX_BOOKING_MS, MAX_DAYS_TOUCHED, check_coherent};
 use super::origin::Policy;
 use crate::model::{Booking, Desk, Overrides, Placement, Refusal, Rules, Space, ZoneRules};
 use crate::store::{Store, View, keys};
-use crate::values::{BookingId, Instant, Interval, SpaceId, UserId};
+use crate::values::{BookingId, Instant, Interval, SpaceId, UserId, gate};
 use rule::require;
 use std::{
     cell::{Cell, OnceCell},
@@ -241,6 +241,13 @@ impl<'a> Case<'a> {
                 Verdict::Overridden(_) => overrides = overrides.union(Overrides::of(*rule)),
                 Verdict::Satisfied | Verdict::Open => {}
             }
+        }
+
+        // Conflicts are searched for only a week's length, and some sets of rules judge no length.
+        if self.interval().length_ms() > MAX_BOOKING_MS
+            && gate::FINISHES_LONG_WORK.is_enabled(self.format)
+        {
+            return Err(Refusal::TooLong);
         }
 
         let Candidate { user, host, policy, placement, .. } = self.candidate;
