@@ -34,12 +34,21 @@ impl Applier<'_> {
         }
     }
 
-    /// Handles the timer of a search that has more steps.
+    /// Handles the timer of an erasure that has more steps: of the search, or of the account's own
+    /// records.
     pub(in crate::apply) fn continue_address_erasure(&mut self, user: UserId) {
-        let search =
-            keys::ADDRESS_SEARCH.get(self.store, user).expect("it is stored with its timer");
-        keys::ADDRESS_SEARCH.delete(self.store, user);
-        self.search_for_address(user, search);
+        if let Some(search) = keys::ADDRESS_SEARCH.get(self.store, user) {
+            keys::ADDRESS_SEARCH.delete(self.store, user);
+            self.search_for_address(user, search);
+        }
+        if self.is_enabled(gate::FINISHES_LONG_WORK) {
+            self.continue_erasure(user);
+        }
+    }
+
+    pub(super) fn schedule_erasure_step(&mut self, user: UserId) {
+        let due = self.now().plus_ms(STEP_PAUSE_MS);
+        self.arm(Timer { due, kind: TimerKind::EraseAddress, id: user.number() });
     }
 
     /// Takes one step of a search, and sets a timer if there may be more to look at.
@@ -55,6 +64,9 @@ impl Applier<'_> {
         let has_more = infos.len().max(visitors.len()) == STEP_RECORDS;
 
         for ((host, booking), info) in infos {
+            if self.is_entry_full() {
+                break;
+            }
             search.booking = Some((host, booking));
             if let Some(guest) = &info.guest
                 && is_match(&guest.person, booking.number())
@@ -63,6 +75,9 @@ impl Applier<'_> {
             }
         }
         for visitor in visitors {
+            if self.is_entry_full() {
+                break;
+            }
             search.visitor = Some(visitor.id);
             if is_match(&visitor.person, visitor.id.number()) {
                 self.erase_visitor(&visitor);
@@ -70,13 +85,9 @@ impl Applier<'_> {
             }
         }
 
-        if has_more {
+        if has_more || self.is_entry_full() {
             keys::ADDRESS_SEARCH.put(self.store, user, &search);
-            self.arm(Timer {
-                due: self.now().plus_ms(STEP_PAUSE_MS),
-                kind: TimerKind::EraseAddress,
-                id: user.number(),
-            });
+            self.schedule_erasure_step(user);
         }
     }
 

@@ -8,10 +8,11 @@ use crate::model::{
 use crate::rules::authorization::{self, Authority};
 use crate::rules::statements::names::present_contact;
 use crate::store::keys;
+use crate::store::keys::pending_work::PendingWork;
 use crate::store::lookups::is_proven_author;
 use crate::values::{
-    Added, Change, DisplayName, Email, MembershipPlanId, Month, PasswordHash, SessionId, TokenHash,
-    UserId, gate,
+    Added, Change, DisplayName, Email, MembershipPlanId, Month, PasswordHash, SessionId, Since,
+    TokenHash, UserId, gate,
 };
 
 /// The most upcoming bookings that erasing or suspending an account cancels in one entry.
@@ -228,7 +229,8 @@ impl Applier<'_> {
     fn follow_suspension(&mut self, user: &User) {
         self.secure(AccountEvent::Suspended { user: user.id }, None);
         self.leave_all_lists(user.id);
-        self.cancel_guests_of(user.id);
+        // A suspended host cannot receive anybody.
+        self.cancel_all(user.id, true);
         if let Some(team) = user.team()
             && self.is_enabled(gate::ENDS_INVITATIONS_ON_SUSPENSION)
         {
@@ -236,7 +238,7 @@ impl Applier<'_> {
         }
     }
 
-    /// Erases an account, as far as one entry may. Repeating the command does the rest.
+    /// Erases an account, as far as one entry may. A timer or a repeated command does the rest.
     pub(in crate::apply) fn delete_user(&mut self, id: UserId) -> Result<Outcome, Refusal> {
         if !self.authority()?.covers(id) {
             return Err(Refusal::Forbidden);
@@ -250,16 +252,37 @@ impl Applier<'_> {
         self.erase(user);
 
         self.leave_all_lists(id);
-        let (bookings_cancelled, has_more_bookings) = self.cancel_upcoming(id);
-        // The reminder time was kept until now: see `erase`.
-        if !has_more_bookings {
-            keys::PREFERENCES.put_unless_default(self.store, id, &Preferences::default());
-        }
+        let (bookings_cancelled, has_more_bookings) = self.cancel_for_erasure(id);
+
         if let Some(contact) = contact {
             self.end_extras_of(Payer::Member(id), last_day);
             self.keep_names(id, &contact, last_day.map(Month::of));
         }
 
+        let more = self.erase_traces(id, has_more_bookings);
+        Ok(Outcome::Erased { bookings_cancelled, more })
+    }
+
+    /// Takes the next step of an erasure whose command nobody has repeated.
+    pub(super) fn continue_erasure(&mut self, id: UserId) {
+        let (_, has_more_bookings) = self.cancel_for_erasure(id);
+        self.erase_traces(id, has_more_bookings);
+    }
+
+    /// Returns the number of cancelled bookings, and whether more are left.
+    fn cancel_for_erasure(&mut self, id: UserId) -> (u32, bool) {
+        let (cancelled, has_more) = self.cancel_some(id, false);
+
+        // The reminder time was kept until now: see `erase`.
+        if !has_more {
+            keys::PREFERENCES.put_unless_default(self.store, id, &Preferences::default());
+        }
+        (cancelled, has_more)
+    }
+
+    /// Erases an account from texts, meetings, waitlists and series, as far as one entry may.
+    /// Returns whether the erasure has more steps.
+    fn erase_traces(&mut self, id: UserId, has_more_bookings: bool) -> bool {
         let has_more_info = self.erase_booking_info_of(id);
         let has_more_meetings = self.erase_from_meetings(id);
         let has_more_waits = self.erase_from_waits(id);
@@ -269,19 +292,45 @@ impl Applier<'_> {
             || has_more_meetings
             || has_more_waits
             || has_more_series;
-        Ok(Outcome::Erased { bookings_cancelled, more })
+
+        // The proposer repeats the command, but it may crash or give up.
+        if more && self.is_enabled(gate::FINISHES_LONG_WORK) {
+            self.schedule_erasure_step(id);
+        }
+        more
     }
 
-    /// Cancels as many of a user's upcoming bookings as one entry may. Returns their number, and
-    /// whether more are left.
-    pub(super) fn cancel_upcoming(&mut self, user: UserId) -> (u32, bool) {
-        let upcoming = self.upcoming(user, MAX_CANCELLED + 1);
-        let cancelled = &upcoming[..upcoming.len().min(MAX_CANCELLED)];
-        for booking in cancelled {
-            self.cancel(self.stored_booking(*booking));
+    /// Cancels a suspended user's upcoming bookings, and those of their guests.
+    pub(super) fn cancel_upcoming(&mut self, user: UserId) {
+        self.cancel_all(user, false);
+    }
+
+    /// Cancels upcoming bookings. What one entry leaves is cancelled before the next command.
+    pub(in crate::apply) fn cancel_all(&mut self, user: UserId, only_guests: bool) {
+        let (_, has_more) = self.cancel_some(user, only_guests);
+        if has_more && self.is_enabled(gate::FINISHES_LONG_WORK) {
+            self.defer(&PendingWork::Cancel { since: Since, user, only_guests });
         }
-        let count = u32::try_from(cancelled.len()).expect("a bounded number");
-        (count, cancelled.len() < upcoming.len())
+    }
+
+    /// Cancels as many upcoming bookings as one entry may. Returns their number, and whether more
+    /// are left.
+    fn cancel_some(&mut self, user: UserId, only_guests: bool) -> (u32, bool) {
+        let upcoming = if only_guests {
+            self.upcoming_guests(user)
+        } else {
+            self.upcoming(user, MAX_CANCELLED + 1)
+        };
+
+        let mut count = 0;
+        for booking in upcoming.iter().take(MAX_CANCELLED) {
+            if self.is_entry_full() {
+                return (count, true);
+            }
+            self.cancel(self.stored_booking(*booking));
+            count += 1;
+        }
+        (count, upcoming.len() > MAX_CANCELLED)
     }
 
     /// Erases the personal data. The record stays, because bookings refer to it.

@@ -117,7 +117,7 @@ impl Applier<'_> {
     /// guests; at most `limit`.
     pub(in crate::apply) fn upcoming(&self, user: UserId, limit: usize) -> Vec<BookingId> {
         let today = self.now().day();
-        let max_timetables = (limit + 1) * MAX_DAYS_TOUCHED;
+        let max_timetables = limit.saturating_add(1).saturating_mul(MAX_DAYS_TOUCHED);
         let mut stays = keys::user_timetable::from_day(self.store, user, today, max_timetables);
         stays.retain(|stay| stay.interval.starts() > self.now());
 

@@ -175,14 +175,6 @@ impl Applier<'_> {
         upcoming.map(|stay| stay.booking).collect()
     }
 
-    /// Cancels a host's upcoming guest bookings: a suspended host cannot receive anybody.
-    pub(in crate::apply) fn cancel_guests_of(&mut self, host: UserId) {
-        for id in self.upcoming_guests(host) {
-            let booking = self.stored_booking(id);
-            self.cancel(booking);
-        }
-    }
-
     /// Keeps the timer in step with a booking that has changed.
     pub(in crate::apply) fn reschedule_guest_erasure(&mut self, booking: &Booking) {
         if booking.is_guest() {

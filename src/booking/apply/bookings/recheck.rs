@@ -35,7 +35,10 @@ impl Applier<'_> {
 
         // Those who wait for this desk asked for another kind.
         if old.kind() != new.kind() && self.is_enabled(gate::RECHECKS_BOOKINGS) {
-            self.end_waits(new.space, RemovalTarget::Desk(new.id));
+            // No later entry continues this, and the length of a list is limited.
+            while !self.end_waits(new.space, RemovalTarget::Desk(new.id))
+                && self.is_enabled(gate::FINISHES_LONG_WORK)
+            {}
         }
     }
 

@@ -3,8 +3,8 @@
 //! A timer is set the user's chosen time before a booking's start. When it fires, it appends a
 //! ledger event, which causes the email. Timers are set when a desk is taken and removed when it is
 //! given up, and all of a user's timers are reset when the user chooses another time. A timer may
-//! be left over, because the user had more upcoming bookings than one entry goes through. It does
-//! nothing, since its booking does not start at the matching time.
+//! be left over from a format before 13, which resets only so many. It does nothing, since its
+//! booking does not start at the matching time.
 //!
 //! Nobody is reminded of the same start twice, whatever time they choose later and wherever the
 //! booking is moved. A timer of its own kind, set at the start, marks the reminder as sent; once it
@@ -14,11 +14,11 @@ use crate::apply::Applier;
 use crate::model::{Booking, EventKind};
 use crate::store::keys;
 use crate::store::keys::timer::{Timer, TimerKind};
-use crate::values::{BookingId, Instant, MINUTE_MS, UserId};
+use crate::values::{BookingId, Instant, Limit, MINUTE_MS, UserId};
 
 /// The maximum number of upcoming bookings whose reminders are reset when their user chooses
-/// another time. Later bookings keep the old time, and so get no reminder.
-const MAX_RESET: usize = 500;
+/// another time. It causes no event.
+const MAX_RESET: Limit = Limit::removed(500);
 
 impl Applier<'_> {
     /// Sets the reminder of a booking, if there is time left and the user wants one.
@@ -54,7 +54,7 @@ impl Applier<'_> {
             return;
         }
 
-        for id in self.upcoming(user, MAX_RESET) {
+        for id in self.upcoming(user, MAX_RESET.at(self.stamp.format)) {
             let booking =
                 keys::BOOKING.get(self.store, id).expect("a timetable names bookings that exist");
             if let Some(timer) = reminder(&booking, old_minutes) {

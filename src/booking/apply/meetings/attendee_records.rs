@@ -9,13 +9,17 @@ use crate::store::keys;
 use crate::store::keys::timer::{Timer, TimerKind};
 use crate::store::lookups::{is_stranger, is_unproven};
 use crate::values::ids::index_of;
-use crate::values::{Added, BookingId, DAY_MS, Instant, SeriesId, UserId, WaitId, gate};
+use crate::values::{Added, BookingId, DAY_MS, Instant, Limit, SeriesId, UserId, WaitId, gate};
 
 /// The most bookings from which one entry erases an attendee.
 const MAX_ERASED: usize = 50;
-/// The most invitations of one address that an account can take over. Older ones stay an outsider's
-/// until they expire.
+/// The length of an outside address's list of invitations, which each new one rewrites. Older ones
+/// get keys of their own, and formats before 13 forget them.
 const MAX_OF_ADDRESS: usize = 400;
+/// The most invitations that an account can give back by changing its own unverified address.
+const MAX_CLAIMED: usize = 400;
+/// The most invitations that are given back when staff change such an address.
+const MAX_RETURNED: Limit = Limit::removed(MAX_CLAIMED + 1);
 
 impl Applier<'_> {
     /// Indexes an attendee under their account, or else under their address.
@@ -25,7 +29,12 @@ impl Applier<'_> {
         } else if let Some(address) = &attendee.person.email {
             let mut listed = keys::OUTSIDER.get(self.store, address).unwrap_or_default();
             listed.insert(0, (booking, attendee.number));
-            listed.truncate(MAX_OF_ADDRESS);
+            if listed.len() > MAX_OF_ADDRESS
+                && let Some(oldest) = listed.pop()
+                && self.is_enabled(gate::RAISES_LIMITS)
+            {
+                keys::booking_info::put_older_invitation(self.store, address, oldest);
+            }
             keys::OUTSIDER.put(self.store, address, &listed);
         }
     }
@@ -42,7 +51,11 @@ impl Applier<'_> {
             }
         } else if let Some(address) = &attendee.person.email {
             let mut listed = keys::OUTSIDER.get(self.store, address).unwrap_or_default();
-            listed.retain(|key| *key != (booking, attendee.number));
+            let own = (booking, attendee.number);
+            if !listed.contains(&own) && self.is_enabled(gate::RAISES_LIMITS) {
+                keys::booking_info::delete_older_invitation(self.store, address, own);
+            }
+            listed.retain(|key| *key != own);
             keys::OUTSIDER.put_unless_default(self.store, address, &listed);
         }
     }
@@ -78,17 +91,23 @@ impl Applier<'_> {
         let Some(address) = &user.email else {
             return;
         };
-        let Some(listed) = keys::OUTSIDER.get(self.store, address) else {
+        let listed = keys::OUTSIDER.get(self.store, address).unwrap_or_default();
+        let mut older = keys::booking_info::older_invitations(self.store, address);
+        if listed.is_empty() && older.is_empty() {
             return;
-        };
+        }
 
         let is_taken = |key: &(BookingId, u16)| {
             after_index == 0 || self.stored_booking(key.0).index > after_index
         };
         let (taken, left): (Vec<_>, Vec<_>) = listed.into_iter().partition(is_taken);
+        older.retain(is_taken);
         keys::OUTSIDER.put_unless_default(self.store, address, &left);
+        for key in &older {
+            keys::booking_info::delete_older_invitation(self.store, address, *key);
+        }
 
-        for key in taken {
+        for key in taken.into_iter().chain(older) {
             if let Some(mut attendee) = keys::ATTENDEE.get(self.store, key) {
                 attendee.user = Some(user.id);
                 keys::ATTENDEE.put(self.store, key, &attendee);
@@ -97,9 +116,9 @@ impl Applier<'_> {
         }
     }
 
-    /// The bookings whose invitations an account holds only because it claims an address, newest
-    /// first. It lists one more than can be given back at once.
-    fn claimed_invitations(&self, user: &User) -> Vec<BookingId> {
+    /// At most `limit` bookings whose invitations an account holds only because it claims an
+    /// address, newest first.
+    fn claimed_invitations(&self, user: &User, limit: usize) -> Vec<BookingId> {
         let is_claim = user.role == Role::Member
             && user.email_verified_at.is_none()
             && !imports::needs_invitation(self.store, user);
@@ -107,7 +126,7 @@ impl Applier<'_> {
             return Vec::new();
         }
 
-        keys::BOOKING_OF_ATTENDEE.newest_of(self.store, user.id, None, MAX_OF_ADDRESS + 1)
+        keys::BOOKING_OF_ATTENDEE.newest_of(self.store, user.id, None, limit)
     }
 
     /// Refuses a member's own change of address if the account holds more
@@ -116,7 +135,7 @@ impl Applier<'_> {
         &self,
         user: &User,
     ) -> Result<(), Refusal> {
-        if self.claimed_invitations(user).len() > MAX_OF_ADDRESS {
+        if self.claimed_invitations(user, MAX_CLAIMED + 1).len() > MAX_CLAIMED {
             return Err(Refusal::EmailUnverified);
         }
         Ok(())
@@ -124,7 +143,8 @@ impl Applier<'_> {
 
     /// Gives the invitations back to an address that an account leaves without having verified it.
     pub(in crate::apply) fn return_invitations(&mut self, user: &User) {
-        for booking in self.claimed_invitations(user).into_iter().rev() {
+        let limit = MAX_RETURNED.at(self.stamp.format);
+        for booking in self.claimed_invitations(user, limit).into_iter().rev() {
             for mut attendee in keys::ATTENDEE.all_of(self.store, booking) {
                 if attendee.user == Some(user.id) && attendee.person.email == user.email {
                     self.unindex_attendee(booking, &attendee);
@@ -135,7 +155,10 @@ impl Applier<'_> {
                     let meeting = self.stored_booking(booking);
                     if !attendee.emailed && meeting.user != user.id {
                         attendee.emailed = true;
-                        self.record_details_changed(&meeting);
+                        // This event only refreshes a mark, so it is not worth a later entry.
+                        if !self.is_entry_full() {
+                            self.record_details_changed(&meeting);
+                        }
                     }
 
                     keys::ATTENDEE.put(self.store, (booking, attendee.number), &attendee);
@@ -224,7 +247,7 @@ impl Applier<'_> {
             return false;
         }
 
-        self.erase_visitors_of(user);
+        let has_more_visitors = self.erase_visitors_of(user);
         let bookings = keys::BOOKING_OF_ATTENDEE.newest_of(self.store, user, None, MAX_ERASED + 1);
         for booking in bookings.iter().take(MAX_ERASED) {
             // The number stays taken, so that no email that is still due reaches another attendee.
@@ -244,6 +267,6 @@ impl Applier<'_> {
             }
         }
 
-        bookings.len() > MAX_ERASED
+        has_more_visitors || bookings.len() > MAX_ERASED
     }
 }

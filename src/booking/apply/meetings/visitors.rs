@@ -112,8 +112,13 @@ impl Applier<'_> {
         }
     }
 
-    pub(super) fn erase_visitors_of(&mut self, host: UserId) {
+    /// Erases as many of a host's visitors as one entry may. Returns whether more are left.
+    pub(super) fn erase_visitors_of(&mut self, host: UserId) -> bool {
         for id in keys::VISITOR_OF_HOST.all_of(self.store, host) {
+            if self.is_entry_full() {
+                return true;
+            }
+
             let visitor =
                 keys::VISITOR.get(self.store, id).expect("the index names visitors that exist");
             self.erase_visitor(&visitor);
@@ -121,6 +126,7 @@ impl Applier<'_> {
                 self.record(visitor.space, EventKind::VisitorRemoved { visitor: id });
             }
         }
+        false
     }
 
     pub(in crate::apply) fn erase_visitor(&mut self, visitor: &Visitor) {

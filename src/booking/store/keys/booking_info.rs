@@ -6,15 +6,22 @@
 use super::table::Table;
 use crate::model::{Answer, Booking, BookingInfo};
 use crate::store::{Store, StoreMut};
-use crate::values::{Added, BookingId, Description, Notice, UserId};
+use crate::values::{Added, BookingId, Description, Email, Notice, UserId};
 
 const TABLE: Table<(UserId, BookingId), BookingInfo> = Table::new(0x78);
 
-// Each long text is a value of its own, because together they may not fit one.
+// Each long text is a value of its own, because formats before 13 limit the size of a value.
 const WAIVER_REASON: Table<BookingId, Option<Notice>> = Table::new(0xf1);
 const DESCRIPTION: Table<BookingId, Option<Description>> = Table::new(0xf2);
 const APPROVED_ANSWERS: Table<BookingId, Option<Vec<Answer>>> = Table::new(0xf3);
 const FORMER_ANSWERS: Table<BookingId, Option<Vec<Answer>>> = Table::new(0xf8);
+
+/// The invitations of an outside address that its [own list](super::OUTSIDER) has no room for, by
+/// the hash of the address. From format 13.
+const OLDER_INVITATION: Table<([u8; 32], Invitation), Invitation> = Table::new(0xa7);
+
+/// A booking, and the number of one of its attendees.
+type Invitation = (BookingId, u16);
 
 /// A booking's text, which is empty if it has none. A booking that never had any costs no read.
 pub(crate) fn get(store: &dyn Store, booking: &Booking) -> BookingInfo {
@@ -67,4 +74,21 @@ pub(crate) fn after(
     limit: usize,
 ) -> Vec<((UserId, BookingId), BookingInfo)> {
     TABLE.paired_entries(store, after, limit)
+}
+
+pub(crate) fn older_invitations(store: &dyn Store, address: &Email) -> Vec<Invitation> {
+    OLDER_INVITATION.all_of(store, hash(address))
+}
+
+pub(crate) fn put_older_invitation(store: &mut dyn StoreMut, address: &Email, key: Invitation) {
+    OLDER_INVITATION.put(store, (hash(address), key), &key);
+}
+
+pub(crate) fn delete_older_invitation(store: &mut dyn StoreMut, address: &Email, key: Invitation) {
+    OLDER_INVITATION.delete(store, (hash(address), key));
+}
+
+/// An address has no fixed length, so it cannot be the first part of a key.
+fn hash(address: &Email) -> [u8; 32] {
+    blake3::derive_key("mesto 2026 address of an invitation", address.as_str().as_bytes())
 }

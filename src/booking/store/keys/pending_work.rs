@@ -1,6 +1,6 @@
-//! Pending work: unfinished waitlist promotion and settlement, lists to re-resolve, and recounts.
+//! Pending work: unfinished promotion, settlement and cancelling, lists to re-resolve, and recounts.
 //!
-//! Key: `0x2f`, kind 1, id 8. Kind 0 has an id of its own and the value [`PendingWork`]: promotion
+//! Key: `0x2f`, kind 1, id 8. Kind 0 has an id of its own and the value [`PendingWork`]: work
 //! that one log entry left to the next ones. A timer that is due at once names it. Kind 1 has a
 //! space's id and an empty value: the space's schedule has changed, and its waitlist must be
 //! re-resolved. Kind 2 has a space's id and the value [`RecountProgress`]: its time zone has
@@ -24,7 +24,6 @@ pub(crate) enum PendingWork {
     /// Desks have become free, and their space's waitlist was examined up to an entry.
     Freed {
         space: SpaceId,
-        /// The freed desks and intervals, few enough to fit in one value.
         freed: Vec<(DeskId, Interval)>,
         /// The last entry that was looked at.
         after: Option<WaitId>,
@@ -59,6 +58,8 @@ pub(crate) enum PendingWork {
         /// The last booking that was looked at.
         after: Option<BookingId>,
     },
+    /// A suspended user still has upcoming bookings to cancel.
+    Cancel { since: Since<13>, user: UserId, only_guests: bool },
 }
 
 /// Time that a team has got back.

@@ -5,12 +5,14 @@ use crate::apply::bookings::guests::over_at;
 use crate::model::{Intent, MAX_AGE_MS, Part, PartText, Series, StopReason};
 use crate::store::keys::timer::{Timer, TimerKind};
 use crate::store::keys::{self, series_details};
-use crate::values::{DAY_MS, Email, Instant, LocalDate, SeriesId, UserId, gate};
+use crate::values::{DAY_MS, Email, Instant, Limit, LocalDate, SeriesId, UserId, gate};
 
 /// The most series of an account that one entry erases.
 const MAX_OWN_SERIES: usize = 20;
 /// The most series from which one entry erases an attendee.
 const MAX_ERASED: usize = 400;
+/// The most series from which an address without an account is erased. It causes no event.
+const MAX_ERASED_BY_ADDRESS: Limit = Limit::removed(400);
 
 impl Applier<'_> {
     /// Sets the daily timer of a series that has something to erase in time. Each series has a time
@@ -93,6 +95,9 @@ impl Applier<'_> {
 
         let own = keys::SERIES_OF_USER.newest_of(self.store, user, None, MAX_OWN_SERIES + 1);
         for id in own.iter().take(MAX_OWN_SERIES) {
+            if self.is_entry_full() {
+                return true;
+            }
             let series = self.end_series(*id);
             self.erase_series_texts(&series);
         }
@@ -144,7 +149,8 @@ impl Applier<'_> {
         after: Option<SeriesId>,
     ) {
         if self.is_enabled(gate::STORES_SERIES_INTENT) {
-            for key in series_details::of_address(self.store, address, after, MAX_ERASED) {
+            let limit = MAX_ERASED_BY_ADDRESS.at(self.stamp.format);
+            for key in series_details::of_address(self.store, address, after, limit) {
                 series_details::delete_attendee(self.store, key);
             }
         }

@@ -35,6 +35,13 @@ pub(in crate::apply) struct SeriesNotes {
     marked_dates: BTreeSet<BookingId>,
 }
 
+impl SeriesNotes {
+    /// How many emails are noted. Several may become one event.
+    pub(in crate::apply) fn number_of_emails(&self) -> usize {
+        self.emails.len() + self.part_emails.len()
+    }
+}
+
 /// One person is to be told of a change of one date.
 #[derive(Clone, Copy)]
 pub(super) struct DateEmail {

@@ -8,10 +8,12 @@ use crate::model::{Actor, Booking, Desk, Person, Refusal, Wait};
 use crate::rules::bookings::judge::guests::Party;
 use crate::store::keys::wait_details::AttendeeKey;
 use crate::store::{Store, View, keys};
-use crate::values::{Email, UserId, WaitId, gate};
+use crate::values::{Email, Limit, UserId, WaitId, gate};
 
 /// The most entries from which one log entry erases an attendee.
 const MAX_ERASED: usize = 400;
+/// The most entries from which an address without an account is erased. It causes no event.
+const MAX_ERASED_BY_ADDRESS: Limit = Limit::removed(400);
 
 /// The invitations of an entry that has got its booking.
 #[must_use = "send them once the booking is stored"]
@@ -68,7 +70,6 @@ impl Applier<'_> {
     }
 
     /// Takes an address off the entries that list it as an outsider's, and are newer than `after`.
-    /// As with invitations, those beyond a limit keep it until they end.
     pub(in crate::apply) fn erase_address_from_waits(
         &mut self,
         address: &Email,
@@ -78,9 +79,17 @@ impl Applier<'_> {
             return;
         }
 
-        for key in keys::wait_details::with_address(self.store, address, after, MAX_ERASED) {
-            self.erase_wait_attendee(key);
+        let limit = MAX_ERASED_BY_ADDRESS.at(self.stamp.format);
+        let listed = keys::wait_details::with_address(self.store, address, after, limit);
+        if listed.len() <= MAX_ERASED {
+            return listed.into_iter().for_each(|key| self.erase_wait_attendee(key));
         }
+
+        // A retry that is put off takes an id, so many entries share one pass over all lists.
+        for key in listed {
+            keys::wait_details::delete_attendee(self.store, key);
+        }
+        self.retry_waits_later(None);
     }
 
     fn erase_wait_attendee(&mut self, key: AttendeeKey) {

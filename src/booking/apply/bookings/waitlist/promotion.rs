@@ -42,8 +42,8 @@ use crate::store::read_cache::ReadCache;
 use crate::store::{View, keys};
 use crate::values::ids::index_of;
 use crate::values::{
-    Added, DeskId, HallId, Interval, MINUTE_MS, MembershipPlanId, SpaceId, TeamId, UserId, WaitId,
-    ZoneId, gate,
+    Added, DeskId, HallId, Interval, Limit, MINUTE_MS, MembershipPlanId, SpaceId, TeamId, UserId,
+    WaitId, ZoneId, gate,
 };
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -56,8 +56,10 @@ const MAX_CHECKS_PER_ENTRY: usize = 512;
 const KEYS_PER_CHECK: usize = 16;
 /// How many bytes of a description count as one check, when a booking gets it.
 const TEXT_PER_CHECK_BYTES: usize = 512;
-/// How many freed desks one record holds.
-const FREED_PER_RECORD: usize = 64;
+/// How many freed desks are offered together.
+const FREED_PER_RECORD: Limit = Limit::removed(64);
+/// The number of ledger events after which a log entry leaves long work to later ones.
+const MAX_EVENTS_OF_LONG_WORK: Limit = Limit::raised(usize::MAX, 5_000);
 
 /// A desk that is free, and when.
 pub(in crate::apply) type Freed = (SpaceId, DeskId, Interval);
@@ -343,13 +345,13 @@ impl Applier<'_> {
         let given_up = std::mem::take(&mut self.promotion.given_up);
         let mut retries = std::mem::take(&mut self.promotion.resolved);
 
-        // Offer the freed desks, in chunks that fit one record if they must be deferred.
+        // Offer the freed desks.
         let mut spaces: BTreeMap<SpaceId, Vec<(DeskId, Interval)>> = BTreeMap::new();
         for (space, desk, interval) in freed {
             spaces.entry(space).or_default().push((desk, interval));
         }
         for (space, freed) in spaces {
-            for chunk in freed.chunks(FREED_PER_RECORD) {
+            for chunk in freed.chunks(FREED_PER_RECORD.at(self.stamp.format)) {
                 self.give(space, chunk.to_vec(), None, layout);
             }
         }
@@ -420,6 +422,11 @@ impl Applier<'_> {
             Some(PendingWork::RefundByBooking { refund, after, .. }) => {
                 self.cover_oldest_overage(refund, after);
             }
+            Some(PendingWork::Cancel { user, only_guests, .. }) => {
+                // A step is as much work as one log entry may do.
+                self.cancel_all(user, only_guests);
+                self.promotion.spend_checks(MAX_CHECKS_PER_ENTRY, 0);
+            }
             None => {}
         }
 
@@ -476,6 +483,13 @@ impl Applier<'_> {
             || keys::USER.get(self.store, user).is_some_and(|account| account.team().is_some())
     }
 
+    /// Whether this log entry has so many events that long work must stop. One cancellation may
+    /// email fifty attendees, and an entry can number only 65,535 events.
+    pub(in crate::apply) fn is_entry_full(&self) -> bool {
+        let events = usize::from(self.next_event) + self.series.number_of_emails();
+        events >= MAX_EVENTS_OF_LONG_WORK.at(self.stamp.format)
+    }
+
     /// Stores work for a later log entry, with a timer that is due at once. Work that is being
     /// resumed keeps its timer, and so its turn.
     pub(in crate::apply) fn defer(&mut self, pending: &PendingWork) {
@@ -517,7 +531,10 @@ impl Applier<'_> {
             let mut is_passed_over = false;
             let reads = ReadCache::default();
             for FreedDesk { desk, context, .. } in desks.iter().filter(is_wanted) {
-                if self.promotion.is_exhausted() {
+                // The work resumes with an entry's first desk, so stopping at a later one might
+                // repeat the same checks for ever.
+                let may_stop = wait.is_none() || !self.is_enabled(gate::FINISHES_LONG_WORK);
+                if may_stop && self.promotion.is_exhausted() {
                     self.defer(&PendingWork::Freed { space, freed, after: last_done });
                     return;
                 }
