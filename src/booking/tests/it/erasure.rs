@@ -9,6 +9,7 @@ use mesto_booking::{Actor, Outcome, query};
 
 use crate::{
     commands,
+    retention::pass_until,
     world::{World, hour, import_row},
 };
 use std::ops::Range;
@@ -154,6 +155,9 @@ fn erased_user_has_no_pending_timers() {
         let Outcome::Erased { more, .. } = erased else { panic!("not erased") };
         assert_eq!(more, more_is_left);
     }
+    // The timer that would have continued the erasure finds nothing to do.
+    let soon = world.now.plus_ms(1_000);
+    pass_until(&mut world, soon);
     // The two that are left remove the stored replies, and the name that is kept for the invoice.
     assert_eq!(timers(&world), of_boris + 2);
     let wanted = query::preferences(&world.store, user);

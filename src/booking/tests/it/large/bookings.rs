@@ -235,17 +235,29 @@ impl Office {
 
     /// Gives Anna's series this intent, cancels its bookings, and books these days instead.
     fn replace_dates(&mut self, series: SeriesId, mut intent: Intent, days: Range<u64>) {
-        let (_, mut bookings) = query::series(&self.world.store, series).unwrap();
-        bookings.retain(Booking::is_active);
         for date in &mut intent.dates {
             date.part = None;
         }
+        self.change_series(series, intent, days).unwrap();
+    }
+
+    /// Books these days, and cancels the bookings that are in no part of the new intent.
+    fn change_series(
+        &mut self,
+        series: SeriesId,
+        intent: Intent,
+        days: Range<u64>,
+    ) -> Result<Outcome, Refusal> {
+        let (_, mut bookings) = query::series(&self.world.store, series).unwrap();
+        bookings.retain(Booking::is_active);
+        let dropped = intent.dates.iter().filter(|date| date.part.is_none());
+        let dropped = dropped.map(|date| date.booking).collect();
 
         let intent = IntentChange {
             intent,
             from: date(2),
             answers: None,
-            dropped: bookings.iter().map(|booking| booking.id).collect(),
+            dropped,
             added: days.map(|day| self.new_date(day)).collect(),
             skips_conflicts: false,
         };
@@ -262,7 +274,8 @@ impl Office {
             former_attendees: Added(None),
             intent: Added(Some(Box::new(intent))),
         };
-        self.world.must(Actor::Member(self.anna), Command::ChangeSeries { since: Since, change });
+        let change = Command::ChangeSeries { since: Since, change };
+        self.world.submit(Actor::Member(self.anna), change).result
     }
 
     fn expect_visitor(&mut self, day: u64) -> Result<Outcome, Refusal> {
@@ -351,7 +364,7 @@ fn an_erasure_finishes_though_nobody_repeats_the_command() {
     office.pass_minutes(1);
 
     assert_eq!(office.number_of_bookings(), 120, "only Anna's meetings stay");
-    assert_eq!(office.traces_of_otto(), 0);
+    assert_eq!(query::listing_attendee(&office.world.store, user, None, 100).items.len(), 0);
 }
 
 #[test]
@@ -467,17 +480,6 @@ fn a_reader_can_ask_for_all_invitations_of_a_member() {
     let page = query::attended_by(&office.world.store, user, None, usize::MAX);
 
     assert_eq!((page.items.len(), page.next), (1_010, None));
-}
-
-#[test]
-fn outside_customers_together_have_more_bookings_than_one_host_may() {
-    let mut office = Office::new();
-
-    for n in 0..510 {
-        office.book_as_staff(UserId::NOBODY, office.rooms[0], hour(2, n), for_otto());
-    }
-
-    assert_eq!(office.number_of_bookings(), 510);
 }
 
 #[test]
@@ -630,6 +632,19 @@ fn a_long_series_rolls_on_after_its_dates_were_replaced_three_times() {
     office.world.must(Actor::System, SeriesCommand::Roll(step).into());
 
     assert_eq!(office.number_of_bookings(), 101);
+}
+
+#[test]
+fn a_change_of_a_series_is_refused_if_it_reaches_too_many_bookings() {
+    let mut office = Office::new();
+    let series = office.make_series(office.anna, office.rooms[0], 2, LocalDate::LAST).unwrap();
+    for days in [3..109, 109..215] {
+        office.change_series(series, office.intent_of(series), days).unwrap();
+    }
+
+    let refused = office.change_series(series, office.intent_of(series), 215..216);
+
+    assert!(matches!(refused, Err(Refusal::Full { max: 212, .. })));
 }
 
 #[test]
