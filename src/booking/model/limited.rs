@@ -42,7 +42,7 @@ limited! {
     RoomFeeds = "room_feeds", "room calendars that an account follows";
     Attendees = "attendees", "attendees of a meeting, removed ones included";
     Devices = "devices", "devices";
-    VisitorsOfHost = "visitors_of_host", "visitors of one host";
+    VisitorsOfHost = "visitors_of_host", "visitors of one host on one day";
     VisitorsOfDay = "visitors_of_day", "visitors of a space on one day";
     PublicRequests = "public_requests", "pending public requests in a space";
     RequestsOfAddress = "requests_of_address", "pending requests from one email address";
@@ -68,6 +68,7 @@ limited! {
     StackedSeries = "stacked_series", "rolling series of an account on one desk at the same time";
     CustomerBookings = "customer_bookings", "bookings of a customer that can change at once";
     ChangedBookings = "changed_bookings", "bookings that one request cancels or changes";
+    SeriesOfDesk = "series_of_desk", "rolling series of a desk";
 }
 
 impl Limited {

@@ -1,9 +1,7 @@
 //! Queries of bookings, groups and series.
 
 use super::{MAX_EXAMINED, MAX_PAGE_ITEMS, Page, Stay};
-use crate::model::{
-    Booking, BookingStatus, DeskKind, EventKind, Group, MAX_DAYS_AHEAD, MAX_OPEN_GUESTS, Taken,
-};
+use crate::model::{Booking, BookingStatus, DeskKind, EventKind, Group, MAX_OPEN_GUESTS, Taken};
 use crate::store::lookups::{booking, read_bookings};
 use crate::store::{Store, keys};
 use crate::values::ids::index_of;
@@ -112,10 +110,9 @@ fn active_bookings(
     limit: usize,
     now: Instant,
 ) -> Page<Booking, BookingId> {
-    let max_timetables = usize::from(MAX_DAYS_AHEAD) + 31;
     let guests = keys::guest_of_host::ending_after(store, user, now, MAX_OPEN_GUESTS.into());
     let ids: BTreeSet<BookingId> =
-        keys::user_timetable::from_day(store, user, now.day(), max_timetables)
+        keys::user_timetable::from_day(store, user, now.day(), usize::MAX)
             .into_iter()
             .filter(|stay| stay.interval.ends() > now)
             .map(|stay| stay.booking)

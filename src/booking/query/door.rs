@@ -6,11 +6,11 @@ use super::Entry;
 use crate::model::{Attendee, Booking, Desk, Device, EARLY_ENTRY_MS};
 use crate::rules::bookings::undo;
 use crate::store::lookups::is_stranger;
-use crate::store::{Store, View, keys};
-use crate::values::{BookingId, Email, Interval, SpaceId, UserId, gate};
+use crate::store::{View, keys};
+use crate::values::{BookingId, Email, Interval, Limit, SpaceId, UserId, gate};
 
 /// The most bookings that are read to find an address at a door.
-const MAX_READ_AT_DOOR: usize = 2_000;
+const MAX_READ_AT_DOOR: Limit = Limit::removed(2_000);
 
 /// The reasons that a person has to come in at a door now.
 #[derive(Debug, Default)]
@@ -83,7 +83,7 @@ pub fn door_rights(view: View<'_>, door: &Device, email: &Email) -> DoorRights {
         attendee.is_invited() && is_same_person
     };
 
-    let ids = candidates(store, space, user, soon);
+    let ids = candidates(view, space, user, soon);
     for booking in ids.into_iter().filter_map(|id| super::booking(store, id)).filter(opens_door) {
         let guest = keys::booking_info::get(store, &booking).guest;
         let is_occupant = Some(booking.occupant()) == user;
@@ -109,16 +109,16 @@ pub fn door_rights(view: View<'_>, door: &Device, email: &Email) -> DoorRights {
 }
 
 /// The bookings within an interval that may admit a person: their own, and those of the space, in
-/// which they may be a guest or an attendee. Only the latter are limited in number.
+/// which they may be a guest or an attendee.
 fn candidates(
-    store: &dyn Store,
+    View { store, format, .. }: View<'_>,
     space: SpaceId,
     user: Option<UserId>,
     within: Interval,
 ) -> BTreeSet<BookingId> {
     let own = user.map_or_default(|user| super::stays(store, user, within));
     let of_space = super::occupied(store, space, within).into_values().flatten();
-    let of_space = of_space.map(|taken| taken.booking).take(MAX_READ_AT_DOOR);
+    let of_space = of_space.map(|taken| taken.booking).take(MAX_READ_AT_DOOR.at(format));
     own.iter().map(|stay| stay.booking).chain(of_space).collect()
 }
 

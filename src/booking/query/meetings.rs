@@ -16,7 +16,7 @@ use crate::values::{
 
 use super::Page;
 
-/// The most invitations of one member that are read at once.
+/// A page size for a reader that goes through all of a member's invitations.
 pub const MAX_ATTENDED: usize = 1_000;
 
 pub fn is_invited(store: &dyn Store, booking: &Booking, user: UserId) -> bool {
@@ -55,10 +55,10 @@ pub fn listing_attendee(
     before: Option<BookingId>,
     limit: usize,
 ) -> Page<Booking, BookingId> {
-    let limit = limit.clamp(1, MAX_ATTENDED);
+    let limit = limit.max(1);
 
     // One id beyond the limit shows whether another page follows.
-    let mut ids = keys::BOOKING_OF_ATTENDEE.newest_of(store, user, before, limit + 1);
+    let mut ids = keys::BOOKING_OF_ATTENDEE.newest_of(store, user, before, limit.saturating_add(1));
     let next = if ids.len() > limit { Some(ids[limit - 1]) } else { None };
     ids.truncate(limit);
 

@@ -3,7 +3,7 @@
 use maud::{Html, html};
 use mesto_booking::Instant;
 use mesto_booking::model::{Attendee, Booking, BookingStatus, Meeting, Response};
-use mesto_booking::query::{BookingDetails, MAX_ATTENDED};
+use mesto_booking::query::BookingDetails;
 use mesto_booking::values::{BookingId, DeskId, SeriesId, gate};
 use mesto_service::Failure;
 use mesto_service::use_cases::{Invitation, Listing};
@@ -43,7 +43,7 @@ pub(crate) fn list(ctx: &PageContext, attendees: &[Attendee]) -> Html {
 pub(crate) async fn invitations(ctx: &PageContext) -> Result<Html, Failure> {
     let caller = ctx.caller().ok_or(Failure::Unauthenticated)?;
     let locale = &ctx.locale;
-    let listing = Listing::newest(Some(BookingStatus::Active), MAX_ATTENDED);
+    let listing = Listing::newest(Some(BookingStatus::Active), usize::MAX);
     let (mut all, _) = read(|consistency| ctx.service().invitations(caller, consistency, listing))
         .await?
         .indexed
@@ -175,7 +175,7 @@ async fn respond(
 /// Whether the visitor is invited to a meeting in this room that runs, or is open for check-in.
 pub(crate) async fn is_expected_at(ctx: &PageContext, desk: DeskId) -> Result<bool, Failure> {
     let caller = ctx.caller().ok_or(Failure::Unauthenticated)?;
-    let listing = Listing::newest(Some(BookingStatus::Active), MAX_ATTENDED);
+    let listing = Listing::newest(Some(BookingStatus::Active), usize::MAX);
     let (all, _) = read(|consistency| ctx.service().invitations(caller, consistency, listing))
         .await?
         .indexed

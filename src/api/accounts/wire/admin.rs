@@ -61,7 +61,7 @@ pub struct UserChangeRequest {
     /// Whether the user manages their team. A change of team ends that, unless this says otherwise.
     #[serde(default)]
     pub manages_team: Option<bool>,
-    /// With the status `disabled`: also cancels the bookings that have not started, at most 500 a call.
+    /// With the status `disabled`: also cancels the bookings that have not started.
     #[serde(default)]
     pub cancel_bookings: Option<bool>,
     /// The display name; `null` for none.

@@ -5,11 +5,14 @@
 
 use super::Draft;
 use crate::apply::Applier;
-use crate::model::{Booking, Conflict, MAX_REASONS_BYTES, Placement, Refusal};
+use crate::model::{Booking, Conflict, Placement, Refusal};
 use crate::rules::bookings::admission::Admission;
 use crate::rules::bookings::judge::{Admitted, Rule, check_coherent};
 use crate::store::keys;
-use crate::values::{BookingId, DeskId, SpaceId, UserId, gate};
+use crate::values::{BookingId, DeskId, Limit, SpaceId, UserId, gate};
+
+/// The most bytes of the reasons of blocks in one refusal.
+const MAX_REASONS_BYTES: Limit = Limit::removed(6_000);
 
 /// A part of a group or series: one booking that is still to be judged.
 pub(super) struct PlannedBooking<'a> {
@@ -113,7 +116,7 @@ impl Applier<'_> {
         if conflicts.is_empty() {
             return Ok(booked);
         }
-        Err(refuse_all(conflicts))
+        Err(refuse_all(conflicts, self.stamp.format))
     }
 
     fn admit_part(&self, space: SpaceId, part: &PlannedBooking<'_>) -> Result<Admitted, Refusal> {
@@ -200,14 +203,14 @@ pub(super) fn size_of(bookings: &[Booking]) -> u16 {
     u16::try_from(bookings.len()).expect("groups and series are small")
 }
 
-/// The refusal of a whole request for these conflicts, without the reasons that would make the
-/// stored reply larger than one value of the store.
-pub(in crate::apply) fn refuse_all(mut conflicts: Vec<Conflict>) -> Refusal {
+/// The refusal of a whole request for these conflicts, without the reasons that `format` has no
+/// room for.
+pub(in crate::apply) fn refuse_all(mut conflicts: Vec<Conflict>, format: u32) -> Refusal {
     let mut bytes = 0;
     for conflict in &mut conflicts {
         if let Refusal::DeskBlocked { reason, .. } = &mut conflict.refusal {
             bytes += reason.as_ref().map_or(0, |reason| reason.as_str().len());
-            if bytes > MAX_REASONS_BYTES {
+            if bytes > MAX_REASONS_BYTES.at(format) {
                 *reason = None;
             }
         }

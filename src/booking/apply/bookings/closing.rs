@@ -9,7 +9,7 @@ use crate::model::{
 };
 use crate::store::keys;
 use crate::store::keys::block_timetable::Blocked;
-use crate::values::{Added, DeskId, HallId, Interval, Notice, Since, SpaceId, gate};
+use crate::values::{Added, DeskId, HallId, Interval, Notice, Since, SpaceId};
 use std::collections::BTreeMap;
 
 impl Applier<'_> {

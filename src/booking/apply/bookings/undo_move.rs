@@ -131,7 +131,7 @@ impl Applier<'_> {
             }
         }
         if !conflicts.is_empty() {
-            return Err(refuse_all(conflicts));
+            return Err(refuse_all(conflicts, self.stamp.format));
         }
 
         if let Some(series) = booking.series {

@@ -339,11 +339,16 @@ impl Applier<'_> {
             keys::OPENED_DOOR.insert(self.store, id);
             self.forget_move(id);
         }
+        // What a full entry leaves is checked in when the person next comes in.
         for (booking, attendee) in rights.arrivals() {
-            self.mark_arrived(booking, attendee.clone());
+            if !self.is_entry_full() {
+                self.mark_arrived(booking, attendee.clone());
+            }
         }
         for booking in rights.bookings {
-            self.check_in_once(booking);
+            if !self.is_entry_full() {
+                self.check_in_once(booking);
+            }
         }
         Outcome::Done
     }

@@ -7,12 +7,12 @@ use crate::model::{
 };
 use crate::store::keys;
 use crate::store::keys::timer::{Timer, TimerKind};
-use crate::values::{GroupId, SeriesId, SpaceId, UserId, gate};
+use crate::values::{GroupId, Limit, SeriesId, SpaceId, UserId, gate};
 
 /// How many users one timer looks through.
 const USERS_PER_STEP: usize = 128;
 /// How many entries of the staff index are read for one request, newest first.
-const MAX_STAFF_READ: usize = 1_000;
+const MAX_STAFF_READ: Limit = Limit::removed(1_000);
 
 impl Applier<'_> {
     /// Notes a booking that has just been made, changed or restored, if it is pending.
@@ -78,7 +78,8 @@ impl Applier<'_> {
     /// index those who are no longer staff.
     fn staff_of(&mut self, space: SpaceId) -> Vec<UserId> {
         let mut staff = Vec::new();
-        for id in keys::STAFF.newest_of(self.store, (), None, MAX_STAFF_READ) {
+        let limit = MAX_STAFF_READ.at(self.stamp.format);
+        for id in keys::STAFF.newest_of(self.store, (), None, limit) {
             match keys::USER.get(self.store, id).filter(User::is_active).map(|user| user.role) {
                 Some(Role::FrontDesk(own)) if own != space => {}
                 Some(role @ (Role::FrontDesk(_) | Role::Admin)) => {

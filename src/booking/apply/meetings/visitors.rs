@@ -38,7 +38,7 @@ impl Applier<'_> {
             {
                 return Err(no_membership(self.stamp.format));
             }
-            if keys::VISITOR_OF_HOST.all_of(self.store, host).len() >= MAX_VISITORS_PER_HOST {
+            if self.count_visitors_of(host, space, expected_at) >= MAX_VISITORS_PER_HOST {
                 return Err(self.full(Limited::VisitorsOfHost, MAX_VISITORS_PER_HOST));
             }
         }
@@ -69,6 +69,15 @@ impl Applier<'_> {
         self.arm(Timer { due, kind: TimerKind::VisitorExpires, id: id.number() });
         self.record(space, EventKind::VisitorExpected { visitor: id });
         Ok(Outcome::Visitor(id))
+    }
+
+    /// The visitors who count towards a host's limit. Formats before 13 count all that are stored.
+    fn count_visitors_of(&self, host: UserId, space: SpaceId, expected_at: Instant) -> usize {
+        if !self.is_enabled(gate::RAISES_LIMITS) {
+            return keys::VISITOR_OF_HOST.all_of(self.store, host).len();
+        }
+        let of_day = keys::VISITOR_OF_DAY.all_of(self.store, (space, expected_at.day()));
+        of_day.iter().filter(|id| keys::VISITOR_OF_HOST.contains(self.store, (host, **id))).count()
     }
 
     /// A visitor of the caller's, or of a space that the caller manages.

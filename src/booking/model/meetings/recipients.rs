@@ -4,7 +4,8 @@ use super::{attendee::Attendee, invitation::digest};
 use crate::model::MAX_GUEST_EMAILS_PER_DAY;
 use crate::values::Email;
 
-/// A host's list of today's recipients takes members up to this length, so that it fits one value.
+/// A host's list of today's recipients takes members up to this length, since each new one rewrites
+/// it. A member is emailed whether or not they are on it.
 const MAX_REMEMBERED: usize = 150;
 
 #[derive(Clone, Copy, PartialEq, Eq)]

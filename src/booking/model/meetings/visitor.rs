@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 /// The most visitors of one space on a UTC day.
 pub const MAX_VISITORS_PER_DAY: usize = 1_000;
-/// The most visitors of one host that are stored at a time.
+/// The most of those that have one host.
 pub const MAX_VISITORS_PER_HOST: usize = 200;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

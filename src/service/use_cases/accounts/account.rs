@@ -418,7 +418,7 @@ impl Service {
 /// Collects the data stored about a user, except for the bookings.
 fn export_without_bookings(view: &ReadView<'_>, user: User) -> AccountExport {
     // Invitations go to an address, so they are hidden from a user who must still verify it.
-    let mut listing = query::listing_attendee(view.store, user.id, None, query::MAX_ATTENDED).items;
+    let mut listing = query::listing_attendee(view.store, user.id, None, usize::MAX).items;
     let own = |booking: &Booking| query::own_attendee(view.store, booking, user.id);
     let is_hidden = view.caller.is_some_and(|caller| caller.is_stranger);
     listing.retain(|booking| !is_hidden && own(booking).is_some());

@@ -8,9 +8,6 @@ use mesto_booking::{Actor, Interval, query};
 use crate::shared::{Consistency, Failure, Indexed, ReadView, Staff, boxed};
 use crate::use_cases::Service;
 
-/// The most entries of one day that are read.
-const MAX_WAITS_OF_DAY: usize = 100;
-
 /// An entry with its member.
 #[derive(Debug, Clone)]
 pub struct ListedWait {
@@ -50,7 +47,7 @@ pub(super) fn waits_of_day(
     day: Interval,
 ) -> Vec<ListedWait> {
     let of_day = query::waits_of_space(view.store, space).filter(|(_, time)| time.overlaps(day));
-    let ids = of_day.take(MAX_WAITS_OF_DAY).map(|(id, _)| id);
+    let ids = of_day.map(|(id, _)| id);
     query::waits_with_positions(view.store, space, ids, reader)
         .into_iter()
         .map(|waiting| ListedWait { user: query::user(view.store, waiting.wait.user), waiting })

@@ -6,8 +6,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use mesto_booking::model::{Booking, Desk, DeskKind, Space};
-use mesto_booking::query::{MAX_ATTENDED, Taken};
+use mesto_booking::model::{Booking, Desk, DeskKind, MAX_OPEN_GUESTS, Space};
+use mesto_booking::query::Taken;
 use mesto_booking::values::{BookingId, DeskId, HallId, Label, LocalDate, Reason, Title, ZoneId};
 use mesto_booking::{Instant, Interval, query};
 
@@ -353,10 +353,10 @@ fn items_of_viewer(view: &ReadView<'_>, space: &Space, span: Interval) -> Vec<Ca
         .filter_map(|stay| Some((stay.booking, query::booking(view.store, stay.booking)?)))
         .collect();
 
-    let guests = query::guests_within(view.store, caller.user, span, query::MAX_PAGE_ITEMS);
+    let guests = query::guests_within(view.store, caller.user, span, MAX_OPEN_GUESTS.into());
     let guests = guests.into_iter().filter_map(|id| query::booking(view.store, id));
     let guests = guests.filter(|booking| booking.space == space.id);
-    let mut invited = query::attended_by(view.store, caller.user, None, MAX_ATTENDED).items;
+    let mut invited = query::attended_by(view.store, caller.user, None, usize::MAX).items;
     if view.is_stranger {
         invited.clear();
     }

@@ -157,7 +157,7 @@ async fn a_rule_without_a_date_or_past_a_limit_changes_nothing() {
     let refused = club.call("anna", post(&series_path(&series, "/cancel")).json(&years_off)).await;
     refused.is_problem(409, "full");
     assert_eq!(refused.body["limit"], "series_gaps");
-    assert!(refused.text.contains("at most 212 upcoming dates of a series"), "{refused:?}");
+    assert!(refused.text.contains("at most 400 upcoming dates of a series"), "{refused:?}");
     club.change_series(&series, json!({"include": ["2026-03-04"]}))
         .await
         .is_problem(422, "invalid_fields");

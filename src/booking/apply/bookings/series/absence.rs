@@ -7,14 +7,13 @@ use std::ops::RangeInclusive;
 
 use crate::apply::Applier;
 use crate::model::{
-    Booking, Cancellation, Intent, Interruption, MAX_GAPS, PartNews, Refusal, Series, SkipReason,
-    StopReason,
+    Booking, Cancellation, Intent, Interruption, PartNews, Refusal, Series, SkipReason, StopReason,
 };
 use crate::store::keys;
 use crate::values::{Added, Instant, LocalDate, Since};
 
 /// A pause with more dates than this interrupts the series, which keeps room for other gaps.
-const MAX_PAUSED_DATES: usize = MAX_GAPS / 3;
+const MAX_PAUSED_DATES: usize = 70;
 
 impl Applier<'_> {
     /// Cancels the bookings that start within `starts`, and refuses all dates among `days`. It

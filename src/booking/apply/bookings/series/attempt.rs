@@ -61,9 +61,12 @@ impl Applier<'_> {
     pub(super) fn has_room_for_date(&self, intent: &mut Intent) -> bool {
         let today = self.now().day().number();
         let ahead = intent.dates.iter().filter(|date| date.date.days_since_epoch() >= today);
-        ahead.count() < MAX_OCCURRENCES
+
+        // A date that a change has dropped must not keep the present rule's dates waiting.
+        let counts_dropped = !self.is_enabled(gate::RAISES_LIMITS);
+        ahead.filter(|date| date.part.is_some() || counts_dropped).count() < MAX_OCCURRENCES
             && intent.prune_to(self.stamp, MAX_SERIES_BOOKINGS - 1).is_ok()
-            && intent.gaps.len() < MAX_GAPS
+            && intent.gaps.len() < MAX_GAPS.at(self.stamp.format)
     }
 
     /// Books a date with its attendees, or restores the booking that it has. It emails nobody, and

@@ -28,7 +28,7 @@ impl Applier<'_> {
         if let Some(days) = days
             && self.may_change_part(&series, old.last_part())?
         {
-            leave_out(&mut intent, days);
+            leave_out(&mut intent, days, self.stamp.format);
             if self.is_enabled(gate::RETRIES_REFUSED_DATES) {
                 intent.leave_out_refused(days);
             }
@@ -146,7 +146,7 @@ impl Applier<'_> {
             }
         }
         if !conflicts.is_empty() && !skips_conflicts {
-            return Err(refuse_all(conflicts));
+            return Err(refuse_all(conflicts, self.stamp.format));
         }
 
         // The dates that it left out are undecided again, even if the window has passed some.
@@ -167,7 +167,7 @@ impl Applier<'_> {
 
 /// Leaves out the undecided dates from the first day to the last. If no date follows them, the
 /// series ends before them.
-fn leave_out(intent: &mut Intent, (first, last): (LocalDate, LocalDate)) {
+fn leave_out(intent: &mut Intent, (first, last): (LocalDate, LocalDate), format: u32) {
     if last >= intent.until {
         let before = first.previous().unwrap_or(first);
         intent.until = before.max(intent.booked_until).min(intent.until);
@@ -179,7 +179,7 @@ fn leave_out(intent: &mut Intent, (first, last): (LocalDate, LocalDate)) {
     };
     let dates = intent.dates_from(first.max(undecided)).take_while(|date| *date <= last);
     // One more than the limit is enough for a refusal.
-    let dates = dates.filter(|date| !intent.is_decided(*date)).take(MAX_GAPS + 1);
+    let dates = dates.filter(|date| !intent.is_decided(*date)).take(MAX_GAPS.at(format) + 1);
     for date in Vec::from_iter(dates) {
         intent.set_gap(date, None);
     }

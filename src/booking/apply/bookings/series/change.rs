@@ -85,7 +85,7 @@ impl Applier<'_> {
             conflicts.push(Conflict { part: conflict.part + offset, ..conflict });
         }
         if !conflicts.is_empty() && !wanted.skips_conflicts {
-            return Err(refuse_all(conflicts));
+            return Err(refuse_all(conflicts, self.stamp.format));
         }
 
         self.keep_approved_templates(&old, &mut intent);

@@ -33,7 +33,7 @@ impl Applier<'_> {
         } else {
             account_to_seat(self.store, self.actor, for_user, desk)?.id
         };
-        check_size(occurrences, new)?;
+        check_size(occurrences, new, self.stamp.format)?;
         let space =
             keys::DESK.get(self.store, desk).ok_or(Refusal::NotFound(RecordKind::Desk))?.space;
         check_answers(answers.as_deref())?;
@@ -80,7 +80,7 @@ impl Applier<'_> {
         let booked = self.book_dates(booker, &mut intent, &dates)?;
         let first = match booked.bookings.first().or(adopted.as_ref()) {
             Some(first) if new.skips_conflicts || booked.conflicts.is_empty() => first,
-            _ => return Err(refuse_all(booked.conflicts)),
+            _ => return Err(refuse_all(booked.conflicts, self.stamp.format)),
         };
 
         // Invite the attendees.
@@ -168,10 +168,13 @@ impl Applier<'_> {
     }
 }
 
-fn check_size(occurrences: &[Placement], new: &NewIntent) -> Result<(), Refusal> {
+fn check_size(occurrences: &[Placement], new: &NewIntent, format: u32) -> Result<(), Refusal> {
     let count = occurrences.len() + usize::from(new.adopts.is_some());
     let is_in_order = occurrences.is_sorted_by(|one, next| one.local.date < next.local.date);
-    if !(1..=MAX_OCCURRENCES).contains(&count) || !is_in_order || new.left_out.len() > MAX_GAPS {
+    if !(1..=MAX_OCCURRENCES).contains(&count)
+        || !is_in_order
+        || new.left_out.len() > MAX_GAPS.at(format)
+    {
         return Err(Refusal::Invalid(Invalid::Occurrences));
     }
     Ok(())

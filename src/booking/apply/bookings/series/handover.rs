@@ -152,7 +152,7 @@ impl Applier<'_> {
                 Err(refusal) => conflicts.push(Conflict { part, refusal }),
             }
         }
-        if conflicts.is_empty() { Ok(()) } else { Err(refuse_all(conflicts)) }
+        if conflicts.is_empty() { Ok(()) } else { Err(refuse_all(conflicts, self.stamp.format)) }
     }
 
     /// It writes even if it refuses, so it must run atomically.

@@ -37,6 +37,11 @@ impl Applier<'_> {
             return Err(self.stale_schedule(series.space));
         }
 
+        // Each date may cause a hundred emails.
+        if reached.len() > MAX_SERIES_BOOKINGS {
+            return Err(self.full(Limited::ChangedBookings, MAX_SERIES_BOOKINGS));
+        }
+
         match change.intent.as_deref() {
             Some(wanted) => {
                 self.atomically(|applier| applier.change_intent(&mut series, change, wanted))?;
@@ -74,7 +79,7 @@ impl Applier<'_> {
         if conflicts.is_empty() {
             return Ok(());
         }
-        Err(refuse_all(conflicts))
+        Err(refuse_all(conflicts, self.stamp.format))
     }
 
     /// Changes or cancels each existing date that the change reaches. Returns the conflicts.

@@ -5,7 +5,7 @@
 
 use crate::apply::Applier;
 use crate::model::{Intent, Limited, Refusal, Series};
-use crate::rules::bookings::series::rivals::{COMPARED_DAYS, wants};
+use crate::rules::bookings::series::rivals::{COMPARED_DAYS, MAX_RIVALS, wants};
 use crate::store::keys;
 use crate::values::{LocalDate, gate};
 
@@ -24,6 +24,8 @@ impl Applier<'_> {
         if !self.is_enabled(gate::LIMITS_ROLLING_SERIES) || !new.has_undecided_days() {
             return Ok(());
         }
+
+        self.check_room_at_desks(series, new)?;
 
         let old = series.intent.as_deref().filter(|old| old.has_undecided_days());
         let ids =
@@ -52,6 +54,21 @@ impl Applier<'_> {
             if !had_place && rivals.count() >= MAX_STACKED_SERIES {
                 return Err(self.full(Limited::StackedSeries, MAX_STACKED_SERIES));
             }
+        }
+        Ok(())
+    }
+
+    /// Refuses a series that comes to a desk which has all the rolling series that it can have.
+    fn check_room_at_desks(&self, series: &Series, new: &Intent) -> Result<(), Refusal> {
+        let is_full = |desk| {
+            !keys::ROLLING_AT_DESK.contains(self.store, (desk, series.id))
+                && keys::ROLLING_AT_DESK.newest_of(self.store, desk, None, MAX_RIVALS).len()
+                    == MAX_RIVALS
+        };
+        if self.is_enabled(gate::FINISHES_LONG_WORK)
+            && new.parts.iter().any(|part| is_full(part.template.desk))
+        {
+            return Err(self.full(Limited::SeriesOfDesk, MAX_RIVALS));
         }
         Ok(())
     }

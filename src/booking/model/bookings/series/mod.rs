@@ -30,7 +30,7 @@ use super::booking::Booking;
 use crate::model::{Actor, Answer, Attendee, Limited, Refusal};
 use crate::values::named::named;
 use crate::values::{
-    Added, AddedFlag, BookingId, Description, DeskId, Instant, LocalDate, MINUTE_MS, Since,
+    Added, AddedFlag, BookingId, Description, DeskId, Instant, Limit, LocalDate, MINUTE_MS, Since,
     SpaceId, Stamp, Title,
 };
 use record::Series;
@@ -38,9 +38,12 @@ use recurrence::Recurrence;
 use serde::{Deserialize, Serialize};
 
 /// The most parts of a series. A part is removed once its attendees would be erased.
-pub const MAX_PARTS: usize = 16;
-/// The most gaps of a series that are not over.
-pub const MAX_GAPS: usize = 212;
+pub const MAX_PARTS: Limit = Limit::raised(16, 100);
+/// The most gaps of a series that are not over: more than a year of days.
+pub const MAX_GAPS: Limit = Limit::raised(212, 400);
+/// How many more dates a series may list while none is over. A change of its rule cancels the old
+/// dates, which stay listed.
+const MAX_SURPLUS_DATES: Limit = Limit::raised(0, 2 * record::MAX_OCCURRENCES);
 /// The longest time from one date of a rule to the next. A rule that takes longer has ended.
 const MAX_WAIT_DAYS: u32 = 5 * 366;
 
@@ -144,7 +147,7 @@ pub struct Gap {
     pub awaits_restore: bool,
 }
 
-/// A [`Gap`] in few bytes, so that a series at its limits fits one value.
+/// A [`Gap`] as it is stored, in few bytes.
 #[derive(Serialize, Deserialize)]
 enum StoredGap {
     Refused(LocalDate, SkipReason),
@@ -534,9 +537,13 @@ impl Intent {
         self.dates.drain(..over);
 
         let limits = [
-            (Limited::SeriesBookings, self.dates.len(), max_dates),
-            (Limited::SeriesGaps, self.gaps.len(), MAX_GAPS),
-            (Limited::SeriesParts, self.parts.len(), MAX_PARTS),
+            (
+                Limited::SeriesBookings,
+                self.dates.len(),
+                max_dates + MAX_SURPLUS_DATES.at(stamp.format),
+            ),
+            (Limited::SeriesGaps, self.gaps.len(), MAX_GAPS.at(stamp.format)),
+            (Limited::SeriesParts, self.parts.len(), MAX_PARTS.at(stamp.format)),
         ];
         match limits.into_iter().find(|(_, count, max)| count > max) {
             Some((limited, _, max)) => Err(limited.refusal(max, stamp.format)),
@@ -547,10 +554,8 @@ impl Intent {
 
 #[cfg(test)]
 mod tests {
-    use super::record::MAX_SERIES_BOOKINGS;
     use super::recurrence::*;
     use super::*;
-    use crate::values::{MAX_VALUE_BYTES, SeriesId, UserId, codec};
     use proptest::prelude::*;
 
     fn any_template() -> impl Strategy<Value = Template> {
@@ -593,61 +598,5 @@ mod tests {
             let expected = tried.find(|day| intent.part_on(*day).template.falls_on(*day));
             prop_assert_eq!(intent.first_date_from(day), expected);
         }
-    }
-
-    #[test]
-    fn a_series_at_its_limits_fits_one_value() {
-        let date = LocalDate::LAST;
-        let rule = Recurrence {
-            frequency: Frequency::Monthly(Since, MonthDay::Date(31)),
-            interval: 52,
-            weekdays: Weekdays::ALL,
-            until: date,
-            week_start: Added(Some(6)),
-        };
-        let desk = DeskId::from_number(u64::MAX);
-        let space = SpaceId::from_number(u64::MAX);
-        let user = UserId::from_number(u64::MAX);
-        let template = Template {
-            rule,
-            first: date,
-            desk,
-            start_minute: 1_439,
-            minutes: u16::MAX,
-            approved_until: Some(date),
-        };
-        let number = u16::MAX;
-        let part =
-            Part { number, from: date, template, former: Some(template), is_tentative: true };
-        let booking = BookingId::from_number(u64::MAX);
-        let booked = SeriesDate { booking, date, part: Some(number), has_own_event: true };
-        let reason = Some(SkipReason::OVERAGE);
-        let gap = Gap::new(date, reason);
-        let intent = Intent {
-            parts: vec![part; MAX_PARTS],
-            dates: vec![booked; MAX_SERIES_BOOKINGS],
-            gaps: vec![gap; MAX_GAPS],
-            next_roll: Some(NextRoll { space, revision: u32::MAX, at: Instant::MAX }),
-            last_cancellation: Some(Cancellation {
-                index: u64::MAX,
-                actor: Actor::Member(user),
-                former_until: date,
-                is_open_ended: Added(Some(())),
-            }),
-            interruption: Added(Some(Interruption {
-                from: date,
-                reason: StopReason::Refused(Since, SkipReason::OVERAGE),
-            })),
-            claimed_index: Added(Some(u64::MAX)),
-            ..Intent::new(template, date)
-        };
-        let series = Series {
-            first: Added(Some(date)),
-            intent: Added(Some(Box::new(intent))),
-            ..Series::new(SeriesId::from_number(u64::MAX), (space, desk), user, rule, Instant::MAX)
-        };
-
-        let spare = MAX_VALUE_BYTES.at(12).checked_sub(codec::encode(&series).len());
-        assert!(spare > Some(0), "{spare:?}");
     }
 }

@@ -15,7 +15,8 @@ use serde::{Deserialize, Serialize};
 
 /// The most dates that a series is made with: a year of two weekdays.
 pub const MAX_OCCURRENCES: usize = 106;
-/// The most bookings of a series, with the cancelled ones and those that changes have added.
+/// How many bookings a series lists before it forgets past ones, and the most that one change
+/// reaches.
 pub const MAX_SERIES_BOOKINGS: usize = 2 * MAX_OCCURRENCES;
 
 /// Before format 9 a stored reply is one value, which holds 40 bookings.

@@ -8,8 +8,8 @@ use crate::model::{Desk, DeskKind, MIN_BOOKING_MS, Refusal};
 use crate::store::{Store, keys};
 use crate::values::{Instant, Interval, MINUTE_MS, UserId, UtcDay, gate};
 
-/// How many bookings below [`MIN_BOOKING_MS`] a desk or a user can have on a day. With them, a
-/// timetable still fits one value of the store.
+/// How many bookings below [`MIN_BOOKING_MS`] a desk or a user can have on a day. Every booking
+/// rewrites its timetables, so nobody may fill one with bookings of a second.
 const MAX_SHORT_BOOKINGS: usize = 48;
 
 /// Whether the timetables of a desk and of its occupant can take a booking that is shorter than a

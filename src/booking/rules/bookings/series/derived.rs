@@ -7,7 +7,7 @@ use crate::model::{
     Booking, Frequency, Intent, MAX_GAPS, Part, Recurrence, Series, SeriesDate, Template, Weekdays,
 };
 use crate::store::{Store, keys, lookups};
-use crate::values::{Instant, LocalDate, MINUTE_MS};
+use crate::values::{Instant, LocalDate, MINUTE_MS, gate};
 
 pub struct Derived {
     pub intent: Intent,
@@ -60,7 +60,9 @@ pub fn derive(store: &dyn Store, series: &Series, bookings: &[Booking], now: Ins
     assign_dates(&mut intent, bookings, series.first.is_some());
 
     let missing = intent.dates_from(first).filter(|date| !intent.is_decided(*date));
-    for date in Vec::from_iter(missing).into_iter().take(MAX_GAPS) {
+    // Every later format must derive the same intent.
+    let max_gaps = MAX_GAPS.at(gate::STORES_SERIES_INTENT.format());
+    for date in missing.take(max_gaps).collect::<Vec<_>>() {
         intent.set_gap(date, None);
     }
     Derived { intent, models }

@@ -11,8 +11,9 @@ use crate::values::{DAY_MINUTES, DeskId, LocalDate, MINUTE_MS};
 
 /// For how many days after its booked dates a series is compared with the others.
 pub(crate) const COMPARED_DAYS: u32 = 366;
-/// The most series of one desk that are compared.
-const MAX_RIVALS: usize = 200;
+/// The most rolling series of one desk, since each is compared with all others. Formats before 13
+/// take more, and compare only the newest.
+pub(crate) const MAX_RIVALS: usize = 200;
 
 /// Whether the rules of a series give it the desk of `place` on a date, for some of that time.
 pub(crate) fn wants(intent: &Intent, date: LocalDate, place: &Template) -> bool {
