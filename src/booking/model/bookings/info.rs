@@ -26,8 +26,7 @@ pub struct BookingInfo {
     pub request_token: Added<8, TokenHash>,
     /// The language in which a person without an account has asked for it.
     pub language: Added<9, Language>,
-    /// Set by the store if there is one of the texts below. Each is a value of its own, because
-    /// together they may not fit one.
+    /// Set by the store if there is one of the texts below. Each is a value of its own.
     pub has_more: AddedFlag<9>,
     /// Why staff have waived it.
     #[serde(skip)]

@@ -1,4 +1,4 @@
-//! Pending work: unfinished promotion, settlement and cancelling, lists to re-resolve, and recounts.
+//! Pending work: what one log entry leaves to the next, lists to re-resolve, and recounts.
 //!
 //! Key: `0x2f`, kind 1, id 8. Kind 0 has an id of its own and the value [`PendingWork`]: work
 //! that one log entry left to the next ones. A timer that is due at once names it. Kind 1 has a

@@ -8,7 +8,7 @@ use crate::store::lookups::account_of;
 use crate::store::{Store, StoreMut};
 use crate::values::{Description, Email, SeriesId, Title, UserId};
 
-// A description is a value of its own, because together they may not fit one.
+// A description is a value of its own, because formats before 13 limit the size of a value.
 const TEXT: Table<(SeriesId, u16), (Option<Title>, Vec<Answer>)> = Table::new(0x36);
 const DESCRIPTION: Table<(SeriesId, u16), Option<Description>> = Table::new(0x37);
 const ATTENDEE: Table<(SeriesId, u16), SeriesAttendee> = Table::new(0x38);

@@ -1,8 +1,8 @@
 //! The title, description and attendees of waitlist entries.
 //!
 //! They are stored apart from the entry, because stored replies and lists hold the whole entry.
-//! Each attendee is a value of their own, because together they may not fit one. They are indexed
-//! by account or by address, so that erasing an account finds them.
+//! Each attendee is a value of their own. They are indexed by account or by address, so that
+//! erasing an account finds them.
 
 use super::table::Table;
 use crate::model::{Actor, Person, Wait, WaitDetails};
