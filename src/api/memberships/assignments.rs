@@ -52,7 +52,7 @@ pub(crate) async fn mine(
         (status = 403, description = "`forbidden`: the desk is not the caller's"),
         (
             status = 409,
-            description = "`desk_not_assigned`; `full`: the desk has 64 separate releases; \
+            description = "`desk_not_assigned`; `full`: the desk has 400 separate releases; \
                 `upgrade_pending`",
         ),
         (status = 422, description = "`in_the_past`: the time has ended"),

@@ -12,7 +12,7 @@ use std::collections::BTreeSet;
 
 /// The bookings that a member is charged for, from a month on.
 pub fn bookings_of_member(view: View<'_>, user: UserId, first: Month) -> Vec<Booking> {
-    let near = month::near_or_after(view.store, user, first);
+    let near = month::near_or_after(view.store, user, first, view.format);
     let ids: BTreeSet<_> = near.into_iter().map(|(id, _)| id).collect();
 
     let reaches_first = |place: &Booking| {

@@ -5,18 +5,18 @@ use crate::model::{
 };
 use crate::rules::memberships::month;
 use crate::store::{Store, View, keys};
-use crate::values::{LocalDate, Month, UserId};
+use crate::values::{Limit, LocalDate, Month, UserId};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The most bookings that one ending cancels, apart from those of series.
-pub const MAX_CANCELLED: usize = 500;
+/// Earlier formats find no more of a member's bookings than this, and so cancel no more.
+const MAX_FOUND: Limit = Limit::removed(500);
 
 /// The bookings of a member and of their guests that reach a date or a later one, and have not
 /// started; in order of start.
 pub fn bookings_from(view: View<'_>, user: UserId, date: LocalDate) -> Vec<Booking> {
     let mut found = BTreeMap::new();
-    for month in month::booked_from(view.store, user, Month::of(date)) {
-        for counted in month::bookings(view.store, user, month) {
+    for month in month::booked_months(view, user, Month::of(date)) {
+        for counted in month::bookings(view.store, user, month, view.format) {
             let reaches_date = counted.days_in(month).any(|(own, _)| own >= date);
             if reaches_date && counted.interval.starts() > view.now {
                 found.insert((counted.interval.starts(), counted.id), counted.id);
@@ -27,7 +27,7 @@ pub fn bookings_from(view: View<'_>, user: UserId, date: LocalDate) -> Vec<Booki
     let mut seen = BTreeSet::new();
     let ids = found.into_values().filter(|id| seen.insert(*id));
     let bookings = ids.filter_map(|id| keys::BOOKING.get(view.store, id));
-    bookings.filter(Booking::is_active).take(MAX_CANCELLED).collect()
+    bookings.filter(Booking::is_active).take(MAX_FOUND.at(view.format)).collect()
 }
 
 /// A member's series that have one of these bookings, or would roll on to a date.

@@ -2,7 +2,7 @@
 
 use crate::model::{Actor, Payer, Period, Status, Timeline, User};
 use crate::rules::memberships::implied_dates::dates_of;
-use crate::rules::memberships::month::booked_from;
+use crate::rules::memberships::month::booked_months;
 use crate::rules::memberships::team::team_period;
 use crate::rules::memberships::terms::{plan_grant, team_grant};
 use crate::rules::statements::extras;
@@ -101,7 +101,7 @@ pub fn eventful_months(view: View<'_>, payer: Payer, current: Month) -> BTreeSet
             if let Some(user) = keys::USER.get(store, id) {
                 steps = MemberTimeline::of(view, &user, current).steps();
             }
-            months.extend(booked_from(store, id, current));
+            months.extend(booked_months(view, id, current));
             months
                 .extend(keys::SOLD_PASS.all_of(store, id).iter().map(|sale| Month::of(sale.date)));
         }

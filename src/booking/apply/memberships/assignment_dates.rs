@@ -458,8 +458,8 @@ impl Applier<'_> {
             return;
         }
 
-        for month in month::booked_from(self.store, user, Month::of(from)) {
-            for counted in month::bookings(self.store, user, month) {
+        for month in month::booked_months(self.view(), user, Month::of(from)) {
+            for counted in month::bookings(self.store, user, month, self.stamp.format) {
                 let reaches_date = counted.days_in(month).any(|(date, _)| date >= from);
                 if counted.desk != Some(desk) || counted.is_guest || !reaches_date {
                     continue;

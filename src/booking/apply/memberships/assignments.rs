@@ -9,11 +9,10 @@ use crate::model::{
     MAX_RELEASES, Outcome, PeriodChange, RecordKind, Refusal,
 };
 use crate::store::keys;
-use crate::values::{Added, Change, DeskId, Instant, Interval, UserId, gate};
+use crate::values::{Added, Change, DeskId, Instant, Interval, Limit, UserId, gate};
 
-/// How many days from now a booking can reach: it starts within the booking window and lasts at
-/// most a week.
-const MAX_BOOKED_DAYS: usize = MAX_DAYS_AHEAD as usize + 10;
+/// Earlier formats look no more days ahead for bookings, although an imported one can be later.
+const MAX_BOOKED_DAYS: Limit = Limit::removed(MAX_DAYS_AHEAD as usize + 10);
 
 impl Applier<'_> {
     pub(super) fn assign_desk(
@@ -223,8 +222,9 @@ impl Applier<'_> {
         };
 
         let today = self.now().day().number();
-        let days = rest.days();
-        for day in days.take_while(|day| (day.number() - today) as usize <= MAX_BOOKED_DAYS) {
+        let max_days = MAX_BOOKED_DAYS.at(self.stamp.format);
+        let days = keys::desk_timetable::days(self.store, desk.space, rest);
+        for day in days.take_while(|day| (day.number() - today) as usize <= max_days) {
             let timetable = keys::desk_timetable::get(self.store, desk.space, day, desk.id);
             for taken in timetable.overlapping(rest) {
                 let booking = keys::BOOKING.get(self.store, taken.booking);
@@ -246,8 +246,9 @@ impl Applier<'_> {
     }
 
     fn check_releases(&self, assignment: &Assignment) -> Result<(), Refusal> {
-        if assignment.releases.len() > MAX_RELEASES {
-            return Err(self.full(Limited::Releases, MAX_RELEASES));
+        let max = MAX_RELEASES.at(self.stamp.format);
+        if assignment.releases.len() > max {
+            return Err(self.full(Limited::Releases, max));
         }
         Ok(())
     }

@@ -2,15 +2,19 @@
 
 use crate::apply::{Applier, check_version};
 use crate::model::{
-    AccountEvent, DayStart, Invalid, LastChange, LostAssignment, MembershipDates, Outcome, Pass,
-    Refusal, SavedAction, Status, User,
+    AccountEvent, Booking, CountedBooking, DayStart, Invalid, LastChange, Limited, LostAssignment,
+    MembershipDates, Outcome, Pass, Refusal, SavedAction, Status, User,
 };
 use crate::query;
 use crate::store::keys;
-use crate::values::{Instant, LocalDate, Month, Since, UserId, gate};
+use crate::values::{Instant, Limit, LocalDate, Month, Since, UserId, gate};
+use std::collections::BTreeSet;
 
 /// How many endings in a row one Undo takes back.
-const MAX_ENDINGS: usize = 8;
+const MAX_ENDINGS: Limit = Limit::removed(8);
+/// The most bookings and attendees of those that one ending or pause cancels. Each takes one of the
+/// entry's events.
+const MAX_CANCELLED: usize = 18_000;
 
 impl Applier<'_> {
     /// Ends a member's plan, team and assignments before the day `end`. It writes even if it
@@ -68,13 +72,14 @@ impl Applier<'_> {
         }
         last.desks = self.end_assignments(id, end, &last.desks)?;
         if cancels_bookings {
-            self.cancel_within(id, end, None);
+            let bookings = self.bookings_in_absence(id, end, None)?;
+            self.cancel_within(id, bookings, end, None);
         }
         self.restore_lost_passes(id, present.final_end());
         self.take_later_passes(id, end.date)?;
 
         last.endings.push(self.stamp.index);
-        if last.endings.len() > MAX_ENDINGS {
+        if last.endings.len() > MAX_ENDINGS.at(self.stamp.format) {
             last.endings.remove(0);
         }
         keys::LAST_MEMBERSHIP_CHANGE.put(self.store, id, &last);
@@ -142,13 +147,41 @@ impl Applier<'_> {
         }
     }
 
-    /// Cancels a member's bookings and the dates of their series, from a day on and before the day
-    /// `end`, as far as they have not started.
-    pub(super) fn cancel_within(&mut self, user: UserId, day: DayStart, end: Option<DayStart>) {
-        let last_day = end.and_then(|end| end.date.previous()).unwrap_or(LocalDate::LAST);
-        let mut leaving = query::leaving::bookings_from(self.view(), user, day.date);
-        leaving.retain(|booking| booking.local.date <= last_day);
+    /// A member's bookings from a day on and before the day `end`, as far as they have not started.
+    ///
+    /// # Errors
+    /// There are more than one entry can cancel. The refusal says how many of them it could.
+    pub(super) fn bookings_in_absence(
+        &self,
+        user: UserId,
+        day: DayStart,
+        end: Option<DayStart>,
+    ) -> Result<Vec<Booking>, Refusal> {
+        let mut bookings = query::leaving::bookings_from(self.view(), user, day.date);
+        bookings.retain(|booking| booking.local.date <= last_day_before(end));
 
+        if self.is_enabled(gate::FINISHES_LONG_WORK) {
+            let mut events = 0;
+            for (position, booking) in bookings.iter().enumerate() {
+                events += 1 + query::attendees(self.store, booking).len();
+                if events > MAX_CANCELLED {
+                    return Err(self.full(Limited::ChangedBookings, position));
+                }
+            }
+        }
+        Ok(bookings)
+    }
+
+    /// Cancels the [bookings](Self::bookings_in_absence) of some days, and the dates that the
+    /// member's series would book on them.
+    pub(super) fn cancel_within(
+        &mut self,
+        user: UserId,
+        leaving: Vec<Booking>,
+        day: DayStart,
+        end: Option<DayStart>,
+    ) {
+        let last_day = last_day_before(end);
         for series in query::leaving::series_from(self.view(), user, day.date, &leaving) {
             let own = leaving.iter().filter(|booking| booking.series == Some(series.id));
             let starts = own.map(|booking| booking.interval.starts());
@@ -165,12 +198,19 @@ impl Applier<'_> {
             }
         }
 
+        let mut saved_months = BTreeSet::new();
         for booking in leaving {
             let booking = self.stored_booking(booking.id);
-            if booking.is_active() {
-                self.save_for_undo(&booking, SavedAction::Cancellation(booking.id));
-                self.cancel(booking);
+            if !booking.is_active() {
+                continue;
             }
+
+            // Saving reads a whole month, and only the first booking of each has any effect.
+            let months: Vec<Month> = CountedBooking::from(&booking).months().collect();
+            if saved_months.insert(months) {
+                self.save_for_undo(&booking, SavedAction::Cancellation(booking.id));
+            }
+            self.cancel(booking);
         }
     }
 
@@ -273,6 +313,10 @@ impl Applier<'_> {
             keys::LOST_PASS.delete(self.store, (user.id, pass.id));
         }
     }
+}
+
+fn last_day_before(end: Option<DayStart>) -> LocalDate {
+    end.and_then(|end| end.date.previous()).unwrap_or(LocalDate::LAST)
 }
 
 /// Format 10 takes a last day between an end and a return as a correction of that end.

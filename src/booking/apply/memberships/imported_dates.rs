@@ -73,7 +73,7 @@ impl Applier<'_> {
                 enter(&mut new.teams, period, team);
             }
             (PeriodKind::Pause, Some(end)) => {
-                new.pauses.get_or_insert_default().add(start, end, self.stamp.index);
+                new.pauses.get_or_insert_default().add(start, end, self.stamp);
             }
             (PeriodKind::Pause, None) => return Err(Refusal::BadCommand),
             (PeriodKind::Absence, Some(end)) => new.add_absence(start, end),

@@ -86,7 +86,9 @@ impl Applier<'_> {
                 cancel_bookings,
                 expected_version,
                 ..
-            } => self.pause_membership(user, (start, end), cancel_bookings, expected_version),
+            } => self.atomically(|applier| {
+                applier.pause_membership(user, (start, end), cancel_bookings, expected_version)
+            }),
             MembershipCommand::Resume { user, day, expected_version, .. } => {
                 self.resume_membership(user, day, expected_version)
             }

@@ -69,7 +69,7 @@ impl Applier<'_> {
 
         // It covers the overage that the member has from its first date on.
         if let Some(first) = pass.covers_from.get() {
-            for month in month::booked_from(self.store, user, Month::of(first)) {
+            for month in month::booked_months(self.view(), user, Month::of(first)) {
                 self.settle_and_refund((user, month), SettlementCause::Refund, &[]);
             }
         }
@@ -101,7 +101,7 @@ impl Applier<'_> {
         let user = pass.user;
         let source = AllowanceSource::Pass(pass.id);
 
-        for month in month::booked_from(self.store, user, Month::from_number(0)) {
+        for month in month::booked_months(self.view(), user, Month::from_number(0)) {
             let mut days = keys::CHARGED_DAY.all_of(self.store, (month, user));
             days.retain(|day| day.charges.iter().any(|charge| charge.allowance.source == source));
             if days.is_empty() {

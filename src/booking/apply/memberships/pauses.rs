@@ -5,7 +5,8 @@ use crate::model::{AccountEvent, DayStart, Invalid, Outcome, Pauses, Refusal, St
 use crate::values::{Since, UserId};
 
 impl Applier<'_> {
-    /// Pauses a membership from the day `start`, and before the day `end`.
+    /// Pauses a membership from the day `start`, and before the day `end`. It writes even if it
+    /// refuses, so it must run atomically.
     pub(super) fn pause_membership(
         &mut self,
         id: UserId,
@@ -24,8 +25,8 @@ impl Applier<'_> {
             return Err(Refusal::Invalid(Invalid::MembershipEnded));
         }
 
-        let index = self.stamp.index;
-        self.change_pauses(&mut user, |pauses| pauses.add(start, end, index))?;
+        let stamp = self.stamp;
+        self.change_pauses(&mut user, |pauses| pauses.add(start, end, stamp))?;
         self.note(AccountEvent::MembershipPaused {
             since: Since,
             user: id,
@@ -33,7 +34,8 @@ impl Applier<'_> {
             until,
         });
         if cancels_bookings {
-            self.cancel_within(id, start, Some(end));
+            let bookings = self.bookings_in_absence(id, start, Some(end))?;
+            self.cancel_within(id, bookings, start, Some(end));
         }
         Ok(Outcome::User(user))
     }

@@ -18,7 +18,7 @@ impl Applier<'_> {
     /// undone.
     pub(super) fn mark_own_new_terms(&mut self, user: UserId, from: Month) {
         if self.is_enabled(gate::CHARGES_BY_DATE) {
-            for month in month::booked_from(self.store, user, from) {
+            for month in month::booked_months(self.view(), user, from) {
                 self.save_charges(user, month, SavedAction::NewTerms);
             }
         }
@@ -30,7 +30,7 @@ impl Applier<'_> {
     /// A month whose terms the dates do not change keeps its charges in the same way.
     pub(super) fn save_undated_charges(&mut self, user: &User, from: Month) {
         let implied = self.dates_of(user);
-        let mut months = month::booked_from(self.store, user.id, from.min(self.month()));
+        let mut months = month::booked_months(self.view(), user.id, from.min(self.month()));
         months.retain(|month| user.dates_in(*month).is_none());
 
         for month in months {

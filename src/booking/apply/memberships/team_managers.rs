@@ -24,15 +24,14 @@ impl Applier<'_> {
         // The invitation replaces the team's earlier one to this address. If the address has too
         // many, it replaces the oldest.
         let others = crate::query::team_invitations_to(self.store, &email);
+        let max = MAX_TEAM_INVITATIONS.at(self.stamp.format);
         let replaced = others.iter().find(|invitation| invitation.team == team);
-        if replaced.is_none()
-            && keys::INVITATION_OF_TEAM.all_of(self.store, team).len() >= MAX_TEAM_INVITATIONS
-        {
-            return Err(self.full(Limited::TeamInvitations, MAX_TEAM_INVITATIONS));
+        if replaced.is_none() && keys::INVITATION_OF_TEAM.all_of(self.store, team).len() >= max {
+            return Err(self.full(Limited::TeamInvitations, max));
         }
         if let Some(old) = replaced {
             self.remove_team_invitation(old.id);
-        } else if others.len() >= MAX_TEAM_INVITATIONS
+        } else if others.len() >= max
             && let Some(oldest) = others.first()
         {
             self.remove_team_invitation(oldest.id);

@@ -115,7 +115,8 @@ impl Applier<'_> {
 
         // An import fills months from before the account, by the terms of its first.
         if !found.is_empty() {
-            let booked = month::booked_from(self.store, user.id, Month::in_utc_at(Instant::EPOCH));
+            let booked =
+                month::booked_months(self.view(), user.id, Month::in_utc_at(Instant::EPOCH));
             for month in booked.into_iter().filter(|month| *month < user.first_month()) {
                 if let Some(settled) = keys::SETTLED_MONTH.get(self.store, (month, user.id))
                     && let Some(team) = settled.terms.team

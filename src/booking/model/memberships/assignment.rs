@@ -2,13 +2,13 @@
 
 use super::timeline::{Period, PeriodChange, Span, Status};
 use crate::model::Desk;
-use crate::values::{Change, Code, Instant, Interval, LocalDate, UserId};
+use crate::values::{Change, Code, Instant, Interval, Limit, LocalDate, UserId};
 use serde::{Deserialize, Serialize};
 
 /// The most desks that are assigned to one user.
 pub const MAX_ASSIGNED_DESKS: usize = 16;
 /// The most separate releases of a desk that have not ended.
-pub const MAX_RELEASES: usize = 64;
+pub const MAX_RELEASES: Limit = Limit::raised(64, 400);
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Assignment {

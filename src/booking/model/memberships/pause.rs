@@ -7,12 +7,13 @@
 use super::dates::MembershipDates;
 use super::timeline::{DayStart, Period, Span, Status, Step, Timeline};
 use crate::model::User;
-use crate::values::{LocalDate, MembershipPlanId};
+use crate::values::{Limit, LocalDate, MembershipPlanId, Stamp};
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 
-/// How many of a member's pauses can give back the bookings that they cancelled.
-const MAX_ENTRIES: usize = 8;
+/// How many of a member's pauses can give back the bookings that they cancelled. A member has at
+/// most 16 pauses that can still change, so this leaves room for three corrections of each.
+const MAX_ENTRIES: Limit = Limit::raised(8, 64);
 
 const PAUSED: Status<()> = Status::Has(());
 
@@ -36,14 +37,14 @@ impl Pauses {
 
     /// Adds a pause. It corrects one that has the same first day, and merges with any other that
     /// it overlaps.
-    pub(crate) fn add(&mut self, start: DayStart, end: DayStart, index: u64) {
+    pub(crate) fn add(&mut self, start: DayStart, end: DayStart, stamp: Stamp) {
         if self.spans().any(|span| span.period().from == Some(start.date)) {
             self.resume(start);
         }
         self.days.fill(start, Some(end), PAUSED);
 
-        self.entries.push(index);
-        if self.entries.len() > MAX_ENTRIES {
+        self.entries.push(stamp.index);
+        if self.entries.len() > MAX_ENTRIES.at(stamp.format) {
             self.entries.remove(0);
         }
     }

@@ -7,8 +7,8 @@ use super::{
 };
 use crate::model::{BillingChange, Codes, CodesChange, Invalid, User};
 use crate::values::{
-    Added, AddedChange, Code, DAY_MS, Email, Instant, LocalDate, Name, TeamId, TeamInvitationId,
-    UserId, ZoneId,
+    Added, AddedChange, Code, DAY_MS, Email, Instant, Limit, LocalDate, Name, TeamId,
+    TeamInvitationId, UserId, ZoneId,
 };
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -18,7 +18,7 @@ pub const MAX_TEAMS: usize = 2_000;
 /// The most zones that are kept for one team.
 pub const MAX_TEAM_ZONES: usize = 50;
 /// The most open invitations of one team, and the most for one address.
-pub const MAX_TEAM_INVITATIONS: usize = 50;
+pub const MAX_TEAM_INVITATIONS: Limit = Limit::raised(50, 500);
 /// How long an invitation to a team is open.
 pub const TEAM_INVITATION_TTL_MS: u64 = 14 * DAY_MS;
 

@@ -80,7 +80,7 @@ pub(crate) fn bookings(
     month: Month,
     format: u32,
 ) -> Vec<CountedBooking> {
-    let mut all = month::bookings(store, user, month);
+    let mut all = month::bookings(store, user, month, format);
     if gate::KEEPS_ANONYMOUS_CHARGES.is_enabled(format) {
         all.extend(keys::ANONYMOUS_BOOKING.all_of(store, (month, user)));
     }
@@ -99,7 +99,7 @@ pub(crate) fn keep(
     keys::ANONYMOUS_BOOKING.put(store, (key, booked.id), booked);
 
     // With the month's last booking, the times and the charged dates are reduced to sums.
-    if month::bookings(store, user, month).is_empty() {
+    if month::bookings(store, user, month, stamp.format).is_empty() {
         let mut sums = Sums::of_month(store, user, month, stamp.now, stamp.format);
         keep_amounts(store, (user, month), stamp.index, &mut sums);
         keys::ANONYMOUS_SUMS.put_unless_default(store, key, &sums);

@@ -95,7 +95,7 @@ fn first_date_after(
     let was_in_team = |part: &&ChargedPart| {
         part.interval.ends() <= at || (part.midnights().0 <= at && was_charged(part.date))
     };
-    let parts = parts(month::bookings(view.store, user.id, month), month, view.format);
+    let parts = parts(month::bookings(view.store, user.id, month, view.format), month, view.format);
     let (paid, later): (Vec<&ChargedPart>, Vec<&ChargedPart>) = parts.iter().partition(was_in_team);
 
     let in_utc = LocalDate::from_days(at.day().number() + 1)?;

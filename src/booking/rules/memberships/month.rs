@@ -7,16 +7,18 @@
 use crate::model::memberships::counted_booking::part_in;
 use crate::model::{Booking, CountedBooking, DeskKind};
 use crate::store::keys::user_timetable::Stay;
-use crate::store::{Store, keys};
-use crate::values::{BookingId, DAY_MS, Instant, Interval, Month, UserId, UtcDay};
+use crate::store::{Store, View, keys};
+use crate::values::{BookingId, DAY_MS, Instant, Interval, Limit, Month, UserId, UtcDay};
 use std::collections::BTreeSet;
 
-/// The most bookings of guests, and the most no-shows, that are charged to one member in a month.
-const MAX_LISTED: usize = 4_096;
+/// How many of a member's days, guests or no-shows are read at first.
+const FIRST_LISTED: usize = 4_096;
+/// Earlier formats read no further.
+const MAX_LISTED: Limit = Limit::removed(FIRST_LISTED);
 
 /// The bookings that are charged to a user in a local month: their own, their guests', and no-shows
 /// where the space charges them.
-pub fn bookings(store: &dyn Store, user: UserId, month: Month) -> Vec<CountedBooking> {
+pub fn bookings(store: &dyn Store, user: UserId, month: Month, format: u32) -> Vec<CountedBooking> {
     let Some(around) = in_utc(month).map(|utc| utc.widened(DAY_MS)) else {
         return Vec::new();
     };
@@ -34,7 +36,9 @@ pub fn bookings(store: &dyn Store, user: UserId, month: Month) -> Vec<CountedBoo
         }
     }
 
-    let others = others_ending_after(store, user, around.starts())
+    // No booking lasts two weeks, so none that ends later is within the month.
+    let horizon = around.ends().plus_ms(14 * DAY_MS);
+    let others = others_ending_between(store, user, around.starts(), horizon, format)
         .filter(|(_, interval)| interval.overlaps(around))
         .filter_map(|(id, _)| keys::BOOKING.get(store, id));
     for booking in others {
@@ -57,17 +61,45 @@ fn add_charged(all: &mut Vec<CountedBooking>, booking: &Booking) {
     }
 }
 
-/// The charged bookings that are on none of the user's timetables.
-fn others_ending_after(
+/// The charged bookings that are on none of the user's timetables, and end after `moment`. Those
+/// that end after `horizon` may be missing.
+fn others_ending_between(
     store: &dyn Store,
     user: UserId,
     moment: Instant,
+    horizon: Instant,
+    format: u32,
 ) -> impl Iterator<Item = (BookingId, Interval)> {
-    let guests = keys::guest_of_host::ending_after(store, user, moment, MAX_LISTED);
+    let guests = list_until(horizon, format, |limit| {
+        let guests = keys::guest_of_host::ending_after(store, user, moment, limit);
+        guests.iter().map(|guest| (guest.booking, guest.interval)).collect()
+    });
+
     let after = Some((moment, BookingId::from_number(u64::MAX)));
-    let no_shows = keys::CHARGED_NO_SHOW.list_of(store, user, after, MAX_LISTED);
-    let approved = keys::APPROVED_GUEST_TIME.list_of(store, user, after, MAX_LISTED);
-    guests.into_iter().map(|guest| (guest.booking, guest.interval)).chain(approved).chain(no_shows)
+    let no_shows = list_until(horizon, format, |limit| {
+        keys::CHARGED_NO_SHOW.list_of(store, user, after, limit)
+    });
+    let approved = list_until(horizon, format, |limit| {
+        keys::APPROVED_GUEST_TIME.list_of(store, user, after, limit)
+    });
+    guests.into_iter().chain(approved).chain(no_shows)
+}
+
+/// Reads more and more of a list of bookings in order of end, until it ends or passes `horizon`.
+fn list_until(
+    horizon: Instant,
+    format: u32,
+    list: impl Fn(usize) -> Vec<(BookingId, Interval)>,
+) -> Vec<(BookingId, Interval)> {
+    let mut limit = FIRST_LISTED;
+    loop {
+        let found = list(limit);
+        let has_more = found.get(limit - 1).is_some_and(|(_, last)| last.ends() <= horizon);
+        if !has_more || limit >= MAX_LISTED.at(format) {
+            return found;
+        }
+        limit *= 2;
+    }
 }
 
 /// The bookings that may be charged to a user in the months from `first` on, with their times.
@@ -75,20 +107,21 @@ pub(crate) fn near_or_after(
     store: &dyn Store,
     user: UserId,
     first: Month,
+    format: u32,
 ) -> Vec<(BookingId, Interval)> {
     let Some(starts) = in_utc(first).map(|utc| utc.widened(DAY_MS).starts()) else {
         return Vec::new();
     };
 
-    let stays = all_stays(store, user, starts.day(), MAX_LISTED);
+    let stays = all_stays(store, user, starts.day(), MAX_LISTED.at(format));
     let own = stays.iter().map(|stay| (stay.booking, stay.interval));
-    own.chain(others_ending_after(store, user, starts)).collect()
+    own.chain(others_ending_between(store, user, starts, Instant::MAX, format)).collect()
 }
 
 /// The months from `first` on in which a user may have bookings.
-pub(crate) fn booked_from(store: &dyn Store, user: UserId, first: Month) -> Vec<Month> {
+pub(crate) fn booked_months(view: View<'_>, user: UserId, first: Month) -> Vec<Month> {
     // The local month is not known here, so each month within a day of a booking counts.
-    let bookings = near_or_after(store, user, first);
+    let bookings = near_or_after(view.store, user, first, view.format);
     let near = bookings.iter().map(|(_, interval)| interval.widened(DAY_MS));
     let mut months = Vec::from_iter(
         near.flat_map(|interval| [interval.starts(), interval.ends()]).map(Month::in_utc_at),
@@ -97,6 +130,11 @@ pub(crate) fn booked_from(store: &dyn Store, user: UserId, first: Month) -> Vec<
     months.sort_unstable();
     months.dedup();
     months
+}
+
+/// As [`booked_months`], in format 12.
+pub(crate) fn booked_from(store: &dyn Store, user: UserId, first: Month) -> Vec<Month> {
+    booked_months(View { store, now: Instant::EPOCH, format: 12 }, user, first)
 }
 
 fn all_stays(store: &dyn Store, user: UserId, first: UtcDay, timetables: usize) -> Vec<Stay> {

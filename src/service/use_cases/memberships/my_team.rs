@@ -236,7 +236,7 @@ struct Teammate {
 impl Teammate {
     /// A manager sees no booking from before or after the membership.
     fn bookings(&self, view: &ReadView<'_>, month: Month) -> Vec<CountedBooking> {
-        let mut all = month::bookings(view.store, self.user.id, month);
+        let mut all = month::bookings(view.store, self.user.id, month, view.format);
         all.retain(|booking| self.during.is_some_and(|during| during.overlaps(booking.interval)));
         all
     }

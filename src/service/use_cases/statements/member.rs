@@ -101,7 +101,7 @@ impl Service {
             let user = user_named(view, name)?;
             let month = month.unwrap_or_else(|| Month::of(today_for(view, user.id)));
 
-            let mut booked = month::bookings(view.store, user.id, month);
+            let mut booked = month::bookings(view.store, user.id, month, view.format);
             booked.sort_by_key(|booking| (booking.interval, booking.id));
             let bookings =
                 booked.iter().filter_map(|booking| query::booking(view.store, booking.id));

@@ -13,7 +13,7 @@ use crate::model::{Booking, CountedBooking, SettledMonth};
 use crate::rules::memberships::anonymous::bookings;
 use crate::rules::memberships::month;
 use crate::store::{StoreMut, keys};
-use crate::values::{Month, UserId};
+use crate::values::{Month, UserId, gate};
 
 /// As [`super::settle`], while the cluster has format 8.
 pub(super) fn settle(
@@ -62,7 +62,7 @@ pub(crate) fn freeze(store: &mut dyn StoreMut, booking: &Booking) {
             continue;
         };
 
-        if month::bookings(store, user, month).is_empty() {
+        if month::bookings(store, user, month, gate::HAS_ALLOWANCES.format()).is_empty() {
             for day in keys::CHARGED_DAY.all_of(store, (month, user)) {
                 keys::CHARGED_DAY.delete(store, ((month, user), (day.date, day.person)));
             }
