@@ -117,6 +117,9 @@ impl Applier<'_> {
             self.record_pass(&pass, None);
             keys::PASS.delete(self.store, (user.id, pass.id));
         }
+        if keys::PASSES_IN_USE.get(self.store, user.id).is_some() {
+            keys::PASSES_IN_USE.delete(self.store, user.id);
+        }
 
         self.end_assignments_of_erased(user.id);
 

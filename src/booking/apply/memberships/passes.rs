@@ -7,8 +7,8 @@ use crate::model::{
     Pass, PassDetails, Payer, RecordKind, Refusal, UNDO_TERMS_WITHIN_MS, UserStatus,
 };
 use crate::rules::authorization::Authority;
-use crate::rules::memberships::month;
 use crate::rules::memberships::settlement::SettlementCause;
+use crate::rules::memberships::{month, passes};
 use crate::store::keys;
 use crate::values::{Added, DAY_MS, LocalDate, Month, PassId, UserId};
 
@@ -41,8 +41,9 @@ impl Applier<'_> {
         if covers_from.map_or(account.has_left(), |first| account.is_away_on(first)) {
             return Err(Refusal::Invalid(Invalid::MembershipEnded));
         }
-        if keys::PASS.all_of(self.store, user).len() >= MAX_PASSES {
-            return Err(self.full(Limited::Passes, MAX_PASSES));
+        let max = MAX_PASSES.at(self.stamp.format);
+        if passes::count(self.store, user, self.stamp) >= max {
+            return Err(self.full(Limited::Passes, max));
         }
 
         let pass = Pass {
@@ -63,6 +64,7 @@ impl Applier<'_> {
     pub(super) fn store_pass(&mut self, pass: &Pass, given_on: Option<LocalDate>) {
         let user = pass.user;
         keys::PASS.save(self.store, pass);
+        passes::list_new(self.store, pass, self.stamp);
         self.record_pass(pass, given_on);
         self.note(AccountEvent::PassGiven { user, pass: pass.id });
         self.retry_waits_of(user);

@@ -1,11 +1,12 @@
 //! Passes: an allowance that staff give to one member, and that does not renew.
 
 use super::allowance::Allowance;
-use crate::values::{Added, Code, Instant, LocalDate, Name, PassId, UserId};
+use crate::values::{Added, Code, Instant, Limit, LocalDate, Month, Name, PassId, Since, UserId};
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
 
-/// The most passes of one user, spent and expired ones included.
-pub const MAX_PASSES: usize = 100;
+/// The most passes of one user that are neither spent nor expired. Earlier formats count all.
+pub const MAX_PASSES: Limit = Limit::raised(100, 400);
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Pass {
@@ -34,7 +35,20 @@ pub struct PassDetails {
     pub code: Added<10, Code>,
 }
 
+/// The passes of one member that can pay, or have paid, in the months from one on.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct PassesInUse {
+    pub(crate) since: Since<13>,
+    pub(crate) from: Month,
+    /// Some may have been removed since.
+    pub(crate) ids: BTreeSet<PassId>,
+}
+
 impl Pass {
+    pub(crate) fn is_spent(&self) -> bool {
+        self.left() == Some(0)
+    }
+
     /// The minutes or days that are left; `None` is unlimited.
     pub fn left(&self) -> Option<u32> {
         Some(self.allowance.quantity()?.saturating_sub(self.used))

@@ -1,5 +1,6 @@
 //! Balances: how much of each allowance is used and left, and how a booking would change that.
 
+use super::passes;
 use super::settlement::{self, Occasion, Settlement, SettlementCause};
 use crate::model::memberships::charges::quantities;
 use crate::model::{
@@ -8,6 +9,7 @@ use crate::model::{
 };
 use crate::store::scratch_store::ScratchStore;
 use crate::store::{Store, keys};
+use crate::values::format::NEWEST;
 use crate::values::{BookingId, Instant, LocalDate, MINUTE_MS, Month, Stamp, TeamId, UserId, gate};
 
 /// One allowance in one month. Quantities are minutes or days, by its unit.
@@ -89,7 +91,8 @@ pub fn of_team(
     allowances.iter().map(balance).collect()
 }
 
-/// A member's allowances in a month, in the order of charging. A pass is listed until it expires.
+/// A member's allowances in a month, in the order of charging. A pass is listed until it expires, or
+/// for a member with many, until the month in which it is spent.
 pub fn of_member(store: &dyn Store, user: UserId, month: Month) -> Vec<Balance> {
     let terms = settlement::terms(store, user, month);
     let own = charges(store, user, month);
@@ -102,7 +105,7 @@ pub fn of_member(store: &dyn Store, user: UserId, month: Month) -> Vec<Balance> 
         all.extend(of_team(store, team, allowances, month));
     }
 
-    let mut passes = keys::PASS.all_of(store, user);
+    let mut passes = passes::of_month(store, user, month, NEWEST);
     passes.retain(|pass| {
         Period { from: pass.covers_from.get(), until: pass.expires_on }.touches(month)
     });

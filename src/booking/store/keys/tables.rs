@@ -7,6 +7,7 @@ use std::collections::BTreeSet;
 use super::Key;
 use super::table::{Index, KeyPart, Keyed, Number, Single, Table};
 use crate::model::bookings::recheck;
+use crate::model::memberships::pass::PassesInUse;
 use crate::model::statements::rates::{PriceChange, ReplacedCodes};
 use crate::model::statements::uses::PaidUses;
 use crate::model::{
@@ -110,6 +111,8 @@ pub(crate) const TEAM_INVITATION: Table<TeamInvitationId, TeamInvitation> = Tabl
 pub(crate) const INVITATION_OF_TEAM: Index<(TeamId, TeamInvitationId)> = Index::new(0xb6);
 pub(crate) const TEAM_INVITATIONS_TO: Table<Email, Vec<TeamInvitationId>> = Table::new(0xb7);
 pub(crate) const PASS: Table<(UserId, PassId), Pass> = Table::new(0xb8);
+/// Only a member with many passes has this record.
+pub(crate) const PASSES_IN_USE: Table<UserId, PassesInUse> = Table::new(0xaf);
 pub(crate) const SETTLED_MONTH: Table<(Month, UserId), SettledMonth> = Table::new(0xb9);
 /// By date and [person](DayCharges::person).
 pub(crate) const CHARGED_DAY: Table<((Month, UserId), DateAndPerson), DayCharges> =

@@ -15,8 +15,8 @@ use crate::model::memberships::charges::quantities;
 use crate::model::{
     Charge, ChargedBooking, ChargedPart, CountedBooking, Cover, DayCharges, Pricing, Terms, Unit,
 };
-use crate::rules::memberships::anonymous;
 use crate::rules::memberships::charged_time::{GuestNumbers, parts};
+use crate::rules::memberships::{anonymous, passes};
 use crate::rules::statements::price_book::PriceBook;
 use crate::store::{StoreMut, keys};
 use crate::values::ids::index_of;
@@ -45,7 +45,7 @@ pub(super) fn settle(
     let has_sums = sums.is_some();
     let mut own = sums.unwrap_or_default();
     own.add_charges(&old);
-    let passes = keys::PASS.all_of(store, user);
+    let passes = passes::of_month(store, user, month, occasion.stamp.format);
     let mut allowances = budget(store, month, &terms, &passes, &own.charges).0;
     for available in &mut allowances {
         let included = before.get(&(available.key, Cover::Included));
@@ -73,7 +73,7 @@ pub(super) fn settle(
     store_terms(store, (user, month), stored.as_ref(), keeps_terms.then_some(terms));
 
     let settlement = Settlement { before, after };
-    update_sums(store, month, passes, &settlement);
+    update_sums(store, month, passes, &settlement, occasion.stamp.format);
     settlement
 }
 
@@ -85,17 +85,21 @@ fn parts_to_charge(
     bookings: Vec<CountedBooking>,
     occasion: Occasion<'_>,
 ) -> Vec<Part> {
+    let PriceBook { store, month, .. } = *prices;
+    let format = occasion.stamp.format;
     let mut guests = GuestNumbers::default();
     let mut all = BTreeMap::<_, Part>::new();
 
-    for mut charged in parts(bookings, prices.month, occasion.stamp.format) {
+    for mut charged in parts(bookings, month, format) {
         let person = guests.person(&charged);
         let ChargedPart { booking, date, .. } = charged;
         let has_allowances = !booking.is_guest || terms.charges_guests_on(date);
         let has_limit = has_allowances && terms.limits(booking.kind, date);
 
         // A weight is for hours, so a free room still uses a day where nothing else could pay.
-        if charged.is_free() && has_limit && !has_hours_for(prices.store, user, terms, booking.kind)
+        if charged.is_free()
+            && has_limit
+            && !has_hours_for(store, (user, month), terms, booking.kind, format)
         {
             charged.booking.charge_percent = Added(None);
         }

@@ -49,7 +49,7 @@ pub(super) fn settle(
     store_terms(store, (user, month), stored.as_ref(), has_charges.then_some(terms));
 
     let settlement = Settlement { before, after };
-    update_sums(store, month, passes, &settlement);
+    update_sums(store, month, passes, &settlement, stamp.format);
     settlement
 }
 

@@ -17,8 +17,8 @@ mod saved;
 use days::charge_all;
 use former_teams::FormerTeams;
 
-use super::anonymous;
 use super::charged_time::{DayToCharge, parts, wanted_days};
+use super::{anonymous, passes};
 use crate::model::memberships::charges::quantities;
 use crate::model::{
     Allowance, AllowanceKey, AllowanceSource, Available, Charge, CountedBooking, Cover, DayCharges,
@@ -130,7 +130,7 @@ pub(crate) fn settle(
     let has_sums = sums.is_some();
     let mut own = sums.unwrap_or_default();
     own.add_charges(&old);
-    let passes = keys::PASS.all_of(store, user);
+    let passes = passes::of_month(store, user, month, stamp.format);
     let mut budget = budget(store, month, &terms, &passes, &own.charges);
 
     // An Undo that restores the whole month leaves nothing to charge.
@@ -159,7 +159,7 @@ pub(crate) fn settle(
     store_terms(store, (user, month), stored.as_ref(), keeps_terms.then_some(terms));
 
     let settlement = Settlement { before, after };
-    update_sums(store, month, passes, &settlement);
+    update_sums(store, month, passes, &settlement, stamp.format);
     settlement
 }
 
@@ -234,7 +234,7 @@ fn days_of(
 
     // A weight is for hours, so a free room still uses a day where nothing else could pay.
     for part in parts.iter_mut().filter(|part| part.is_free()) {
-        if !has_hours_for(store, user, terms, part.booking.kind) {
+        if !has_hours_for(store, (user, month), terms, part.booking.kind, stamp.format) {
             part.booking.charge_percent = Added(None);
         }
     }
@@ -242,8 +242,14 @@ fn days_of(
 }
 
 /// Whether any of a member's allowances counts the hours of a kind.
-fn has_hours_for(store: &dyn Store, user: UserId, terms: &Terms, kind: DeskKind) -> bool {
-    let passes = keys::PASS.all_of(store, user);
+fn has_hours_for(
+    store: &dyn Store,
+    (user, month): (UserId, Month),
+    terms: &Terms,
+    kind: DeskKind,
+    format: u32,
+) -> bool {
+    let passes = passes::of_month(store, user, month, format);
     let of_passes = passes.iter().map(|pass| &pass.allowance);
     let of_plans = terms.plans().flat_map(|(_, allowances, _)| allowances);
     let of_teams = terms.teams().flat_map(|(_, allowances, _)| allowances);
@@ -332,6 +338,7 @@ fn update_sums(
     month: Month,
     mut passes: Vec<Pass>,
     settlement: &Settlement,
+    format: u32,
 ) {
     let plus = |sum: u32, difference: i64| {
         u32::try_from(i64::from(sum) + difference).expect("no more is given back than was charged")
@@ -348,6 +355,9 @@ fn update_sums(
             }
             AllowanceSource::Pass(id) if cover == Cover::Included => {
                 if let Some(pass) = passes.iter_mut().find(|pass| pass.id == id) {
+                    if pass.is_spent() {
+                        passes::list_again(store, pass, format);
+                    }
                     pass.used = plus(pass.used, difference);
                     keys::PASS.save(store, pass);
                 }
