@@ -3,8 +3,10 @@
 use std::sync::Arc;
 
 use axum::extract::State;
-use mesto_booking::model::{Invalid, MAX_EXTRAS};
+use mesto_booking::model::statements::extras::MAX_MONTHLY_EXTRAS;
+use mesto_booking::model::{ExtraDates, Invalid, MAX_EXTRAS};
 use mesto_booking::values::ExtraId;
+use mesto_booking::values::format::NEWEST;
 use mesto_service::Failure;
 use mesto_service::use_cases::SaleFilter;
 
@@ -76,7 +78,7 @@ pub(crate) async fn record(
 ) -> Result<JsonResponse<SaleBody>, Problem> {
     let wanted = request.value.parse()?;
     let recorded = app.service.record_extra(&staff, &request.write, &wanted).await;
-    let recorded = recorded.map_err(problem_of_record)?;
+    let recorded = recorded.map_err(|failure| problem_of_record(failure, wanted.dates))?;
 
     let sale = app.service.written_sale(&staff, recorded.value.clone())?;
     let response = JsonResponse::created(recorded, |_| SaleBody::show(&sale));
@@ -84,13 +86,17 @@ pub(crate) async fn record(
 }
 
 /// The state machine refuses one sale too many as invalid, but no field of the request is wrong.
-fn problem_of_record(failure: Failure) -> Problem {
+fn problem_of_record(failure: Failure, dates: Option<ExtraDates>) -> Problem {
     if !failure.is_invalid(Invalid::Extras) {
         return failure.into();
     }
 
+    let max = match dates {
+        Some(ExtraDates::Monthly { .. }) => MAX_MONTHLY_EXTRAS.at(NEWEST),
+        Some(ExtraDates::Once(_)) | None => MAX_EXTRAS,
+    };
     let problem = Problem::new(Code::Full, Invalid::Extras.to_string());
-    problem.with("max", MAX_EXTRAS).with("limit", "sales")
+    problem.with("max", max).with("limit", "sales")
 }
 
 /// Sales

@@ -1,9 +1,7 @@
 //! Queries about outside customers: the list of them, their bookings, and their links.
 
 use super::Page;
-use crate::model::{
-    Booking, Guest, InvitationToken, MAX_CUSTOMER_BOOKINGS, Meeting, Role, SeriesGuest,
-};
+use crate::model::{Booking, Guest, InvitationToken, Meeting, Role, SeriesGuest};
 use crate::store::lookups::{dates_of, series_guest};
 use crate::store::{Store, keys};
 use crate::values::{CustomerId, Email, SeriesId};
@@ -43,8 +41,11 @@ pub fn list(
 
 /// The bookings that still name a customer, newest first. They are read as they are needed.
 pub fn bookings(store: &dyn Store, id: CustomerId) -> impl Iterator<Item = Booking> {
-    let ids = keys::NAMED_BOOKING.newest_of(store, id, None, MAX_CUSTOMER_BOOKINGS);
-    ids.into_iter().filter_map(|booking| keys::BOOKING.get(store, booking))
+    let batch = move |before| keys::NAMED_BOOKING.newest_of(store, id, before, BATCH);
+    let batches = std::iter::successors(Some(batch(None)), move |ids| {
+        ids.get(BATCH - 1).map(|last| batch(Some(*last)))
+    });
+    batches.flatten().filter_map(|booking| keys::BOOKING.get(store, booking))
 }
 
 /// Whether somebody with this role may find a customer, and choose them for a booking.

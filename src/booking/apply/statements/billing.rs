@@ -12,6 +12,8 @@ use crate::values::{Change, Month, Since, gate};
 
 /// An extra can be dated up to this many months from the day on which it is recorded.
 const MAX_MONTHS_AWAY: u32 = 14;
+/// How many texts of charges one step erases. Each takes one of the entry's events.
+const TEXTS_PER_STEP: usize = 500;
 
 impl Applier<'_> {
     pub(super) fn change_billing(
@@ -74,19 +76,28 @@ impl Applier<'_> {
 
     /// Erases what staff have typed about a person whose name no month keeps any more: their billing
     /// details, and the texts of their charges and credits. `months` are their first and their last.
-    pub(super) fn erase_billing(&mut self, payer: Payer, (first, last): (Month, Month)) {
+    ///
+    /// Returns whether it is done. Otherwise the caller sets a timer that calls it again.
+    pub(super) fn erase_billing(&mut self, payer: Payer, (first, last): (Month, Month)) -> bool {
         if !self.is_enabled(gate::KEEPS_BILLING_DETAILS) {
-            return;
+            return true;
         }
         keys::BILLING.delete(self.store, payer);
 
         let first = Month::from_number(first.number().saturating_sub(MAX_MONTHS_AWAY));
         let last = last.max(Month::from_number(self.month().number() + MAX_MONTHS_AWAY));
+        let mut erased = 0;
         for month in std::iter::once(EVERY_MONTH).chain(first.up_to(last)) {
             for extra in extras::sold_in(self.store, payer, month) {
-                if extra.own_price.is_some() {
-                    self.save_changed_extra(&Extra { name: None, ..extra });
+                if extra.own_price.is_none() || extra.name.is_none() {
+                    continue;
                 }
+                if erased == TEXTS_PER_STEP && self.is_enabled(gate::FINISHES_LONG_WORK) {
+                    return false;
+                }
+
+                self.save_changed_extra(&Extra { name: None, ..extra });
+                erased += 1;
             }
         }
 
@@ -94,6 +105,7 @@ impl Applier<'_> {
             keys::CLOSED_CONTACT.delete(self.store, (month, payer));
             self.erase_closed_texts(payer, month);
         }
+        true
     }
 
     fn erase_closed_texts(&mut self, payer: Payer, month: Month) {

@@ -16,10 +16,14 @@ use crate::rules::authorization::own_booking;
 use crate::rules::statements::{extras, matching};
 use crate::store::keys;
 use crate::store::lookups::series_guest;
-use crate::values::{Added, BookingId, CustomerId, Month, SeriesId, Since};
+use crate::values::{Added, BookingId, CustomerId, Limit, Month, SeriesId, Since, gate};
 
 /// The most addresses of merged customers that still lead to the one who stays.
-const MAX_MERGED_ADDRESSES: usize = 20;
+const MAX_MERGED_ADDRESSES: Limit = Limit::removed(20);
+/// The most bookings and extras that one merge or erasure changes, of all its customers together.
+const MAX_CHANGED: usize = 2 * MAX_CUSTOMER_BOOKINGS;
+/// Earlier formats look for an address in no more of a customer's bookings.
+const MAX_SEARCHED: Limit = Limit::removed(MAX_CUSTOMER_BOOKINGS);
 
 impl Applier<'_> {
     /// It writes even if it refuses, so it must run atomically, as must the other commands here.
@@ -98,6 +102,10 @@ impl Applier<'_> {
         }
         let bookings = self.within_limit(ids.into_iter().collect())?;
 
+        // Each extra that moves takes an event too.
+        let extras_in = |month: &Month| extras::sold_in(self.store, Payer::Customer(id), *month);
+        self.check_changed(bookings.len() + open_months.iter().flat_map(extras_in).count())?;
+
         // Each booking keeps its guest, so no link ends, and none goes to another address.
         self.give_all(id, into, &bookings, Guest::clone);
         for month in open_months {
@@ -119,11 +127,16 @@ impl Applier<'_> {
         self.present_customer(id)?;
         self.retire_customer(id);
 
+        let mut erased = 0;
         for customer in self.take_merged(id).into_iter().chain([id]) {
             for series in keys::SERIES_OF_CUSTOMER.all_of(self.store, customer) {
                 self.erase_series_of_customer(series);
             }
-            for booking in self.named_bookings(customer)? {
+
+            let bookings = self.named_bookings(customer)?;
+            erased += bookings.len();
+            self.check_changed(erased)?;
+            for booking in bookings {
                 self.erase_booking_info(&booking);
                 if booking.is_active() && booking.interval.starts() > self.now() {
                     self.cancel(booking);
@@ -246,7 +259,9 @@ impl Applier<'_> {
     /// Whether another booking of a customer than these has the address of this guest.
     fn has_address_elsewhere(&self, id: CustomerId, guest: &Guest, dates: &[Booking]) -> bool {
         let own: BTreeSet<_> = dates.iter().map(|date| date.id).collect();
-        let others = query::customers::bookings(self.store, id).filter(|it| !own.contains(&it.id));
+        let all = query::customers::bookings(self.store, id);
+        let searched = all.take(MAX_SEARCHED.at(self.stamp.format));
+        let others = searched.filter(|booking| !own.contains(&booking.id));
         let mut guests = others.filter_map(|it| keys::booking_info::get(self.store, &it).guest);
         guest.email.is_some() && guests.any(|other| other.person.email == guest.email)
     }
@@ -417,7 +432,7 @@ impl Applier<'_> {
         let own = person.email.as_ref().map(matching::address_key);
         new.extend(self.take_merged_addresses(id));
         new.retain(|key| Some(*key) != own);
-        new.truncate(MAX_MERGED_ADDRESSES);
+        new.truncate(MAX_MERGED_ADDRESSES.at(self.stamp.format));
 
         for key in &new {
             keys::CUSTOMER_BY_KEY.insert(self.store, (*key, id));
@@ -460,6 +475,14 @@ impl Applier<'_> {
             return Err(self.full(Limited::CustomerBookings, MAX_CUSTOMER_BOOKINGS));
         }
         Ok(ids.into_iter().map(|id| self.stored_booking(id)).collect())
+    }
+
+    /// Refuses a merge or an erasure that changes more bookings and extras than one entry can.
+    fn check_changed(&self, count: usize) -> Result<(), Refusal> {
+        if count > MAX_CHANGED && self.is_enabled(gate::FINISHES_LONG_WORK) {
+            return Err(self.full(Limited::ChangedBookings, MAX_CHANGED));
+        }
+        Ok(())
     }
 
     fn months_of(&self, id: CustomerId) -> impl Iterator<Item = Month> + use<> {

@@ -1,6 +1,7 @@
 //! Recording, ending and removing extras.
 
 use crate::apply::Applier;
+use crate::model::statements::extras::MAX_MONTHLY_EXTRAS;
 use crate::model::{
     AccountEvent, Actor, Booking, Buyer, Extra, ExtraDates, Invalid, MAX_BACKDATE_DAYS, MAX_EXTRAS,
     MAX_QUANTITY, NewExtra, Payer, PriceList, RecordKind, Refusal,
@@ -57,12 +58,34 @@ impl Applier<'_> {
             own_price: Added(own_price),
             knows_booking: Added(knows_booking.then_some(())),
         };
-        if extras::sold_in(self.store, payer, extra.listed_in()).len() >= MAX_EXTRAS {
+        if !self.has_room_for(&extra) {
             return Err(Refusal::Invalid(Invalid::Extras));
         }
 
         self.list_extra(&extra);
         Ok(extra)
+    }
+
+    fn has_room_for(&self, new: &Extra) -> bool {
+        let is_raised = self.is_enabled(gate::RAISES_LIMITS);
+
+        if matches!(new.dates, ExtraDates::Monthly { .. }) {
+            let mut others = extras::monthly(self.store, new.payer);
+            if is_raised {
+                others.retain(|other| {
+                    let period = extras::period(self.store, other);
+                    period.is_some_and(|period| !period.ends_before(self.today()))
+                });
+            }
+            return others.len() < MAX_MONTHLY_EXTRAS.at(self.stamp.format);
+        }
+
+        let others = if is_raised {
+            new.booking.map_or_default(|booking| extras::of_booking(self.store, booking))
+        } else {
+            extras::sold_in(self.store, new.payer, new.listed_in())
+        };
+        others.len() < MAX_EXTRAS
     }
 
     /// Stores an extra, and lists it under its payer, its month and its booking.

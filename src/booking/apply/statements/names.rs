@@ -11,6 +11,9 @@ use crate::store::keys;
 use crate::store::keys::timer::{Timer, TimerKind};
 use crate::values::{CustomerId, DAY_MS, Month, UserId, gate};
 
+/// The time between two steps of an erasure.
+const STEP_PAUSE_MS: u64 = 100;
+
 impl Applier<'_> {
     /// The months up to `last` that still keep names, and in which a payer has a line to invoice.
     fn months_to_invoice(&self, payer: Payer, last: Month) -> Vec<Month> {
@@ -91,8 +94,10 @@ impl Applier<'_> {
         }
         if names.iter().any(|(month, _)| kept.contains(month)) {
             self.arm_at_midnight(TimerKind::InvoiceNamesExpire, user.number());
-        } else if let Some(account) = keys::USER.get(self.store, user) {
-            self.erase_billing(Payer::Member(user), (account.first_month(), self.month()));
+        } else if let Some(account) = keys::USER.get(self.store, user)
+            && !self.erase_billing(Payer::Member(user), (account.first_month(), self.month()))
+        {
+            self.arm_next_step(TimerKind::InvoiceNamesExpire, user.number());
         }
     }
 
@@ -115,15 +120,21 @@ impl Applier<'_> {
             return;
         }
 
-        if self.months_to_invoice(Payer::Customer(id), customer.last_month).is_empty() {
-            keys::CUSTOMER.delete(self.store, id);
-            self.erase_billing(Payer::Customer(id), (customer.first_month, customer.last_month));
-            self.unindex_customer(id, &customer.person);
-            self.take_merged(id);
-            self.take_merged_addresses(id);
-        } else {
-            self.arm_at_midnight(TimerKind::CustomerExpires, id.number());
+        if !self.months_to_invoice(Payer::Customer(id), customer.last_month).is_empty() {
+            return self.arm_at_midnight(TimerKind::CustomerExpires, id.number());
         }
+        if !self.erase_billing(Payer::Customer(id), (customer.first_month, customer.last_month)) {
+            return self.arm_next_step(TimerKind::CustomerExpires, id.number());
+        }
+
+        keys::CUSTOMER.delete(self.store, id);
+        self.unindex_customer(id, &customer.person);
+        self.take_merged(id);
+        self.take_merged_addresses(id);
+    }
+
+    fn arm_next_step(&mut self, kind: TimerKind, id: u64) {
+        self.arm(Timer { due: self.now().plus_ms(STEP_PAUSE_MS), kind, id });
     }
 
     /// Sets a timer for the next midnight in UTC, which is when a name's time ends.

@@ -10,12 +10,12 @@ use crate::model::{
 use crate::rules::statements::pricing::key_of;
 use crate::store::keys;
 use crate::store::keys::pending_work::AffectedUsers;
-use crate::values::{Added, Amount, Code, Month, Since, gate};
+use crate::values::{Added, Amount, Code, Limit, Month, Since, gate};
 
 /// A first month that is further ahead has a mistyped year.
 const MAX_MONTHS_AHEAD: u32 = 120;
-/// The settings of this many months fit one value of the store.
-const MAX_INVOICING_CHANGES: usize = 240;
+/// Earlier formats store the settings of no more months.
+const MAX_INVOICING_CHANGES: Limit = Limit::removed(240);
 
 impl Applier<'_> {
     /// Whether a month is closed, or being closed.
@@ -60,13 +60,27 @@ impl Applier<'_> {
         if self.is_closed(price.from) && old.is_some_and(changes_invoices) {
             return Err(Refusal::MonthClosed(Since, price.from));
         }
-        if old.is_none_or(|old| old.from != price.from) && list.all().count() >= MAX_PRICES {
+        if old.is_none_or(|old| old.from != price.from) && self.count_prices(&list) >= MAX_PRICES {
             return Err(Refusal::Invalid(Invalid::Prices));
         }
 
         self.store_price(price.from, key_of(&price.code), Some(price));
         self.record_price(key_of(&price.code), price.from, Some(price), is_correction);
         Ok(())
+    }
+
+    /// The number of prices that count towards the limit. That of an earlier month does not, once
+    /// another has replaced it.
+    fn count_prices(&self, list: &PriceList) -> usize {
+        if !self.is_enabled(gate::RAISES_LIMITS) {
+            return list.all().count();
+        }
+
+        let month = self.month();
+        let is_replaced = |price: &Price| {
+            list.price(&price.code, month).is_some_and(|present| present.from > price.from)
+        };
+        list.all().filter(|price| !is_replaced(price)).count()
     }
 
     pub(super) fn outcome_of_price(&self, price: Price) -> Outcome {
@@ -170,7 +184,7 @@ impl Applier<'_> {
         }
 
         let new = keys::INVOICING.get_or_default(self.store).changed(from, change);
-        if new.0.len() > MAX_INVOICING_CHANGES {
+        if new.0.len() > MAX_INVOICING_CHANGES.at(self.stamp.format) {
             return Err(Refusal::Invalid(Invalid::DateOutOfRange));
         }
         self.store_invoicing(&new)

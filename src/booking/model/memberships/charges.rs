@@ -16,7 +16,7 @@ use crate::values::{
     TeamId, ids,
 };
 
-/// A day with this many charges takes no further pass, so that it fits one value of the store.
+/// A day with this many charges takes no further pass, in a month that is not priced by booking.
 const MAX_CHARGES: usize = 200;
 
 /// Minutes for each of [`DeskKind::ALL`].

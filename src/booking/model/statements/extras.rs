@@ -6,14 +6,17 @@ use serde::{Deserialize, Serialize};
 
 use super::line::Payer;
 use crate::values::{
-    Added, AddedFlag, Amount, BookingId, Code, CustomerId, ExtraId, LocalDate, Month, Since,
+    Added, AddedFlag, Amount, BookingId, Code, CustomerId, ExtraId, Limit, LocalDate, Month, Since,
     SpaceId, TeamId, Title, UserId,
 };
 
 /// In hundredths.
 pub const MAX_QUANTITY: u32 = 1_000_000;
-/// The most extras of one payer in a month, and the most monthly ones.
+/// The most extras of one booking, which move with it. Earlier formats allow no more for one payer
+/// in a month.
 pub const MAX_EXTRAS: usize = 200;
+/// The most monthly extras of one payer that have not ended. Earlier formats count all.
+pub const MAX_MONTHLY_EXTRAS: Limit = Limit::raised(200, 1_000);
 /// Monthly extras are listed under this month, in which nothing else can be sold.
 pub(crate) const EVERY_MONTH: Month = Month::FIRST;
 

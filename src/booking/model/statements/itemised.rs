@@ -6,7 +6,7 @@ use super::line::{Item, Line};
 use crate::model::{DeskKinds, Unit};
 use crate::values::{Added, BookingId, Code, Interval, Label, LocalDate, Slug, SpaceId};
 
-/// This many rows with the longest texts fit one value of the store.
+/// Rows are stored in parts, so that a booking that becomes anonymous rewrites only a few.
 pub(crate) const ROWS_PER_VALUE: usize = 16;
 
 /// The part of one booking that counts on one line. It names no person.

@@ -14,7 +14,7 @@ use super::rates::{RateHistory, UnitPrice};
 use crate::model::Allowance;
 use crate::values::{Added, AddedFlag, Amount, Code, Currency, Month, Name, Since, Title};
 
-/// The most prices, over all codes and months. The list is always read whole.
+/// The most prices of this month and later ones, over all codes. Earlier formats count all months.
 pub const MAX_PRICES: usize = 2_000;
 /// The longest that a pass on the price list is valid.
 pub const MAX_VALID_DAYS: u16 = 3_660;

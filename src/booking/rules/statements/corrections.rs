@@ -66,12 +66,15 @@ fn without_quantities(line: &Line, prices: &PriceBook<'_>) -> Line {
 /// Gives overage that was closed without a code the one that its allowance has got since. Otherwise
 /// the correction would take it all back for nothing, and invoice it again.
 fn with_filled_code(prices: &PriceBook<'_>, invoiced: &Line, now: &[Line]) -> Line {
+    let mut line = invoiced.clone();
+    if line.code.is_some() || line.invoices_use() {
+        return line;
+    }
+
     let subject = |line: &Line| (line.item, line.kinds, line.unit);
     let same: Vec<&Line> = now.iter().filter(|line| subject(line) == subject(invoiced)).collect();
     let is_still_without = same.iter().any(|line| line.code.is_none());
-
-    let mut line = invoiced.clone();
-    if line.code.is_none() && !line.invoices_use() && !is_still_without {
+    if !is_still_without {
         let mut codes = same.iter().filter_map(|line| line.code.cloned());
         line.code = Added(codes.find(|code| !prices.is_code_of_rate(code)));
     }

@@ -4,10 +4,10 @@
 
 use crate::model::Guest;
 use crate::store::{Store, View, keys};
-use crate::values::{CustomerId, Email, codec, gate};
+use crate::values::{CustomerId, Email, Limit, codec, gate};
 
 /// The most customers with one name or one address that are compared.
-const MAX_CANDIDATES: usize = 50;
+const MAX_CANDIDATES: Limit = Limit::removed(50);
 
 /// The customer whom a new booking of this guest goes to. `trusts_name` is false if the guest has
 /// typed it themselves.
@@ -18,13 +18,13 @@ pub fn find(view: View<'_>, person: &Guest, trusts_name: bool) -> Option<Custome
     if let Some(id) = find_exact(view, person) {
         return Some(id);
     }
-    let at_address = person.email.as_ref().map(|address| with_key(store, address_key(address)));
+    let at_address = person.email.as_ref().map(|address| with_key(view, address_key(address)));
     if let Some(oldest) = at_address.and_then(|mut all| all.pop()) {
         return Some(oldest);
     }
 
     // Namesakes with two addresses are two people, and of several none is guessed.
-    let mut namesakes = with_key(store, name_key(person, view.format));
+    let mut namesakes = with_key(view, name_key(person, view.format));
     if person.email.is_some() {
         namesakes.retain(|id| present(store, *id).is_some_and(|known| known.email.is_none()));
     }
@@ -53,8 +53,8 @@ pub fn present(store: &dyn Store, id: CustomerId) -> Option<Guest> {
 }
 
 /// Newest first.
-fn with_key(store: &dyn Store, key: [u8; 32]) -> Vec<CustomerId> {
-    keys::CUSTOMER_BY_KEY.newest_of(store, key, None, MAX_CANDIDATES)
+fn with_key(view: View<'_>, key: [u8; 32]) -> Vec<CustomerId> {
+    keys::CUSTOMER_BY_KEY.newest_of(view.store, key, None, MAX_CANDIDATES.at(view.format))
 }
 
 /// The keys of a customer in [`keys::CUSTOMER_BY_KEY`].

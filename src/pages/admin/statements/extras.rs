@@ -190,6 +190,7 @@ async fn extras_page(staff_ctx: &StaffContext, buyer: &NamedBuyer, sent: Sent<'_
         (_, payer) => own_page(payer),
     };
     let listed = in_order(extras);
+    let hidden = listed.len().saturating_sub(MAX_LISTED);
     let main = html! {
         @if way_back::month_page(ctx).is_none() {
             a.to-list.user-text href=(back) { (icon("left")) (extras.name) }
@@ -213,6 +214,9 @@ async fn extras_page(staff_ctx: &StaffContext, buyer: &NamedBuyer, sent: Sent<'_
                                 (in_words(locale, extras, extra, *period))
                                 (actions(ctx, buyer, extras, extra, sent))
                             }
+                        }
+                        @if hidden > 0 {
+                            li { (locale.t_with("review-and-more", &[("count", hidden.into())])) }
                         }
                     }
                 }
