@@ -1,6 +1,7 @@
 //! Amounts of money, and currencies. No amount is ever a floating-point number.
 
-use serde::{Deserialize, Serialize};
+use super::{format, gate};
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::iter::Sum;
 use std::str::FromStr;
 
@@ -16,8 +17,13 @@ const WITH_THREE_DECIMALS: [&str; 7] = ["BHD", "IQD", "JOD", "KWD", "LYD", "OMR"
 
 /// Thousandths of a currency's main unit. So a price of 20 stays 20 when the currency is chosen
 /// after it.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub struct Amount(pub i64);
+///
+/// No sum overflows. A price has 40 bits and a quantity fewer than 40, which leaves room for far
+/// more lines than a store holds.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+// An alignment of 16 would enlarge every refusal, event and command.
+#[repr(Rust, packed(8))]
+pub struct Amount(pub i128);
 
 impl Amount {
     pub const ZERO: Amount = Amount(0);
@@ -26,18 +32,39 @@ impl Amount {
 
     #[must_use]
     pub const fn plus(self, other: Amount) -> Amount {
-        Amount(self.0.saturating_add(other.0))
+        Amount(self.0 + other.0)
     }
 
     #[must_use]
     pub const fn minus(self, other: Amount) -> Amount {
-        Amount(self.0.saturating_sub(other.0))
+        Amount(self.0 - other.0)
     }
 }
 
 impl Sum for Amount {
     fn sum<I: Iterator<Item = Amount>>(amounts: I) -> Amount {
-        Amount(amounts.fold(0, |sum, amount| sum.saturating_add(amount.0)))
+        amounts.fold(Amount::ZERO, Amount::plus)
+    }
+}
+
+/// Earlier formats have 64 bits. The codec gives a number the same bytes in either width.
+impl Serialize for Amount {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        if let Ok(narrow) = i64::try_from(self.0) {
+            return serializer.serialize_i64(narrow);
+        }
+        format::require(gate::RAISES_LIMITS.format());
+        serializer.serialize_i128(self.0)
+    }
+}
+
+impl<'de> Deserialize<'de> for Amount {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        if format::has(gate::RAISES_LIMITS.format()) {
+            i128::deserialize(deserializer).map(Amount)
+        } else {
+            i64::deserialize(deserializer).map(|narrow| Amount(narrow.into()))
+        }
     }
 }
 
@@ -75,8 +102,8 @@ impl Currency {
     }
 
     /// The thousandths in its minor unit, such as a cent.
-    fn minor_unit(self) -> i64 {
-        10_i64.pow(MAX_DECIMALS - self.decimals())
+    fn minor_unit(self) -> i128 {
+        10_i128.pow(MAX_DECIMALS - self.decimals())
     }
 
     /// Whether an amount in one means the same in the other. Giving a currency its name changes no
@@ -89,12 +116,12 @@ impl Currency {
     /// `amount × numerator / denominator`, rounded once to the minor unit. A half is rounded away
     /// from zero, so that a credit cancels its charge.
     pub fn share(self, amount: Amount, numerator: i64, denominator: i64) -> Amount {
-        let minor_unit = i128::from(self.minor_unit());
-        let dividend = i128::from(amount.0) * i128::from(numerator);
+        let minor_unit = self.minor_unit();
+        let dividend = amount.0 * i128::from(numerator);
         let divisor = i128::from(denominator) * minor_unit;
 
         let minor_units = dividend.signum() * ((2 * dividend.abs() + divisor) / (2 * divisor));
-        Amount(i64::try_from(minor_units * minor_unit).unwrap_or(i64::MAX))
+        Amount(minor_units * minor_unit)
     }
 
     /// An amount with a point and all decimals, such as `-1234.50`.
@@ -113,6 +140,23 @@ impl Currency {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::values::codec::{decode, encode, format_of};
+
+    #[test]
+    fn only_an_amount_beyond_64_bits_needs_format_13() {
+        for narrow in [0, -1, 20_000, i64::MIN, i64::MAX] {
+            let amount = Amount(narrow.into());
+            assert_eq!(encode(&amount), encode(&narrow));
+            assert_eq!(decode(&encode(&narrow)), Ok(amount));
+        }
+
+        let amounts = [Amount(-1), Amount(1 << 63)];
+        let bytes = encode(&amounts);
+        assert_eq!(bytes, [3, 13, 1, 1, 254, 0, 0, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0]);
+        assert_eq!(format_of(&bytes), 13);
+        assert_eq!(decode(&bytes), Ok(amounts));
+        assert!(decode::<[Amount; 2]>(&bytes[2..]).is_err());
+    }
 
     #[test]
     fn a_share_is_rounded_once_to_the_minor_unit() {

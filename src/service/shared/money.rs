@@ -75,7 +75,7 @@ pub fn parse_decimal(pointer: &str, text: &str) -> Result<Amount, FieldError> {
 
     let is_plain =
         !whole.is_empty() && decimals.len() <= 3 && digits.bytes().all(|it| it.is_ascii_digit());
-    match digits.parse().map(Amount) {
+    match digits.parse::<i64>().map(|thousandths| Amount(thousandths.into())) {
         Ok(amount) if is_plain && text.trim().starts_with('-') => Ok(Amount::ZERO.minus(amount)),
         Ok(amount) if is_plain => Ok(amount),
         _ => Err(FieldError::new(pointer, "not_an_amount", "must be an amount, such as 20.00")),
@@ -100,7 +100,7 @@ pub fn parse_price(pointer: &str, typed: &str, currency: Currency) -> Result<Amo
 
     let cleaned = text::clean(typed);
     let number = without_currency(&cleaned, currency).map_err(error)?;
-    let amount = Amount(thousandths(number, currency.decimals()).map_err(error)?);
+    let amount = Amount(thousandths(number, currency.decimals()).map_err(error)?.into());
     if amount > Amount::MAX_PRICE { Err(error(Problem::OutOfRange)) } else { Ok(amount) }
 }
 

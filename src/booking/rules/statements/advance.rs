@@ -199,7 +199,7 @@ fn difference(invoiced_in: Month, old: &[Line], new: &[Line]) -> Option<Line> {
     };
     let used = change(|fee| fee.used);
     let days = change(|fee| advance_of(fee).days.into());
-    let amount = Amount(change(|fee| fee.priced.map_or(0, |priced| priced.amount.0)));
+    let amount = amount_of(new).minus(amount_of(old));
     if (used, days, amount) == (0, 0, Amount::ZERO) {
         return None;
     }
@@ -221,6 +221,10 @@ fn difference(invoiced_in: Month, old: &[Line], new: &[Line]) -> Option<Line> {
         priced: Added(first.priced.map(|priced| Priced { quantity: used, amount, ..priced })),
         ..first.clone()
     })
+}
+
+fn amount_of(fees: &[Line]) -> Amount {
+    fees.iter().filter_map(|fee| fee.priced.get()).map(|priced| priced.amount).sum()
 }
 
 /// The dates for which some fees are owed.

@@ -31,7 +31,7 @@ pub(super) fn by_price(prices: &PriceBook<'_>, now: Vec<Line>, invoiced: &[Line]
             sum.overage += overage;
             if let Some((sum, priced)) = sum.priced.as_mut().zip(line.priced.get()) {
                 sum.quantity += sign * priced.quantity;
-                sum.amount = sum.amount.plus(Amount(sign * priced.amount.0));
+                sum.amount = sum.amount.plus(Amount(i128::from(sign) * priced.amount.0));
             }
         }
     }

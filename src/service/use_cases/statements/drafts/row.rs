@@ -67,9 +67,8 @@ impl<'a> DraftRow<'a> {
 
     /// Zero without a price.
     pub fn amount(&self) -> Amount {
-        let cost =
-            self.unit_amount.map_or(0, |price| i128::from(price.0) * i128::from(self.quantity));
-        Amount(i64::try_from(cost / i128::from(ONE_ITEM)).unwrap_or(i64::MAX))
+        let cost = self.unit_amount.map_or(0, |price| price.0 * i128::from(self.quantity));
+        Amount(cost / i128::from(ONE_ITEM))
     }
 }
 
@@ -87,8 +86,8 @@ fn quantity_of(line: &Line) -> i64 {
 
 /// Whether a quantity in hundredths, times the unit amount, is the line's amount.
 fn is_exact(cost: Cost, quantity: i64) -> bool {
-    let product = i128::from(cost.unit_amount.0) * i128::from(quantity);
-    product == i128::from(cost.amount.0) * i128::from(ONE_ITEM)
+    let product = cost.unit_amount.0 * i128::from(quantity);
+    product == cost.amount.0 * i128::from(ONE_ITEM)
 }
 
 /// The subject of a line. The owner's own words name it, so it is in their language.
