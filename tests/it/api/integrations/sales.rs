@@ -138,11 +138,13 @@ async fn a_members_export_has_their_sales_of_any_year() {
 #[tokio::test]
 async fn one_sale_too_many_is_a_limit() {
     let club = with_prices().await;
+    let booking = club.book("anna", &club.room, "03-10", (9, 10)).await;
+    let sale = json!({"code": "COFFEE", "booking": booking});
     for _ in 0..200 {
-        club.sell(coffee("anna", "03-10")).await;
+        club.sell(sale.clone()).await;
     }
 
-    let refused = club.admin_post("sales", &coffee("anna", "03-10")).await;
+    let refused = club.admin_post("sales", &sale).await;
     refused.is_problem(409, "full");
     assert_eq!(refused.body["max"], 200);
 }

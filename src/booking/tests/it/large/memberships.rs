@@ -2,12 +2,13 @@
 
 use mesto_booking::model::{
     AccountDetailsChange, Allowance, Buyer, Cover, DatedChange, DayStart, DeskChange, DeskKinds,
-    EventKind, ExtraDates, InvoicingChange, Limited, MembershipChange, MembershipCommand, NewExtra,
-    OwnPrice, PassDetails, Payer, PeriodChange, PlanChange, Price, PriceList, PricePeriod, Rate,
-    StatementCommand, TeamChange, Unit,
+    EventKind, ExtraDates, Guest, Invalid, InvoicingChange, Limited, MembershipChange,
+    MembershipCommand, NewExtra, NewInfo, OwnPrice, PassDetails, Payer, PeriodChange, PlanChange,
+    Price, PriceList, PricePeriod, Rate, StatementCommand, TeamChange, Unit,
 };
 use mesto_booking::rules::memberships::balance;
 use mesto_booking::rules::statements::closed::payer_month;
+use mesto_booking::rules::statements::{extras, matching};
 use mesto_booking::values::format::NEWEST;
 use mesto_booking::values::{
     Added, AddedChange, Amount, BookingId, Change, Currency, DeskId, LocalDate, MembershipPlanId,
@@ -15,10 +16,10 @@ use mesto_booking::values::{
 };
 use mesto_booking::{Actor, Command, DedupKey, Outcome, Refusal, Stamp, apply, query};
 
-use crate::commands;
 use crate::counted::Counted;
 use crate::retention::{keep_for, pass_until};
 use crate::world::{DAY_ONE, World, hour, import_row, moment};
+use crate::{commands, guests};
 
 fn allowance(unit: Unit, amount: u32, overage: bool) -> Allowance {
     Allowance { unit, amount: Some(amount), kinds: DeskKinds::default(), overage }
@@ -343,6 +344,53 @@ fn the_bookings_of_twelve_years_are_all_found() {
 }
 
 #[test]
+#[ignore = "a long scenario"]
+fn the_guests_of_a_busy_host_are_all_found() {
+    let (mut world, desks, anna) = guests::office(Some(100));
+    for day in 1..=175 {
+        pass_until(&mut world, moment(day, 7 * 60));
+        for number in 0..24 {
+            guests::book(&mut world, anna, (desks[0], hour(day + 1, number)), true).unwrap();
+        }
+    }
+
+    let found = |world: &World| query::cover::bookings_of_member(world.view(), anna, Month::FIRST);
+    assert_eq!(found(&world).len(), 4_200);
+    world.format = 12;
+    assert_eq!(found(&world).len(), 4_096);
+}
+
+#[test]
+fn every_address_of_merged_customers_finds_the_one_who_stays() {
+    let person = |number: u64| Guest {
+        name: format!("Teacher {number}").parse().unwrap(),
+        email: format!("teacher{number}@example.org").parse().ok(),
+    };
+
+    for (format, expected) in [(12, 20), (13, 30)] {
+        let mut club = Club::new();
+        club.world.format = format;
+        for number in 0..=30 {
+            club.must(Command::CreateBookingWithInfo {
+                since: Since,
+                for_user: Some(UserId::NOBODY),
+                desk: club.desk,
+                placement: club.world.place(club.desk, hour(2, number)),
+                info: NewInfo { guest: Some(person(number)), ..NewInfo::default() },
+            });
+        }
+
+        let find = |club: &Club, number| matching::find(club.world.view(), &person(number), false);
+        let into = find(&club, 0).unwrap();
+        for number in 1..=30 {
+            let customer = find(&club, number).unwrap();
+            club.must(StatementCommand::MergeCustomers { since: Since, customer, into }.into());
+        }
+        assert_eq!((1..=30).filter(|number| find(&club, *number) == Some(into)).count(), expected);
+    }
+}
+
+#[test]
 fn an_owner_cannot_take_back_a_day_that_is_booked_far_ahead() {
     let mut club = Club::new();
     let desk = club.desk;
@@ -402,6 +450,7 @@ fn a_company_of_300_has_lunch_on_every_working_day() {
 }
 
 #[test]
+#[ignore = "a long scenario"]
 fn monthly_extras_count_only_while_they_run() {
     let mut club = Club::new();
     let team = club.make_team("Acme");
@@ -409,15 +458,14 @@ fn monthly_extras_count_only_while_they_run() {
         let dates = ExtraDates::Monthly { from: date(first), until: last.map(date) };
         sale(Buyer::Team(team), 100, dates, Amount(10_000))
     };
-    for _ in 0..300 {
+    for _ in 0..1_000 {
         club.must(locker(1, Some(NOVEMBER - 1)));
     }
+    assert_eq!(club.refusal(locker(1, None)), Some(Refusal::Invalid(Invalid::Extras)));
 
     club.world.now = moment(NOVEMBER + 2, 0);
-    for _ in 0..300 {
-        club.must(locker(NOVEMBER, None));
-    }
-    assert_eq!(club.total(Payer::Team(team), NOVEMBER), "3000.00");
+    club.must(locker(NOVEMBER, None));
+    assert_eq!(club.total(Payer::Team(team), NOVEMBER), "10.00");
 }
 
 #[test]
@@ -434,7 +482,7 @@ fn the_texts_of_many_charges_are_erased_in_steps() {
     pass_until(&mut club.world, moment(366 * 12 + 1, 0));
 
     let store = &club.world.store;
-    let extras = mesto_booking::rules::statements::extras::after(store, None, usize::MAX);
+    let extras = extras::after(store, None, usize::MAX);
     assert_eq!(extras.iter().filter(|extra| extra.name.is_none()).count(), 1_400);
     for index in first_index..=club.world.index {
         assert!(query::events_of_entry(store, index).count() < 1_000);
