@@ -123,7 +123,7 @@ pub(super) async fn wait_for_reads(cluster: &Cluster) {
     cluster.until("the node answers a read", can_read).await;
 }
 
-fn text(path: &Path) -> &str {
+pub(super) fn text(path: &Path) -> &str {
     path.to_str().expect("a temporary path is UTF-8")
 }
 

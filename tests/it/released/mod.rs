@@ -7,6 +7,8 @@ mod closing;
 mod data;
 mod interfaces;
 mod json;
+mod stuck;
+mod three_nodes;
 mod unequal_logs;
 mod upgrade;
 mod webhooks;

@@ -3,24 +3,14 @@
 //! Node 3 is far behind. Node 2 has every acknowledged booking. Node 1 led, and also has a booking
 //! that no other node has. Whether that one survives depends on who is elected.
 
-use std::net::TcpListener;
-use std::time::Duration;
-
 use mesto_booking::values::format::NEWEST;
-use mesto_testing::waits::Deadline;
 use serde::Deserialize;
 use serde_json::Value;
 
 use super::data::assert_sound;
+use super::three_nodes::Nodes;
 use super::{FORMAT_8, json};
-use crate::cluster::processes::{Cluster, OPERATOR};
-
-/// The HTTP port and the peer port that the disks name for each node. They are below those that
-/// other tests and the system choose from.
-const PORTS: [(u16, u16); 3] = [(9611, 9621), (9612, 9622), (9613, 9623)];
-
-/// A listener on this port is the lock on [`PORTS`]. Unlike a mutex, it holds between processes.
-const LOCK_PORT: u16 = 9610;
+use crate::cluster::processes::OPERATOR;
 
 /// The bookings that were sent to the release.
 #[derive(Deserialize)]
@@ -31,33 +21,7 @@ struct Bookings {
     unacknowledged: Value,
 }
 
-/// The recorded nodes. The fields are dropped in order, so the nodes end before the lock does.
-struct Nodes {
-    cluster: Cluster,
-    _lock: TcpListener,
-}
-
 impl Nodes {
-    async fn unpack() -> Self {
-        let lock = lock_ports().await;
-        let mut cluster = Cluster::prepare(0, "[mail]\ntransport = \"off\"");
-        for (http, peer) in PORTS {
-            cluster.extend_at(http, peer);
-        }
-        FORMAT_8.unpack("unequal-logs", cluster.folder());
-        Self { cluster, _lock: lock }
-    }
-
-    /// Starts these nodes, and waits until each answers a linearizable read.
-    async fn start(&mut self, ids: &[u64]) {
-        for id in ids {
-            self.cluster.spawn(*id);
-        }
-        for id in ids {
-            self.cluster.try_answering(*id, "/api/v1/spaces").await.expect("the node serves");
-        }
-    }
-
     /// Asserts that the nodes have equal digests, and that each has every acknowledged booking
     /// once, and no stranger. Returns whether they have the unacknowledged one.
     async fn assert_bookings(&self, format: u32) -> bool {
@@ -97,17 +61,6 @@ impl Nodes {
     }
 }
 
-async fn lock_ports() -> TcpListener {
-    let mut deadline = Deadline::of(Duration::from_secs(600));
-    loop {
-        match TcpListener::bind(("127.0.0.1", LOCK_PORT)) {
-            Ok(lock) => return lock,
-            Err(error) => assert!(!deadline.is_over(), "port {LOCK_PORT}: {error}"),
-        }
-        tokio::time::sleep(Duration::from_millis(50)).await;
-    }
-}
-
 /// How many of the `stored` bookings have all the fields of `wanted`.
 fn count(stored: &[Value], wanted: &Value) -> usize {
     stored.iter().filter(|booking| json::differences("", wanted, booking).is_empty()).count()
@@ -130,14 +83,14 @@ fn the_recorded_logs_have_three_lengths() {
 
 #[tokio::test]
 async fn nodes_that_start_together_have_each_acknowledged_booking_once() {
-    let mut nodes = Nodes::unpack().await;
+    let mut nodes = Nodes::unpack(FORMAT_8, "unequal-logs").await;
     nodes.start(&[1, 2, 3]).await;
     nodes.assert_bookings_across_upgrade().await;
 }
 
 #[tokio::test]
 async fn the_former_leader_commits_the_entry_that_only_it_has() {
-    let mut nodes = Nodes::unpack().await;
+    let mut nodes = Nodes::unpack(FORMAT_8, "unequal-logs").await;
     nodes.start(&[1, 3]).await;
     nodes.start(&[2]).await;
     assert!(nodes.assert_bookings_across_upgrade().await);
@@ -145,7 +98,7 @@ async fn the_former_leader_commits_the_entry_that_only_it_has() {
 
 #[tokio::test]
 async fn another_leader_replaces_the_entry_that_only_the_former_has() {
-    let mut nodes = Nodes::unpack().await;
+    let mut nodes = Nodes::unpack(FORMAT_8, "unequal-logs").await;
     nodes.start(&[2, 3]).await;
     nodes.start(&[1]).await;
     assert!(!nodes.assert_bookings_across_upgrade().await);

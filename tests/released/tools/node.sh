@@ -90,7 +90,7 @@ wait_until() {
 # advance_clock SECONDS: for the nodes that start from now on.
 advance_clock() {
   clock_offset_s=$((${clock_offset_s:-0} + $1))
-  fake_clock=("LD_PRELOAD=$(faketime -m -f +0 printenv LD_PRELOAD)" "FAKETIME=+$clock_offset_s"
+  fake_clock=("LD_PRELOAD=$(faketime -m -f +0 printenv LD_PRELOAD)" "FAKETIME=$(printf %+d "$clock_offset_s")"
     FAKETIME_DONT_FAKE_MONOTONIC=1 FAKETIME_DISABLE_SHM=1)
 }
 

@@ -53,8 +53,9 @@ async fn anonymize_march(club: &Club) {
 #[tokio::test]
 async fn a_team_with_200_room_prices_keeps_its_invoice_when_the_bookings_are_anonymous() {
     let club = Club::with_price_list(&["anna"]).await;
-    club.change("teams/Acme", json!({"allowances": [room_hours(0, None)]})).await;
-    club.set("anna", json!({"team": "Acme"})).await;
+    let team = json!({"name": "Globex", "allowances": [room_hours(0, None)]});
+    succeeded(club.admin_post("teams", &team).await);
+    club.set("anna", json!({"team": "Globex"})).await;
 
     let codes: Vec<_> = (1..=200).map(|number| format!("BERLIN-ROOM-{number:03}")).collect();
     let rooms = add_rooms(&club, &codes).await;
@@ -64,7 +65,7 @@ async fn a_team_with_200_room_prices_keeps_its_invoice_when_the_bookings_are_ano
     }
 
     // 1 + 2 + … + 200.
-    let expected = BTreeMap::from([("Acme".to_owned(), 2_010_000)]);
+    let expected = BTreeMap::from([("Globex".to_owned(), 2_010_000)]);
     assert_eq!(club.totals("2026-03").await, expected);
     anonymize_march(&club).await;
     assert_eq!(club.totals("2026-03").await, expected);
