@@ -13,8 +13,8 @@
 
 use crate::StorageError;
 
-/// The largest value, in bytes. With larger ones, sled would sooner or later put a page into a file
-/// of its own, which is never synced.
+/// The largest value of an engine, in bytes. With larger ones, sled would sooner or later put a page
+/// into a file of its own, which is never synced. The log and the state split what is larger.
 pub const MAX_VALUE_BYTES: usize = 7 * 1024;
 
 /// The largest key, in bytes.

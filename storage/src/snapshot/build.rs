@@ -1,6 +1,8 @@
 //! Writes a read snapshot into a snapshot file, one page a step, so that the caller sets the pace.
 
-use super::format::{BlockKind, Footer, MAGIC, SnapshotHeader, block, encode_header, encode_page};
+use super::format::{
+    BlockKind, Footer, MAGIC, MAX_BLOCK_BYTES, SnapshotHeader, block, encode_header, encode_page,
+};
 use crate::{Digest, ReadSnapshot, SnapshotWriter, StorageError};
 
 /// The size that a page aims at, in bytes.
@@ -69,7 +71,13 @@ impl SnapshotBuild {
         }
         self.footer.pages += 1;
         self.footer.entries += u64::try_from(entries.len()).expect("a length fits 64 bits");
-        self.write_block(BlockKind::Page, &encode_page(&entries))?;
+
+        let page = encode_page(&entries);
+        let mut rest = page.as_slice();
+        while let Some(part) = rest.split_off(..MAX_BLOCK_BYTES) {
+            self.write_block(BlockKind::PagePart, part)?;
+        }
+        self.write_block(BlockKind::Page, rest)?;
         Ok(false)
     }
 

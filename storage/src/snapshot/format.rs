@@ -8,6 +8,8 @@ const MAGIC_VERSION_1: &[u8; 8] = b"MESTOSN1";
 /// The largest payload of a block, in bytes.
 pub(super) const MAX_BLOCK_BYTES: usize = 4 * 1024 * 1024;
 pub(super) const BLOCK_HEADER_BYTES: usize = 9;
+/// In place of the length of a value, it says that the length follows in eight bytes.
+const LONG_VALUE: u16 = u16::MAX;
 
 /// The first block of a snapshot file, which describes the state in it.
 #[derive(Clone, PartialEq, Eq)]
@@ -42,6 +44,8 @@ pub(super) enum BlockKind {
     Header,
     Page,
     Footer,
+    /// The beginning of a page that is larger than a block, or its next part.
+    PagePart,
 }
 
 impl BlockKind {
@@ -50,11 +54,12 @@ impl BlockKind {
             BlockKind::Header => 1,
             BlockKind::Page => 2,
             BlockKind::Footer => 3,
+            BlockKind::PagePart => 4,
         }
     }
 
     fn from_code(code: u8) -> Option<BlockKind> {
-        [BlockKind::Header, BlockKind::Page, BlockKind::Footer]
+        [BlockKind::Header, BlockKind::Page, BlockKind::Footer, BlockKind::PagePart]
             .into_iter()
             .find(|kind| kind.code() == code)
     }
@@ -126,10 +131,14 @@ pub(super) fn encode_page(entries: &[KeyValue]) -> Vec<u8> {
     let bytes = entries.iter().map(|(key, value)| 4 + key.len() + value.len()).sum();
     let mut payload = Vec::with_capacity(bytes);
     for (key, value) in entries {
-        for part in [key, value] {
-            let length = u16::try_from(part.len()).expect("keys and values are at most 7 KiB");
-            payload.extend_from_slice(&length.to_le_bytes());
+        let key_length = u16::try_from(key.len()).expect("the state refuses long keys");
+        let value_length = u16::try_from(value.len()).unwrap_or(LONG_VALUE);
+        payload.extend_from_slice(&key_length.to_le_bytes());
+        payload.extend_from_slice(&value_length.to_le_bytes());
+        if value_length == LONG_VALUE {
+            payload.extend_from_slice(&(value.len() as u64).to_le_bytes());
         }
+
         payload.extend_from_slice(key);
         payload.extend_from_slice(value);
     }
@@ -141,13 +150,24 @@ pub(super) fn decode_page(payload: &[u8]) -> Option<Vec<KeyValue>> {
     let mut rest = payload;
     while !rest.is_empty() {
         let (key_length, after) = rest.split_first_chunk::<2>()?;
-        let (value_length, after) = after.split_first_chunk::<2>()?;
+        let (value_length, after) = split_value_length(after)?;
         let (key, after) = after.split_at_checked(u16::from_le_bytes(*key_length).into())?;
-        let (value, after) = after.split_at_checked(u16::from_le_bytes(*value_length).into())?;
+        let (value, after) = after.split_at_checked(value_length)?;
         entries.push((key.to_vec(), value.to_vec()));
         rest = after;
     }
     Some(entries)
+}
+
+fn split_value_length(bytes: &[u8]) -> Option<(usize, &[u8])> {
+    let (short, rest) = bytes.split_first_chunk()?;
+    let short = u16::from_le_bytes(*short);
+    if short != LONG_VALUE {
+        return Some((short.into(), rest));
+    }
+
+    let (long, rest) = rest.split_first_chunk()?;
+    Some((u64::from_le_bytes(*long).try_into().ok()?, rest))
 }
 
 /// The last block of a snapshot file, which counts what came before it.

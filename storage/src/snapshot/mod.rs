@@ -4,14 +4,15 @@
 //! ```text
 //! 0..8     "MESTOSN2"
 //! 8..      blocks, each:
-//!          0       kind: 1 header, 2 page, 3 footer
+//!          0       kind: 1 header, 2 page, 3 footer, 4 a part of a page that goes on in the next block
 //!          1..5    length of the payload (u32, little-endian), at most 4 MiB
 //!          5..9    crc32c of the block's number (u64), the kind and the payload
 //!          9..     payload
 //!
 //! header   index (u64), now_ms (u64), digest (16), length of the applied record (u32),
 //!          the applied record, the caller's bytes
-//! page     for each entry: length of the key (u16), length of the value (u16), key, value
+//! page     for each entry: length of the key (u16), length of the value (u16), key, value;
+//!          a length of 65,535 or more is 65,535, followed by the length (u64)
 //! footer   number of pages (u64), number of entries (u64)
 //! ```
 //! All numbers are little-endian. The header comes first, the footer last, and nothing after it.

@@ -154,6 +154,8 @@ struct PageReader {
     blocks: BlockReader,
     /// The pages and entries read so far, which the footer must confirm.
     counted: Footer,
+    /// The parts of the next page that were read so far.
+    page: Vec<u8>,
     ended: bool,
 }
 
@@ -161,18 +163,27 @@ impl PageReader {
     fn begin(reader: &dyn SnapshotReader) -> Result<(PageReader, SnapshotHeader), StorageError> {
         let mut blocks = BlockReader::begin(reader)?;
         let header = blocks.header(reader)?;
-        Ok((PageReader { blocks, counted: Footer::default(), ended: false }, header))
+        Ok((
+            PageReader { blocks, counted: Footer::default(), page: Vec::new(), ended: false },
+            header,
+        ))
     }
 
-    /// Returns the entries of the next page, or `None` once the footer was read and checked.
+    /// Reads one block, and returns the entries of the page that it completes, if any. Returns `None`
+    /// once the footer was read and checked.
     fn next(&mut self, reader: &dyn SnapshotReader) -> Result<Option<Vec<KeyValue>>, StorageError> {
         if self.ended {
             return Ok(None);
         }
 
         match self.blocks.next(reader)? {
+            (BlockKind::PagePart, payload) => {
+                self.page.extend(payload);
+                Ok(Some(Vec::new()))
+            }
             (BlockKind::Page, payload) => {
-                let entries = decode_page(&payload)
+                self.page.extend(payload);
+                let entries = decode_page(&std::mem::take(&mut self.page))
                     .ok_or_else(|| self.blocks.damaged("a malformed page before this block"))?;
                 self.counted.pages += 1;
                 self.counted.entries +=
@@ -180,7 +191,7 @@ impl PageReader {
                 Ok(Some(entries))
             }
             (BlockKind::Footer, payload) => {
-                if Footer::decode(&payload) != Some(self.counted) {
+                if Footer::decode(&payload) != Some(self.counted) || !self.page.is_empty() {
                     return Err(self.blocks.damaged("the footer counts otherwise"));
                 }
                 if !self.blocks.at_end(reader) {

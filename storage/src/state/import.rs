@@ -9,7 +9,8 @@ use super::head::{self, Head, StoredHead};
 use super::live::Live;
 use super::shared::{Shared, WakeOnDrop, answer};
 use super::tables::{PartitionWriter, Tables};
-use super::{Applied, Digest, check_change};
+use super::{Applied, Digest};
+use crate::engine::check_key;
 use crate::{KeyValue, StorageError};
 
 /// A state that is being imported. There is at most one at a time. It is discarded if it is dropped
@@ -57,7 +58,7 @@ impl Import {
                     crate::util::hex(&key)
                 )));
             }
-            check_change((&key, Some(&value)))?;
+            check_key(&key)?;
 
             self.output.add(&self.state.0.blobs, (&key, Some(&value)))?;
             self.digest.add(&key, &value);

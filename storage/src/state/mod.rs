@@ -44,7 +44,8 @@
 //! writer only to exchange a memtable for its tables.
 //!
 //! # Not here
-//! The meaning of keys and values; values above [`crate::MAX_VALUE_BYTES`], which are refused.
+//! The meaning of keys and values. A value may have any size, because the engine gets tables in
+//! pieces (`tables/blob_store.rs`).
 
 mod bloom;
 mod cache;
@@ -77,14 +78,14 @@ pub use self::digest::Digest;
 pub use self::import::Import;
 use self::key::Hashed;
 use self::live::Live;
-use self::merge::{KeyChange, Range};
+use self::merge::Range;
 pub use self::read_snapshot::ReadSnapshot;
 use self::shared::{Counts, Shared};
 pub(crate) use self::stored::{gap, recompute};
 use self::tables::BlobStore;
 pub use self::transaction::Transaction;
 pub use self::writer::StateWriter;
-use crate::{Done, Engine, KeyValue, Log, MAX_KEY_BYTES, MAX_VALUE_BYTES, Order, StorageError};
+use crate::{Done, Engine, KeyValue, Log, Order, StorageError};
 
 /// The most bytes in [`Applied::record`].
 pub const MAX_APPLIED_RECORD_BYTES: usize = 4 * 1024;
@@ -484,10 +485,4 @@ impl StateView<'_> {
     pub fn digest(&self) -> Digest {
         self.live.head.digest
     }
-}
-
-/// Refuses a key or a value above its limit.
-fn check_change((key, value): KeyChange<'_>) -> Result<(), StorageError> {
-    StorageError::check_length("key", key, MAX_KEY_BYTES)?;
-    StorageError::check_length("value", value.unwrap_or_default(), MAX_VALUE_BYTES)
 }

@@ -8,11 +8,12 @@ use std::cell::OnceCell;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use super::Digest;
 use super::key::{Hashed, Key, hash};
 use super::live::Live;
 use super::merge::Range;
 use super::shared::Shared;
-use super::{Digest, check_change};
+use crate::engine::check_key;
 use crate::{KeyValue, Order, StorageError};
 
 /// A transaction's pending write to one key.
@@ -119,7 +120,7 @@ impl Transaction {
         found.unwrap_or_default()
     }
 
-    /// Sets `key` to `value`. A key or value above its limit is a storage error.
+    /// Sets `key` to `value`. A key above its limit is a storage error.
     pub fn put(&mut self, key: &[u8], value: Vec<u8>) {
         self.change(key, Some(value), false);
     }
@@ -145,7 +146,7 @@ impl Transaction {
 
     /// Records a write in the overlay.
     fn change(&mut self, key: &[u8], value: Option<Vec<u8>>, is_new: bool) {
-        if let Err(error) = check_change((key, value.as_deref())) {
+        if let Err(error) = check_key(key) {
             return self.latch(error);
         }
 
