@@ -28,9 +28,6 @@ use crate::{
     },
 };
 
-/// The most upcoming visitors that the page lists.
-const MAX_LISTED: usize = 100;
-
 fn path(space: &Space) -> String {
     format!("/spaces/{}/visitors", space.details.slug)
 }
@@ -86,7 +83,7 @@ async fn page(ctx: &PageContext, space: &Space, sent: Option<(&Form, &Problem)>)
             @if !found.indexed.value.is_empty() {
                 h2 { (locale.t("visitors")) }
                 ul.meetings {
-                    @for shown in found.indexed.value.iter().take(MAX_LISTED) {
+                    @for shown in &found.indexed.value {
                         (visitor_row(ctx, &shown.visitor, zone, today))
                     }
                 }

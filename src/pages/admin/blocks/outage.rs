@@ -17,8 +17,6 @@ use crate::{
 
 /// The field that names the other blocks of an outage, which are removed with its first.
 pub(super) const OTHER_PARTS: &str = "with";
-/// The most pages of blocks that are read to mark the places in a list. Those that end first count.
-const MAX_PAGES: usize = 20;
 
 pub(in crate::admin) struct Outage {
     /// Its first block, whose interval spans those of the others.
@@ -37,7 +35,7 @@ pub(in crate::admin) async fn upcoming(
 
     let mut blocks = Vec::new();
     let mut after = None;
-    for _ in 0..MAX_PAGES {
+    loop {
         let look =
             |consistency| service.blocks_to_end(&staff, consistency, space, after, MAX_PAGE_ITEMS);
         let page = read(look).await?.indexed.value;

@@ -3,6 +3,7 @@
 use maud::{Html, html};
 use mesto_booking::Instant;
 use mesto_booking::model::{BookingStatus, Role, User};
+use mesto_booking::query::MAX_PAGE_ITEMS;
 use mesto_service::Failure;
 use mesto_service::shared::ListedBooking;
 use mesto_service::use_cases::{BookingList, ListOrder};
@@ -12,33 +13,27 @@ use crate::admin::{cancel, context::StaffContext};
 use crate::bookings::Status;
 use crate::shared::{calls::read, context::PageContext, links};
 
-/// The most upcoming bookings that are read.
-const MAX_UPCOMING: usize = 200;
 /// The most bookings of each list on the tab of bookings, and on the first tab.
 const MAX_LISTED: usize = 25;
 const MAX_COMING_UP: usize = 5;
 
-/// The member's bookings that are not over, the next one first.
+/// All of the member's bookings that are not over, the next one first.
 pub(super) async fn upcoming(
     staff_ctx: &StaffContext,
     user: &User,
 ) -> Result<Vec<ListedBooking>, Failure> {
-    let mut upcoming = read_list(staff_ctx, user, BookingStatus::Active, MAX_UPCOMING).await?;
-    upcoming.sort_by_key(|listed| listed.shown.details.booking.interval);
-    Ok(upcoming)
+    read_list(staff_ctx, user, BookingStatus::Active, usize::MAX).await
 }
 
 /// The card with the next few bookings.
 pub(super) async fn coming_up(staff_ctx: &StaffContext, user: &User) -> Result<Html, Failure> {
-    let mut upcoming = upcoming(staff_ctx, user).await?;
-    upcoming.truncate(MAX_COMING_UP);
+    let upcoming = read_list(staff_ctx, user, BookingStatus::Active, MAX_COMING_UP).await?;
     Ok(upcoming_card(&staff_ctx.ctx, user, &upcoming))
 }
 
 pub(super) async fn tab(staff_ctx: &StaffContext, user: &User) -> Result<Html, Failure> {
     let ctx = &staff_ctx.ctx;
-    let mut upcoming = upcoming(staff_ctx, user).await?;
-    upcoming.truncate(MAX_LISTED);
+    let upcoming = read_list(staff_ctx, user, BookingStatus::Active, MAX_LISTED).await?;
     let past = read_list(staff_ctx, user, BookingStatus::Past, MAX_LISTED).await?;
 
     Ok(html! {
@@ -68,15 +63,15 @@ fn upcoming_card(ctx: &PageContext, user: &User, upcoming: &[ListedBooking]) -> 
     }
 }
 
-/// A member's bookings with this status, latest start first. The front desk gets only those of its
-/// space.
+/// A member's bookings with this status, those nearest to now first. The front desk gets only those
+/// of its space.
 async fn read_list(
     staff_ctx: &StaffContext,
     user: &User,
     status: BookingStatus,
     limit: usize,
 ) -> Result<Vec<ListedBooking>, Failure> {
-    let wanted = BookingList {
+    let mut wanted = BookingList {
         space: match staff_ctx.caller.role {
             Role::FrontDesk(space) => Some(space.to_string()),
             Role::Admin | Role::Member => None,
@@ -87,15 +82,28 @@ async fn read_list(
         status: Some(status),
         from: None,
         to: None,
-        order: ListOrder::LatestStart(None),
-        limit,
+        order: match status {
+            BookingStatus::Active => ListOrder::Start(None),
+            _ => ListOrder::LatestStart(None),
+        },
+        limit: limit.min(MAX_PAGE_ITEMS),
         approval: None,
     };
 
     let service = staff_ctx.ctx.service();
-    let found =
-        read(|consistency| service.list_bookings(&staff_ctx.staff, consistency, &wanted)).await?;
-    Ok(found.indexed.value.0)
+    let mut all = Vec::new();
+    loop {
+        let look = |consistency| service.list_bookings(&staff_ctx.staff, consistency, &wanted);
+        let (page, next) = read(look).await?.indexed.value;
+        all.extend(page);
+        match next {
+            Some(next) if all.len() < limit => wanted.order = wanted.order.continued(next),
+            _ => break,
+        }
+    }
+
+    all.truncate(limit);
+    Ok(all)
 }
 
 fn booking_table(ctx: &PageContext, bookings: &[ListedBooking]) -> Html {

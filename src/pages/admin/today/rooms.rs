@@ -7,14 +7,11 @@ use mesto_service::use_cases::Arrival;
 use super::TodayView;
 use crate::{admin::bookings::occupant_name, shared::links};
 
-/// The most rooms that have a line.
-const MAX_ROOMS: usize = 30;
-
 pub(super) fn show(screen: &TodayView<'_>) -> Html {
     let locale = &screen.ctx.locale;
     let today = &screen.today;
     let desks = today.halls.iter().flat_map(|(_, desks)| desks).map(|place| &place.desk);
-    let rooms = Vec::from_iter(desks.filter(|desk| desk.kind() == DeskKind::Room).take(MAX_ROOMS));
+    let rooms: Vec<_> = desks.filter(|desk| desk.kind() == DeskKind::Room).collect();
 
     let calendar = links::with_query(
         &format!("/spaces/{}/calendar", screen.params.space),

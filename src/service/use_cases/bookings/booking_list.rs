@@ -45,7 +45,7 @@ pub struct BookingList {
 pub enum ListOrder {
     /// The newest first, the cancelled ones too.
     Newest(Option<BookingId>),
-    /// By start. For staff: within one space, and only bookings that hold a desk.
+    /// By start. For staff: only bookings that hold a desk, within one space or one user's active ones.
     Start(Option<StartCursor>),
     /// One user's, the latest start first.
     LatestStart(Option<StartCursor>),
@@ -208,22 +208,25 @@ fn list(
 ) -> Result<(Vec<ListedBooking>, Option<Next>), Failure> {
     let filter = filter_for(view, wanted)?;
 
+    // A user's own index has their active bookings in order, in all spaces.
+    let is_of_one_user = filter.user.is_some() && filter.status == Some(BookingStatus::Active);
+
     let (items, next) = match (wanted.order, filter.space) {
         (ListOrder::Newest(before), _) => {
             let page = query::bookings_newest(view.store, &filter, before, wanted.limit, view.now);
             (page.items, page.next.map(Next::Newest))
         }
-        (ListOrder::Start(after), Some(space)) => {
+        (ListOrder::Start(after), Some(space)) if !is_of_one_user => {
             let page =
                 query::bookings_by_start(view.store, space, &filter, after, wanted.limit, view.now);
             (page.items, page.next.map(Next::Start))
         }
-        (ListOrder::LatestStart(past), _) => {
+        (ListOrder::Start(_), None) if !is_of_one_user => return Err(Failure::NotFound("space")),
+        (ListOrder::Start(past) | ListOrder::LatestStart(past), _) => {
             let order = wanted.order.direction();
             let page = query::history(view.store, &filter, order, past, wanted.limit, view.now);
             (page.items, page.next.map(Next::Start))
         }
-        (ListOrder::Start(_), None) => return Err(Failure::NotFound("space")),
     };
 
     let show = |booking: Booking| ListedBooking {
