@@ -56,9 +56,9 @@ pub const MESTO_MIN_INDEX: HeaderName = HeaderName::from_static("mesto-min-index
 /// The id that follows a request through logs and forwards.
 pub const X_REQUEST_ID: HeaderName = HeaderName::from_static("x-request-id");
 
-/// The paths that wait until a snapshot is built, and get more time for it. A retry after a timeout
-/// would not help, because it asks for a newer snapshot.
-const SNAPSHOT_PATHS: [&str; 2] = ["/api/v1/cluster/snapshot", "/admin/cluster/snapshot"];
+/// The beginnings of the paths whose writes get more time. A snapshot, or the end of a large team,
+/// takes many steps, and a retry would begin them again.
+const LONG_WRITES: [&str; 3] = ["/api/v1/cluster/snapshot", "/api/v1/admin/", "/admin/"];
 
 /// The log index that a response reflects. A handler sets this extension for the middleware.
 #[derive(Debug, Clone, Copy)]
@@ -183,7 +183,8 @@ fn matched_route(head: &Parts) -> Arc<str> {
 /// Runs the handler within its time limit, and turns a panic or a timeout into a problem.
 async fn run_handler(app: &App, mut request: Request, next: Next) -> Response<Body> {
     let mut time_limit = Duration::from_millis(app.service.limits().request_ms);
-    if SNAPSHOT_PATHS.contains(&request.uri().path()) {
+    let is_long = LONG_WRITES.iter().any(|path| request.uri().path().starts_with(path));
+    if is_long && !request.method().is_safe() {
         time_limit += Duration::from_secs(limits::SNAPSHOT_S);
     }
 
