@@ -171,8 +171,12 @@ impl Applier<'_> {
             Command::ChangeRoom { desk, change, code, .. } => {
                 self.change_room(desk, change, code.0)
             }
-            Command::Remove { removal, .. } => self.remove(&removal),
-            Command::Restore { target, .. } => self.restore(target),
+            Command::Remove { removal, .. } => {
+                self.within_one_entry(|applier| applier.remove(&removal))
+            }
+            Command::Restore { target, .. } => {
+                self.within_one_entry(|applier| applier.restore(target))
+            }
             Command::CreateBlock {
                 space,
                 block,
@@ -191,7 +195,7 @@ impl Applier<'_> {
             }
             Command::DeleteBlock { space, block } => self.delete_block(space, block),
             Command::UndoBlocks { space, blocks, cancelled, .. } => {
-                self.atomically(|applier| applier.undo_blocks(space, &blocks, &cancelled))
+                self.within_one_entry(|applier| applier.undo_blocks(space, &blocks, &cancelled))
             }
 
             // Images and branding.

@@ -9,7 +9,7 @@ impl Applier<'_> {
     /// Appends an event, of one space or of none.
     pub(super) fn record(&mut self, space: impl Into<Option<SpaceId>>, kind: EventKind) {
         let ordinal = self.next_event;
-        self.next_event += 1;
+        self.next_event = ordinal.saturating_add(1);
         let event = Event {
             index: self.stamp.index,
             ordinal,

@@ -24,8 +24,8 @@
 //!   exception is a refresh token shown twice, which closes its session. So a handler checks first
 //!   and writes after, or runs [atomically](Applier::atomically).
 //! - The work of one entry is bounded, housekeeping included.
-//! - It never panics on a command, whatever bytes it has. It does panic on a corrupt state (an
-//!   unreadable value, a desk booked twice): such a replica must stop.
+//! - It never panics on a command, whatever bytes it has, or on the size of a record. It does
+//!   panic on a corrupt state (an unreadable value, a desk booked twice): such a replica must stop.
 
 mod accounts;
 mod amounts;
@@ -56,7 +56,7 @@ pub use preview::{Preview, preview, read_after};
 pub use reset_time::reset_time;
 
 use crate::model::{
-    Actor, Command, Envelope, LedgerHead, Limited, ProposerCalendar, Refusal, Reply, User,
+    Actor, Command, Envelope, LedgerHead, Limited, Outcome, ProposerCalendar, Refusal, Reply, User,
 };
 use crate::rules::authorization::{self, Authority};
 use crate::rules::memberships::settlement::SettlementCause;
@@ -65,13 +65,16 @@ use crate::store::keys::stored_reply::StoredReply;
 use crate::store::scratch_store::ScratchStore;
 use crate::store::{Store, StoreMut, View, keys};
 use crate::values::gate::Gate;
-use crate::values::{BookingId, Instant, Month, SpaceId, Stamp, UserId, codec, gate};
+use crate::values::{BookingId, Instant, Limit, Month, SpaceId, Stamp, UserId, codec, gate};
 
 /// Housekeeping is done by every entry whose index is a multiple of this.
 const SWEEP_EVERY_ENTRIES: u64 = 8;
 /// The number of expired replies of each kind that one housekeeping pass removes. It exceeds the
 /// number that can be added between passes, so that sweeping catches up.
 const SWEPT_REPLIES: usize = 32;
+/// The most events, and the most ids, of an entry up to the end of its command. The counters have 16
+/// bits, and the waitlist and the emails come later. Earlier formats fail only where they overflow.
+const MAX_EVENTS_OF_COMMAND: Limit = Limit::raised(u16::MAX as usize - 1, 30_000);
 
 /// Applies one log entry: a command's bytes in, a reply's bytes out.
 ///
@@ -270,6 +273,22 @@ impl<'a> Applier<'a> {
         Ok(value)
     }
 
+    /// As [`Self::atomically`], for work whose size only the stored data limits. It is refused if it
+    /// takes more events or ids than an entry can spare.
+    fn within_one_entry(
+        &mut self,
+        work: impl FnOnce(&mut Applier<'_>) -> Result<Outcome, Refusal>,
+    ) -> Result<Outcome, Refusal> {
+        let max = MAX_EVENTS_OF_COMMAND.at(self.stamp.format);
+        self.atomically(|applier| {
+            let outcome = work(applier)?;
+            if usize::from(applier.next_event.max(applier.next_ordinal)) > max {
+                return Err(applier.full(Limited::Changes, max));
+            }
+            Ok(outcome)
+        })
+    }
+
     /// Whether the format of this entry has reached a gate.
     fn is_enabled(&self, gate: Gate) -> bool {
         gate.is_enabled(self.stamp.format)
@@ -316,10 +335,11 @@ impl<'a> Applier<'a> {
     }
 
     /// Takes the next ordinal. An id is the entry's log index and an ordinal, so every replica
-    /// assigns the same one. Ids of all kinds share the count.
+    /// assigns the same one. Ids of all kinds share the count. It can reach its end only
+    /// [`Self::within_one_entry`], which then keeps nothing.
     fn ordinal(&mut self) -> u16 {
         let ordinal = self.next_ordinal;
-        self.next_ordinal += 1;
+        self.next_ordinal = ordinal.saturating_add(1);
         ordinal
     }
 }

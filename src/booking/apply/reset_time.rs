@@ -13,12 +13,12 @@ use crate::model::{
     SalesPeriod, Session, SoldPass, TEAM_INVITATION_TTL_MS, TeamInvitation, User, UserStatus,
     Webhook,
 };
-use crate::rules::memberships::month::booked_from;
+use crate::rules::memberships::month::booked_months;
 use crate::rules::memberships::settlement::{Occasion, SettlementCause, settle};
 use crate::rules::statements::closed;
 use crate::store::keys::anonymization::AnonymizationProgress;
 use crate::store::keys::timer::{Timer, TimerKind};
-use crate::store::{Order, Pair, Store, StoreMut, keys};
+use crate::store::{Order, Pair, Store, StoreMut, View, keys};
 use crate::values::{Added, DAY_MS, Instant, LocalDate, Month, Stamp, UserId};
 
 /// Adjusts the state to a cluster whose time is `now`, so that no credential outlasts its lifetime
@@ -168,7 +168,7 @@ fn reset_former_terms(store: &mut dyn StoreMut, month: Month) {
             }
 
             // Keys come in order of month, so the earliest terms are the ones that stay.
-            let new_key = [owner, &(first_wrong.number() - 1).to_be_bytes()].concat();
+            let new_key = [owner, &first_wrong.number().saturating_sub(1).to_be_bytes()].concat();
             store.delete(&key);
             if store.get(&new_key).is_none() {
                 store.put(&new_key, value);
@@ -183,7 +183,8 @@ fn settle_from(store: &mut dyn StoreMut, first: Month, stamp: Stamp) {
 
     let has_terms = |user: &User| user.status != UserStatus::Erased;
     for user in keys::USER.all(store).into_iter().filter(has_terms) {
-        for month in booked_from(store, user.id, first) {
+        let view = View { store, now: stamp.now, format: stamp.format };
+        for month in booked_months(view, user.id, first) {
             settle(store, (user.id, month), occasion, &|_| {});
         }
     }

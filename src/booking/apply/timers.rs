@@ -39,7 +39,7 @@ impl Applier<'_> {
 
         let caller = std::mem::replace(&mut self.actor, Actor::System);
         for _ in 0..MAX_FIRED_PER_ENTRY {
-            if self.promotion.is_exhausted() {
+            if self.promotion.is_exhausted() || self.is_entry_full() {
                 break;
             }
             let Some(timer) = keys::timer::first(self.store).filter(|timer| timer.due <= now)

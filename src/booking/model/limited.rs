@@ -33,7 +33,7 @@ macro_rules! limited {
 
 limited! {
     ApiTokens = "api_tokens", "API tokens of an account";
-    Invitations = "invitations", "open and recent invitations";
+    Invitations = "invitations", "open invitations";
     IdentityProviders = "identity_providers", "identity providers";
     Spaces = "spaces", "spaces";
     Halls = "halls", "halls in a space";
@@ -69,6 +69,7 @@ limited! {
     CustomerBookings = "customer_bookings", "bookings of a customer that can change at once";
     ChangedBookings = "changed_bookings", "bookings that one request cancels or changes";
     SeriesOfDesk = "series_of_desk", "rolling series of a desk";
+    Changes = "changes", "changes of records in one request";
 }
 
 impl Limited {

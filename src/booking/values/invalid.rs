@@ -207,13 +207,13 @@ pub enum Invalid {
     TooLateToUndo,
     #[error("a price is from 0 to one billion")]
     Price,
-    #[error("the price list holds at most 2000 prices, earlier ones included")]
+    #[error("the price list holds at most 2000 prices of this month and later ones")]
     Prices,
     #[error("an invoice is due in 0 to 365 days")]
     DueDays,
     #[error("a quantity is from 0.01 to 10000")]
     ExtraQuantity,
-    #[error("a payer has at most 200 extras in a month, and 200 monthly ones")]
+    #[error("a booking has at most 200 extras, and a payer 1000 monthly ones")]
     Extras,
     #[error("this booking no longer names anybody who could be invoiced")]
     ExtraWithoutPayer,

@@ -137,7 +137,7 @@ impl Applier<'_> {
             return 0;
         }
 
-        let months = month::booked_from(self.store, user, from);
+        let months = month::booked_months(self.view(), user, from);
         for month in &months {
             let marked = ((user, *month), SettlementCause::NewTerms);
             if !self.is_enabled(gate::CHARGES_BY_DATE) || !self.unsettled.contains(&marked) {

@@ -47,9 +47,10 @@ impl Applier<'_> {
         self.require_admin()?;
 
         let count = keys::TEAM_COUNT.get_or_default(self.store);
+        let max = MAX_TEAMS.at(self.stamp.format);
         let old = match id {
             Some(id) => self.team(id)?,
-            None if count >= MAX_TEAMS => return Err(self.full(Limited::Teams, MAX_TEAMS)),
+            None if count >= max => return Err(self.full(Limited::Teams, max)),
             None => Team {
                 name: change.name.clone().ok_or(Refusal::BadCommand)?,
                 id: TeamId::assigned(self.stamp.index, self.ordinal()),

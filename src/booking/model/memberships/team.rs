@@ -13,8 +13,8 @@ use crate::values::{
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
-/// The most teams of a cluster.
-pub const MAX_TEAMS: usize = 2_000;
+/// The most teams of a cluster. One that has ended stays, for its invoices.
+pub const MAX_TEAMS: Limit = Limit::raised(2_000, 50_000);
 /// The most zones that are kept for one team.
 pub const MAX_TEAM_ZONES: usize = 50;
 /// The most open invitations of one team, and the most for one address.

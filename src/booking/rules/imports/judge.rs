@@ -75,8 +75,9 @@ pub(crate) fn member(
 
     // `Some(None)` is a team that does not exist yet, and that the row would create.
     let team = row.team.as_ref().map(|name| keys::TEAM_BY_NAME.get(store, name));
-    if team == Some(None) && keys::TEAM_COUNT.get_or_default(store) >= MAX_TEAMS {
-        return Err(Limited::Teams.refusal(MAX_TEAMS, view.format));
+    let max_teams = MAX_TEAMS.at(view.format);
+    if team == Some(None) && keys::TEAM_COUNT.get_or_default(store) >= max_teams {
+        return Err(Limited::Teams.refusal(max_teams, view.format));
     }
 
     let dates = row.dates.as_deref();

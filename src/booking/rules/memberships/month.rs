@@ -132,11 +132,6 @@ pub(crate) fn booked_months(view: View<'_>, user: UserId, first: Month) -> Vec<M
     months
 }
 
-/// As [`booked_months`], in format 12.
-pub(crate) fn booked_from(store: &dyn Store, user: UserId, first: Month) -> Vec<Month> {
-    booked_months(View { store, now: Instant::EPOCH, format: 12 }, user, first)
-}
-
 fn all_stays(store: &dyn Store, user: UserId, first: UtcDay, timetables: usize) -> Vec<Stay> {
     let of_kind =
         |kind| keys::user_timetable::of_kind_from_day(store, user, kind, first, timetables);

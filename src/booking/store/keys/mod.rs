@@ -38,6 +38,7 @@
 //! | `0x95` | [`identity_of_user`] | user 8, hash of the issuer 32 |
 //! | `0x96` | [`passwords_off`] | |
 //! | `0x97` | [`cluster_config`] | nothing, or secret 1 |
+//! | `0xa7` | [`booking_info`] of older invitations | hash of the address 32, booking 8, number 2 |
 //! | `0xa9` | [`invite_room`] | |
 
 pub(crate) mod acme;

@@ -22,7 +22,7 @@ field-in-line = Zeile { $line }: { $what }
 field-slug-malformed = Verwenden Sie nur Kleinbuchstaben (a–z), Ziffern und Bindestriche, z. B. mein-standort.
 field-closures-malformed = Beginnen Sie mit einem gültigen Datum, z. B. 01.05.2027, oder einem Zeitraum, z. B. 01.05.2027 – 03.05.2027. Weitere Daten gehören in eigene Zeilen.
 field-closures-part-of-day = Lassen Sie die Uhrzeiten hier weg. Für einen Teil des Tages tragen Sie einen halben Feiertag ein oder verwenden Sie „Gesperrte Plätze“.
-field-closures-out-of-range = Ein Zeitraum darf nicht vor seinem Beginn enden. Ein Standort kann höchstens 50 bevorstehende Schließtage haben, jeden nur einmal; sperren Sie die Plätze für längere Zeit.
+field-closures-out-of-range = Ein Zeitraum darf nicht vor seinem Beginn enden. Ein Standort kann höchstens 200 bevorstehende Schließtage haben, jeden nur einmal; sperren Sie die Plätze für längere Zeit.
 field-time-zone-unconfirmed = Noch nicht gespeichert. Speichern Sie erneut, um die neue Zeitzone zu bestätigen.
 field-opening-hours-ambiguous = Verwenden Sie das 24-Stunden-Format, z. B. 09:00–17:00.
 field-opening-hours-malformed = Verwenden Sie ein Format wie 08:00–20:00 oder 8–20.
@@ -109,7 +109,7 @@ holiday-file-save = Gewählte Tage hinzufügen
 holiday-file-added = Hinzugefügte Tage: { $count }
 holiday-file-known = Tage, die schon Feiertage sind: { $count }
 holiday-file-outside = Ausgelassen, weil vergangen oder später als übernächstes Jahr: { $count }
-holiday-file-full = Ein Standort kann 50 bevorstehende Schließtage haben. Spätere Tage, die nicht passen: { $count }
+holiday-file-full = Ein Standort kann 200 bevorstehende Schließtage haben. Spätere Tage, die nicht passen: { $count }
 holiday-file-unread = Feiertage, die nicht lesbar sind und von Hand einzutragen sind: { $count }
 holiday-file-other-format = Dies ist keine iCalendar-Datei. Wählen Sie eine mit der Endung .ics.
 holiday-file-too-many = Die Datei hat zu viele Termine. Wählen Sie eine mit den Feiertagen einer Region.
@@ -123,7 +123,7 @@ holiday-booked = Noch gebucht: { $count }
 holiday-removed = Der Schließtag wurde entfernt.
 field-holiday-malformed = Wählen Sie ein Datum.
 field-holiday-before-first = Der letzte Tag darf nicht vor dem ersten liegen.
-field-holiday-out-of-range = Ein Standort kann höchstens 50 Schließtage haben. Entfernen Sie vergangene, oder sperren Sie die Plätze für einen längeren Zeitraum.
+field-holiday-out-of-range = Ein Standort kann höchstens 200 Schließtage haben. Entfernen Sie vergangene, oder sperren Sie die Plätze für einen längeren Zeitraum.
 stranded = { $count ->
     [one] { $count } Buchung liegt an einem Schließtag oder außerhalb der Öffnungszeiten
    *[other] { $count } Buchungen liegen an Schließtagen oder außerhalb der Öffnungszeiten

@@ -22,7 +22,7 @@ field-in-line = Line { $line }: { $what }
 field-slug-malformed = Use only lowercase letters (a–z), digits and hyphens, e.g. my-space.
 field-closures-malformed = Start with a date that exists, e.g. 1 May 2027 or 2027-05-01, or a range, e.g. 1–3 May 2027. Put other dates on their own lines.
 field-closures-part-of-day = A closure covers whole days here, so leave out the times. To close for part of a day, add a half day under Holidays, or use Blocked desks.
-field-closures-out-of-range = A range must not end before it starts. A space can have at most 50 upcoming closed days, each listed once; block the desks for a longer period.
+field-closures-out-of-range = A range must not end before it starts. A space can have at most 200 upcoming closed days, each listed once; block the desks for a longer period.
 field-time-zone-unconfirmed = Not saved yet. Save again to confirm the new time zone.
 field-opening-hours-ambiguous = Add am and pm, e.g. 9am–5pm, or use the 24-hour clock, e.g. 09:00–17:00.
 field-opening-hours-malformed = Use a format such as 08:00–20:00, 8–20 or 8am–8pm.
@@ -109,7 +109,7 @@ holiday-file-save = Add the ticked days
 holiday-file-added = Days added: { $count }
 holiday-file-known = Days that are holidays already: { $count }
 holiday-file-outside = Holidays left out because they are past, or later than the year after next: { $count }
-holiday-file-full = A space can have 50 upcoming closed days. Later days that do not fit: { $count }
+holiday-file-full = A space can have 200 upcoming closed days. Later days that do not fit: { $count }
 holiday-file-unread = Holidays that cannot be read, and must be added by hand: { $count }
 holiday-file-other-format = This is not an iCalendar file. Choose one whose name ends in .ics.
 holiday-file-too-many = The file has too many events. Choose one with the holidays of one region.
@@ -123,7 +123,7 @@ holiday-booked = { $count } still booked
 holiday-removed = The holiday is removed.
 field-holiday-malformed = Choose a date.
 field-holiday-before-first = The last day must not be before the first.
-field-holiday-out-of-range = A space can have at most 50 closed days. Remove past ones, or block the desks for a longer period.
+field-holiday-out-of-range = A space can have at most 200 closed days. Remove past ones, or block the desks for a longer period.
 stranded = { $count ->
     [one] 1 booking falls on a closed day or outside opening hours
    *[other] { $count } bookings fall on closed days or outside opening hours

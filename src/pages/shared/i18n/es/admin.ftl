@@ -22,7 +22,7 @@ field-in-line = Línea { $line }: { $what }
 field-slug-malformed = Use solo minúsculas (a–z), dígitos y guiones, p. ej., mi-espacio.
 field-closures-malformed = Empiece con una fecha que exista, p. ej., 01/05/2027, o un intervalo, p. ej., 01/05/2027 – 03/05/2027. Ponga las demás fechas en líneas aparte.
 field-closures-part-of-day = Omita aquí las horas. Para cerrar parte de un día, añada un festivo de medio día o use «Puestos bloqueados».
-field-closures-out-of-range = Un intervalo no puede terminar antes de empezar. Un espacio puede tener como máximo 50 días de cierre futuros, sin repetir; bloquee los puestos para un periodo más largo.
+field-closures-out-of-range = Un intervalo no puede terminar antes de empezar. Un espacio puede tener como máximo 200 días de cierre futuros, sin repetir; bloquee los puestos para un periodo más largo.
 field-time-zone-unconfirmed = Aún no se ha guardado. Guarde de nuevo para confirmar la nueva zona horaria.
 field-opening-hours-ambiguous = Use el formato de 24 horas, p. ej., 09:00–17:00, o añada am y pm, p. ej., 9am–5pm.
 field-opening-hours-malformed = Use un formato como 08:00–20:00, 8–20 u 8am–8pm.
@@ -109,7 +109,7 @@ holiday-file-save = Añadir los días marcados
 holiday-file-added = Días añadidos: { $count }
 holiday-file-known = Días que ya son festivos: { $count }
 holiday-file-outside = Festivos omitidos por ser pasados o posteriores a los dos próximos años: { $count }
-holiday-file-full = Un espacio puede tener 50 días de cierre futuros. Días posteriores que no caben: { $count }
+holiday-file-full = Un espacio puede tener 200 días de cierre futuros. Días posteriores que no caben: { $count }
 holiday-file-unread = Festivos que no se pueden leer y deben añadirse a mano: { $count }
 holiday-file-other-format = No es un archivo iCalendar. Elija uno cuyo nombre termine en .ics.
 holiday-file-too-many = El archivo tiene demasiados eventos. Elija uno con los festivos de una región.
@@ -123,7 +123,7 @@ holiday-booked = Aún con reservas: { $count }
 holiday-removed = Se ha quitado el cierre.
 field-holiday-malformed = Elija una fecha.
 field-holiday-before-first = El último día no puede ser anterior al primero.
-field-holiday-out-of-range = Un espacio puede tener como máximo 50 días de cierre. Quite los pasados o bloquee los puestos para un periodo más largo.
+field-holiday-out-of-range = Un espacio puede tener como máximo 200 días de cierre. Quite los pasados o bloquee los puestos para un periodo más largo.
 stranded = { $count ->
     [one] { $count } reserva cae en un día de cierre o fuera del horario de apertura
    *[other] { $count } reservas caen en días de cierre o fuera del horario de apertura

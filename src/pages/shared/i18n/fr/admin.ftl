@@ -22,7 +22,7 @@ field-in-line = Ligne { $line } : { $what }
 field-slug-malformed = Utilisez uniquement des minuscules (a–z), des chiffres et des tirets, p. ex. mon-espace.
 field-closures-malformed = Commencez par une date qui existe, p. ex. 01/05/2027, ou une période, p. ex. 01/05/2027 – 03/05/2027. Mettez les autres dates sur des lignes distinctes.
 field-closures-part-of-day = Omettez ici les heures. Pour une partie de la journée, ajoutez une demi-journée aux jours fériés ou utilisez « Postes bloqués ».
-field-closures-out-of-range = Une période ne peut pas finir avant de commencer. Un espace peut avoir au plus 50 jours de fermeture à venir, sans doublon ; bloquez les postes pour une période plus longue.
+field-closures-out-of-range = Une période ne peut pas finir avant de commencer. Un espace peut avoir au plus 200 jours de fermeture à venir, sans doublon ; bloquez les postes pour une période plus longue.
 field-time-zone-unconfirmed = Pas encore enregistré. Enregistrez de nouveau pour confirmer le nouveau fuseau horaire.
 field-opening-hours-ambiguous = Utilisez le format 24 heures, p. ex. 09:00–17:00.
 field-opening-hours-malformed = Utilisez un format comme 08:00–20:00 ou 8–20.
@@ -109,7 +109,7 @@ holiday-file-save = Ajouter les jours cochés
 holiday-file-added = Jours ajoutés : { $count }
 holiday-file-known = Jours déjà enregistrés : { $count }
 holiday-file-outside = Jours ignorés car passés ou au-delà des deux prochaines années : { $count }
-holiday-file-full = Un espace peut avoir 50 jours de fermeture à venir. Jours en trop : { $count }
+holiday-file-full = Un espace peut avoir 200 jours de fermeture à venir. Jours en trop : { $count }
 holiday-file-unread = Jours illisibles, à ajouter à la main : { $count }
 holiday-file-other-format = Ce n’est pas un fichier iCalendar. Choisissez-en un dont le nom se termine par .ics.
 holiday-file-too-many = Le fichier contient trop d’événements. Choisissez-en un pour une seule région.
@@ -123,7 +123,7 @@ holiday-booked = Encore réservé : { $count }
 holiday-removed = La fermeture est supprimée.
 field-holiday-malformed = Choisissez une date.
 field-holiday-before-first = Le dernier jour ne peut pas précéder le premier.
-field-holiday-out-of-range = Un espace peut avoir au plus 50 jours de fermeture. Supprimez ceux qui sont passés, ou bloquez les postes pour une période plus longue.
+field-holiday-out-of-range = Un espace peut avoir au plus 200 jours de fermeture. Supprimez ceux qui sont passés, ou bloquez les postes pour une période plus longue.
 stranded = { $count ->
     [one] { $count } réservation tombe un jour de fermeture ou hors des heures d’ouverture
    *[other] { $count } réservations tombent un jour de fermeture ou hors des heures d’ouverture
