@@ -298,6 +298,7 @@ pub(crate) async fn erase(
     params(path::User, IfMatch),
     responses(
         (status = 200, description = "The user as it is now", body = UserBody),
+        (status = 409, description = "`archived`: the space of a front desk"),
         (status = 412, description = "`version_mismatch`"),
     ),
 )]

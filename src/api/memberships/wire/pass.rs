@@ -40,7 +40,7 @@ pub struct NewPass {
     pub expires_on: Option<String>,
     /// Its name on the statement.
     #[serde(default)]
-    #[schema(min_length = 1, max_length = 100, example = "Week ticket")]
+    #[schema(min_length = 1, max_length = 60, example = "Week ticket")]
     pub name: Option<String>,
     /// The first local date that it covers, also the overage that is booked already. If left out, it covers the bookings that are made after it.
     #[serde(default)]
