@@ -10,7 +10,7 @@ use std::sync::Arc;
 
 use mesto_booking::decode_reply;
 use mesto_booking::model::{Command, DedupKey, Envelope, Refusal, Reply, RotationCommand};
-use mesto_booking::values::gate;
+use mesto_booking::values::{Instant, format, gate};
 use mesto_raft::{App, NodeId, Stamp};
 use mesto_storage::Transaction;
 use parking_lot::Mutex;
@@ -60,6 +60,14 @@ impl AppliedLog {
     pub(crate) fn time_ms(&self) -> u64 {
         let book = self.book.lock();
         book.entries.last_key_value().map_or(0, |(_, entry)| entry.now_ms)
+    }
+
+    /// The stamp of a state that has applied the log up to `index`, and has this time.
+    pub(crate) fn stamp(&self, index: u64, now_ms: u64) -> mesto_booking::Stamp {
+        let book = self.book.lock();
+        let last = book.entries.range(..=index).next_back();
+        let format = last.map_or(format::OLDEST, |(_, entry)| entry.format);
+        mesto_booking::Stamp { index, now: Instant::from_ms(now_ms), format }
     }
 
     /// Whether a command was decided at this index. An empty command, a replayed reply and a

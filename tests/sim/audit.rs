@@ -1,55 +1,33 @@
-//! Audits of the stored state: bookings are read from the bytes alone and checked by naive rules.
-//!
-//! Nothing here uses the timetables and indexes by which the domain decides; they are what is
-//! audited.
+//! The audits that know the simulator's clients, and the moments at which all audits run.
 
-mod charges;
+mod changes;
 pub(crate) mod config;
-mod groups;
-mod guests;
-mod history;
-mod images;
 mod keys;
-mod ledger;
-mod meetings;
 mod memberships;
 mod reminders;
-mod removal;
 mod retention;
 mod rules;
-mod statistics;
 mod timers;
-mod wait_details;
 mod waitlist;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use mesto_booking::model::{
-    Approval, Booking, Counts, DeskKind, Group, Hall, LedgerHead, MembershipPlan, Preferences,
-    Series, Timetable, User, Wait,
-};
-use mesto_booking::query::{Blocked, Stay, Taken};
-use mesto_booking::values::{BookingId, DeskId, Email, SpaceId, UserId, WaitId, ZoneId, codec};
-use mesto_booking::{Instant, MemoryStore, StoreMut, query};
+use mesto_booking::model::{Approval, Booking, LedgerHead};
+use mesto_booking::values::{Email, codec};
+use mesto_booking::{Instant, MemoryStore, Stamp, StoreMut, query};
 use mesto_raft::NodeId;
 use mesto_storage::{Order, StorageError};
 
-use self::charges::Charges;
-use self::groups::GroupsAndSeries;
-use self::guests::{BOOKING_INFO, GUEST_EXPIRES, GUEST_OF_HOST, Guests};
-use self::images::{IMAGE, IMAGE_CHUNK, Images};
-use self::ledger::Ledger;
-use self::meetings::Meetings;
 use self::reminders::Reminders;
-use self::rules::{Blocks, check_zone};
-use self::statistics::Place;
-use self::timers::Timers;
-use self::wait_details::WaitDetails;
-use self::waitlist::{Promoted, Waits};
-use crate::applied::AppliedLog;
+use self::rules::check_zone;
+use self::waitlist::Promoted;
+use crate::any_state::groups::GroupsAndSeries;
+use crate::any_state::history;
+use crate::any_state::stored::{HEAD, Stored};
 use crate::checker::history::{Action, History, Outcome, Record, Refusal};
 use crate::clients::FIRST_SLOT;
 use crate::clients::rules::RULES_ZONE;
+use crate::clients::state::GroupOrSeries;
 use crate::coverage::Event;
 use crate::machine::Running;
 use crate::shared::{Shared, note};
@@ -57,77 +35,44 @@ use crate::world::World;
 
 pub(crate) type Pairs = Vec<(Vec<u8>, Vec<u8>)>;
 
-/// The kinds of keys, as their first byte says.
-const USER: u8 = 0x01;
-const BOOKING: u8 = 0x20;
-const BOOKING_OF_USER: u8 = 0x21;
-const DESK_TIMETABLE: u8 = 0x22;
-const USER_TIMETABLE: u8 = 0x23;
-const USER_TIMETABLE_OF_ROOMS: u8 = 0x74;
-const USER_TIMETABLE_OF_PARKING: u8 = 0x75;
-const BLOCK: u8 = 0x24;
-const BLOCK_TIMETABLE: u8 = 0x25;
-const GROUP: u8 = 0x27;
-const SERIES: u8 = 0x28;
-const LEDGER: u8 = 0x30;
-const HEAD: u8 = 0x50;
-const DESK_MONTH: u8 = 0x51;
-const TIMER: u8 = 0x60;
-const PREFERENCES: u8 = 0x67;
-const MEMBERSHIP_PLAN: u8 = 0x7c;
-const SPACE: u8 = 0x10;
-const HALL: u8 = 0x12;
-const DESK: u8 = 0x14;
-const WAIT: u8 = 0x2c;
-const WAIT_OF_SPACE: u8 = 0x2d;
-const WAIT_OF_USER: u8 = 0x2e;
-const PENDING_WORK: u8 = 0x2f;
+/// Compares the nodes' states byte by byte, and audits one of them as any state is audited.
+pub(crate) fn audit_any_state(world: &World) -> Result<(Stored, MemoryStore, Stamp), String> {
+    let members = world.whole_members().into_iter();
+    let mut states = Vec::new();
+    for (id, running) in members.filter_map(|id| Some((id, world.machines[&id].running()?))) {
+        let state = everything(&running);
+        states.push((id, state.map_err(|error| format!("node {id} cannot be read: {error}"))?));
+    }
 
-/// Compares the nodes' states byte by byte, and audits one of them.
-pub(crate) fn audit(world: &World) {
-    let mut states: Vec<(NodeId, (Pairs, u64))> = Vec::new();
-    for id in world.whole_members() {
-        let Some(running) = world.machines[&id].running() else {
-            continue;
-        };
-        match everything(&running) {
-            Ok(state) => states.push((id, state)),
-            Err(error) => world
-                .shared
-                .fail("equal states", format!("the state of node {id} cannot be read: {error}")),
-        }
+    let (first, state) = states.first().ok_or("no node runs")?;
+    if let Some((id, _)) = states.iter().find(|(_, other)| other != state) {
+        world.shared.fail("equal states", format!("nodes {first} and {id} hold other bytes"));
     }
-    let Some((first, state)) = states.first() else {
-        return;
-    };
-    for (id, other) in &states[1..] {
-        if other != state {
-            world
-                .shared
-                .fail("equal states", format!("nodes {first} and {id} do not hold the same bytes"));
-        }
-    }
+
     let (pairs, now_ms) = state;
     let store = store_of(pairs);
-    if let Err(what) = world.shared.config.lock().check_stored(&store) {
-        world.shared.fail(config::CHECK, what);
-    }
-    let stored_state = Stored::read(pairs);
+    let stamp = world.site.applied_log.stamp(world.site.applied_log.last(), *now_ms);
+    let stored = Stored::read(&store)?;
+    stored.check(stamp)?;
+    stored.check_at_rest(&store, stamp)?;
+    Ok((stored, store, stamp))
+}
+
+/// As [`audit_any_state`], and compares the state with what the clients have asked and were told.
+pub(crate) fn audit(world: &World) {
     let history = world.clients.history.lock();
-    let found = stored_state.and_then(|mut stored_state| {
-        stored_state.note_who_was_told(&world.clients.reminded.lock());
-        stored_state.check_overlaps()?;
-        stored_state.check_timetables()?;
+    let found = audit_any_state(world).and_then(|(stored_state, store, stamp)| {
+        if let Err(what) = world.shared.config.lock().check_stored(&store) {
+            world.shared.fail(config::CHECK, what);
+        }
+
+        let now_ms = stamp.now.as_ms();
+        let reminders = stored_state.reminders(&world.clients.reminded.lock());
         stored_state.check_rules()?;
-        stored_state.ledger.check(&stored_state.bookings)?;
-        statistics::check(&stored_state.counts, stored_state.bookings.values())?;
-        stored_state.meetings.check(&stored_state, *now_ms)?;
-        stored_state.check_timers(*now_ms)?;
-        let now = Instant::from_ms(*now_ms);
-        history::check(&store, &stored_state.bookings, now)?;
-        history::check_marks(&store, &stored_state.bookings, now)?;
+        stored_state.check_timers(&reminders, now_ms)?;
+        history::check_marks(&store, &stored_state.bookings, stamp.now)?;
         let days = query::settings(&store).anonymize_after_days.get();
-        retention::check_pass(&stored_state.bookings, &stored_state.timers, days, *now_ms)?;
+        retention::check_pass(&stored_state.bookings, &stored_state.timers, days, now_ms)?;
         for booking in stored_state.bookings.values() {
             if booking.is_anonymous() && !booking.is_guest() {
                 world.shared.count(Event::Anonymized);
@@ -142,17 +87,16 @@ pub(crate) fn audit(world: &World) {
         for _ in stored_state.bookings.values().filter(released) {
             world.shared.count(Event::NoShow);
         }
-        for _ in 0..stored_state.check_reminders(&world.shared, *now_ms)? {
+        for _ in 0..stored_state.check_reminders(&reminders, &world.shared, now_ms)? {
             world.shared.count(Event::Reminded);
         }
-        let told = stored_state.check_waits(*now_ms)?;
+        let told = stored_state.check_waits(now_ms)?;
         for _ in &told.served {
             world.shared.count(Event::Promoted);
         }
         for _ in 0..told.expired {
             world.shared.count(Event::HoldExpired);
         }
-        stored_state.groups_and_series.check(&stored_state.bookings)?;
         let acknowledged = world.clients.groups_and_series.lock();
         stored_state.groups_and_series.check_acknowledged(&acknowledged)?;
         stored_state.check_history(&history)
@@ -162,32 +106,45 @@ pub(crate) fn audit(world: &World) {
     }
 }
 
-/// Audits the bookings of one node in the middle of the run.
-pub(crate) fn look_at(shared: &Shared, log: &AppliedLog, id: NodeId, running: &Running) {
+/// Audits the state of one node in the middle of the run.
+pub(crate) fn look_at(world: &World, id: NodeId, running: &Running) {
+    let shared = &world.shared;
+    let log = &world.site.applied_log;
+    let is_drawn = world.plan.is_drawn;
+
     // A state that cannot be read is damaged, which others look after.
     let Ok((pairs, now_ms)) = everything(running) else {
         return;
     };
-    let has_decided = log.has_decided(running.node.vitals().applied);
+    let applied = running.node.vitals().applied;
+    let stamp = log.stamp(applied, now_ms);
+    let store = store_of(&pairs);
 
-    let found = Stored::read(&pairs).and_then(|stored_state| {
-        stored_state.check_overlaps()?;
-        stored_state.check_timetables()?;
-        stored_state.check_rules()?;
-        statistics::check(&stored_state.counts, stored_state.bookings.values())?;
-        stored_state.groups_and_series.check(&stored_state.bookings)?;
-        stored_state.ledger.check(&stored_state.bookings)?;
+    let found = Stored::read(&store).and_then(|stored_state| {
+        stored_state.check(stamp)?;
+        if !is_drawn {
+            stored_state.check_rules()?;
+        }
 
-        // After a jump of the clock more timers can be due than one entry fires. No command may see
-        // that state, and the final checks demand that the rest fire soon.
-        if !has_decided && stored_state.timers.overdue(now_ms).is_some() {
+        // After a jump of the clock more timers can be due than one entry fires. No user's command
+        // meets that state, and the final checks demand that the rest fire soon.
+        if !log.has_decided(applied) && stored_state.timers.overdue(now_ms).is_some() {
             note!(shared, "node {id} is catching up with its timers");
             return Ok(());
         }
-        stored_state.meetings.check(&stored_state, now_ms)?;
-        stored_state.check_timers(now_ms)?;
+
+        // The same holds for work that the next entry continues.
+        if stored_state.timers.0.first().is_none_or(|(due_ms, ..)| *due_ms > now_ms) {
+            stored_state.check_at_rest(&store, stamp)?;
+        }
+        if is_drawn {
+            return Ok(());
+        }
+
+        let reminders = stored_state.reminders(&BTreeMap::new());
+        stored_state.check_timers(&reminders, now_ms)?;
         stored_state.check_waits(now_ms)?;
-        stored_state.check_reminders(shared, now_ms).map(drop)
+        stored_state.check_reminders(&reminders, shared, now_ms).map(drop)
     });
     if let Err(what) = found {
         shared.fail("audit", format!("on node {id}: {what}"));
@@ -218,271 +175,51 @@ pub(crate) fn next_due(running: &Running) -> Result<Option<Instant>, StorageErro
     Ok(head.and_then(|head| head.next_due))
 }
 
-#[derive(Default)]
-struct Stored {
-    users: BTreeMap<UserId, User>,
-    bookings: BTreeMap<BookingId, Booking>,
-    of_users: BTreeSet<(UserId, BookingId)>,
-    desk_timetables: BTreeSet<(DeskId, u32, u64, u64, BookingId)>,
-    user_timetables: BTreeSet<(UserId, u8, u32, u64, u64, BookingId)>,
-    blocks: Blocks,
-    plans: Vec<MembershipPlan>,
-    charges: Charges,
-    ledger: Ledger,
-    groups_and_series: GroupsAndSeries,
-    guests: Guests,
-    images: Images,
-    meetings: Meetings,
-    counts: BTreeMap<Place, Counts>,
-    timers: Timers,
-    /// The ids of the work that is left to the next entry.
-    pending_work: Vec<u64>,
-    waits: Waits,
-    wait_details: WaitDetails,
-    reminders: Reminders,
-    ruled_zones: BTreeSet<ZoneId>,
-}
-
 impl Stored {
-    fn read(pairs: &Pairs) -> Result<Self, String> {
-        let mut stored_state = Self::default();
-        for (key, value) in pairs {
-            stored_state
-                .take(key, value)
-                .map_err(|error| format!("a stored value of kind {:#04x}: {error}", key[0]))?;
-        }
-        Ok(stored_state)
-    }
-
-    fn take(&mut self, key: &[u8], value: &[u8]) -> Result<(), codec::DecodeError> {
-        let number = |at: usize| {
-            let bytes = key.get(at..at + 8).and_then(|bytes| bytes.try_into().ok());
-            u64::from_be_bytes(bytes.unwrap_or_default())
-        };
-        let day = |at: usize| {
-            let bytes = key.get(at..at + 4).and_then(|bytes| bytes.try_into().ok());
-            u32::from_be_bytes(bytes.unwrap_or_default())
-        };
-        match key[0] {
-            USER => {
-                let user: User = codec::decode(value)?;
-                self.users.insert(user.id, user);
-            }
-            BOOKING => {
-                let booking: Booking = codec::decode(value)?;
-                self.bookings.insert(booking.id, booking);
-            }
-            BOOKING_OF_USER => {
-                self.of_users
-                    .insert((UserId::from_number(number(1)), BookingId::from_number(number(9))));
-            }
-            DESK_TIMETABLE => {
-                let day = day(9);
-                let desk = DeskId::from_number(number(13));
-                for taken in Timetable::<Taken>::decode(value.to_vec())?.rows() {
-                    let from = taken.interval.starts().as_ms();
-                    let to = taken.interval.ends().as_ms();
-                    self.desk_timetables.insert((desk, day, from, to, taken.booking));
-                }
-            }
-            USER_TIMETABLE | USER_TIMETABLE_OF_ROOMS | USER_TIMETABLE_OF_PARKING => {
-                let user = UserId::from_number(number(1));
-                let day = day(9);
-                for stay in Timetable::<Stay>::decode(value.to_vec())?.rows() {
-                    let from = stay.interval.starts().as_ms();
-                    let to = stay.interval.ends().as_ms();
-                    self.user_timetables.insert((user, key[0], day, from, to, stay.booking));
-                }
-            }
-            GROUP => {
-                let group: Group = codec::decode(value)?;
-                self.groups_and_series.groups.insert(group.id, group);
-            }
-            SERIES => {
-                let series: Series = codec::decode(value)?;
-                self.groups_and_series.series.insert(series.id, series);
-            }
-            LEDGER => self.ledger.records.push(codec::decode(value)?),
-            DESK_MONTH => {
-                let place =
-                    (SpaceId::from_number(number(1)), day(9), DeskId::from_number(number(13)));
-                self.counts.insert(place, codec::decode(value)?);
-            }
-            TIMER => {
-                self.timers.take(key);
-                if key[9] == GUEST_EXPIRES {
-                    self.guests.timers.insert([number(1), number(10)]);
-                }
-            }
-            PENDING_WORK if key[1] == 0 => self.pending_work.push(number(2)),
-            BOOKING_INFO => {
-                let booking = BookingId::from_number(number(9));
-                self.guests.infos.insert(booking, codec::decode(value)?);
-            }
-            GUEST_OF_HOST => {
-                self.guests.of_hosts.insert([1, 9, 17].map(number));
-            }
-            PREFERENCES => {
-                let wanted: Preferences = codec::decode(value)?;
-                let user = UserId::from_number(number(1));
-                let minutes = wanted.reminder_minutes.map(|minutes| (user, minutes));
-                self.reminders.minutes.extend(minutes);
-            }
-            SPACE => self.waits.spaces.push(codec::decode(value)?),
-            DESK => self.waits.desks.push(codec::decode(value)?),
-            WAIT => {
-                let wait: Wait = codec::decode(value)?;
-                self.waits.waits.insert(wait.id, wait);
-            }
-            WAIT_OF_SPACE => {
-                self.waits.of_spaces.insert(WaitId::from_number(number(9)));
-            }
-            WAIT_OF_USER => {
-                let row = (UserId::from_number(number(1)), WaitId::from_number(number(9)));
-                self.waits.of_users.insert(row);
-            }
-            IMAGE => {
-                self.images.records.insert(number(1), codec::decode(value)?);
-            }
-            IMAGE_CHUNK => *self.images.stored_bytes.entry(number(1)).or_default() += value.len(),
-            HEAD => self.ledger.head = codec::decode(value)?,
-            HALL => {
-                let hall: Hall = codec::decode(value)?;
-                self.images.shown.extend(hall.image.get());
-                let zones = hall.zones.into_iter();
-                let ruled = zones.filter(|zone| zone.name.as_str() == RULES_ZONE);
-                self.ruled_zones.extend(ruled.map(|zone| zone.id));
-            }
-            BLOCK => self.blocks.blocks.push(codec::decode(value)?),
-            MEMBERSHIP_PLAN => self.plans.push(codec::decode(value)?),
-            BLOCK_TIMETABLE => {
-                let desk = DeskId::from_number(number(9));
-                for blocked in codec::decode::<Vec<Blocked>>(value)? {
-                    let from = blocked.interval.starts();
-                    let to = blocked.interval.ends();
-                    let row = (desk, blocked.block, from.as_ms(), to.as_ms());
-                    self.blocks.timetables.insert(row);
-                }
-            }
-            wait_details::TEXT..=wait_details::OF_ADDRESS => self.wait_details.take(key, value)?,
-            meetings::PENDING..=meetings::OUTSIDER => self.meetings.take(key, value)?,
-            _ => self.charges.take(key, value)?,
-        }
-        Ok(())
-    }
-
     fn check_rules(&self) -> Result<(), String> {
-        let active: Vec<&Booking> = self.active().collect();
-        let is_ruled =
-            |booking: &&Booking| booking.zone.is_some_and(|zone| self.ruled_zones.contains(&zone));
-        let in_zone: Vec<&Booking> = active.iter().copied().filter(is_ruled).collect();
+        let mut ruled = self.zones.clone();
+        ruled.retain(|zone| zone.name.as_str() == RULES_ZONE);
+        let is_ruled = |booking: &&Booking| ruled.iter().any(|zone| booking.zone == Some(zone.id));
+        let in_zone: Vec<&Booking> = self.active().filter(is_ruled).collect();
         check_zone(&in_zone)?;
-        removal::check(&self.waits, self.bookings.values())?;
-        memberships::check(&self.ledger.records, &self.bookings, &self.users, &self.plans)?;
-        self.charges.check(&self.users)?;
-        self.blocks.check(&active)
+        changes::check_approvals(self)?;
+        self.ledger.check_used_time_stays()?;
+        memberships::check(&self.ledger.records, &self.bookings, &self.users, &self.plans)
     }
 
     /// Nothing is due, and everything is waited for that must be.
-    fn check_timers(&self, now_ms: u64) -> Result<(), String> {
-        self.images.check(&self.timers)?;
-        let now = mesto_booking::Instant::from_ms(now_ms);
-        self.charges.check_timers(&self.users, &self.waits.desks, &self.timers.0, now)?;
+    fn check_timers(&self, reminders: &Reminders, now_ms: u64) -> Result<(), String> {
         retention::check(&self.bookings, &self.groups_and_series, &self.ledger.records, now_ms)?;
         let waits = &self.waits.waits;
         let told = (&self.ledger.head, &self.ledger.records[..]);
-        self.timers.check(&self.bookings, waits, &self.reminders, &self.pending_work, told, now_ms)
+        self.timers.check(&self.bookings, waits, reminders, &self.pending_work, told, now_ms)
     }
 
-    /// From when on people must be reminded: since they were told that it is noted.
-    fn note_who_was_told(&mut self, told: &BTreeMap<String, u64>) {
+    /// People must be reminded from the index at which they were `told` that it is noted.
+    fn reminders(&self, told: &BTreeMap<String, u64>) -> Reminders {
+        let mut known = BTreeMap::new();
         for user in self.users.values() {
             let email = user.email.as_ref().map(Email::as_str);
             let index = email.and_then(|email| told.get(email));
-            self.reminders.known.extend(index.map(|index| (user.id, *index)));
+            known.extend(index.map(|index| (user.id, *index)));
         }
+        Reminders { minutes: self.reminder_minutes.clone(), known }
     }
 
     /// Checks the reminders that were sent against those that were due.
-    fn check_reminders(&self, shared: &Shared, now_ms: u64) -> Result<usize, String> {
+    fn check_reminders(
+        &self,
+        reminders: &Reminders,
+        shared: &Shared,
+        now_ms: u64,
+    ) -> Result<usize, String> {
         let stay_from = *shared.check_ins_stay_from.lock();
-        self.reminders.check(&self.ledger.records, &self.bookings, stay_from, now_ms)
+        reminders.check(&self.ledger.records, &self.bookings, stay_from, now_ms)
     }
 
     /// Checks the waiting entries and the served ones.
     fn check_waits(&self, now_ms: u64) -> Result<Promoted, String> {
-        self.wait_details.check(self)?;
         self.waits.check(&self.ledger.records, &self.bookings, now_ms)
-    }
-
-    fn active(&self) -> impl Iterator<Item = &Booking> {
-        let bookings = self.bookings.values();
-        bookings.filter(|booking| booking.is_active())
-    }
-
-    /// No two bookings of one desk, nor of one user and kind, overlap.
-    fn check_overlaps(&self) -> Result<(), String> {
-        let active: Vec<_> = self.active().collect();
-        for (number, one) in active.iter().enumerate() {
-            for other in &active[number + 1..] {
-                let overlap = one.interval.overlaps(other.interval);
-                if overlap
-                    && (one.desk == other.desk
-                        || ((one.user, one.kind()) == (other.user, other.kind())
-                            && !one.is_anonymous()
-                            && !one.is_guest()
-                            && !other.is_guest()))
-                {
-                    return Err(format!("{} and {} overlap", one.id, other.id));
-                }
-            }
-        }
-        Ok(())
-    }
-
-    /// Timetables and indexes hold exactly what the bookings say.
-    fn check_timetables(&self) -> Result<(), String> {
-        self.guests.check(&self.bookings)?;
-        let mut desks = BTreeSet::new();
-        let mut users = BTreeSet::new();
-        // No simulated change goes to another desk, so the timetables have the approved time that
-        // it does not cover.
-        let reserved = self.active().flat_map(|booking| {
-            let approved = booking.as_approved().into_iter();
-            let rest = approved.flat_map(|it| it.interval.without(booking.interval)).flatten();
-            rest.map(|interval| Booking { interval, ..booking.clone() })
-        });
-        for booking in self.active().cloned().chain(reserved) {
-            let from = booking.interval.starts().as_ms();
-            let to = booking.interval.ends().as_ms();
-            let timetable = match booking.kind() {
-                DeskKind::Desk => USER_TIMETABLE,
-                DeskKind::Room => USER_TIMETABLE_OF_ROOMS,
-                DeskKind::Parking => USER_TIMETABLE_OF_PARKING,
-            };
-            for day in booking.interval.days() {
-                desks.insert((booking.desk, day.number(), from, to, booking.id));
-                if !booking.is_guest() && !booking.is_anonymous() {
-                    users.insert((booking.user, timetable, day.number(), from, to, booking.id));
-                }
-            }
-        }
-        let of_users: BTreeSet<_> = self
-            .bookings
-            .values()
-            .filter(|booking| !booking.is_anonymous())
-            .map(|booking| (booking.user, booking.id))
-            .collect();
-        if desks != self.desk_timetables {
-            return Err("the timetables of the desks are not what the bookings say".to_owned());
-        }
-        if users != self.user_timetables {
-            return Err("the timetables of the users are not what the bookings say".to_owned());
-        }
-        if of_users != self.of_users {
-            return Err("the lists of the users' bookings are not what the bookings say".to_owned());
-        }
-        Ok(())
     }
 
     /// Checks that every acknowledged write is stored, and that everything stored was requested.
@@ -544,6 +281,24 @@ impl Stored {
                         booking.id
                     ));
                 }
+            }
+        }
+        Ok(())
+    }
+}
+
+impl GroupsAndSeries {
+    /// Checks that every group and series acknowledged to a client is stored.
+    fn check_acknowledged(&self, groups_and_series: &[GroupOrSeries]) -> Result<(), String> {
+        let size = |name: &str| {
+            let group = name.parse().ok().and_then(|id| self.groups.get(&id));
+            let series = name.parse().ok().and_then(|id| self.series.get(&id));
+            group.map(|group| group.size).or(series.map(|series| series.size))
+        };
+        for booked in groups_and_series {
+            let stored = size(&booked.id).map(usize::from);
+            if stored != Some(booked.bookings.len()) {
+                return Err(format!("{} was acknowledged and is not there whole", booked.id));
             }
         }
         Ok(())

@@ -291,7 +291,7 @@ impl World {
     }
 
     /// Whether somebody leads, and nothing is due by their clock.
-    fn is_timely(&self) -> bool {
+    pub(crate) fn is_timely(&self) -> bool {
         let all: Vec<NodeId> = self.machines.keys().copied().collect();
         let Some(machine) = self.leader_of(&all).map(|id| &self.machines[&id]) else {
             return false;

@@ -14,9 +14,9 @@
 //! | [`machine`], [`disk`], [`clock`] | a node's machine: process, disk, clocks |
 //! | [`net`] | the network, over turmoil |
 //! | [`faults`] | what goes wrong, and how it is healed |
-//! | [`clients`], [`operator`], [`http`] | who uses the cluster, and how |
+//! | [`clients`], [`drawn`], [`operator`], [`http`] | who uses the cluster, and how |
 //! | [`invariants`], [`applied`], [`config`] | what must hold at every moment |
-//! | [`final_checks`], [`audit`], [`checker`], [`recovery`] | what must hold at the end |
+//! | [`final_checks`], [`any_state`], [`audit`], [`checker`], [`recovery`] | what must hold at the end |
 //! | [`coverage`], [`commands`] | whether it all really happened |
 //! | [`bugs`] | planted bugs, each of which must be caught |
 //!
@@ -29,6 +29,8 @@
 //! `cargo test --test sim` runs one tour, and with `-- --include-ignored` the quick set of CI and
 //! the [`liveness`] test; `scripts/simulate --help` tells the rest.
 
+#[path = "../audit/mod.rs"]
+mod any_state;
 mod applied;
 mod audit;
 mod bugs;
@@ -37,6 +39,7 @@ mod clock;
 mod commands;
 mod coverage;
 mod disk;
+mod drawn;
 mod faults;
 mod final_checks;
 mod http;
@@ -88,6 +91,9 @@ struct Arguments {
     /// No faults, and one client that goes through every rare request once.
     #[arg(long, conflicts_with = "faults")]
     tour: bool,
+    /// Two years of the generator's requests, with crashes and power cuts.
+    #[arg(long, conflicts_with_all = ["faults", "tour"])]
+    drawn: bool,
     /// The liveness test, with these faults or all. Each seed is one cell.
     #[arg(long, num_args = 0.., value_delimiter = ',', value_name = "FAULTS", conflicts_with_all = ["faults", "tour"])]
     liveness: Option<Vec<LastingFault>>,
@@ -176,6 +182,7 @@ fn run_chosen(arguments: &Arguments) -> Result<bool, String> {
             jobs => jobs,
         },
         tour: arguments.tour,
+        drawn: arguments.drawn,
         cells: Vec::new(),
         twice: arguments.twice,
         trace: arguments.trace.clone(),

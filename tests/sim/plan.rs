@@ -124,6 +124,8 @@ pub(crate) struct Plan {
     pub(crate) auto_join: bool,
     /// Whether the run is a [tour](Self::tour).
     pub(crate) is_tour: bool,
+    /// See [`Plan::drawn`].
+    pub(crate) is_drawn: bool,
     /// The cell of the liveness test, if the run is one.
     pub(crate) cell: Option<Cell>,
 }
@@ -230,6 +232,7 @@ impl Plan {
             has_data_key: history.chance(0.4) && !enabled.contains(&Fault::Upgrade),
             auto_join: history.chance(0.4),
             is_tour: false,
+            is_drawn: false,
             cell: None,
             tick_us: 1_000,
             initial_nodes,
@@ -266,6 +269,23 @@ impl Plan {
             has_data_key: false,
             is_tour: true,
             ..plan
+        }
+    }
+
+    /// A run whose requests all come from the [generator](crate::drawn). Its faults make nodes
+    /// replay their logs and install snapshots.
+    pub(crate) fn drawn(seed: u64) -> Self {
+        let faults = [Fault::Crash, Fault::PowerCut, Fault::PowerCutAll, Fault::PartitionLeader];
+        let faulty = Self::new(seed, Some(&faults));
+        Self {
+            enabled: faulty.enabled,
+            events: faulty.events,
+            gap_ms: 2_000,
+            lasting_ms: 400,
+            has_past: false,
+            is_tour: false,
+            is_drawn: true,
+            ..Self::tour(seed)
         }
     }
 

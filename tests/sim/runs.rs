@@ -45,6 +45,8 @@ pub(crate) struct Options {
     pub(crate) jobs: usize,
     /// Whether each seed is a [tour](Plan::tour).
     pub(crate) tour: bool,
+    /// Whether each seed has [drawn requests](Plan::drawn).
+    pub(crate) drawn: bool,
     /// The cells of the liveness test, which consecutive seeds take in turn. Empty in other runs.
     pub(crate) cells: Vec<Cell>,
     pub(crate) twice: bool,
@@ -79,6 +81,9 @@ impl Options {
         }
         if self.tour {
             return Plan::tour(seed);
+        }
+        if self.drawn {
+            return Plan::drawn(seed);
         }
         let chosen = match (&self.faults, self.bug) {
             (Some(faults), _) => Some(faults.as_slice()),
@@ -130,6 +135,9 @@ impl Options {
         }
         if self.tour {
             line.push_str(" --tour");
+        }
+        if self.drawn {
+            line.push_str(" --drawn");
         }
         match self.bug {
             Some(bug) => format!("{line} --bug {}", bug.name()),
@@ -232,15 +240,14 @@ pub(crate) fn quick(options: &Options) -> bool {
         true
     });
     let refusals = Options { faults: Some(vec![Fault::Refusals]), ..options.clone() };
-    refusals.run_all(1..=1, None, |report| {
-        summary.add(&refusals, report);
-        true
-    });
     let tour = Options { tour: true, ..options.clone() };
-    tour.run_all(1..=1, None, |report| {
-        summary.add(&tour, report);
-        true
-    });
+    let drawn = Options { drawn: true, ..options.clone() };
+    for options in [refusals, tour, drawn] {
+        options.run_all(1..=1, None, |report| {
+            summary.add(&options, report);
+            true
+        });
+    }
     let missing = summary.coverage.missing_commands();
     let sound = summary.finish(began, false, &missing);
     all_bugs(options, QUICK_BUGS) && sound

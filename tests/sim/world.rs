@@ -194,6 +194,9 @@ impl World {
         if let Some(cell) = self.plan.cell {
             return self.run_cell(cell);
         }
+        if self.plan.is_drawn {
+            return self.run_drawn();
+        }
 
         self.client_runtime.spawn(Client::new(&self.clients, 1).tour());
         for number in 2..=self.plan.load.clients {
@@ -295,7 +298,7 @@ impl World {
         if let Some((id, machine)) = up.get(turn % up.len().max(1))
             && let Some(running) = machine.running()
         {
-            audit::look_at(&self.shared, &self.site.applied_log, **id, &running);
+            audit::look_at(self, **id, &running);
         }
     }
 

@@ -125,9 +125,16 @@ impl Coverage {
         self.0.lock().insert(format!("{what} {name}"));
     }
 
+    /// The commands that never succeeded, but for those whose names begin with an exception.
+    pub(super) fn missing_commands(&self, exceptions: &[&str]) -> Vec<String> {
+        let mut names: Vec<String> = Kind::all().map(|kind| kind.to_string()).collect();
+        names.retain(|name| !exceptions.iter().any(|exception| name.starts_with(exception)));
+        names.retain(|name| !self.0.lock().contains(&format!("command {name}")));
+        names
+    }
+
     pub(super) fn missing(&self) -> Vec<String> {
-        let commands = Kind::all().map(|kind| kind.to_string());
-        let commands = commands.filter(|name| !UNRELATED.iter().any(|it| name.starts_with(it)));
+        let commands = self.missing_commands(UNRELATED).into_iter();
         // A dry run does not show the rule about stale schedules.
         let rules = Rule::ALL.iter().filter(|rule| **rule != Rule::Schedule);
         let wanted = (commands.map(|name| format!("command {name}")))

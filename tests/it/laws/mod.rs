@@ -16,6 +16,7 @@ mod coverage;
 mod customers;
 mod dates;
 mod devices;
+mod drawn;
 mod emails;
 mod entry;
 mod exceptions;

@@ -6,8 +6,8 @@ use mesto_booking::Actor;
 use mesto_booking::model::{Booking, EventKind, LedgerRecord};
 use mesto_booking::values::{BookingId, DAY_MS, UserId};
 
-use super::groups::GroupsAndSeries;
-use super::timers::Timers;
+use crate::any_state::groups::GroupsAndSeries;
+use crate::any_state::stored::Timers;
 use crate::clients::retention::DAYS;
 
 /// The kind of the timer, as its key says.

@@ -1,24 +1,17 @@
-//! Audits buffers, quotas and blocks in the hall with rules.
+//! Audits buffers and quotas in the hall with rules.
 //!
 //! The audit takes the rules from the values that the hall was laid out with, not from a node's
 //! stored copy. It checks pairs and sums over plain lists, and shares no code with the state
 //! machine.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
-use mesto_booking::model::{Block, Booking};
-use mesto_booking::values::{BlockId, DeskId, UserId};
+use mesto_booking::model::Booking;
+use mesto_booking::values::UserId;
 
 use crate::clients::rules::{BUFFER_MINUTES, HOURS_PER_WEEK, OPEN_BOOKINGS};
 
 const MINUTE_MS: u64 = 60_000;
-
-/// The stored blocks, and their entries in the desks' timetables.
-#[derive(Default)]
-pub(crate) struct Blocks {
-    pub(crate) blocks: Vec<Block>,
-    pub(crate) timetables: BTreeSet<(DeskId, BlockId, u64, u64)>,
-}
 
 /// Between the bookings of two people, each desk of the zone is empty for as long as its buffer
 /// says; nobody has more bookings or hours in the zone than it allows. All bookings there are still
@@ -50,31 +43,4 @@ fn is_too_close(one: &Booking, other: &Booking) -> bool {
     let ends = first.interval.ends();
     let starts = second.interval.starts();
     starts.as_ms() < ends.as_ms() + BUFFER_MINUTES * MINUTE_MS
-}
-
-impl Blocks {
-    /// No booking stands inside a block, and the desks' timetables hold what the blocks say. No
-    /// block ends while it is simulated.
-    pub(crate) fn check(&self, active: &[&Booking]) -> Result<(), String> {
-        let mut timetables = BTreeSet::new();
-        for block in &self.blocks {
-            let from = block.interval.starts();
-            let to = block.interval.ends();
-            for desk in &block.desks {
-                timetables.insert((*desk, block.id, from.as_ms(), to.as_ms()));
-                let inside = |booking: &&&Booking| {
-                    let starts = booking.interval.starts();
-                    let ends = booking.interval.ends();
-                    booking.desk == *desk && starts < to && from < ends
-                };
-                if let Some(booking) = active.iter().find(inside) {
-                    return Err(format!("{} stands inside {}", booking.id, block.id));
-                }
-            }
-        }
-        if timetables != self.timetables {
-            return Err("the timetables of blocked desks are not what the blocks say".to_owned());
-        }
-        Ok(())
-    }
 }

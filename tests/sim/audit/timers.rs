@@ -10,10 +10,12 @@ use mesto_booking::model::{Booking, EARLY_ENTRY_MS, EventKind, LedgerHead, Ledge
 use mesto_booking::values::{BookingId, WaitId};
 use mesto_booking::{Actor, Instant};
 
-use crate::audit::{
-    charges, guests::GUEST_EXPIRES, images::IMAGE_EXPIRES, meetings, reminders::Reminders,
-    retention::ANONYMIZE,
-};
+use super::reminders::Reminders;
+use super::retention::ANONYMIZE;
+use crate::any_state::guests::GUEST_EXPIRES;
+use crate::any_state::images::IMAGE_EXPIRES;
+use crate::any_state::stored::Timers;
+use crate::any_state::{charges, meetings};
 
 /// The kinds of timers, as their keys say.
 const NO_SHOW: u8 = 1;
@@ -26,19 +28,7 @@ const SWEEP_REPLIES: u8 = 32;
 const FORMER_TERMS_EXPIRE: u8 = 57;
 const REQUEST_EXPIRES: u8 = 48;
 
-/// The timers, as their keys say: due, kind, id.
-#[derive(Default)]
-pub(crate) struct Timers(pub(crate) BTreeSet<(u64, u8, u64)>);
-
 impl Timers {
-    pub(crate) fn take(&mut self, key: &[u8]) {
-        let number = |at: usize| {
-            let bytes = key.get(at..at + 8).and_then(|bytes| bytes.try_into().ok());
-            u64::from_be_bytes(bytes.unwrap_or_default())
-        };
-        self.0.insert((number(1), key[9], number(10)));
-    }
-
     /// There is a timer for each booking to which somebody must come yet, for each that is held,
     /// pending or to be reminded of, for each start to come that somebody was reminded of, for each
     /// who waits, and for each record of pending work, and no other; none is overdue.

@@ -15,19 +15,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use mesto_booking::model::{Booking, Desk, EventKind, LedgerRecord, Space, Wait};
+use mesto_booking::model::{Booking, Desk, EventKind, LedgerRecord, Wait};
 use mesto_booking::values::{BookingId, DeskId, HOUR_MS, UserId, WaitId};
 use mesto_booking::{Instant, Interval};
 
-/// The stored waitlist entries and their indexes, with the spaces and desks.
-#[derive(Default)]
-pub(crate) struct Waits {
-    pub(crate) waits: BTreeMap<WaitId, Wait>,
-    pub(crate) of_spaces: BTreeSet<WaitId>,
-    pub(crate) of_users: BTreeSet<(UserId, WaitId)>,
-    pub(crate) spaces: Vec<Space>,
-    pub(crate) desks: Vec<Desk>,
-}
+use crate::any_state::stored::Waits;
 
 /// The waitlist history, reconstructed from the ledger.
 #[derive(Default)]

@@ -11,6 +11,8 @@ mod clocks;
 pub mod faketime;
 pub mod folders;
 #[cfg(feature = "nodes")]
+pub mod generator;
+#[cfg(feature = "nodes")]
 pub mod harness;
 #[cfg(feature = "nodes")]
 pub mod liveness;

@@ -4,6 +4,7 @@
 //! state after it has written one. The work depends on the member's own month and passes, never on
 //! the size of the team, whose use is one stored sum.
 
+pub mod audit;
 pub(crate) mod by_booking;
 mod cover;
 mod days;

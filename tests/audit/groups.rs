@@ -5,8 +5,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use mesto_booking::model::{Booking, Group, Series};
 use mesto_booking::values::{BookingId, GroupId, SeriesId};
 
-use crate::clients::state::GroupOrSeries;
-
 #[derive(Default)]
 pub(crate) struct GroupsAndSeries {
     pub(crate) groups: BTreeMap<GroupId, Group>,
@@ -63,25 +61,6 @@ impl GroupsAndSeries {
             None => Ok(()),
         }
     }
-
-    /// Checks that every group and series acknowledged to a client is stored.
-    pub(crate) fn check_acknowledged(
-        &self,
-        groups_and_series: &[GroupOrSeries],
-    ) -> Result<(), String> {
-        let size = |name: &str| {
-            let group = name.parse().ok().and_then(|id| self.groups.get(&id));
-            let series = name.parse().ok().and_then(|id| self.series.get(&id));
-            group.map(|group| group.size).or(series.map(|series| series.size))
-        };
-        for booked in groups_and_series {
-            let stored = size(&booked.id).map(usize::from);
-            if stored != Some(booked.bookings.len()) {
-                return Err(format!("{} was acknowledged and is not there whole", booked.id));
-            }
-        }
-        Ok(())
-    }
 }
 
 /// A series lists exactly its bookings, has made no date twice, and is looked at again while it has
@@ -98,7 +77,10 @@ fn check_intent(series: &Series, bookings: &[&Booking]) -> Result<(), String> {
     if BTreeSet::from_iter(on_rule.clone().map(|date| date.date)).len() != on_rule.count() {
         return Err(format!("{name} has made a date twice"));
     }
-    if intent.has_undecided_days() != intent.next_roll.is_some() {
+
+    // An interrupted series has told its people, and goes on once its obstacle is gone.
+    let is_interrupted = intent.interruption.is_some() && intent.next_roll.is_none();
+    if intent.has_undecided_days() != intent.next_roll.is_some() && !is_interrupted {
         return Err(format!("{name} has undecided dates or a next roll, but not both"));
     }
     Ok(())

@@ -1,26 +1,26 @@
 //! Audits images.
 //!
-//! One that a hall shows is whole, any other has a timer that deletes it, and no chunk outlives its
+//! One that is shown is whole, any other has a timer that deletes it, and no chunk outlives its
 //! image.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use mesto_booking::model::{ImageId, ImageRecord};
 
-use super::timers::Timers;
+use super::stored::Timers;
 
 pub(super) const IMAGE: u8 = 0x8e;
 pub(super) const IMAGE_CHUNK: u8 = 0x8f;
 /// The kind of the timers, as their keys say.
-pub(super) const IMAGE_EXPIRES: u8 = 24;
+pub(crate) const IMAGE_EXPIRES: u8 = 24;
 
 #[derive(Default)]
-pub(super) struct Images {
+pub(crate) struct Images {
     /// By the number in their keys.
     pub(super) records: BTreeMap<u64, ImageRecord>,
     /// The total length of each image's chunks.
     pub(super) stored_bytes: BTreeMap<u64, usize>,
-    /// The pictures of halls. No client uploads a logo.
+    /// The logo, and the pictures of halls and rooms.
     pub(super) shown: Vec<ImageId>,
 }
 
@@ -32,7 +32,7 @@ impl Images {
         }
         let is_stored = |id: &&ImageId| self.records.values().any(|it| it.info.id == **id);
         if let Some(id) = self.shown.iter().find(|id| !is_stored(id)) {
-            return Err(format!("a hall shows {id:?}, which is not there"));
+            return Err(format!("{id:?} is shown, and is not there"));
         }
         let mut wanted = BTreeSet::new();
         for (id, record) in &self.records {

@@ -6,11 +6,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use mesto_booking::model::{
-    Booking, ChainHash, Event, EventKind, Exception, LedgerHead, LedgerRecord,
-};
-use mesto_booking::values::{BookingId, DeskId, MINUTE_MS, Since};
-use mesto_booking::{Actor, Instant, Interval};
+use mesto_booking::model::{Booking, ChainHash, Event, EventKind, LedgerHead, LedgerRecord};
+use mesto_booking::values::{BookingId, DeskId};
+use mesto_booking::{Actor, Interval};
 
 /// The ledger's records in key order, and its stored head, which says where it ends.
 #[derive(Default)]
@@ -34,7 +32,6 @@ struct Replayed {
 impl Ledger {
     pub(crate) fn check(&self, bookings: &BTreeMap<BookingId, Booking>) -> Result<(), String> {
         self.check_chain()?;
-        self.check_used_time_stays()?;
         let told = self.follow()?;
         for (id, held) in &told.held {
             let booking = bookings.get(id).filter(|booking| booking.is_active());
@@ -77,56 +74,6 @@ impl Ledger {
             return Err("the ledger does not end where its head says".to_owned());
         }
         Ok(())
-    }
-
-    /// A change of a running booking leaves no gap: the time before its new start is booked at the
-    /// old desk by the next record.
-    fn check_used_time_stays(&self) -> Result<(), String> {
-        for (at, LedgerRecord { event, .. }) in self.records.iter().enumerate() {
-            let EventKind::Moved { booking, from_desk, from, to_desk, to } = event.kind else {
-                continue;
-            };
-            if from.starts() > event.at {
-                continue;
-            }
-            let next = self.records.get(at + 1).map(|next| &next.event.kind);
-
-            // A correction by staff says so, and stays in the past.
-            let corrected = EventKind::Exception { booking, what: Exception::Amended(Since) };
-            if next == Some(&corrected) && from.ends().max(to.ends()) <= event.at {
-                continue;
-            }
-
-            // The whole running slot moves. If a booking was ended at the new desk within that slot,
-            // the record begins at that end, and not with the slot. All slots here are an hour long.
-            let moved_from = if to_desk != from_desk && self.was_ended_at(to_desk, to.starts(), at)
-            {
-                to.ends().minus_ms(to.length_ms().next_multiple_of(60 * MINUTE_MS))
-            } else {
-                to.starts()
-            };
-
-            let is_kept = Interval::new(from.starts(), moved_from).ok().is_none_or(|used| {
-                matches!(next, Some(EventKind::Booked { desk, interval, .. }) if (*desk, *interval) == (from_desk, used))
-            });
-
-            // A booking that is ended at once keeps its time up to the running minute.
-            let reaches_now = to.starts() <= event.at && event.at.ms_since(to.ends()) < MINUTE_MS;
-            if !is_kept || !reaches_now {
-                return Err(format!("at {} {booking} lost time that was used", event.index));
-            }
-        }
-        Ok(())
-    }
-
-    /// Whether one of the first `records` cut a booking of this desk short at `end`.
-    fn was_ended_at(&self, desk: DeskId, end: Instant, records: usize) -> bool {
-        self.records[..records].iter().any(|record| match record.event.kind {
-            EventKind::Moved { to_desk, from, to, .. } => {
-                to_desk == desk && to.ends() == end && end < from.ends()
-            }
-            _ => false,
-        })
     }
 
     fn follow(&self) -> Result<Replayed, String> {

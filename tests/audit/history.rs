@@ -41,7 +41,7 @@ pub(super) fn check(
 
 /// Checks that, once a space is rechecked, exactly its upcoming bookings at desks out of service
 /// are marked so.
-pub(super) fn check_marks(
+pub(crate) fn check_marks(
     store: &MemoryStore,
     bookings: &BTreeMap<BookingId, Booking>,
     now: Instant,

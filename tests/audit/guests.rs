@@ -2,8 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use mesto_booking::model::{Booking, BookingInfo, DEFAULT_GUEST_RETENTION_DAYS};
+use mesto_booking::Instant;
+use mesto_booking::model::{AccountEvent, Booking, BookingInfo, EventKind, LedgerRecord};
 use mesto_booking::values::{BookingId, DAY_MS};
+
+use super::stored::Stored;
 
 pub(crate) const BOOKING_INFO: u8 = 0x78;
 pub(crate) const GUEST_OF_HOST: u8 = 0x79;
@@ -20,13 +23,25 @@ pub(crate) struct Guests {
 }
 
 impl Guests {
-    pub(crate) fn check(&self, bookings: &BTreeMap<BookingId, Booking>) -> Result<(), String> {
+    pub(crate) fn check(&self, stored: &Stored, now: Instant) -> Result<(), String> {
+        let bookings = &stored.bookings;
         let active =
             bookings.values().filter(|it| it.is_guest() && !it.has_no_host() && it.is_active());
         let row = |it: &Booking| [it.user.number(), it.interval.ends().as_ms(), it.id.number()];
         if active.map(row).collect::<BTreeSet<_>>() != self.of_hosts {
             return Err("the hosts' lists are not what the bookings say".to_owned());
         }
+
+        // A shorter time of retention reaches the guests within a day, as the manual says.
+        let is_new_setting = |record: &&LedgerRecord| {
+            matches!(record.event.kind, EventKind::Identity(AccountEvent::SettingsChanged { .. }))
+        };
+        let changed = stored.ledger.records.iter().rfind(is_new_setting);
+        let reached_at = changed.map_or(Instant::EPOCH, |record| record.event.at.plus_ms(DAY_MS));
+        // After an outage, a booking that has just changed is erased by the next entry.
+        let reached_at = reached_at.max(now.plus_ms(1));
+        let kept_ms = u64::from(stored.settings.guest_retention_days()) * DAY_MS;
+
         let mut timers = BTreeSet::new();
         for (id, info) in &self.infos {
             let booking = bookings.get(id).filter(|it| it.info.is_some());
@@ -34,9 +49,8 @@ impl Guests {
             let Some(guest) = &info.guest else {
                 continue;
             };
-            let kept_ms = u64::from(DEFAULT_GUEST_RETENTION_DAYS) * DAY_MS;
             let over = booking.cancelled_at.unwrap_or(booking.interval.ends());
-            if !booking.is_guest() || guest.timer_due > over.plus_ms(kept_ms) {
+            if !booking.is_guest() || guest.timer_due > over.plus_ms(kept_ms).max(reached_at) {
                 return Err(format!("the guest of {id} is kept for too long"));
             }
             timers.insert([guest.timer_due.as_ms(), id.number()]);

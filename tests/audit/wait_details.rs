@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 use mesto_booking::model::Person;
 use mesto_booking::values::{UserId, WaitId, codec};
 
-use super::Stored;
+use super::stored::Stored;
 
 /// The kinds of keys, as their first byte says.
 pub(super) const TEXT: u8 = 0x31;
@@ -19,7 +19,7 @@ pub(super) const OF_ADDRESS: u8 = 0x34;
 type Row = (WaitId, u16, Option<UserId>);
 
 #[derive(Default)]
-pub(super) struct WaitDetails {
+pub(crate) struct WaitDetails {
     with_text: BTreeSet<WaitId>,
     with_attendees: BTreeSet<WaitId>,
     listed: BTreeSet<Row>,

@@ -4,7 +4,7 @@
 
 use mesto_booking::model::Booking;
 
-use super::waitlist::Waits;
+use super::stored::Waits;
 
 pub(super) fn check<'a>(
     layout: &Waits,

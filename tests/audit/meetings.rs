@@ -3,15 +3,13 @@
 //! A request is decided once and before its start, and the indexes and timers agree with the
 //! records.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
-use mesto_booking::model::{
-    Approval, Attendee, Booking, Device, EventKind, LedgerRecord, Role, Visitor,
-};
+use mesto_booking::Instant;
+use mesto_booking::model::{Approval, Attendee, Booking, Device, Role, Visitor};
 use mesto_booking::values::{BookingId, DAY_MS, UserId, codec};
-use mesto_booking::{Actor, Instant};
 
-use super::Stored;
+use super::stored::Stored;
 
 /// The kinds of keys, as their first byte says.
 pub(super) const PENDING: u8 = 0xc0;
@@ -30,16 +28,16 @@ const DEVICE_BY_SECRET: u8 = 0xcc;
 pub(super) const OUTSIDER: u8 = 0xcd;
 
 /// The kinds of timers, as their keys say.
-pub(super) const INDEX_STAFF: u8 = 49;
+pub(crate) const INDEX_STAFF: u8 = 49;
 const ATTENDEES_EXPIRE: u8 = 50;
 const VISITOR_EXPIRES: u8 = 51;
 const SERIES_EXPIRES: u8 = 53;
 const MOVE_EXPIRES: u8 = 54;
-pub(super) const TIMERS: [u8; 5] =
+pub(crate) const TIMERS: [u8; 5] =
     [INDEX_STAFF, ATTENDEES_EXPIRE, VISITOR_EXPIRES, SERIES_EXPIRES, MOVE_EXPIRES];
 
 #[derive(Default)]
-pub(super) struct Meetings {
+pub(crate) struct Meetings {
     attendees: Vec<(BookingId, Attendee)>,
     visitors: Vec<Visitor>,
     devices: Vec<Device>,
@@ -157,36 +155,7 @@ impl Meetings {
     }
 }
 
-/// Replays the approvals in the ledger. No simulated booking moves from a desk that needs approval
-/// to one that does not.
 fn check_approvals(stored: &Stored, now: Instant) -> Result<(), String> {
-    let mut replayed = BTreeMap::<BookingId, Approval>::new();
-    for LedgerRecord { event, .. } in &stored.ledger.records {
-        let Some(id) = event.kind.booking() else {
-            continue;
-        };
-        let old = replayed.get(&id).copied();
-        let new = match (&event.kind, old.is_some_and(Approval::is_pending)) {
-            (EventKind::ApprovalRequested { .. }, false) if old.is_none() => Approval::Pending,
-            (EventKind::ApprovalRequested { .. }, false) => Approval::PendingAgain,
-            (EventKind::Approved { .. }, true) => Approval::Approved,
-            (EventKind::Declined { .. }, true) if event.actor == Actor::System => Approval::Expired,
-            (EventKind::Declined { .. }, true) => Approval::Declined,
-            // A change that was not approved has returned.
-            (EventKind::Moved { .. }, false)
-                if matches!(old, Some(Approval::Declined | Approval::Expired)) =>
-            {
-                Approval::Approved
-            }
-            (EventKind::Cancelled { .. }, true) => Approval::Withdrawn,
-            (EventKind::Approved { .. } | EventKind::Declined { .. }, false)
-            | (EventKind::CheckedIn { .. }, true) => {
-                return Err(format!("{event:?} happened to a booking that was {old:?}"));
-            }
-            _ => continue,
-        };
-        replayed.insert(id, new);
-    }
     for (id, booking) in &stored.bookings {
         let starts = booking.interval.starts();
         let is_possible = match booking.approval.get() {
@@ -206,9 +175,8 @@ fn check_approvals(stored: &Stored, now: Instant) -> Result<(), String> {
         if booking.as_approved().is_some_and(is_in_the_way) {
             return Err(format!("the approved time of {booking:?} is given twice"));
         }
-        let told = replayed.get(id).copied();
-        if !is_possible || told != booking.approval.get() {
-            return Err(format!("the ledger says {told:?} at {now:?} of {booking:?}"));
+        if !is_possible {
+            return Err(format!("at {now:?} the approval is impossible in {booking:?}"));
         }
     }
     Ok(())
