@@ -4,7 +4,7 @@ use serde_json::json;
 
 use crate::api::{
     club::{Club, days, email, succeeded, with_overage},
-    fixture::{OPERATOR, get, other},
+    fixture::{OPERATOR, get, other, patch},
 };
 
 /// Anna has the plan FLEX, at 100.
@@ -146,4 +146,19 @@ async fn a_price_that_a_closed_month_lacks_is_read_in_that_months_currency() {
 
     succeeded(club.try_price("LUNCH", json!({"amount": "12.50", "from": "2026-03"})).await);
     assert_eq!(club.invoices("03").await, ["anna LUNCH 1 12.50"]);
+}
+
+#[tokio::test]
+async fn a_booking_that_changes_only_its_room_costs_what_that_room_does() {
+    let club = Club::with_price_list(&["anna"]).await;
+    let boardroom = club.add_boardroom().await;
+    club.set_desk(&boardroom, json!({"charge_percent": null})).await;
+    let booking = club.book("anna", &club.room, "03-10", (9, 11)).await;
+    assert_eq!(club.totals("2026-03").await["anna"], 4_000);
+
+    for (room, cents) in [(&boardroom, 10_000), (&club.room, 4_000)] {
+        let change = patch(&format!("/api/v1/bookings/{booking}")).json(&json!({"desk": room}));
+        succeeded(club.call("anna", change).await);
+        assert_eq!(club.totals("2026-03").await["anna"], cents);
+    }
 }

@@ -664,10 +664,12 @@ fn a_desk_refuses_more_rolling_series_than_are_compared() {
 
 // Commands that would put a timetable out of order.
 
-#[test]
-fn a_no_show_from_before_its_start_cannot_be_cancelled_or_moved() {
+/// Anna checks in, moves her booking to a later hour, and staff undo the check-in. Its former
+/// window then closes.
+fn undo_check_in_after_a_move(format: u32) -> (Office, BookingId) {
     let check_in = Some(CheckIn { opens_minutes_before: 15, release_minutes_after: 15 });
     let mut office = Office::with_rules(Rules { check_in, ..Rules::default() });
+    office.world.format = format;
     let anna = Actor::Member(office.anna);
     let booking = office.world.book(office.anna, office.desks[0], hours(9, 12));
 
@@ -677,6 +679,19 @@ fn a_no_show_from_before_its_start_cannot_be_cancelled_or_moved() {
     office.move_to(booking, hours(10, 12)).unwrap();
     office.world.must(Actor::Operator, Command::UndoCheckIn { since: Since, booking });
     office.pass_minutes(30);
+    (office, booking)
+}
+
+#[test]
+fn a_booking_is_not_released_before_its_start() {
+    let (office, booking) = undo_check_in_after_a_move(13);
+    assert!(office.booking(booking).is_active());
+}
+
+#[test]
+fn a_no_show_from_before_its_start_cannot_be_cancelled_or_moved() {
+    let (mut office, booking) = undo_check_in_after_a_move(12);
+    let anna = Actor::Member(office.anna);
     assert!(office.booking(booking).released_at.is_some());
 
     let cancelled = office.world.submit(anna, commands::cancel(booking)).result;
