@@ -356,3 +356,28 @@ fn check_version(expected: Option<u32>, current: u32) -> Result<(), Refusal> {
 fn check_unknown(is_known: bool) -> Result<(), Refusal> {
     if is_known { Err(Refusal::BadCommand) } else { Ok(()) }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::model::EventKind;
+    use crate::store::MemoryStore;
+    use crate::values::format::NEWEST;
+
+    #[test]
+    fn work_with_more_events_than_an_entry_can_number_is_refused_and_stores_nothing() {
+        let mut store = MemoryStore::new();
+        let stamp = Stamp { index: 1, now: Instant::EPOCH, format: NEWEST };
+        let mut applier = Applier::new(&mut store, stamp, LedgerHead::default());
+
+        let result = applier.within_one_entry(|applier| {
+            for _ in 0..70_000 {
+                applier.record(None, EventKind::SpaceChanged);
+                applier.ordinal();
+            }
+            Ok(Outcome::Done)
+        });
+        assert_eq!(result, Err(Limited::Changes.refusal(30_000, NEWEST)));
+        assert_eq!(store, MemoryStore::new());
+    }
+}

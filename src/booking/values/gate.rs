@@ -411,3 +411,5 @@ pub const RAISES_LIMITS: Gate = Gate(13);
 pub const FINISHES_LONG_WORK: Gate = Gate(13);
 /// Whether a booking is charged anew when only its desk changes.
 pub const SETTLES_CHANGED_DESKS: Gate = Gate(13);
+/// Whether a booking that has moved keeps its desk until its start, if its check-in is undone.
+pub const RELEASES_ONLY_AFTER_START: Gate = Gate(13);

@@ -126,8 +126,8 @@ impl Applier<'_> {
     }
 }
 
-/// Refuses a no-show, which has no desk left to give up. Its start may still be ahead: a booking
-/// that is checked in keeps its window when it moves, and the cluster's time can be set back.
+/// Refuses a no-show, which has no desk left to give up. Its start may still be ahead: formats
+/// before 13 can release a booking early, and the cluster's time can be set back.
 pub(in crate::apply) fn check_not_released(booking: &Booking) -> Result<(), Refusal> {
     if booking.released_at.is_some() { Err(Refusal::AlreadyStarted) } else { Ok(()) }
 }

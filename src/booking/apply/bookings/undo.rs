@@ -33,7 +33,12 @@ impl Applier<'_> {
         }
 
         // If the window has closed, the member has no chance to check in again, and keeps the desk.
-        booking.check_in = booking.check_in.filter(|window| window.ends() > self.now());
+        // The same holds for a window from before a move, which would close before the start.
+        let mut too_early = self.now();
+        if self.is_enabled(gate::RELEASES_ONLY_AFTER_START) {
+            too_early = too_early.max(booking.interval.starts());
+        }
+        booking.check_in = booking.check_in.filter(|window| window.ends() > too_early);
         self.commit(&mut booking);
         self.record(booking.space, EventKind::CheckInUndone { booking: id });
         Ok(Outcome::Booking(booking))

@@ -55,7 +55,9 @@ impl Applier<'_> {
             let weight = (booking.charge_percent, booking.is_at_own_desk);
             (booking.kind(), booking.paid_for(), booking.local, booking.is_active(), weight)
         };
-        if place(old) == place(new) {
+        // A room may have a price of its own.
+        let has_new_desk = old.desk != new.desk && self.is_enabled(gate::SETTLES_CHANGED_DESKS);
+        if place(old) == place(new) && !has_new_desk {
             return;
         }
 
