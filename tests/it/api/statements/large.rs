@@ -195,3 +195,28 @@ async fn the_total_of_the_largest_charges_is_their_sum() {
     let invoices = club.read("invoices?month=2026-03").await;
     assert_eq!(invoices["items"][0]["total"], format!("{accepted}0000000000000.00"));
 }
+
+#[tokio::test]
+async fn many_passes_do_not_make_a_free_room_cost_a_day() {
+    let club = Club::with_price_list(&["anna"]).await;
+    let day = json!({"unit": "days", "amount": 1, "kinds": ["desk", "room"], "overage": true, "code": "ROOM"});
+    club.plan("anna", &[day]).await;
+    club.set_desk(&club.room, json!({"charge_percent": 0})).await;
+
+    // With a pass of room hours, even an expired one, the room's weight counts.
+    let expired =
+        json!({"unit": "hours", "amount": 1, "kinds": ["room"], "expires_on": "2026-03-03"});
+    club.pass("anna", expired).await;
+    club.go_to("04-03", 9).await;
+    for date in ["04-10", "04-11", "04-12"] {
+        club.book("anna", &club.room, date, (9, 10)).await;
+    }
+    assert_eq!(club.totals("2026-04").await, BTreeMap::new());
+
+    for _ in 0..32 {
+        club.pass("anna", json!({"unit": "days", "amount": 1, "kinds": ["parking"]})).await;
+    }
+    let another = club.book("anna", &club.room, "04-15", (9, 10)).await;
+    club.cancel("anna", &another).await;
+    assert_eq!(club.totals("2026-04").await, BTreeMap::new());
+}
