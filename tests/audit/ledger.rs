@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use mesto_booking::model::{Booking, ChainHash, Event, EventKind, LedgerHead, LedgerRecord};
 use mesto_booking::values::{BookingId, DeskId};
-use mesto_booking::{Actor, Interval};
+use mesto_booking::{Actor, Instant, Interval};
 
 /// The ledger's records in key order, and its stored head, which says where it ends.
 #[derive(Default)]
@@ -26,6 +26,10 @@ struct Replayed {
     /// The index of the last entry in which somebody used a device. Its events have no user either,
     /// but are no timer's.
     device_used_at: Option<u64>,
+    /// The bookings that were released as no-shows, and not taken back.
+    released: BTreeSet<BookingId>,
+    /// The last entry in which a latecomer took a booking back, and the start of the rest.
+    taken_back: Option<(u64, Instant)>,
     imported: usize,
 }
 
@@ -82,14 +86,24 @@ impl Ledger {
             told.check_left_alone(&record.event)?;
             match record.event.kind {
                 EventKind::Booked { booking, desk, interval } => {
+                    let index = record.event.index;
                     told.ever.insert(booking);
-                    told.held.insert(booking, (desk, interval));
+                    if told.released.remove(&booking) {
+                        told.taken_back = Some((index, interval.starts()));
+                    }
+                    if !told.was_missed(index, interval) {
+                        told.held.insert(booking, (desk, interval));
+                    }
                 }
                 EventKind::Moved { booking, to_desk, to, .. } if told.ever.contains(&booking) => {
                     told.held.insert(booking, (to_desk, to));
                 }
-                EventKind::Cancelled { booking, .. } | EventKind::NoShow { booking, .. } => {
+                EventKind::Cancelled { booking, .. } => {
                     told.held.remove(&booking);
+                }
+                EventKind::NoShow { booking, .. } => {
+                    told.held.remove(&booking);
+                    told.released.insert(booking);
                 }
                 EventKind::Imported { bookings } => told.imported += bookings as usize,
                 _ => {}
@@ -100,6 +114,13 @@ impl Ledger {
 }
 
 impl Replayed {
+    /// Whether a new booking is the time that a latecomer missed. That stays a no-show, so it must
+    /// hold no desk.
+    fn was_missed(&self, index: u64, interval: Interval) -> bool {
+        self.taken_back
+            .is_some_and(|(at, rest_starts)| at == index && interval.ends() <= rest_starts)
+    }
+
     /// Checks that no timer ends a booking whose user has checked in.
     fn check_left_alone(&mut self, event: &Event) -> Result<(), String> {
         match event.kind {

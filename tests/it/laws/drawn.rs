@@ -5,7 +5,7 @@
 
 #[path = "../../audit/mod.rs"]
 #[expect(dead_code, reason = "the simulator's own audits use the rest")]
-mod audit;
+mod any_state;
 
 use std::panic::AssertUnwindSafe;
 use std::sync::Arc;
@@ -18,7 +18,7 @@ use mesto_booking::{Instant, MemoryStore, Order, Stamp, StoreMut};
 use mesto_service::shared::{Limits, Replica};
 use mesto_testing::generator::{Answer, Generator, Request, Server};
 
-use self::audit::stored::Stored;
+use self::any_state::stored::Stored;
 use super::coverage::{Coverage, RecordingReplica};
 use crate::api::fixture::{Fixture, OPERATOR, other};
 use crate::rng::Rng;
@@ -26,11 +26,54 @@ use crate::rng::Rng;
 /// The steps of one life. It is short, so that the history of a violation can be read.
 const LIFE_STEPS: usize = 80;
 
-const MOST_LIVES: usize = 100;
+const MOST_LIVES: usize = 400;
 
-/// The beginnings of the names of the commands that no drawn request causes. The simulator's clients
-/// and leaders send them all.
-const NOT_DRAWN: &[&str] = &[];
+/// The beginnings of the names of the commands that no drawn request causes. The simulator applies
+/// them all, and makes the same audits.
+const NOT_DRAWN: &[&str] = &[
+    // They need another party, or a file.
+    "Access ConfirmSecondFactor",
+    "Access RemoveSecondFactor",
+    "Access ResetPassword",
+    "Access SetUpSecondFactor",
+    "Access VerifyEmail",
+    "ChangeConfig",
+    "Import Bookings",
+    "Mail",
+    "Meeting ActForCustomer",
+    "Meeting AtDevice",
+    "Meeting CheckInRequest",
+    "Meeting ConfirmRequest",
+    "Meeting PairDevice",
+    "Meeting UseInvitation",
+    "Meeting WithdrawRequest",
+    "Membership AcceptTeamInvitation",
+    "PutAcmeRecord",
+    "PutInvitationToken",
+    "Rotate",
+    "Sso",
+    "Webhook Advance",
+    "Webhook ReplayOne",
+    // Only pages send them.
+    "CheckInLate",
+    "Membership UndoTerms",
+    "Membership WithdrawEnd",
+    "Statement ChangeBilling",
+    "UndoBlocks",
+    "UndoBookingAsStaff",
+    "UndoCheckIn",
+    "UndoMove",
+    // They follow an upgrade, new rules of a time zone, or an obstacle of a series that goes.
+    "IndexHistory",
+    "Series Retry",
+    "ShiftBookings",
+    "Statement BeginPricing",
+    "Statement RecordSales",
+    // Newer commands have replaced them.
+    "CheckInAtDesk",
+    "SetRole",
+    "SetUserDisabled",
+];
 
 struct Node(Fixture);
 
@@ -79,26 +122,29 @@ impl Node {
         *self.0.replica.applied().borrow()
     }
 
+    /// Lets time pass, and does the work of the leader.
     async fn pass(&self, time_ms: u64) {
         self.0.clock.advance_ms(time_ms);
         self.0.service.fire_due_timers().await;
+        self.0.service.resolve_waitlists().await;
+        while self.0.service.roll_series().await {}
+    }
+}
+
+/// Fires the timers that are due, and audits the state. Returns it, or its first violation.
+pub(super) async fn audit(app: &Fixture) -> Result<MemoryStore, String> {
+    app.service.fire_due_timers().await;
+    let mut store = MemoryStore::new();
+    for (key, value) in app.look(|all| all.scan(&[], &[], Order::Ascending, usize::MAX)) {
+        store.put(&key, value);
     }
 
-    /// Returns the state, or its first violation.
-    async fn audit(&self) -> Result<MemoryStore, String> {
-        self.pass(0).await;
-        let mut store = MemoryStore::new();
-        for (key, value) in self.0.look(|all| all.scan(&[], &[], Order::Ascending, usize::MAX)) {
-            store.put(&key, value);
-        }
-
-        let now = Instant::from_ms(self.0.service.now_ms());
-        let stamp = Stamp { index: self.index(), now, format: NEWEST };
-        let stored = Stored::read(&store)?;
-        stored.check(stamp)?;
-        stored.check_at_rest(&store, stamp)?;
-        Ok(store)
-    }
+    let now = Instant::from_ms(app.service.now_ms());
+    let stamp = Stamp { index: *app.replica.applied().borrow(), now, format: NEWEST };
+    let stored = Stored::read(&store)?;
+    stored.check(stamp)?;
+    stored.check_at_rest(&store, stamp)?;
+    Ok(store)
 }
 
 fn seed() -> u64 {
@@ -125,7 +171,7 @@ async fn live(mut node: Node, generator: &mut Generator, rng: &mut Rng) -> Resul
             && node.index() > before
         {
             history.push(format!("{} {request}", node.now()));
-            node.audit().await.map_err(|what| format!("{what}\n{}", history.join("\n")))?;
+            audit(&node.0).await.map_err(|what| format!("{what}\n{}", history.join("\n")))?;
         }
     }
     Ok(())
@@ -190,7 +236,7 @@ async fn years_of_the_longest_texts_and_the_most_changes_stop_no_node() {
             node.pass(DAY_MS).await;
         }
 
-        let store = node.audit().await.expect("the audits pass");
+        let store = audit(&node.0).await.expect("the audits pass");
         largest_value = store.iter().map(|(_, value)| value.len()).fold(largest_value, usize::max);
     }
     assert!(largest_value > 7 * 1024, "the largest value has only {largest_value} bytes");

@@ -72,6 +72,7 @@ enum Law {
     Rights,
     Webhooks,
     Copies,
+    Audits,
     /// No call ends in a server error.
     NoServerError,
 }
@@ -98,6 +99,11 @@ impl Law {
         }
         Err(Violation { law: self, kind: kind.into(), detail: format!("{detail:?}") })
     }
+}
+
+async fn audit(world: &World) -> Checked {
+    let violation = drawn::audit(&world.app).await.err();
+    Law::Audits.require(violation.is_none(), "an audit fails", violation)
 }
 
 #[derive(Debug, Clone)]
@@ -139,6 +145,7 @@ impl Scenario {
                 charges::recount(&mut world),
                 meetings::check_approvals(&mut world),
                 copies::follow(&mut world).await,
+                audit(&world).await,
             ];
             for violation in results.into_iter().filter_map(Result::err) {
                 let kind = violation.kind.clone();

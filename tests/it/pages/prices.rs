@@ -176,6 +176,20 @@ async fn staff_add_an_extra_from_a_members_page_and_undo_it() {
 }
 
 #[tokio::test]
+async fn each_of_120_extras_can_be_removed_on_the_page() {
+    let (club, _) = with_overage_day().await;
+    club.price("LUNCH", "8").await;
+    let sale = json!({"code": "LUNCH", "quantity": 1, "user": email("anna")});
+    for _ in 0..120 {
+        succeeded(club.admin_post("sales", &sale).await);
+    }
+
+    let mut root = admin(&club.app).await;
+    let page = root.open(&format!("/admin/extras?user={}", email("anna"))).await;
+    assert_eq!(page.forms("/admin/extras/delete").len(), 120);
+}
+
+#[tokio::test]
 async fn a_correction_names_its_booking() {
     let club = Club::new(&["anna"]).await;
     club.plan("anna", &[with_overage(days(0, "desk"))]).await;

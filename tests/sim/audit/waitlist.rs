@@ -39,7 +39,8 @@ struct Waiting {
     user: UserId,
     interval: Interval,
     desk: Option<DeskId>,
-    /// The schedule has changed since.
+    /// The space has changed since, which may have closed this time. Nobody expects a place at a
+    /// time that cannot be booked, and the ledger does not have the new hours.
     outdated: bool,
 }
 

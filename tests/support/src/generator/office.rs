@@ -1,6 +1,7 @@
 //! The office that drawn requests begin with: places, prices, a plan, a company and members.
 
 use jiff::Timestamp;
+use jiff::tz::TimeZone;
 use serde_json::{Value, json};
 
 use super::memory::Record;
@@ -57,6 +58,10 @@ impl Generator {
             self.memory.members.push(email);
         }
         self.memory.owner = self.memory.members.pop().expect("the owner is the last");
+
+        let today = TimeZone::UTC.to_datetime(server.now()).date().to_string();
+        let monthly = json!({"code": "DESK", "team": team, "from": today});
+        self.set_up(server, "POST", "/sales", monthly).await;
 
         let assignment = json!({"assigned_to": format!("boris{number}@example.com")});
         self.change_place(server, "Own", assignment).await;
