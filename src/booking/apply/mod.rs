@@ -56,7 +56,7 @@ pub use preview::{Preview, preview, read_after};
 pub use reset_time::reset_time;
 
 use crate::model::{
-    Actor, Command, Envelope, LedgerHead, Limited, Outcome, ProposerCalendar, Refusal, Reply, User,
+    Actor, Command, Envelope, LedgerHead, Limited, ProposerCalendar, Refusal, Reply, User,
 };
 use crate::rules::authorization::{self, Authority};
 use crate::rules::memberships::settlement::SettlementCause;
@@ -73,7 +73,8 @@ const SWEEP_EVERY_ENTRIES: u64 = 8;
 /// number that can be added between passes, so that sweeping catches up.
 const SWEPT_REPLIES: usize = 32;
 /// The most events, and the most ids, of an entry up to the end of its command. The counters have 16
-/// bits, and the waitlist and the emails come later. Earlier formats fail only where they overflow.
+/// bits, and the waitlist and the emails come later. Earlier formats are refused only where their
+/// builds would have damaged the ledger.
 const MAX_EVENTS_OF_COMMAND: Limit = Limit::raised(u16::MAX as usize - 1, 30_000);
 
 /// Applies one log entry: a command's bytes in, a reply's bytes out.
@@ -104,6 +105,9 @@ pub fn apply(store: &mut dyn StoreMut, stamp: Stamp, command: &[u8]) -> Vec<u8> 
             draw: None,
         },
     };
+
+    // Each handler bounds its work, so that no event or id gets the number of another.
+    debug_assert!(applier.next_event.max(applier.next_ordinal) < u16::MAX);
 
     if applier.head != head {
         keys::HEAD.put(applier.store, &applier.head);
@@ -275,17 +279,17 @@ impl<'a> Applier<'a> {
 
     /// As [`Self::atomically`], for work whose size only the stored data limits. It is refused if it
     /// takes more events or ids than an entry can spare.
-    fn within_one_entry(
+    fn within_one_entry<T>(
         &mut self,
-        work: impl FnOnce(&mut Applier<'_>) -> Result<Outcome, Refusal>,
-    ) -> Result<Outcome, Refusal> {
+        work: impl FnOnce(&mut Applier<'_>) -> Result<T, Refusal>,
+    ) -> Result<T, Refusal> {
         let max = MAX_EVENTS_OF_COMMAND.at(self.stamp.format);
         self.atomically(|applier| {
-            let outcome = work(applier)?;
+            let value = work(applier)?;
             if usize::from(applier.next_event.max(applier.next_ordinal)) > max {
                 return Err(applier.full(Limited::Changes, max));
             }
-            Ok(outcome)
+            Ok(value)
         })
     }
 
@@ -360,7 +364,7 @@ fn check_unknown(is_known: bool) -> Result<(), Refusal> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::model::EventKind;
+    use crate::model::{EventKind, Outcome};
     use crate::store::MemoryStore;
     use crate::values::format::NEWEST;
 

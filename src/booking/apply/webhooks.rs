@@ -234,7 +234,11 @@ impl Applier<'_> {
         let first_page = keys::ledger::from(self.store, first, PAGE_RECORDS);
         let pages = std::iter::successors(Some(first_page), |page| {
             let last = &page.last()?.event;
-            Some(keys::ledger::from(self.store, (last.index, last.ordinal + 1), PAGE_RECORDS))
+            Some(keys::ledger::from(
+                self.store,
+                (last.index, last.ordinal.saturating_add(1)),
+                PAGE_RECORDS,
+            ))
         });
 
         for record in pages.flatten().take(MAX_RECORDS.at(self.stamp.format)) {

@@ -44,11 +44,13 @@ impl Applier<'_> {
 
         match change.intent.as_deref() {
             Some(wanted) => {
-                self.atomically(|applier| applier.change_intent(&mut series, change, wanted))?;
+                self.within_one_entry(|applier| {
+                    applier.change_intent(&mut series, change, wanted)
+                })?;
             }
             // The proposer has not seen the upgrade yet.
             None if series.intent.is_some() => return Err(self.stale_schedule(series.space)),
-            None => self.atomically(|applier| applier.edit_series(&mut series, change))?,
+            None => self.within_one_entry(|applier| applier.edit_series(&mut series, change))?,
         }
         Ok(self.series_outcome(series))
     }

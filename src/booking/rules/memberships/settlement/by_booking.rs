@@ -85,21 +85,17 @@ fn parts_to_charge(
     bookings: Vec<CountedBooking>,
     occasion: Occasion<'_>,
 ) -> Vec<Part> {
-    let PriceBook { store, month, .. } = *prices;
-    let format = occasion.stamp.format;
     let mut guests = GuestNumbers::default();
     let mut all = BTreeMap::<_, Part>::new();
 
-    for mut charged in parts(bookings, month, format) {
+    for mut charged in parts(bookings, prices.month, occasion.stamp.format) {
         let person = guests.person(&charged);
         let ChargedPart { booking, date, .. } = charged;
         let has_allowances = !booking.is_guest || terms.charges_guests_on(date);
         let has_limit = has_allowances && terms.limits(booking.kind, date);
 
         // A weight is for hours, so a free room still uses a day where nothing else could pay.
-        if charged.is_free()
-            && has_limit
-            && !has_hours_for(store, (user, month), terms, booking.kind, format)
+        if charged.is_free() && has_limit && !has_hours_for(prices.store, user, terms, booking.kind)
         {
             charged.booking.charge_percent = Added(None);
         }

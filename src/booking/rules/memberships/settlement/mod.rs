@@ -235,7 +235,7 @@ fn days_of(
 
     // A weight is for hours, so a free room still uses a day where nothing else could pay.
     for part in parts.iter_mut().filter(|part| part.is_free()) {
-        if !has_hours_for(store, (user, month), terms, part.booking.kind, stamp.format) {
+        if !has_hours_for(store, user, terms, part.booking.kind) {
             part.booking.charge_percent = Added(None);
         }
     }
@@ -243,14 +243,9 @@ fn days_of(
 }
 
 /// Whether any of a member's allowances counts the hours of a kind.
-fn has_hours_for(
-    store: &dyn Store,
-    (user, month): (UserId, Month),
-    terms: &Terms,
-    kind: DeskKind,
-    format: u32,
-) -> bool {
-    let passes = passes::of_month(store, user, month, format);
+fn has_hours_for(store: &dyn Store, user: UserId, terms: &Terms, kind: DeskKind) -> bool {
+    // A pass that is no longer in use counts too, so that the price of a booking does not change.
+    let passes = keys::PASS.all_of(store, user);
     let of_passes = passes.iter().map(|pass| &pass.allowance);
     let of_plans = terms.plans().flat_map(|(_, allowances, _)| allowances);
     let of_teams = terms.teams().flat_map(|(_, allowances, _)| allowances);
