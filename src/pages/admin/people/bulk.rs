@@ -60,6 +60,7 @@ pub(super) fn bar(ctx: &PageContext, plans: &[MembershipPlan]) -> Html {
             details {
                 summary.grave { (locale.t("user-bar")) "…" }
                 (Field::checkbox("cancel_bookings", locale.t("people-cancel-bookings"), false)
+                    .hint(locale.t("people-cancel-is-final"))
                     .show(ctx, None))
                 button.small.danger name="status" value="disabled" {
                     (locale.t("people-suspend-selected"))

@@ -221,7 +221,9 @@ fn suspend_form(ctx: &PageContext, user: &User, upcoming: &[ListedBooking]) -> H
             (change_form(ctx, user, &html! {
                 input type="hidden" name="status" value="disabled";
                 @if cancellable > 0 {
-                    (Field::checkbox("cancel_bookings", cancel, false).show(ctx, None))
+                    (Field::checkbox("cancel_bookings", cancel, false)
+                        .hint(locale.t("people-cancel-is-final"))
+                        .show(ctx, None))
                 }
                 @if dates::are_offered(ctx) && user.membership_until().is_none() {
                     (Field::checkbox("end_membership", locale.t("person-suspend-end"), false)

@@ -39,8 +39,8 @@ use crate::shared::{
 const PATH: &str = "/admin/extras";
 /// The most extras on the card.
 const MAX_ON_CARD: usize = 3;
-/// The most extras on the page that were sold once.
-const MAX_LISTED: usize = 100;
+/// The extras that the page shows at once. The others are folded.
+const OPEN_ROWS: usize = 100;
 
 type Sent<'a> = Option<(&'a Form, &'a Problem)>;
 
@@ -190,7 +190,20 @@ async fn extras_page(staff_ctx: &StaffContext, buyer: &NamedBuyer, sent: Sent<'_
         (_, payer) => own_page(payer),
     };
     let listed = in_order(extras);
-    let hidden = listed.len().saturating_sub(MAX_LISTED);
+    let (open, folded) = listed.split_at(OPEN_ROWS.min(listed.len()));
+    let rows = |part: &[&(Extra, Option<Period>)]| {
+        html! {
+            ul.rows {
+                @for (extra, period) in part {
+                    li id=(extra.id) {
+                        (in_words(locale, extras, extra, *period))
+                        (actions(ctx, buyer, extras, extra, sent))
+                    }
+                }
+            }
+        }
+    };
+
     let main = html! {
         @if way_back::month_page(ctx).is_none() {
             a.to-list.user-text href=(back) { (icon("left")) (extras.name) }
@@ -208,15 +221,11 @@ async fn extras_page(staff_ctx: &StaffContext, buyer: &NamedBuyer, sent: Sent<'_
             (new_form(ctx, buyer, extras, sent.filter(|(form, _)| form.has("quantity"))))
             @if !listed.is_empty() {
                 section.card #sold {
-                    ul.rows {
-                        @for (extra, period) in listed.iter().take(MAX_LISTED) {
-                            li id=(extra.id) {
-                                (in_words(locale, extras, extra, *period))
-                                (actions(ctx, buyer, extras, extra, sent))
-                            }
-                        }
-                        @if hidden > 0 {
-                            li { (locale.t_with("review-and-more", &[("count", hidden.into())])) }
+                    (rows(open))
+                    @if !folded.is_empty() {
+                        details open[sent.is_some()] {
+                            summary { (locale.t_with("turnover-more", &[("count", folded.len().into())])) }
+                            (rows(folded))
                         }
                     }
                 }

@@ -25,6 +25,7 @@ people-suspended = { $count } gesperrt
 people-select-all = Alle auf dieser Seite auswählen
 people-selected = Ausgewählt
 people-cancel-bookings = Auch ihre anstehenden Buchungen stornieren
+people-cancel-is-final = „Rückgängig“ stellt diese Buchungen nicht wieder her.
 people-suspend-selected = Ausgewählte sperren
 people-plan-set = Tarif für { $count ->
         [one] { $count } Person

@@ -213,6 +213,8 @@ problem-full-why = { $kind ->
     [series_parts] Eine Serie kann bis zu { $max } Abschnitte mit eigener Zeit, eigenem Ort oder eigenen Angaben haben. Beginnen Sie eine neue Serie.
     [rolling_series] Eine Person kann bis zu { $max } fortlaufende Serien haben. Beenden Sie zuerst eine.
     [stacked_series] Eine Person kann am selben Ort zur selben Zeit bis zu { $max } fortlaufende Serien haben. Beenden Sie zuerst eine.
+    [passes] Ein Mitglied kann bis zu { $max } Pässe haben, die weder verbraucht noch abgelaufen sind. Entfernen Sie einige und vergeben Sie stattdessen einen größeren Pass.
+    [changed_bookings] Ein Schritt kann bis zu { $max } Buchungen stornieren oder ändern. Stornieren Sie zuerst einige davon.
    *[other] Das Maximum ist { $max }.
 }
 problem-idempotency-key-reused = Dieses Formular wurde bereits gesendet

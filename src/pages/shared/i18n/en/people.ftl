@@ -25,6 +25,7 @@ people-suspended = { $count } suspended
 people-select-all = Select everyone on this page
 people-selected = Selected
 people-cancel-bookings = Also cancel their upcoming bookings
+people-cancel-is-final = Undo does not bring these bookings back.
 people-suspend-selected = Suspend the selected
 people-plan-set = Plan changed to “{ $plan }” for { $count ->
         [one] { $count } person

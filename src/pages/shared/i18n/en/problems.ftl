@@ -216,6 +216,8 @@ problem-full-why = { $kind ->
     [series_parts] A series can have up to { $max } sections with their own time, place or details. Start a new series.
     [rolling_series] One person can have up to { $max } ongoing series. End one first.
     [stacked_series] One person can have up to { $max } ongoing series in the same place at the same time. End one first.
+    [passes] A member can have up to { $max } passes that are not used up or expired. Remove some, and give one larger pass instead.
+    [changed_bookings] One step can cancel or change up to { $max } bookings. Cancel some of them first.
    *[other] The maximum is { $max }.
 }
 problem-idempotency-key-reused = This form was already submitted

@@ -25,6 +25,7 @@ people-suspended = Suspendidos: { $count }
 people-select-all = Seleccionar a todos en esta página
 people-selected = Selección
 people-cancel-bookings = Cancelar también sus próximas reservas
+people-cancel-is-final = Deshacer no recupera estas reservas.
 people-suspend-selected = Suspender la selección
 people-plan-set = Plan cambiado a «{ $plan }» para { $count ->
         [one] { $count } persona

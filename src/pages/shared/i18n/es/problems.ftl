@@ -216,6 +216,8 @@ problem-full-why = { $kind ->
     [series_parts] Una serie puede tener hasta { $max } tramos con hora, lugar o detalles propios. Cree una serie nueva.
     [rolling_series] Una persona puede tener hasta { $max } series en curso. Finalice una primero.
     [stacked_series] Una persona puede tener hasta { $max } series en curso en el mismo lugar y a la misma hora. Finalice una primero.
+    [passes] Un miembro puede tener hasta { $max } bonos sin agotar ni caducar. Quite algunos y dé un bono más grande.
+    [changed_bookings] Un solo paso puede cancelar o cambiar hasta { $max } reservas. Cancele primero algunas.
    *[other] El máximo es { $max }.
 }
 problem-idempotency-key-reused = Este formulario ya se ha enviado

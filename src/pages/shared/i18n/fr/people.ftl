@@ -25,6 +25,7 @@ people-suspended = Suspendus : { $count }
 people-select-all = Tout sélectionner sur cette page
 people-selected = Sélection
 people-cancel-bookings = Annuler aussi leurs réservations à venir
+people-cancel-is-final = Ces réservations ne pourront pas être rétablies.
 people-suspend-selected = Suspendre la sélection
 people-plan-set = Formule changée en « { $plan } » pour { $count ->
         [one] { $count } personne

@@ -216,6 +216,8 @@ problem-full-why = { $kind ->
     [series_parts] Une série peut compter jusqu’à { $max } périodes ayant leur propre horaire, lieu ou contenu. Créez une nouvelle série.
     [rolling_series] Une personne peut avoir jusqu’à { $max } séries en cours. Terminez-en une d’abord.
     [stacked_series] Une personne peut avoir jusqu’à { $max } séries en cours au même endroit et à la même heure. Terminez-en une d’abord.
+    [passes] Un membre peut avoir jusqu’à { $max } pass ni épuisés ni expirés. Retirez-en quelques-uns et donnez un pass plus grand.
+    [changed_bookings] Une seule étape peut annuler ou modifier jusqu’à { $max } réservations. Annulez-en d’abord une partie.
    *[other] Le maximum est de { $max }.
 }
 problem-idempotency-key-reused = Ce formulaire a déjà été envoyé

@@ -25,6 +25,7 @@ people-suspended = Доступ закрыт: { $count }
 people-select-all = Выбрать всех на этой странице
 people-selected = Выбрано
 people-cancel-bookings = Также отменить их предстоящие брони
+people-cancel-is-final = Эти брони нельзя будет вернуть.
 people-suspend-selected = Закрыть доступ выбранным
 people-plan-set = Тариф изменён на «{ $plan }». Участников: { $count }.
 people-were-suspended = Доступ закрыт. Участников: { $count }.
