@@ -31,6 +31,9 @@ struct Replayed {
     /// The last entry in which a latecomer took a booking back, and the start of the rest.
     taken_back: Option<(u64, Instant)>,
     imported: usize,
+    /// The bookings that were given up without having been booked. They must be imported ones, and
+    /// an Undo can book them again.
+    given_up_imports: BTreeSet<BookingId>,
 }
 
 impl Ledger {
@@ -44,7 +47,9 @@ impl Ledger {
             }
         }
         let untold = |booking: &&Booking| !told.ever.contains(&booking.id);
-        let imported = bookings.values().filter(untold).count();
+        let is_imported =
+            |booking: &&Booking| untold(booking) || told.given_up_imports.contains(&booking.id);
+        let imported = bookings.values().filter(is_imported).count();
         if imported != told.imported {
             return Err(format!(
                 "the ledger is silent about {imported} bookings, and tells of {} that were brought in",
@@ -98,11 +103,9 @@ impl Ledger {
                 EventKind::Moved { booking, to_desk, to, .. } if told.ever.contains(&booking) => {
                     told.held.insert(booking, (to_desk, to));
                 }
-                EventKind::Cancelled { booking, .. } => {
-                    told.held.remove(&booking);
-                }
+                EventKind::Cancelled { booking, .. } => told.give_up(booking),
                 EventKind::NoShow { booking, .. } => {
-                    told.held.remove(&booking);
+                    told.give_up(booking);
                     told.released.insert(booking);
                 }
                 EventKind::Imported { bookings } => told.imported += bookings as usize,
@@ -114,6 +117,13 @@ impl Ledger {
 }
 
 impl Replayed {
+    fn give_up(&mut self, booking: BookingId) {
+        self.held.remove(&booking);
+        if !self.ever.contains(&booking) {
+            self.given_up_imports.insert(booking);
+        }
+    }
+
     /// Whether a new booking is the time that a latecomer missed. That stays a no-show, so it must
     /// hold no desk.
     fn was_missed(&self, index: u64, interval: Interval) -> bool {

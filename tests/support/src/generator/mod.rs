@@ -227,7 +227,7 @@ impl Generator {
 
             // Where the refusal offers a choice, another field takes the place of the ones sent.
             let wanted = if operation.fields.contains(&field) && !is_sent {
-                Some(&field).filter(|_| named.is_empty() || self.rng.one_in(2))
+                (named.is_empty() || self.rng.one_in(2)).then_some(&field)
             } else if field != target.field && fields.contains(&field) && self.rng.one_in(2) {
                 fields.remove(&field);
                 continue;
