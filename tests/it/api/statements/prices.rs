@@ -152,7 +152,7 @@ async fn a_price_that_a_closed_month_lacks_is_read_in_that_months_currency() {
 async fn a_booking_that_changes_only_its_room_costs_what_that_room_does() {
     let club = Club::with_price_list(&["anna"]).await;
     let boardroom = club.add_boardroom().await;
-    club.set_desk(&boardroom, json!({"charge_percent": null})).await;
+    club.set_desk(&boardroom, json!({"charge_percent": 100})).await;
     let booking = club.book("anna", &club.room, "03-10", (9, 11)).await;
     assert_eq!(club.totals("2026-03").await["anna"], 4_000);
 
