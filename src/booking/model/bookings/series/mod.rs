@@ -468,23 +468,32 @@ impl Intent {
     /// The dates that its rules give from a day on, until its end.
     pub fn dates_from(&self, day: LocalDate) -> impl Iterator<Item = LocalDate> {
         std::iter::successors(self.first_date_from(day), |date| {
-            self.first_date_from(date.plus_days(1)?)
+            let next = self.next_candidate(*date)?;
+            self.first_date_before(next, date.days_since_epoch() + 1 + MAX_WAIT_DAYS)
         })
     }
 
-    fn first_date_from(&self, mut day: LocalDate) -> Option<LocalDate> {
-        let last = day.plus_days(MAX_WAIT_DAYS - 1).map_or(self.until, |last| last.min(self.until));
-        while day <= last {
-            let template = &self.part_on(day).template;
-            if template.falls_on(day) {
+    fn first_date_from(&self, day: LocalDate) -> Option<LocalDate> {
+        self.first_date_before(day, day.days_since_epoch() + MAX_WAIT_DAYS)
+    }
+
+    /// The first date from `day` on. `end` is in days since the epoch.
+    fn first_date_before(&self, mut day: LocalDate, end: u32) -> Option<LocalDate> {
+        while day <= self.until && day.days_since_epoch() < end {
+            if self.part_on(day).template.falls_on(day) {
                 return Some(day);
             }
-
-            // Another part may begin before this one repeats.
-            let later_parts = self.parts.iter().map(|part| part.from).filter(|from| *from > day);
-            day = later_parts.chain(template.rule.next_candidate(template.first, day)).min()?;
+            day = self.next_candidate(day)?;
         }
         None
+    }
+
+    /// The next day after this one that may be a date. Another part may begin before this one
+    /// repeats.
+    fn next_candidate(&self, day: LocalDate) -> Option<LocalDate> {
+        let template = &self.part_on(day).template;
+        let later_parts = self.parts.iter().map(|part| part.from).filter(|from| *from > day);
+        later_parts.chain(template.rule.next_candidate(template.first, day)).min()
     }
 
     /// The dates that are still to be booked, in order.
@@ -597,6 +606,9 @@ mod tests {
             let mut tried = day.onwards().take(MAX_WAIT_DAYS as usize).filter(|day| *day <= until);
             let expected = tried.find(|day| intent.part_on(*day).template.falls_on(*day));
             prop_assert_eq!(intent.first_date_from(day), expected);
+
+            let second = expected.and_then(|date| intent.first_date_from(date.plus_days(1)?));
+            prop_assert_eq!(intent.dates_from(day).nth(1), second);
         }
     }
 }
