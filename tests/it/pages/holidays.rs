@@ -123,5 +123,8 @@ async fn past_holidays_make_room_for_new_ones() {
     assert_eq!(space["closures"][0]["date"], "2026-01-31");
     let space = club.change("spaces/berlin", ahead("2026-05-20")).await;
     assert_eq!(space["closures"][0]["date"], "2026-04-01");
-    assert_eq!(club.admin_patch("spaces/berlin", &ahead("2026-05-21")).await.status, 422);
+
+    // The 200th and the 201st day.
+    club.change("spaces/berlin", ahead("2026-10-17")).await;
+    assert_eq!(club.admin_patch("spaces/berlin", &ahead("2026-10-18")).await.status, 422);
 }

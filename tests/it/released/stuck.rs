@@ -7,7 +7,7 @@ use std::fs;
 use serde_json::Value;
 
 use super::data::{assert_sound, quiet_cluster, text, wait_for_reads};
-use super::three_nodes::Nodes;
+use super::three_nodes::{Nodes, lock_ports};
 use super::{FORMAT_12, json};
 use crate::cluster::processes::{Cluster, OPERATOR};
 
@@ -65,6 +65,7 @@ async fn the_three_nodes_start_and_their_backup_has_the_large_value() {
 
 #[tokio::test]
 async fn the_last_backup_is_restored_and_outlives_the_timer() {
+    let _lock = lock_ports().await;
     let mut cluster = quiet_cluster(FORMAT_12);
     let backup = FORMAT_12.read("stuck-backup.gz");
     fs::write(cluster.folder().join("backup"), backup).expect("the folder is writable");
@@ -75,6 +76,7 @@ async fn the_last_backup_is_restored_and_outlives_the_timer() {
 
 #[tokio::test]
 async fn the_archive_is_restored_and_outlives_the_timer() {
+    let _lock = lock_ports().await;
     let mut cluster = quiet_cluster(FORMAT_12);
     FORMAT_12.unpack("stuck-archive", cluster.folder());
 

@@ -43,7 +43,9 @@ impl Nodes {
     }
 }
 
-async fn lock_ports() -> TcpListener {
+/// A cluster that is restored from these nodes needs the lock too: it tells whoever answers at
+/// their addresses that it has replaced them.
+pub(super) async fn lock_ports() -> TcpListener {
     let mut deadline = Deadline::of(Duration::from_secs(600));
     loop {
         match TcpListener::bind(("127.0.0.1", LOCK_PORT)) {

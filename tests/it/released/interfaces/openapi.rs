@@ -167,6 +167,14 @@ fn released(release: Release) -> Value {
     {
         *items = json!({"type": "object"});
     }
+
+    // Up to 0.7.0, the document allowed a pass a longer name than any release has accepted.
+    let longest_name = "/components/schemas/NewPass/properties/name/maxLength";
+    if let Some(length) = document.pointer_mut(longest_name)
+        && *length == 100
+    {
+        *length = json!(60);
+    }
     document
 }
 
