@@ -18,10 +18,10 @@ start_nodes() {
   done
 }
 
-# start_cluster [MORE_TABLES]: node 1 leads.
+# start_cluster MORE_TABLES: node 1 leads.
 start_cluster() {
   local id
-  printf '[mail]\ntransport = "off"\n%s\n' "${1:-}" >"$MESTO_CONFIG"
+  printf '[mail]\ntransport = "off"\n%s\n' "$1" >"$MESTO_CONFIG"
   for id in 1 2 3; do
     printf '[[nodes]]\nid = %d\nhttp = "127.0.0.1:%d"\npeer = "127.0.0.1:%d"\ndata = "node-%d"\n' "$id" $((9610 + id)) $((9620 + id)) "$id"
   done >>"$MESTO_CONFIG"

@@ -211,7 +211,9 @@ impl Generator {
             body: Some(body).filter(|body| !body.is_null()),
         };
         let answer = server.send(&request).await;
-        assert!(answer.is_success() || answer.status == 409, "{request}: {}", answer.body);
+        // Drawn requests may have filled a list, or made a price a pass.
+        let is_outdated = answer.status == 409 || answer.body["errors"][0]["code"] == "is_a_pass";
+        assert!(answer.is_success() || is_outdated, "{request}: {}", answer.body);
 
         self.memory.learn(&answer.body, &Record::default());
         answer.body
