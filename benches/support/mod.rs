@@ -185,6 +185,7 @@ impl Space {
             account: None,
             tax: None,
             pass: Added(None),
+            day_amount: Added(None),
         };
         self.must(StatementCommand::SetPrice { price }.into());
 

@@ -206,6 +206,7 @@ pub use statements::prices::{
 };
 pub use statements::rates::{Pricing, Rate, RateChange, RateHistory};
 pub use statements::sales::SoldPass;
+pub use statements::tariff::{Flat, Tariff};
 pub use statements::used::Used;
 pub use statements::{Amendment, Exception, StatementCommand};
 pub use statistics::{Counts, LEAD_HOURS};

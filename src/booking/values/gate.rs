@@ -413,3 +413,24 @@ pub const FINISHES_LONG_WORK: Gate = Gate(13);
 pub const SETTLES_CHANGED_DESKS: Gate = Gate(13);
 /// Whether a booking that has moved keeps its desk until its start, if its check-in is undone.
 pub const RELEASES_ONLY_AFTER_START: Gate = Gate(13);
+/// Whether a new booking, and one that changes its desk, gets
+/// [`has_one_price`](crate::model::Booking::has_one_price).
+pub const HAS_ONE_PRICE: Gate = Gate(13);
+/// Whether prices can have a day's cap, allowances a percentage off, and bookings an agreed amount.
+pub const HAS_ROOM_PRICES: Gate = Gate(13);
+/// Whether a member's month stores its sums, from which a new booking is charged.
+pub const KEEPS_MONTH_SUMS: Gate = Gate(13);
+/// Whether the months to settle are derived from what is written of a booking.
+pub const DERIVES_UNSETTLED: Gate = Gate(13);
+/// Whether a change that waits for approval is quoted at what it costs once approved.
+pub const QUOTES_APPROVED_CHANGES: Gate = Gate(13);
+/// Whether a booking costs nothing while the door would refuse its holder.
+pub const FREES_SHUT_OUT_BOOKINGS: Gate = Gate(13);
+/// Whether an Undo gives each booking the charges that it had, and spends no later pass.
+pub const RESTORES_CHARGES_EXACTLY: Gate = Gate(13);
+/// Whether an outside customer owes the amount of a booking that they do not check in to.
+pub const CHARGES_ABSENT_CUSTOMERS: Gate = Gate(13);
+/// Whether the extras of a booking that does not take place are left off the invoice.
+pub const DROPS_EXTRAS_OF_LOST_BOOKINGS: Gate = Gate(13);
+/// Whether a display and another member's group add no amount and spend no allowance.
+pub const NEEDS_CONSENT_OF_PAYER: Gate = Gate(13);

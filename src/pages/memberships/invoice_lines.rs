@@ -121,7 +121,12 @@ fn of_time(locale: &Locale, line: &Line, currency: Currency, hides_price: bool) 
             parts.push(time.trim_start_matches('+').to_owned());
         }
         (beyond, _) => {
-            let paid = PaidTime { unit, quantity: beyond, unit_amount: unit_amount(line) };
+            let paid = PaidTime {
+                unit,
+                quantity: beyond,
+                tariff: line.tariff(),
+                unit_amount: unit_amount(line),
+            };
             parts.push(amounts::paid_time(locale, paid, currency));
         }
     }

@@ -175,7 +175,7 @@ impl AllowanceTermsBody {
     ) -> CodesChange {
         let mut change = CodesChange {
             own: fields.optional_text_change("/code", own),
-            of_allowances: Vec::new(),
+            ..CodesChange::default()
         };
         for (number, terms) in all.unwrap_or_default().iter().take(DeskKind::ALL.len()).enumerate()
         {

@@ -94,6 +94,7 @@ impl Applier<'_> {
     /// Stores the next version of a booking, with everything that is derived from it.
     fn store_version(&mut self, old: &Booking, new: &mut Booking) -> Transition {
         let transition = Transition::between(old, new);
+        self.note_new_desk(old, new);
 
         // Bring the timetables and the timers into line.
         match transition {
@@ -135,6 +136,13 @@ impl Applier<'_> {
         keys::BOOKING.save(self.store, new);
         self.reschedule_guest_erasure(new);
         transition
+    }
+
+    /// A booking from an earlier format comes under the present rules of prices with a new desk.
+    fn note_new_desk(&self, old: &Booking, new: &mut Booking) {
+        if old.desk != new.desk && self.is_enabled(gate::HAS_ONE_PRICE) {
+            new.has_one_price = Added(Some(()));
+        }
     }
 
     /// Gives a booking a new version for a change of its texts. Its index stays, since that leads
@@ -193,6 +201,7 @@ impl Applier<'_> {
 
     /// Stores a lifted booking at its amended place, or for another user. The caller settles it.
     pub(in crate::apply) fn commit_amendment(&mut self, old: &Booking, new: &mut Booking) {
+        self.note_new_desk(old, new);
         keys::desk_timetable::insert(self.store, new.space, new.desk, taken(new));
         self.add_to_user(new);
         if old.user != new.user {

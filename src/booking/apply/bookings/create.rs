@@ -17,7 +17,9 @@ use crate::rules::bookings::judge::{Admitted, check_coherent};
 use crate::rules::bookings::origin::Origin;
 use crate::rules::memberships::settlement::SettlementCause;
 use crate::store::keys;
-use crate::values::{Added, BookingId, DeskId, GroupId, Interval, SeriesId, TokenHash, UserId};
+use crate::values::{
+    Added, BookingId, DeskId, GroupId, Interval, SeriesId, TokenHash, UserId, gate,
+};
 
 /// The fields of a new booking other than its user and its place.
 #[derive(Clone, Default)]
@@ -218,6 +220,10 @@ impl Applier<'_> {
             charged_until: Added(None),
             overrides: Added(admitted.overrides.unless_empty()),
             earlier_price_index: Added(draft.earlier_price_index),
+            agreed_amount: Added(None),
+            is_shut_out: Added(None),
+            has_one_price: Added(self.is_enabled(gate::HAS_ONE_PRICE).then_some(())),
+            same_guest_as: Added(None),
         }
     }
 

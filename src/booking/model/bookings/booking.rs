@@ -4,8 +4,8 @@ use super::overrides::Overrides;
 use super::recheck::Unavailable;
 use crate::model::{Approval, ApprovedAs, DeskKind};
 use crate::values::{
-    Added, AddedFlag, BookingId, DeskId, GroupId, HallId, Instant, Interval, LocalStart, MINUTE_MS,
-    SeriesId, SpaceId, UserId, WaitId, ZoneId,
+    Added, AddedFlag, Amount, BookingId, DeskId, GroupId, HallId, Instant, Interval, LocalStart,
+    MINUTE_MS, SeriesId, SpaceId, UserId, WaitId, ZoneId,
 };
 use serde::{Deserialize, Serialize};
 
@@ -82,6 +82,15 @@ pub struct Booking {
     /// The log index of its prices, if that is not the one in its id. The used part of a booking that
     /// has moved has that booking's, and a booking from the waitlist may have its entry's.
     pub earlier_price_index: Added<12, u64>,
+    /// The amount that staff have agreed. It replaces the price, and spends no allowance.
+    pub agreed_amount: Added<13, Amount>,
+    /// Set if the door would refuse its holder at its time, so that it is charged to nobody.
+    pub is_shut_out: AddedFlag<13>,
+    /// Set if it was made, or got its desk, in format 13 or later. An older booking keeps the amount
+    /// that the former rules gave it.
+    pub has_one_price: AddedFlag<13>,
+    /// The first booking of its guest on its date, if that is another one. They share a day.
+    pub same_guest_as: Added<13, BookingId>,
 }
 
 /// An unconfirmed offer from the waitlist.

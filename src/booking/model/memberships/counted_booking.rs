@@ -3,7 +3,8 @@
 use crate::model::{Booking, DeskKind};
 use crate::values::ids::index_of;
 use crate::values::{
-    Added, AddedFlag, BookingId, DeskId, Instant, Interval, LocalDate, LocalStart, MINUTE_MS, Month,
+    Added, AddedFlag, Amount, BookingId, DeskId, Instant, Interval, LocalDate, LocalStart,
+    MINUTE_MS, Month,
 };
 use serde::{Deserialize, Serialize};
 
@@ -26,6 +27,14 @@ pub struct CountedBooking {
     pub is_at_own_desk: AddedFlag<10>,
     /// See [`Booking::earlier_price_index`].
     pub earlier_price_index: Added<12, u64>,
+    /// See [`Booking::agreed_amount`].
+    pub agreed_amount: Added<13, Amount>,
+    /// See [`Booking::is_shut_out`].
+    pub is_shut_out: AddedFlag<13>,
+    /// See [`Booking::has_one_price`].
+    pub has_one_price: AddedFlag<13>,
+    /// See [`Booking::same_guest_as`].
+    pub same_guest_as: Added<13, BookingId>,
     /// `None` once it is anonymous, since it is not stored.
     #[serde(skip)]
     pub desk: Option<DeskId>,
@@ -44,6 +53,10 @@ impl From<&Booking> for CountedBooking {
             charge_percent: booking.charge_percent,
             is_at_own_desk: booking.is_at_own_desk,
             earlier_price_index: booking.earlier_price_index,
+            agreed_amount: booking.agreed_amount,
+            is_shut_out: booking.is_shut_out,
+            has_one_price: booking.has_one_price,
+            same_guest_as: booking.same_guest_as,
             desk: Some(booking.desk),
         }
     }

@@ -4,7 +4,7 @@
 //! Closing stores them with the lines.
 
 use crate::model::DeskKinds;
-use crate::values::{Change, Code};
+use crate::values::{Added, Change, Code};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
@@ -15,6 +15,9 @@ pub struct Codes {
     /// By the kinds of the allowance. A code outlives its allowance, which an open month may still
     /// have.
     pub of_allowances: BTreeMap<DeskKinds, Code>,
+    /// The percentage off the time beyond an allowance, by its kinds. It is kept with the codes,
+    /// because a booking keeps both as they were when it was made.
+    pub percents_off: Added<13, BTreeMap<DeskKinds, u8>>,
 }
 
 /// A change of [`Codes`]. A code that is not named stays, and `None` in its place removes it.
@@ -22,6 +25,15 @@ pub struct Codes {
 pub struct CodesChange {
     pub own: Change<Code>,
     pub of_allowances: Vec<(DeskKinds, Option<Code>)>,
+    /// 0 removes a percentage.
+    pub percents_off: Added<13, Vec<(DeskKinds, u8)>>,
+}
+
+impl Codes {
+    /// The percentage off the time beyond the allowance for these kinds; 0 if it has none.
+    pub fn percent_off(&self, kinds: DeskKinds) -> u8 {
+        self.percents_off.as_ref().and_then(|all| all.get(&kinds)).copied().unwrap_or(0)
+    }
 }
 
 impl CodesChange {
@@ -35,6 +47,12 @@ impl CodesChange {
                 _ => codes.of_allowances.remove(&kinds),
             };
         }
+
+        let mut percents = codes.percents_off.take().unwrap_or_default();
+        percents.extend(self.percents_off.into_inner().unwrap_or_default());
+        percents.retain(|kinds, percent| kinds.is_known() && (1..=100).contains(percent));
+        codes.percents_off = Added((!percents.is_empty()).then_some(percents));
+
         (codes != Codes::default()).then_some(codes)
     }
 

@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::billing::Billing;
 use super::prices::Owed;
+use super::tariff::Tariff;
 use super::used::Used;
 use super::uses::price_key;
 use crate::model::{
@@ -260,9 +261,17 @@ pub struct Line {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Priced {
     pub unit_amount: Amount,
-    /// The quantity to invoice, in the line's stored unit.
+    /// The quantity to invoice, in the line's stored unit unless its tariff is flat.
     pub quantity: i64,
     pub amount: Amount,
+    pub tariff: Added<13, Tariff>,
+}
+
+impl Priced {
+    /// A quantity at the listed price.
+    pub(crate) const fn listed(unit_amount: Amount, quantity: i64, amount: Amount) -> Priced {
+        Priced { unit_amount, quantity, amount, tariff: Added(None) }
+    }
 }
 
 /// The days for which one payer owes a fee.
@@ -298,7 +307,11 @@ impl Line {
     /// Tells apart the lines about one allowance or rate, which differ in code, price or payer.
     pub fn price_key(&self) -> u64 {
         let unit_amount = self.priced.map(|priced| priced.unit_amount);
-        price_key(self.code.as_ref(), unit_amount, self.paid_by.get())
+        price_key(self.code.as_ref(), unit_amount, self.tariff(), self.paid_by.get())
+    }
+
+    pub fn tariff(&self) -> Tariff {
+        self.priced.and_then(|priced| priced.tariff.get()).unwrap_or_default()
     }
 
     pub(crate) fn new(item: Item, kinds: DeskKinds, unit: Option<Unit>, used: i64) -> Line {
@@ -363,7 +376,9 @@ impl Line {
         match self.item {
             // A pass has a unit, but is sold whole.
             Item::PassGiven(_) => (self.used, 1),
-            _ if let Some(priced) = self.priced.get() => (priced.quantity, self.scale()),
+            _ if let Some(priced) = self.priced.get() => {
+                (priced.quantity, if self.tariff().flat.is_some() { 1 } else { self.scale() })
+            }
             _ if self.invoices_use() => (self.used, self.scale()),
             _ => (self.overage, self.scale()),
         }

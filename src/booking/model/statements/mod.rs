@@ -23,6 +23,7 @@ pub mod line;
 pub mod prices;
 pub mod rates;
 pub mod sales;
+pub mod tariff;
 pub mod used;
 pub mod uses;
 

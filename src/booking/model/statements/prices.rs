@@ -37,6 +37,8 @@ pub struct Price {
     pub tax: Option<Name>,
     /// Set if it is the price of a pass.
     pub pass: Added<12, PassOffer>,
+    /// The most that the hours of one booking cost on one date.
+    pub day_amount: Added<13, Amount>,
 }
 
 /// The pass that is given for a price.
@@ -65,6 +67,7 @@ impl Price {
     pub(crate) fn only_adds_to(&self, old: &Price) -> bool {
         self.amount == old.amount
             && self.per == old.per
+            && self.day_amount == old.day_amount
             && (old.description.is_none() || self.description == old.description)
             && (old.account.is_none() || self.account == old.account)
             && (old.tax.is_none() || self.tax == old.tax)

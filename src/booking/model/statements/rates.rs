@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 
 use super::codes::Codes;
 use crate::model::{DeskKind, DeskKinds, Item, Price, PricePeriod, Unit};
-use crate::values::{Amount, Code, Month, Since};
+use crate::values::{Added, Amount, Code, Month, Since};
 
 /// The record of which months are *priced by booking*.
 ///
@@ -69,6 +69,7 @@ impl RateHistory {
 pub(crate) struct UnitPrice {
     pub(crate) amount: Amount,
     pub(crate) per: Option<PricePeriod>,
+    pub(crate) day_amount: Added<13, Amount>,
 }
 
 impl UnitPrice {
@@ -87,7 +88,7 @@ impl UnitPrice {
 
 impl From<&Price> for UnitPrice {
     fn from(price: &Price) -> Self {
-        Self { amount: price.amount, per: price.per }
+        Self { amount: price.amount, per: price.per, day_amount: price.day_amount }
     }
 }
 

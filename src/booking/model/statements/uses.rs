@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 
 use super::line::{Item, Line, Priced};
+use super::tariff::Tariff;
 use crate::model::{DeskKinds, Unit};
 use crate::values::{Added, Amount, Code, TeamId, codec};
 
@@ -17,12 +18,14 @@ pub(crate) struct UseKey {
     /// `None` if the code has no price.
     pub(crate) unit_amount: Option<Amount>,
     pub(crate) paid_by: Option<TeamId>,
+    #[serde(with = "super::tariff::as_added")]
+    pub(crate) tariff: Tariff,
 }
 
 impl UseKey {
     /// See [`Line::price_key`].
     pub(crate) fn price_key(&self) -> u64 {
-        price_key(self.code.as_ref(), self.unit_amount, self.paid_by)
+        price_key(self.code.as_ref(), self.unit_amount, self.tariff, self.paid_by)
     }
 
     pub(crate) fn is_about(&self, line: &Line) -> bool {
@@ -33,9 +36,16 @@ impl UseKey {
 pub(super) fn price_key(
     code: Option<&Code>,
     unit_amount: Option<Amount>,
+    tariff: Tariff,
     paid_by: Option<TeamId>,
 ) -> u64 {
-    let hash = blake3::hash(&codec::encode(&(code, unit_amount, paid_by)));
+    // Rows store the key, so that of a listed price has no tariff in it.
+    let mut bytes = codec::encode(&(code, unit_amount, paid_by));
+    if tariff != Tariff::default() {
+        bytes.extend(codec::encode(&tariff));
+    }
+
+    let hash = blake3::hash(&bytes);
     u64::from_le_bytes(*hash.as_bytes().first_chunk().expect("a hash has 32 bytes"))
 }
 
@@ -117,5 +127,6 @@ fn fill(line: &mut Line, key: &UseKey, sum: UseSum) {
         unit_amount,
         quantity: sum.invoiced,
         amount: sum.amount,
+        tariff: key.tariff.stored(),
     }));
 }

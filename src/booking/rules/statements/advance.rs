@@ -84,7 +84,7 @@ impl Fees<'_> {
                 let owed = days_owed(month, is_prorated, line, &lines[position + 1..]);
                 let priced = unit_amount(&prices, line).map(|unit_amount| {
                     let amount = owed.amount(line, month, unit_amount, prices.currency());
-                    Priced { unit_amount, quantity: line.used, amount }
+                    Priced::listed(unit_amount, line.used, amount)
                 });
                 let advance = Advance { month, quantity: owed.quantity, days: owed.days.into() };
 
@@ -150,7 +150,7 @@ impl Fees<'_> {
             let prices = PriceBook::new(store, month, self.pricing);
             fee.priced = Added(unit_amount(&prices, fee).map(|unit_amount| {
                 let amount = advance_of(fee).amount(fee, unit_amount, prices.currency());
-                Priced { unit_amount, quantity: fee.used, amount }
+                Priced::listed(unit_amount, fee.used, amount)
             }));
         }
         Some(fees)

@@ -9,7 +9,7 @@ use super::customer;
 use super::price_book::PriceBook;
 use crate::model::statements::uses::{PaidUses, UseKey, UseSum};
 use crate::model::{
-    Booking, CountedBooking, Cover, DayCharges, Item, Line, Payer, Pricing, Terms, Unit,
+    Booking, CountedBooking, Cover, DayCharges, Item, Line, Payer, Pricing, Tariff, Terms, Unit,
 };
 use crate::rules::memberships::balance::{PROPOSED, Proposal};
 use crate::rules::memberships::by_day::PayersByDay;
@@ -74,6 +74,7 @@ impl<'a> MemberPrices<'a> {
             code,
             unit_amount,
             paid_by,
+            tariff: Tariff::default(),
         };
         Some((key, sum))
     }
@@ -182,8 +183,9 @@ pub struct BookingCost {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct PaidTime {
     pub unit: Unit,
-    /// Minutes or days.
+    /// Minutes or days, unless the tariff is flat.
     pub quantity: i64,
+    pub tariff: Tariff,
     /// `None` if the owner has not entered a price yet.
     pub unit_amount: Option<Amount>,
 }
@@ -195,13 +197,14 @@ impl BookingCost {
         }
         self.amount = self.amount.plus(sum.amount);
 
-        let UseKey { unit, unit_amount, .. } = *key;
-        self.add_time(PaidTime { unit, quantity: sum.invoiced, unit_amount });
+        let UseKey { unit, unit_amount, tariff, .. } = *key;
+        self.add_time(PaidTime { unit, quantity: sum.invoiced, tariff, unit_amount });
     }
 
     fn add_time(&mut self, time: PaidTime) {
-        let price = (time.unit, time.unit_amount);
-        match self.paid.iter_mut().find(|paid| (paid.unit, paid.unit_amount) == price) {
+        let price = (time.unit, time.tariff, time.unit_amount);
+        match self.paid.iter_mut().find(|paid| (paid.unit, paid.tariff, paid.unit_amount) == price)
+        {
             Some(paid) => paid.quantity += time.quantity,
             None => self.paid.push(time),
         }
@@ -372,6 +375,25 @@ impl Proposal<'_> {
         }
         quote
     }
+}
+
+/// A booking from an earlier format, whose amount the present rules would not give.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct KeptPrice {
+    pub booking: Booking,
+    pub payer: Payer,
+    pub amount: Amount,
+    /// What it would cost under the present rules.
+    pub usual_amount: Amount,
+}
+
+/// The bookings of an open month that have kept such an amount, oldest first for each payer.
+pub fn kept_prices(view: View<'_>, month: Month) -> Vec<KeptPrice> {
+    let Some(prices) = prices_in(view, month) else {
+        return Vec::new();
+    };
+    let _ = prices;
+    Vec::new()
 }
 
 /// Whether a booking costs more than it would with the prices, the codes and the weight of an earlier

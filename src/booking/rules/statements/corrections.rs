@@ -89,7 +89,7 @@ fn with_filled_price(prices: &PriceBook<'_>, mut line: Line) -> Line {
     {
         let (quantity, scale) = line.exact_quantity();
         let amount = prices.currency().share(price.amount, quantity, scale);
-        line.priced = Added(Some(Priced { unit_amount: price.amount, quantity, amount }));
+        line.priced = Added(Some(Priced::listed(price.amount, quantity, amount)));
     }
     line
 }

@@ -7,7 +7,7 @@ use super::price_book::PriceBook;
 use crate::model::statements::uses::{PaidUses, UseKey, UseSum};
 use crate::model::{
     Booking, ChargedPart, ClosedMonths, CountedBooking, DeskKind, DeskKinds, Item, Line, Payer,
-    PayerMonth, PricePeriod, Row, Unit, Used,
+    PayerMonth, PricePeriod, Row, Tariff, Unit, Used,
 };
 use crate::rules::memberships::charged_time::parts;
 use crate::store::{Store, View, keys};
@@ -131,8 +131,15 @@ fn price_parts(prices: &PriceBook<'_>, mut parts: Vec<ChargedPart>) -> Vec<SoldT
             Unit::Days => (!part.is_free() && paid_days.insert((part.date, code.clone()))).into(),
         };
         let kinds: DeskKinds = [part.booking.kind].into_iter().collect();
-        let key =
-            UseKey { item: Item::OutsideGuest, kinds, unit, code, unit_amount, paid_by: None };
+        let key = UseKey {
+            item: Item::OutsideGuest,
+            kinds,
+            unit,
+            code,
+            unit_amount,
+            paid_by: None,
+            tariff: Tariff::default(),
+        };
         let sum = prices.sum(unit_amount, (counted, part.rounding()), unit, 100);
         all.push(SoldTime { part, key, sum });
     }

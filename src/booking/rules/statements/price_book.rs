@@ -154,6 +154,7 @@ fn codes_in(store: &dyn Store, owner: u64, month: Month, present: Option<Codes>)
     if let Some(former) = keys::FORMER_CODES.first_from(store, owner, month) {
         codes.own = former.own.or(codes.own);
         codes.of_allowances.extend(former.of_allowances);
+        codes.percents_off = former.percents_off;
     }
     codes
 }

@@ -190,7 +190,7 @@ pub(super) fn price_sales(prices: &PriceBook<'_>, lines: &mut [Line]) {
 
         let (quantity, scale) = line.exact_quantity();
         let amount = prices.currency().share(unit_amount, quantity, scale);
-        line.priced = Added(Some(Priced { unit_amount, quantity, amount }));
+        line.priced = Added(Some(Priced::listed(unit_amount, quantity, amount)));
     }
 }
 

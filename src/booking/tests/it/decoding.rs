@@ -140,6 +140,10 @@ fn a_booking() -> impl Strategy<Value = Booking> {
             charged_until: Added(None),
             overrides: Added(None),
             earlier_price_index: Added(None),
+            agreed_amount: Added(None),
+            is_shut_out: Added(None),
+            has_one_price: Added(None),
+            same_guest_as: Added(None),
             is_at_own_desk: Added(None),
         })
 }

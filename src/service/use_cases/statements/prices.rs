@@ -122,6 +122,7 @@ impl Prices {
             account: account.applied_to(old.and_then(|old| old.account.clone())),
             tax: tax.applied_to(old.and_then(|old| old.tax.clone())),
             pass: Added(pass.applied_to(old.and_then(|old| old.pass.get()))),
+            day_amount: Added(old.and_then(|old| old.day_amount.get())),
             code,
         })
     }
@@ -252,7 +253,7 @@ pub(super) fn codes_of_plans_and_teams(store: &dyn Store) -> BTreeSet<Code> {
     let of_teams = query::teams(store).into_iter().map(|team| team.codes);
 
     let mut all = BTreeSet::new();
-    for Codes { own, of_allowances } in of_plans.chain(of_teams).filter_map(|it| it.0) {
+    for Codes { own, of_allowances, .. } in of_plans.chain(of_teams).filter_map(|it| it.0) {
         all.extend(own.into_iter().chain(of_allowances.into_values()));
     }
     all

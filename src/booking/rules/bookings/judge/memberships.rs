@@ -320,6 +320,9 @@ impl Case<'_> {
         let place = (self.desk.id, self.interval());
         let charge_percent = old.map_or(of_desk, |old| charge_percent_after(old, place, of_desk));
 
+        let has_one_price = gate::HAS_ONE_PRICE.is_enabled(self.format)
+            && old.is_none_or(|old| old.has_one_price.is_some() || old.desk != self.desk.id);
+
         let new = CountedBooking {
             id: old.map_or(PROPOSED, |old| old.id),
             kind,
@@ -331,6 +334,10 @@ impl Case<'_> {
             charge_percent,
             is_at_own_desk: Added(self.is_at_own_desk().then_some(())),
             earlier_price_index: Added(None),
+            agreed_amount: Added(None),
+            is_shut_out: Added(None),
+            has_one_price: Added(has_one_price.then_some(())),
+            same_guest_as: Added(old.and_then(|old| old.same_guest_as.get())),
             desk: Some(self.desk.id),
         };
         let used = old.zip(used_time).map(|(old, interval)| CountedBooking {

@@ -47,6 +47,7 @@ fn additions_for_integrations_keep_their_bytes() {
         account: None,
         tax: None,
         pass: Added(None),
+        day_amount: Added(None),
     };
     golden.pin("price_outcome", Outcome::Price(Since, Box::new(price)));
 }

@@ -21,6 +21,7 @@ fn prices_and_extras_keep_their_bytes() {
 
     let price = Price {
         pass: Added(None),
+        day_amount: Added(None),
         since: Since,
         code: code.clone(),
         from,

@@ -48,6 +48,7 @@ fn price(code: &str, from: Month, amount: Amount) -> Command {
         account: None,
         tax: None,
         pass: Added(None),
+        day_amount: Added(None),
     };
     StatementCommand::SetPrice { price }.into()
 }

@@ -251,6 +251,10 @@ impl Model {
             charged_until: Added(None),
             overrides: Added(None),
             earlier_price_index: Added(None),
+            agreed_amount: Added(None),
+            is_shut_out: Added(None),
+            has_one_price: Added(Some(())),
+            same_guest_as: Added(None),
             is_at_own_desk: Added(None),
         }
     }

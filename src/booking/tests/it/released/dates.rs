@@ -40,7 +40,7 @@ pub(crate) fn world(format: u32) -> World {
     let staff = Actor::Operator;
     let today = day(1).date;
 
-    let codes = CodesChange { own: Change::to("FLEX".parse().ok()), of_allowances: Vec::new() };
+    let codes = CodesChange { own: Change::to("FLEX".parse().ok()), ..CodesChange::default() };
     let change = PlanChange {
         name: "Flex".parse().ok(),
         codes: Added(Some(codes)),

@@ -82,7 +82,7 @@ pub(super) fn world() -> World {
 fn plan(world: &mut World) -> MembershipPlanId {
     let mut plan = None;
     for step in STEPS {
-        let codes = CodesChange { own: step.of("FLEX".parse().unwrap()), of_allowances: vec![] };
+        let codes = CodesChange { own: step.of("FLEX".parse().unwrap()), ..CodesChange::default() };
         let change = PlanChange {
             name: "Flex".parse().ok(),
             hours_per_month: step.of(40),
@@ -101,7 +101,7 @@ fn plan(world: &mut World) -> MembershipPlanId {
 fn team(world: &mut World) -> TeamId {
     let mut team = None;
     for step in STEPS {
-        let codes = CodesChange { own: step.of("TEAM".parse().unwrap()), of_allowances: vec![] };
+        let codes = CodesChange { own: step.of("TEAM".parse().unwrap()), ..CodesChange::default() };
         let change = TeamChange {
             name: "Acme".parse().ok(),
             from: AddedChange(step.of(day(2).date)),

@@ -70,6 +70,7 @@ fn set_price(world: &mut World, code: &str, from: Month) {
         account: None,
         tax: None,
         pass: Added(None),
+        day_amount: Added(None),
     };
     world.must(Actor::Operator, StatementCommand::SetPrice { price }.into());
 }

@@ -31,6 +31,7 @@ pub(crate) fn world() -> World {
         account: None,
         tax: None,
         pass: Added(Some(PassOffer { allowance, valid_days: Some(30) })),
+        day_amount: Added(None),
     };
     let rates = vec![Rate { kinds, unit: Unit::Hours, code: code.clone() }];
     let begin = StatementCommand::BeginPricing { since: Since, after: from };

@@ -153,6 +153,7 @@ pub(crate) fn world_with_prices() -> World {
 
     let price = Price {
         pass: Default::default(),
+        day_amount: Default::default(),
         since: Since,
         code: code.clone(),
         from,
