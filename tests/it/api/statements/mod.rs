@@ -25,6 +25,7 @@ mod leaving;
 mod lived_year;
 mod new_terms;
 mod numbers;
+mod one_price;
 mod past;
 mod pauses;
 pub(crate) mod price_list;
