@@ -27,6 +27,7 @@ mod released;
 mod removal;
 mod reset_time;
 mod retention;
+mod room_prices;
 mod rotation;
 mod rule_edges;
 mod scenario;

@@ -36,6 +36,7 @@ mod privacy_and_removal;
 mod rates;
 mod reviews;
 mod room_limits;
+mod room_prices;
 mod rooms;
 mod running;
 mod series;
