@@ -223,7 +223,7 @@ pub(crate) use meetings::recipients::{RecipientKind, Recipients};
 pub(crate) use memberships::charges::{Available, DayStanding, MonthAllowances};
 pub(crate) use memberships::dates::{CutOff, LostAssignment};
 pub(crate) use memberships::saved::{MAX_CHANGES, SavedAction, SavedChange, SavedDay};
-pub(crate) use memberships::settlement::{SettledMonth, Sums};
+pub(crate) use memberships::settlement::{MonthSummary, SettledMonth, Sums};
 pub(crate) use memberships::timeline::Vacated;
 pub(crate) use memberships::undo::{
     DefaultOfMonth, FormerTerms, Subject, SubjectTerms, UndoableEntry,

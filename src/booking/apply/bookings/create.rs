@@ -131,7 +131,9 @@ impl Applier<'_> {
             }
         }
 
-        let booking = self.new_booking(admitted, &draft);
+        let mut booking = self.new_booking(admitted, &draft);
+        let guest = draft.info.as_ref().and_then(|info| info.guest.as_ref());
+        booking.same_guest_as = Added(self.first_booking_of_guest(&booking, guest));
         let has_event = !policy.is_history;
         self.commit_new(&booking, has_event);
         self.note_if_pending(&booking);
@@ -232,10 +234,12 @@ impl Applier<'_> {
         if admitted.policy.is_history {
             // An import spends no pass, and its months are settled once, after all its rows.
             self.mark_unsettled(booking, SettlementCause::Other);
-        } else if admitted.is_charged || admitted.policy.exceeds_allowances {
+        } else if admitted.is_charged
+            || admitted.policy.exceeds_allowances
+            || booking.agreed_amount.is_some()
+        {
             // At once, so that the next booking of a group or series is judged by what is left.
-            self.mark_unsettled(booking, SettlementCause::Booked(self.stamp.index));
-            self.charge_marked();
+            self.charge_added(booking);
         }
     }
 }

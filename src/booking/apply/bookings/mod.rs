@@ -24,6 +24,7 @@ mod late_check_in;
 mod recheck;
 mod reminders;
 mod running;
+mod same_guest;
 pub(super) mod series;
 mod shift;
 mod undo;

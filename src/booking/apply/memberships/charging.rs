@@ -9,7 +9,7 @@ use crate::model::{
     UserStatus,
 };
 use crate::rules::memberships::settlement::{
-    Occasion, Settlement, SettlementCause, format_8, settle,
+    Occasion, Settlement, SettlementCause, added, format_8, settle,
 };
 use crate::rules::memberships::{anonymous, month};
 use crate::store::keys::pending_work::{AffectedUsers, PendingWork};
@@ -105,6 +105,25 @@ impl Applier<'_> {
         }
     }
 
+    /// Charges a new booking at once, if possible without reading the rest of its months.
+    pub(in crate::apply) fn charge_added(&mut self, booking: &Booking) {
+        if booking.is_anonymous() || !self.is_enabled(gate::HAS_ALLOWANCES) {
+            return self.charge_marked();
+        }
+
+        let cause = SettlementCause::Booked(self.stamp.index);
+        let counted = CountedBooking::from(booking);
+        let key = (booking.user, Month::of(booking.local.date));
+        let occasion = Occasion { stamp: self.stamp, cause, saved: &[] };
+        let is_alone = self.unsettled.is_empty();
+
+        if is_alone && let Some(settlement) = added::settle(self.store, key, occasion, &counted) {
+            return self.mark_changed_payers(key, &settlement);
+        }
+        self.mark_unsettled(booking, cause);
+        self.charge_marked();
+    }
+
     /// Settles a member's month, and notes whose statements that changes.
     pub(super) fn settle_month(
         &mut self,
@@ -114,7 +133,11 @@ impl Applier<'_> {
     ) -> Settlement {
         let occasion = Occasion { stamp: self.stamp, cause, saved };
         let settlement = settle(self.store, (user, month), occasion, &|_| {});
+        self.mark_changed_payers((user, month), &settlement);
+        settlement
+    }
 
+    fn mark_changed_payers(&mut self, (user, month): (UserId, Month), settlement: &Settlement) {
         for (allowance, ..) in settlement.changes() {
             self.mark_changed(Payer::Member(user), month);
             if let AllowanceSource::Team(team) = allowance.source {
@@ -129,7 +152,6 @@ impl Applier<'_> {
                 self.mark_changed(Payer::Team(team), month);
             }
         }
-        settlement
     }
 
     /// Notes that a user has new terms from a month on. Returns the number of months that this

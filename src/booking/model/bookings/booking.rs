@@ -89,7 +89,7 @@ pub struct Booking {
     /// Set if it was made, or got its desk, in format 13 or later. An older booking keeps the amount
     /// that the former rules gave it.
     pub has_one_price: AddedFlag<13>,
-    /// The first booking of its guest on its date, if that is another one. They share a day.
+    /// The first booking of its guest on its date, which may be itself. Those share a day.
     pub same_guest_as: Added<13, BookingId>,
 }
 

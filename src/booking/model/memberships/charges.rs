@@ -12,8 +12,8 @@ use super::allowance::{Allowance, DeskKinds, Unit};
 use super::terms::DaysOfMonth;
 use crate::model::DeskKind;
 use crate::values::{
-    Added, BookingId, Code, DAY_MINUTES, DeskId, LocalDate, MembershipPlanId, PassId, Since,
-    TeamId, ids,
+    Added, Amount, BookingId, Code, DAY_MINUTES, DeskId, LocalDate, MembershipPlanId, PassId,
+    Since, TeamId, ids,
 };
 
 /// A day with this many charges takes no further pass, in a month that is not priced by booking.
@@ -131,6 +131,7 @@ pub struct ChargedBooking {
     /// `None` once the booking is anonymous.
     pub(crate) desk: Option<DeskId>,
     /// Whether an older booking of this person and date has been charged the day that it uses.
+    /// With an agreed amount: whether that is charged on another date.
     pub(crate) shares_day: bool,
     /// See [`ChargedPart::rounding`](super::counted_booking::ChargedPart::rounding).
     pub(crate) rounding: u16,
@@ -140,6 +141,10 @@ pub struct ChargedBooking {
     pub(crate) weight: Option<u16>,
     /// The team whose allowance can cover its overage.
     pub(crate) team: Option<TeamId>,
+    /// The percentage off the price of `code`.
+    pub(crate) percent_off: Added<13, u8>,
+    /// See [`Booking::agreed_amount`](crate::model::Booking::agreed_amount).
+    pub(crate) agreed_amount: Added<13, Amount>,
 }
 
 impl DayCharges {

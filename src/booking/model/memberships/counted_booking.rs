@@ -35,6 +35,9 @@ pub struct CountedBooking {
     pub has_one_price: AddedFlag<13>,
     /// See [`Booking::same_guest_as`].
     pub same_guest_as: Added<13, BookingId>,
+    /// Whether it is charged for time in which its member can book again. It is not stored.
+    #[serde(skip)]
+    pub has_vacated_time: bool,
     /// `None` once it is anonymous, since it is not stored.
     #[serde(skip)]
     pub desk: Option<DeskId>,
@@ -57,6 +60,8 @@ impl From<&Booking> for CountedBooking {
             is_shut_out: booking.is_shut_out,
             has_one_price: booking.has_one_price,
             same_guest_as: booking.same_guest_as,
+            has_vacated_time: booking.released_at.is_some()
+                || booking.paid_for() != booking.interval,
             desk: Some(booking.desk),
         }
     }

@@ -1,7 +1,7 @@
 //! The records that the settlement of a member's month keeps, beside its charges.
 
 use super::charges::{DayCharges, Quantities, quantities};
-use super::terms::Terms;
+use super::terms::{DaysOfMonth, Terms};
 use crate::model::statements::uses::PaidUses;
 use crate::model::{DeskKind, Used};
 use crate::values::Added;
@@ -33,4 +33,21 @@ pub(crate) struct SettledMonth {
     /// Set by format 8 once one of its bookings is anonymous. That format cannot work the charges
     /// out again then.
     pub(crate) is_frozen: bool,
+    /// Set in a month that is priced by booking, until it is reduced to [`Sums`].
+    pub(crate) summary: Added<13, MonthSummary>,
+}
+
+/// What a new booking must know of the rest of its member's month.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct MonthSummary {
+    /// The sum of the month's records. It has no amounts, because a correction changes those.
+    pub(crate) charges: Quantities,
+    /// The number of records on each day of the month.
+    pub(crate) record_counts: [u16; 31],
+    /// The days on which a new booking may overlap time that is charged already.
+    pub(crate) vacated_days: DaysOfMonth,
+    /// Whether any booking lacks [`has_one_price`](crate::model::Booking::has_one_price).
+    pub(crate) has_older_bookings: bool,
+    /// The last log index at which the records changed, other than by those of a new booking.
+    pub(crate) rewritten_index: u64,
 }

@@ -5,7 +5,7 @@
 
 use super::charged_time::parts;
 use super::month;
-use super::settlement::by_booking::delete_record;
+use super::settlement::records::delete_record;
 use crate::model::{ChargedPart, CountedBooking, DayCharges, DeskKind, Sums, Unit, Used};
 use crate::rules::statements::amounts;
 use crate::rules::statements::price_book::PriceBook;
@@ -106,6 +106,12 @@ pub(crate) fn keep(
         keys::ANONYMOUS_BOOKING.delete_all_of(store, key);
         for record in keys::CHARGED_DAY.all_of(store, key) {
             delete_record(store, user, month, &record);
+        }
+
+        if let Some(mut settled) = keys::SETTLED_MONTH.get(store, key)
+            && settled.summary.take().is_some()
+        {
+            keys::SETTLED_MONTH.put(store, key, &settled);
         }
     }
 }

@@ -1,7 +1,7 @@
 //! Balances: how much of each allowance is used and left, and how a booking would change that.
 
 use super::passes;
-use super::settlement::{self, Occasion, Settlement, SettlementCause};
+use super::settlement::{self, Occasion, Settlement, SettlementCause, added};
 use crate::model::memberships::charges::quantities;
 use crate::model::{
     Allowance, AllowanceKey, AllowanceSource, Booking, CountedBooking, Cover, DayCharges, DeskKind,
@@ -55,6 +55,11 @@ pub fn charged_days(store: &dyn Store, user: UserId, month: Month) -> Vec<DayCha
 
 /// The sum of a member's charges in a month.
 pub fn charges(store: &dyn Store, user: UserId, month: Month) -> Quantities {
+    let settled = keys::SETTLED_MONTH.get(store, (month, user));
+    if let Some(summary) = settled.and_then(|settled| settled.summary.0) {
+        return summary.charges;
+    }
+
     let mut sums = keys::ANONYMOUS_SUMS.get(store, (month, user)).unwrap_or_default();
     sums.add_charges(&charged_days(store, user, month));
     sums.charges
@@ -193,6 +198,14 @@ impl Proposal<'_> {
             cause: SettlementCause::Booked(index),
             saved: &[],
         };
+
+        if let ([booking], None) = (self.added, self.replaced) {
+            let month = Month::of(booking.local.date);
+            if let Some(settlement) = added::settle(scratch, (self.user, month), occasion, booking)
+            {
+                return vec![(month, settlement)];
+            }
+        }
 
         let mut settled: Vec<(Month, Settlement)> = Vec::new();
         for month in self.replaced.iter().chain(self.added).flat_map(CountedBooking::months) {

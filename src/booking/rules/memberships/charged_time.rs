@@ -2,7 +2,9 @@
 
 use crate::model::{ChargedPart, CountedBooking, DayCharges, DeskKind, MinutesByKind};
 use crate::values::ids::index_of;
-use crate::values::{BookingId, Instant, Interval, LocalDate, MINUTE_MS, Month, Stamp, gate};
+use crate::values::{
+    Added, BookingId, Instant, Interval, LocalDate, MINUTE_MS, Month, Stamp, gate,
+};
 use std::collections::{BTreeMap, BTreeSet};
 
 impl CountedBooking {
@@ -42,7 +44,14 @@ impl CountedBooking {
 /// The charged parts of one member's bookings in a month, in order of booking's start. Waived time
 /// is left out.
 pub fn parts(mut bookings: Vec<CountedBooking>, month: Month, format: u32) -> Vec<ChargedPart> {
+    bookings.retain(|booking| booking.is_shut_out.is_none());
     bookings.sort_unstable_by_key(|booking| (booking.interval, booking.id));
+
+    // An agreed amount is owed whatever the place would cost.
+    for booking in bookings.iter_mut().filter(|booking| booking.agreed_amount.is_some()) {
+        booking.charge_percent = Added(None);
+        booking.is_at_own_desk = Added(None);
+    }
 
     let mut parts = Vec::with_capacity(bookings.len());
     let mut used_guests = BTreeSet::new();
@@ -165,25 +174,39 @@ pub(crate) fn wanted_days(
     days
 }
 
-/// For each date and kind, when the last guest with each number leaves.
+/// The guests of each date so far.
 #[derive(Default)]
-pub(crate) struct GuestNumbers(BTreeMap<(LocalDate, DeskKind), Vec<Instant>>);
+pub(crate) struct GuestNumbers(BTreeMap<LocalDate, Vec<NumberedGuest>>);
+
+struct NumberedGuest {
+    /// See [`Booking::same_guest_as`](crate::model::Booking::same_guest_as).
+    first_booking: Option<BookingId>,
+    /// When they leave their place of each kind.
+    leaves_at: [Instant; DeskKind::ALL.len()],
+}
 
 impl GuestNumbers {
-    /// The [person](DayCharges::person) of the next part. A guest gets the lowest number that is
-    /// free at their arrival, so that one who comes after another has left takes the same number.
+    /// The [person](DayCharges::person) of the next part, in order of start.
+    ///
+    /// A booking gets the number of the same guest's earlier one, unless they overlap. The people
+    /// of an outside customer are not told apart, and neither are guests from before format 13.
     pub(crate) fn person(&mut self, part: &ChargedPart) -> u16 {
         if !part.booking.is_guest {
             return 0;
         }
 
-        let stay = part.interval;
-        let leave_at = self.0.entry((part.date, part.booking.kind)).or_default();
-        let free = leave_at.iter().position(|end| *end <= stay.starts()).unwrap_or(leave_at.len());
-        match leave_at.get_mut(free) {
-            Some(end) => *end = stay.ends(),
-            None => leave_at.push(stay.ends()),
-        }
-        u16::try_from(free + 1).unwrap_or(u16::MAX)
+        let first_booking = part.booking.same_guest_as.get();
+        let kind = part.booking.kind as usize;
+        let guests = self.0.entry(part.date).or_default();
+        let returning = guests.iter().position(|guest| {
+            guest.first_booking == first_booking && guest.leaves_at[kind] <= part.interval.starts()
+        });
+
+        let position = returning.unwrap_or_else(|| {
+            guests.push(NumberedGuest { first_booking, leaves_at: [Instant::EPOCH; _] });
+            guests.len() - 1
+        });
+        guests[position].leaves_at[kind] = part.interval.ends();
+        u16::try_from(position + 1).unwrap_or(u16::MAX)
     }
 }

@@ -6,17 +6,20 @@ use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::customer;
+pub use super::kept::{KeptPrice, kept_prices};
 use super::price_book::PriceBook;
+use super::time_price::{Agreed, TimePrice, TimeToPrice};
 use crate::model::statements::uses::{PaidUses, UseKey, UseSum};
 use crate::model::{
     Booking, CountedBooking, Cover, DayCharges, Item, Line, Payer, Pricing, Tariff, Terms, Unit,
 };
 use crate::rules::memberships::balance::{PROPOSED, Proposal};
 use crate::rules::memberships::by_day::PayersByDay;
+use crate::rules::memberships::settlement::added::has_only_grown;
 use crate::rules::memberships::settlement::{self, overage};
 use crate::store::scratch_store::ScratchStore;
-use crate::store::{Store, View, keys};
-use crate::values::{Added, Amount, Currency, Month, Since, TeamId, UserId};
+use crate::store::{Order, Store, View, keys};
+use crate::values::{Added, Amount, BookingId, Currency, LocalDate, Month, Since, TeamId, UserId};
 
 /// Prices the records of one member's month.
 pub(crate) struct MemberPrices<'a> {
@@ -51,13 +54,20 @@ impl<'a> MemberPrices<'a> {
             overage::code_of(store, month, terms, allowance)
         });
         let index = booking.map_or(u64::MAX, |booking| booking.price_index);
-        let unit_amount = code.as_ref().and_then(|code| self.prices.unit_amount(code, index));
+        let price = code.as_ref().and_then(|code| self.prices.price(code, index));
 
         let is_overage = |((_, cover), _): &((_, Cover), u32)| *cover != Cover::Included;
-        let counted = record.quantities().find(is_overage).map_or(0, |(_, count)| count.into());
-        let weight = booking.and_then(|booking| booking.weight).unwrap_or(100);
-        let rounding = booking.map_or(0, |booking| booking.rounding);
-        let sum = self.prices.sum(unit_amount, (counted, rounding), allowance.unit, weight);
+        let time = TimeToPrice {
+            unit: allowance.unit,
+            counted: record.quantities().find(is_overage).map_or(0, |(_, count)| count.into()),
+            rounding: booking.map_or(0, |booking| booking.rounding),
+            weight: booking.and_then(|booking| booking.weight).unwrap_or(100),
+            percent_off: booking.and_then(|booking| booking.percent_off.get()).unwrap_or(0),
+            agreed: booking.and_then(|booking| {
+                Some(Agreed { amount: booking.agreed_amount.get()?, is_owed: !booking.shares_day })
+            }),
+        };
+        let TimePrice { unit_amount, tariff, sum } = self.prices.price_time(time, price);
 
         // A team's overage is on the team's own line.
         let (item, paid_by) = match Item::of_member(allowance.source) {
@@ -74,53 +84,9 @@ impl<'a> MemberPrices<'a> {
             code,
             unit_amount,
             paid_by,
-            tariff: Tariff::default(),
+            tariff,
         };
         Some((key, sum))
-    }
-}
-
-impl PriceBook<'_> {
-    /// Prices minutes or days that are multiplied by `weight` percent, and takes that out again.
-    /// `rounding` is as in [`ChargedPart::rounding`](crate::model::ChargedPart::rounding).
-    pub(super) fn sum(
-        &self,
-        unit_amount: Option<Amount>,
-        (counted, rounding): (i64, u16),
-        unit: Unit,
-        weight: u16,
-    ) -> UseSum {
-        let hundredths = counted * 100 - if unit == Unit::Hours { rounding.into() } else { 0 };
-        let weight = i64::from(weight.max(1));
-        let denominator = weight * i64::from(unit.scale());
-        let amount = unit_amount.map(|price| self.currency().share(price, hundredths, denominator));
-
-        let invoiced = (hundredths + weight / 2) / weight;
-        UseSum { counted, invoiced, amount: amount.unwrap_or(Amount::ZERO), stored_index: 0 }
-    }
-
-    /// Gives the sums of anonymous bookings the codes and prices that were entered or corrected since.
-    /// `lines` have the present codes of the allowances.
-    pub(super) fn brought_up_to_date(&self, stored: PaidUses, lines: &[Line]) -> PaidUses {
-        let mut all = PaidUses::default();
-        for (mut key, mut sum) in stored.0 {
-            if key.code.is_none() && !matches!(key.item, Item::PassUsed(_)) {
-                key.code = lines
-                    .iter()
-                    .find(|line| key.is_about(line))
-                    .and_then(|line| line.code.cloned());
-            }
-
-            if let Some(code) = &key.code
-                && (key.unit_amount.is_none() || self.is_corrected_after(code, sum.stored_index))
-                && let Some(price) = self.unit_amount(code, sum.stored_index)
-            {
-                key.unit_amount = Some(price);
-                sum.amount = self.currency().share(price, sum.invoiced, key.unit.scale().into());
-            }
-            all.add(key, sum);
-        }
-        all
     }
 }
 
@@ -249,7 +215,7 @@ fn payer_months(view: View<'_>, bookings: &[Booking]) -> BTreeSet<(Payer, Month)
 }
 
 /// The prices of a month, if it is priced by booking and the cluster has any.
-fn prices_in(view: View<'_>, month: Month) -> Option<PriceBook<'_>> {
+pub(super) fn prices_in(view: View<'_>, month: Month) -> Option<PriceBook<'_>> {
     let pricing = Pricing::of_month(view.store, month)?;
     pricing.has_prices.then(|| PriceBook::new(view.store, month, pricing))
 }
@@ -258,6 +224,10 @@ fn prices_in(view: View<'_>, month: Month) -> Option<PriceBook<'_>> {
 /// before amounts.
 pub fn cost_of(view: View<'_>, bookings: &[Booking]) -> Option<BookingCost> {
     let ids: BTreeSet<_> = bookings.iter().map(|booking| booking.id).collect();
+    let only = match bookings {
+        [booking] if booking.approved_as.is_none() => Some(CountedBooking::from(booking)),
+        _ => None,
+    };
     let mut cost = None::<BookingCost>;
 
     for (payer, month) in payer_months(view, bookings) {
@@ -270,7 +240,7 @@ pub fn cost_of(view: View<'_>, bookings: &[Booking]) -> Option<BookingCost> {
         match payer {
             Payer::Member(user) => {
                 let member = MemberPrices::new(&prices, user);
-                for record in records_near(view, (month, user), bookings) {
+                for record in records_near(view.store, (month, user), only.as_ref()) {
                     if record.booking.as_ref().is_some_and(|booking| ids.contains(&booking.id)) {
                         cost.add_record(&member, &record);
                     }
@@ -290,27 +260,39 @@ pub fn cost_of(view: View<'_>, bookings: &[Booking]) -> Option<BookingCost> {
     cost
 }
 
-/// A member's records in a month, with those of these bookings among them.
-fn records_near(view: View<'_>, key: (Month, UserId), bookings: &[Booking]) -> Vec<DayCharges> {
-    const PAGE_RECORDS: usize = 4;
-
-    // A list asks for each of its bookings, so one booking reads only its own dates.
-    let [booking @ Booking { approved_as: Added(None), .. }] = bookings else {
-        return keys::CHARGED_DAY.all_of(view.store, key);
+/// A member's records in a month, or just those of the `only` booking that is asked for.
+fn records_near(
+    store: &dyn Store,
+    key: (Month, UserId),
+    only: Option<&CountedBooking>,
+) -> Vec<DayCharges> {
+    let Some(booking) = only else {
+        return keys::CHARGED_DAY.all_of(store, key);
     };
-    let dates = booking.local.days(booking.paid_for()).map(|(date, _)| date);
-    let last_date = dates.last().unwrap_or(booking.local.date);
+    let (month, _) = key;
+    booking.days_in(month).filter_map(|(date, _)| record_on(store, key, date, booking.id)).collect()
+}
 
-    let mut records = Vec::new();
-    let mut after = booking.local.date.previous().map(|date| (date, u16::MAX));
+/// Reads a date's records from the newest on, since most questions are about a new booking.
+fn record_on(
+    store: &dyn Store,
+    key: (Month, UserId),
+    date: LocalDate,
+    id: BookingId,
+) -> Option<DayCharges> {
+    let mut before = (date, u16::MAX);
+    let mut limit = 1;
     loop {
-        let page = keys::CHARGED_DAY.list_of(view.store, key, after, PAGE_RECORDS);
-        after = page.last().map(DayCharges::key);
-        let is_last = page.len() < PAGE_RECORDS || after.is_some_and(|(date, _)| date > last_date);
-        records.extend(page);
-        if is_last {
-            return records;
+        let page =
+            keys::CHARGED_DAY.list_in_order(store, key, Some(before), Order::Descending, limit);
+        before = page.last()?.key();
+
+        let mut of_date = page.into_iter().take_while(|record| record.date == date);
+        let found = of_date.find(|record| record.booking.as_ref().is_some_and(|it| it.id == id));
+        if found.is_some() || before.0 != date {
+            return found;
         }
+        limit *= 4;
     }
 }
 
@@ -352,6 +334,7 @@ impl Proposal<'_> {
         let after = View { store: &scratch, ..before };
 
         let payer = Payer::Member(self.user);
+        let only = self.added.first().filter(|_| self.added.len() == 1);
         let mut quote = None;
         for (month, _) in months {
             let Some(prices) = prices_in(after, month) else {
@@ -362,7 +345,8 @@ impl Proposal<'_> {
             cost.currency = prices.currency();
 
             let member = MemberPrices::new(&prices, self.user);
-            for record in keys::CHARGED_DAY.all_of(after.store, (month, self.user)) {
+            let earlier_amount = cost.amount;
+            for record in records_near(after.store, (month, self.user), only) {
                 let id = record.booking.as_ref().map(|booking| booking.id);
                 if self.added.iter().any(|booking| Some(booking.id) == id) {
                     cost.add_record(&member, &record);
@@ -371,29 +355,16 @@ impl Proposal<'_> {
             cost.paid_by.get_or_insert(payer);
 
             let amount = |view| month_amount(view, payer, month).unwrap_or_default().0;
-            *added = added.plus(amount(after)).minus(amount(before));
+            let is_new = self.replaced.is_none()
+                && only.is_some_and(|new| has_only_grown(after.store, (month, self.user), new.id));
+            *added = if is_new {
+                added.plus(cost.amount).minus(earlier_amount)
+            } else {
+                added.plus(amount(after)).minus(amount(before))
+            };
         }
         quote
     }
-}
-
-/// A booking from an earlier format, whose amount the present rules would not give.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct KeptPrice {
-    pub booking: Booking,
-    pub payer: Payer,
-    pub amount: Amount,
-    /// What it would cost under the present rules.
-    pub usual_amount: Amount,
-}
-
-/// The bookings of an open month that have kept such an amount, oldest first for each payer.
-pub fn kept_prices(view: View<'_>, month: Month) -> Vec<KeptPrice> {
-    let Some(prices) = prices_in(view, month) else {
-        return Vec::new();
-    };
-    let _ = prices;
-    Vec::new()
 }
 
 /// Whether a booking costs more than it would with the prices, the codes and the weight of an earlier
@@ -430,6 +401,16 @@ pub(crate) fn added_amount(
     let ids = bookings.iter().map(|booking| booking.id);
     let former: Vec<Booking> = ids.filter_map(|id| keys::BOOKING.get(before.store, id)).collect();
     let mut months = payer_months(after, bookings);
+
+    // New bookings that have changed no other charge add just what they cost.
+    let has_only_grown = |(payer, month): &(Payer, Month)| match (payer, bookings.first()) {
+        (Payer::Member(user), Some(new)) => has_only_grown(after.store, (*month, *user), new.id),
+        _ => false,
+    };
+    if former.is_empty() && months.iter().all(has_only_grown) {
+        return cost_of(after, bookings).map(|cost| (cost.amount, cost.currency));
+    }
+
     let payers: BTreeSet<Payer> = months.iter().map(|(payer, _)| *payer).collect();
     months.extend(payer_months(before, &former).into_iter().filter(|(it, _)| payers.contains(it)));
 

@@ -4,14 +4,17 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::itemised::{Rows, describe_lines, shared};
 use super::price_book::PriceBook;
+use super::time_price::{Agreed, TimePrice, TimeToPrice};
+use crate::model::statements::rates::UnitPrice;
 use crate::model::statements::uses::{PaidUses, UseKey, UseSum};
 use crate::model::{
     Booking, ChargedPart, ClosedMonths, CountedBooking, DeskKind, DeskKinds, Item, Line, Payer,
-    PayerMonth, PricePeriod, Row, Tariff, Unit, Used,
+    PayerMonth, PricePeriod, Rate, Row, Unit, Used,
 };
-use crate::rules::memberships::charged_time::parts;
+use crate::rules::memberships::charged_time::{GuestNumbers, parts};
 use crate::store::{Store, View, keys};
-use crate::values::{Added, CustomerId, MINUTE_MS, Month, gate};
+use crate::values::ids::index_of;
+use crate::values::{Added, Code, CustomerId, MINUTE_MS, Month, gate};
 
 /// Stands for all guests who had no name when their bookings were recorded.
 pub const UNNAMED: CustomerId = CustomerId::from_number(0);
@@ -28,7 +31,7 @@ pub(crate) fn lines_now(view: View<'_>, id: CustomerId, month: Month) -> Option<
     lines_of(view, id, month, &bookings_of(view.store, id, month))
 }
 
-fn bookings_of(store: &dyn Store, id: CustomerId, month: Month) -> Vec<Booking> {
+pub(super) fn bookings_of(store: &dyn Store, id: CustomerId, month: Month) -> Vec<Booking> {
     let ids = keys::BOOKING_OF_CUSTOMER.last_parts_of(store, month, id);
     ids.into_iter().filter_map(|booking| keys::BOOKING.get(store, booking)).collect()
 }
@@ -52,7 +55,7 @@ pub fn lines_of(
     let sold = time(&|booking| is_sold(view.store, booking));
 
     let (lines, rows) = if let Some(prices) = PriceBook::of(view.store, month) {
-        lines_by_price(&prices, sold)
+        lines_by_price(&prices, price_parts(&prices, sold, bookings))
     } else if is_by_code(view, month) {
         lines_by_code(view.store, month, sold)
     } else {
@@ -81,74 +84,128 @@ pub(super) struct SoldTime {
 
 /// The time that a customer pays for in a month, or will once their requests are approved.
 pub(super) fn sold_time(view: View<'_>, prices: &PriceBook<'_>, id: CustomerId) -> Vec<SoldTime> {
-    let mut bookings = bookings_of(view.store, id, prices.month);
-    bookings.retain(|booking| {
-        is_sold(view.store, booking) || (booking.is_active() && booking.is_pending())
-    });
-
-    let counted = bookings.iter().map(CountedBooking::from).collect();
-    price_parts(prices, parts(counted, prices.month, view.format))
+    sold_time_of(view, prices, &bookings_of(view.store, id, prices.month))
 }
 
-/// Prices each part by its place's own code, or else by the standard rate.
-fn price_parts(prices: &PriceBook<'_>, mut parts: Vec<ChargedPart>) -> Vec<SoldTime> {
+/// As [`sold_time`], from all of the customer's bookings in the month.
+pub(super) fn sold_time_of(
+    view: View<'_>,
+    prices: &PriceBook<'_>,
+    bookings: &[Booking],
+) -> Vec<SoldTime> {
+    let sold = bookings.iter().filter(|booking| {
+        is_sold(view.store, booking) || (booking.is_active() && booking.is_pending())
+    });
+    let counted = sold.map(CountedBooking::from).collect();
+    price_parts(prices, parts(counted, prices.month, view.format), bookings)
+}
+
+/// Prices each part by its place's own code, or else by the standard rate. The `parts` are in order
+/// of start, and `bookings` include the cancelled ones.
+fn price_parts(
+    prices: &PriceBook<'_>,
+    parts: Vec<ChargedPart>,
+    bookings: &[Booking],
+) -> Vec<SoldTime> {
     let mut places = Rows::with_codes_of(prices.store, prices.month);
+    let mut guests = GuestNumbers::default();
     let mut paid_days = BTreeSet::new();
+    let mut charged_ids = BTreeSet::new();
     let mut all = Vec::new();
 
-    // The oldest booking of a date pays for a day.
-    parts.sort_by_key(|part| part.booking.id);
-    for mut part in parts {
-        let index = part.booking.price_index();
-        let hourly_amount = |code| {
-            let price = prices.price(code, index)?;
-            (price.per != Some(PricePeriod::Month)).then_some(price.amount)
-        };
+    // The oldest booking of a person's date pays for the day.
+    let mut parts: Vec<_> = parts.into_iter().map(|part| (guests.person(&part), part)).collect();
+    parts.sort_by_key(|(_, part)| part.booking.id);
+    for (person, mut part) in parts {
+        let Listed { code, mut unit, mut price, is_own } =
+            listed(prices, &mut places, &part.booking);
 
-        let rate = prices.rate(part.booking.kind, index);
-        let priced_code = part.booking.desk.and_then(|desk| match rate {
-            Some(_) => prices.own_code(desk, index),
-            // Without a rate, any price that is not a month's rent is that of an hour.
-            None => Some(prices.desk_price(&keys::DESK.get(prices.store, desk)?, index)?.0),
-        });
-        let rate = rate.filter(|_| priced_code.is_none());
-
-        // A booking that had no price takes the code that its place has in the month.
-        let own_code = priced_code.or_else(|| places.place(part.booking.desk?)?.code.clone());
-        let (code, unit, unit_amount) = match rate {
-            Some(rate) => {
-                (Some(rate.code.clone()), rate.unit, prices.unit_amount(&rate.code, index))
-            }
-            None => (own_code.clone(), Unit::Hours, own_code.as_ref().and_then(hourly_amount)),
-        };
         // A room with a code has a price of its own, so its weight would count twice.
-        if rate.is_none() && code.is_some() {
+        if is_own {
             part.booking.charge_percent = Added(None);
         }
+        let agreed = part.booking.agreed_amount.map(|amount| {
+            let is_owed =
+                part.date == part.booking.local.date && charged_ids.insert(part.booking.id);
+            Agreed { amount, is_owed }
+        });
+        if agreed.is_some() {
+            unit = Unit::Hours;
+        }
 
+        // Before format 13, all of a customer's people shared one day.
+        let has_one_price = part.booking.has_one_price.is_some();
+        let day = (part.date, if has_one_price { person } else { 1 }, code.clone());
         let counted = match unit {
             Unit::Hours => part.charged_minutes().into(),
-            Unit::Days => (!part.is_free() && paid_days.insert((part.date, code.clone()))).into(),
+            Unit::Days => (!part.is_free() && paid_days.insert(day)).into(),
         };
+        if unit == Unit::Days
+            && has_one_price
+            && let Some(code) = &code
+        {
+            let earlier = cancelled_beside(&part, bookings).filter_map(|at| prices.price(code, at));
+            price = earlier.chain(price).min_by_key(|price| price.amount);
+        }
+
+        let rounding = part.rounding();
+        let time = TimeToPrice { unit, counted, rounding, weight: 100, percent_off: 0, agreed };
+        let TimePrice { unit_amount, tariff, sum } = prices.price_time(time, price);
+
         let kinds: DeskKinds = [part.booking.kind].into_iter().collect();
-        let key = UseKey {
-            item: Item::OutsideGuest,
-            kinds,
-            unit,
-            code,
-            unit_amount,
-            paid_by: None,
-            tariff: Tariff::default(),
-        };
-        let sum = prices.sum(unit_amount, (counted, part.rounding()), unit, 100);
+        let item = Item::OutsideGuest;
+        let key = UseKey { item, kinds, unit, code, unit_amount, paid_by: None, tariff };
         all.push(SoldTime { part, key, sum });
     }
     all
 }
 
+/// The price list's entry for a customer's booking.
+struct Listed {
+    code: Option<Code>,
+    unit: Unit,
+    price: Option<UnitPrice>,
+    /// Whether the code is that of the place.
+    is_own: bool,
+}
+
+fn listed(prices: &PriceBook<'_>, places: &mut Rows<'_>, booking: &CountedBooking) -> Listed {
+    let index = booking.price_index();
+    let rate = prices.rate(booking.kind, index);
+    let priced_code = booking.desk.and_then(|desk| match rate {
+        Some(_) => prices.own_code(desk, index),
+        // Without a rate, any price that is not a month's rent is that of an hour.
+        None => Some(prices.desk_price(&keys::DESK.get(prices.store, desk)?, index)?.0),
+    });
+
+    if let Some(Rate { code, unit, .. }) = rate.filter(|_| priced_code.is_none()) {
+        let price = prices.price(code, index);
+        return Listed { code: Some(code.clone()), unit: *unit, price, is_own: false };
+    }
+
+    // A booking that had no price takes the code that its place has in the month.
+    let code = priced_code.or_else(|| places.place(booking.desk?)?.code.clone());
+    let price = code.as_ref().and_then(|code| prices.price(code, index));
+    let price = price.filter(|price| price.per != Some(PricePeriod::Month));
+    Listed { is_own: code.is_some(), code, unit: Unit::Hours, price }
+}
+
+/// The price indexes of the cancelled bookings whose day a part shared when it was booked. It keeps
+/// their price, so that cancelling them has raised nothing.
+fn cancelled_beside(part: &ChargedPart, bookings: &[Booking]) -> impl Iterator<Item = u64> {
+    let CountedBooking { id, kind, interval, .. } = part.booking;
+    let beside = bookings.iter().filter(move |other| {
+        other.cancelled_at.is_some()
+            && other.id < id
+            && other.index >= index_of(id.number())
+            && (other.local.date, other.kind()) == (part.date, kind)
+            && !other.interval.overlaps(interval)
+    });
+    beside.map(|other| CountedBooking::from(other).price_index())
+}
+
 /// A line for each kind of desk, code and price, with their rows.
-fn lines_by_price(prices: &PriceBook<'_>, sold: Vec<ChargedPart>) -> (Vec<Line>, Vec<Row>) {
-    let mut sold = price_parts(prices, sold);
+fn lines_by_price(prices: &PriceBook<'_>, mut sold: Vec<SoldTime>) -> (Vec<Line>, Vec<Row>) {
     sold.retain(|sold| sold.sum.counted > 0);
     sold.sort_by_key(|sold| (sold.part.interval, sold.part.booking.id));
 

@@ -34,7 +34,11 @@ pub(crate) struct PriceBook<'a> {
     pricing: Pricing,
     rates: RateHistory,
     histories: RefCell<BTreeMap<Code, PriceHistory>>,
+    /// By the plan or the team, and the log index.
+    codes: RefCell<BTreeMap<(u64, u64), Codes>>,
     currency: OnceCell<Currency>,
+    /// No codes have been replaced at this log index or later.
+    present_index: u64,
 }
 
 impl<'a> PriceBook<'a> {
@@ -46,8 +50,21 @@ impl<'a> PriceBook<'a> {
     pub(crate) fn new(store: &'a dyn Store, month: Month, pricing: Pricing) -> Self {
         let rates =
             if pricing.has_rates { RateHistory::get(store) } else { RateHistory::default() };
-        let histories = RefCell::default();
-        Self { store, month, pricing, rates, histories, currency: OnceCell::new() }
+        Self {
+            store,
+            month,
+            pricing,
+            rates,
+            histories: RefCell::default(),
+            codes: RefCell::default(),
+            currency: OnceCell::new(),
+            present_index: u64::MAX,
+        }
+    }
+
+    /// For a booking that is being made at this log index, whose codes are the present ones.
+    pub(crate) fn at_present(self, present_index: u64) -> Self {
+        Self { present_index, ..self }
     }
 
     pub(crate) fn currency(&self) -> Currency {
@@ -78,8 +95,22 @@ impl<'a> PriceBook<'a> {
     }
 
     /// The codes that a plan, a team or a desk had at a log index, if they have changed since.
-    pub(crate) fn replaced_codes(&self, owner: u64, index: u64) -> Option<ReplacedCodes> {
+    fn replaced_codes(&self, owner: u64, index: u64) -> Option<ReplacedCodes> {
+        if index >= self.present_index {
+            return None;
+        }
         keys::REPLACED_CODES.list_of(self.store, owner, Some(index), 1).pop()
+    }
+
+    /// The codes that a plan or a team had at a log index.
+    pub(crate) fn codes_at(
+        &self,
+        owner: u64,
+        index: u64,
+        present: impl FnOnce() -> Codes,
+    ) -> Codes {
+        let read = || self.replaced_codes(owner, index).map_or_else(present, |old| old.codes);
+        self.codes.borrow_mut().entry((owner, index)).or_insert_with(read).clone()
     }
 
     /// The code that a desk had at a log index, with its price then.

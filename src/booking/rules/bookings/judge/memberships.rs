@@ -322,6 +322,8 @@ impl Case<'_> {
 
         let has_one_price = gate::HAS_ONE_PRICE.is_enabled(self.format)
             && old.is_none_or(|old| old.has_one_price.is_some() || old.desk != self.desk.id);
+        // The judge knows no names, so it takes a new booking's guest for one more.
+        let new_guest = (has_one_price && !self.has_user()).then_some(PROPOSED);
 
         let new = CountedBooking {
             id: old.map_or(PROPOSED, |old| old.id),
@@ -337,7 +339,8 @@ impl Case<'_> {
             agreed_amount: Added(None),
             is_shut_out: Added(None),
             has_one_price: Added(has_one_price.then_some(())),
-            same_guest_as: Added(old.and_then(|old| old.same_guest_as.get())),
+            same_guest_as: old.map_or(Added(new_guest), |old| old.same_guest_as),
+            has_vacated_time: has_one_price && self.occupied() != self.interval(),
             desk: Some(self.desk.id),
         };
         let used = old.zip(used_time).map(|(old, interval)| CountedBooking {

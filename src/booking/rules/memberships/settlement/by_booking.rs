@@ -3,24 +3,23 @@
 //! It reads the month's bookings and their former charges, has [`cover`](super::cover) charge them,
 //! and stores one record for each booking and date.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use super::cover::{Budget, Part};
 use super::former_charges::FormerCharges;
+use super::records::{Recorder, has_same_records, store_records};
 use super::{
     Occasion, Settlement, SettlementCause, budget, has_hours_for, overage, store_terms,
     terms_by_history, terms_to_charge, update_sums,
 };
 use crate::model::memberships::charges::quantities;
-use crate::model::{
-    Charge, ChargedBooking, ChargedPart, CountedBooking, Cover, DayCharges, Pricing, Terms, Unit,
-};
+use crate::model::{ChargedPart, CountedBooking, Cover, DaysOfMonth, MonthSummary, Pricing, Terms};
 use crate::rules::memberships::charged_time::{GuestNumbers, parts};
 use crate::rules::memberships::{anonymous, passes};
 use crate::rules::statements::price_book::PriceBook;
 use crate::store::{StoreMut, keys};
 use crate::values::ids::index_of;
-use crate::values::{Added, LocalDate, Month, UserId};
+use crate::values::{Added, Month, UserId, gate};
 
 /// As [`super::settle`].
 pub(super) fn settle(
@@ -32,7 +31,9 @@ pub(super) fn settle(
 ) -> Settlement {
     let stored = keys::SETTLED_MONTH.get(store, (month, user));
     let terms = terms_to_charge(store, (user, month), stored.as_ref(), occasion.cause);
-    let may_charge = terms.has_allowances() || pricing.has_rates;
+    let format = occasion.stamp.format;
+    let may_be_agreed = pricing.has_prices && gate::HAS_ROOM_PRICES.is_enabled(format);
+    let may_charge = terms.has_allowances() || pricing.has_rates || may_be_agreed;
     if stored.is_none() && !may_charge && occasion.saved.is_empty() {
         return Settlement::default();
     }
@@ -45,15 +46,18 @@ pub(super) fn settle(
     let has_sums = sums.is_some();
     let mut own = sums.unwrap_or_default();
     own.add_charges(&old);
-    let passes = passes::of_month(store, user, month, occasion.stamp.format);
+    let passes = passes::of_month(store, user, month, format);
     let mut allowances = budget(store, month, &terms, &passes, &own.charges).0;
     for available in &mut allowances {
         let included = before.get(&(available.key, Cover::Included));
         available.left += i64::from(included.copied().unwrap_or(0));
     }
 
-    let mut bookings = anonymous::bookings(store, user, month, occasion.stamp.format);
+    let mut bookings = anonymous::bookings(store, user, month, format);
     edit(&mut bookings);
+    let vacated_days = vacated_days(&bookings, month);
+    let has_older_bookings = bookings.iter().any(|booking| booking.has_one_price.is_none());
+
     let prices = PriceBook::new(store, month, pricing);
     let mut parts = parts_to_charge(&prices, user, &terms, bookings, occasion);
     let mut budget = Budget::new(month, allowances);
@@ -61,24 +65,46 @@ pub(super) fn settle(
     let former = FormerCharges::new((&old, former_terms), occasion.saved, &terms, &passes);
     charge(&mut budget, &mut parts, former, (&prices, &terms), occasion);
 
-    let new = records(&budget, &parts);
+    let mut recorder = Recorder::default();
+    let new = recorder.records(&budget, &parts, &prices);
     store_records(store, (user, month), &old, &new);
     let after = quantities(&new);
+
+    let has_new_records = !has_same_records(&old, &new);
+    let former_summary = stored.as_ref().and_then(|stored| stored.summary.as_ref());
+    let rewritten_index = match former_summary {
+        Some(summary) if !has_new_records => summary.rewritten_index,
+        _ => occasion.stamp.index,
+    };
+    let summary = (!has_sums && gate::KEEPS_MONTH_SUMS.is_enabled(format)).then(|| MonthSummary {
+        charges: after.clone(),
+        record_counts: recorder.counts,
+        vacated_days,
+        has_older_bookings,
+        rewritten_index,
+    });
 
     // An erased account's month does not follow later edits of its plan, so its terms stay even
     // without charges.
     let keeps_terms = has_sums
         || !after.is_empty()
         || (stored.is_some() && terms != terms_by_history(store, user, month));
-    store_terms(store, (user, month), stored.as_ref(), keeps_terms.then_some(terms));
+    store_terms(store, (user, month), stored.as_ref(), keeps_terms.then_some(terms), summary);
 
-    let settlement = Settlement { before, after };
-    update_sums(store, month, passes, &settlement, occasion.stamp.format);
+    let settlement = Settlement { before, after, has_new_records };
+    update_sums(store, month, passes, &settlement, format);
     settlement
 }
 
+/// See [`MonthSummary::vacated_days`]. An anonymous booking is on no timetable of its member.
+fn vacated_days(bookings: &[CountedBooking], month: Month) -> DaysOfMonth {
+    let vacated =
+        bookings.iter().filter(|booking| booking.has_vacated_time || booking.desk.is_none());
+    vacated.flat_map(|booking| booking.days_in(month)).map(|(date, _)| date).collect()
+}
+
 /// The parts of a month's bookings, oldest booking first, with nothing to cover them yet.
-fn parts_to_charge(
+pub(super) fn parts_to_charge(
     prices: &PriceBook<'_>,
     user: UserId,
     terms: &Terms,
@@ -91,7 +117,8 @@ fn parts_to_charge(
     for mut charged in parts(bookings, prices.month, occasion.stamp.format) {
         let person = guests.person(&charged);
         let ChargedPart { booking, date, .. } = charged;
-        let has_allowances = !booking.is_guest || terms.charges_guests_on(date);
+        let has_allowances =
+            booking.agreed_amount.is_none() && (!booking.is_guest || terms.charges_guests_on(date));
         let has_limit = has_allowances && terms.limits(booking.kind, date);
 
         // A weight is for hours, so a free room still uses a day where nothing else could pay.
@@ -109,6 +136,9 @@ fn parts_to_charge(
         let part = all.entry((booking.id, date, booking.kind, booking.desk)).or_insert(Part {
             booking: booking.id,
             price_index: booking.price_index(),
+            has_one_price: booking.has_one_price.is_some(),
+            agreed_amount: booking.agreed_amount.get(),
+            is_first: date == booking.local.date,
             date,
             person,
             kind: booking.kind,
@@ -118,7 +148,7 @@ fn parts_to_charge(
             weight: charged.booking.charge_percent.get(),
             is_over: charged.midnights().1 <= occasion.stamp.now,
             has_allowances,
-            is_limited: has_limit || has_rate,
+            is_limited: has_limit || (has_rate && booking.agreed_amount.is_none()),
             booked_index: 0,
             may_take_from_team: false,
             may_take_undated_pass: true,
@@ -132,7 +162,7 @@ fn parts_to_charge(
 }
 
 /// Gives each part its covers and its overage.
-fn charge(
+pub(super) fn charge(
     budget: &mut Budget,
     parts: &mut [Part],
     mut former: FormerCharges<'_>,
@@ -140,6 +170,12 @@ fn charge(
     Occasion { stamp, cause, .. }: Occasion<'_>,
 ) {
     for part in parts.iter_mut() {
+        if part.has_one_price {
+            former.keep_price_of_day(part);
+        } else if gate::HAS_ONE_PRICE.is_enabled(stamp.format) {
+            former.keep_charged_desk(part);
+        }
+
         let has_grown = former.has_grown(part);
         part.booked_index = match cause {
             SettlementCause::Booked(index) if has_grown => index,
@@ -190,92 +226,5 @@ fn charge(
     budget.move_to_earlier(parts);
     for part in parts {
         budget.cover(part, &overage_terms);
-    }
-}
-
-/// The records of the parts that have charges.
-fn records(budget: &Budget, parts: &[Part]) -> Vec<DayCharges> {
-    let mut counts = BTreeMap::<LocalDate, u16>::new();
-    let mut charged_days = BTreeSet::new();
-    let mut records = Vec::new();
-
-    for part in parts {
-        let mut charges = part.covers.clone();
-        charges.extend(part.overage.as_ref().map(|terms| Charge {
-            allowance: terms.allowance,
-            cover: terms.cover,
-            kind: part.kind,
-            minutes: part.uncovered_minutes(),
-        }));
-        if charges.is_empty() {
-            continue;
-        }
-
-        let day = charges.iter().find(|charge| charge.allowance.unit == Unit::Days);
-        let shares_day = day.is_some_and(|day| {
-            !charged_days.insert((part.date, part.person, day.allowance, day.cover))
-        });
-        let team = budget.allowances_for(part).find_map(|available| available.key.source.team());
-        let count = counts.entry(part.date).or_default();
-        let booking = ChargedBooking {
-            id: part.booking,
-            price_index: part.price_index,
-            number: *count,
-            desk: part.desk,
-            shares_day,
-            rounding: part.rounding,
-            code: part.overage.as_ref().and_then(|terms| terms.code.clone()),
-            weight: part.overage.as_ref().and_then(|terms| terms.weight),
-            team: part.overage.as_ref().and(team),
-        };
-        *count = count.saturating_add(1);
-
-        records.push(DayCharges {
-            charges,
-            booked_index: part.booked_index,
-            booking: Added(Some(booking)),
-            ..DayCharges::new(part.date, part.person)
-        });
-    }
-    records
-}
-
-/// Writes the records that differ from the `old` ones.
-fn store_records(
-    store: &mut dyn StoreMut,
-    (user, month): (UserId, Month),
-    old: &[DayCharges],
-    new: &[DayCharges],
-) {
-    // Most settlements add a booking after all others.
-    let same = old.iter().zip(new).take_while(|(old, new)| old == new).count();
-    let (old, new) = (&old[same..], &new[same..]);
-
-    let old_by_key: BTreeMap<_, _> = old.iter().map(|record| (record.key(), record)).collect();
-    let new_by_key: BTreeMap<_, _> = new.iter().map(|record| (record.key(), record)).collect();
-
-    for record in old.iter().filter(|record| new_by_key.get(&record.key()) != Some(record)) {
-        delete_record(store, user, month, record);
-    }
-
-    for record in new.iter().filter(|record| old_by_key.get(&record.key()) != Some(record)) {
-        keys::CHARGED_DAY.put(store, ((month, user), record.key()), record);
-        if let Some(ChargedBooking { id, team: Some(team), .. }) = record.booking.as_ref() {
-            let key = ((month, *team), (*id, record.key()));
-            keys::TEAM_OVERAGE.put(store, key, &(user, record.clone()));
-        }
-    }
-}
-
-/// Deletes a record, and its entry in its team's overage.
-pub(crate) fn delete_record(
-    store: &mut dyn StoreMut,
-    user: UserId,
-    month: Month,
-    record: &DayCharges,
-) {
-    keys::CHARGED_DAY.delete(store, ((month, user), record.key()));
-    if let Some(ChargedBooking { id, team: Some(team), .. }) = record.booking.as_ref() {
-        keys::TEAM_OVERAGE.delete(store, ((month, *team), (*id, record.key())));
     }
 }

@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 
 use crate::model::memberships::charges::Available;
 use crate::model::{AllowanceKey, AllowanceSource, Charge, Cover, DeskKind, Unit};
-use crate::values::{BookingId, Code, DeskId, LocalDate, Month, ids};
+use crate::values::{Amount, BookingId, Code, DeskId, LocalDate, Month, ids};
 
 /// One booking's time on one date and at one desk, while it is being charged.
 #[derive(Clone, Debug)]
@@ -15,6 +15,11 @@ pub(super) struct Part {
     pub(super) booking: BookingId,
     /// The log index at which it has its prices.
     pub(super) price_index: u64,
+    /// See [`Booking::has_one_price`](crate::model::Booking::has_one_price).
+    pub(super) has_one_price: bool,
+    pub(super) agreed_amount: Option<Amount>,
+    /// Whether it is on its booking's first date.
+    pub(super) is_first: bool,
     pub(super) date: LocalDate,
     /// See [`DayCharges::person`](crate::model::DayCharges::person).
     pub(super) person: u16,
@@ -50,6 +55,7 @@ pub(super) struct OverageTerms {
     pub(super) code: Option<Code>,
     /// See [`ChargedBooking::weight`](crate::model::ChargedBooking::weight).
     pub(super) weight: Option<u16>,
+    pub(super) percent_off: u8,
 }
 
 impl Part {
@@ -85,6 +91,11 @@ impl Budget {
     /// `allowances` must have got back all charges of the month's bookings.
     pub(super) fn new(month: Month, allowances: Vec<Available>) -> Self {
         Self { month, allowances, spent_days: BTreeSet::new() }
+    }
+
+    /// Notes a day that a booking outside this settlement has spent.
+    pub(super) fn note_spent_day(&mut self, date: LocalDate, person: u16, key: AllowanceKey) {
+        self.spent_days.insert((date, person, key));
     }
 
     /// The allowances for a part's kind and date: of the plan, the team and the passes.

@@ -46,9 +46,9 @@ pub(super) fn settle(
     store_days(store, (user, month), &old, &days);
     let after = quantities(days.iter().map(|wanted| &wanted.day));
     let has_charges = !after.is_empty();
-    store_terms(store, (user, month), stored.as_ref(), has_charges.then_some(terms));
+    store_terms(store, (user, month), stored.as_ref(), has_charges.then_some(terms), None);
 
-    let settlement = Settlement { before, after };
+    let settlement = Settlement { before, after, has_new_records: false };
     update_sums(store, month, passes, &settlement, stamp.format);
     settlement
 }

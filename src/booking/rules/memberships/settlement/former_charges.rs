@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::cover::Part;
 use crate::model::memberships::saved::SavedDay;
-use crate::model::{Charge, ChargedBooking, Cover, DayCharges, Pass, Terms};
+use crate::model::{Charge, ChargedBooking, Cover, DayCharges, Pass, Terms, Unit};
 use crate::values::{BookingId, LocalDate, MembershipPlanId};
 
 /// The owner of some charges.
@@ -114,6 +114,26 @@ impl<'a> FormerCharges<'a> {
         let charge = *record.overage()?;
         let plan = self.by_owner.get(&self.owner(part))?.terms.plan_of(charge.allowance.source);
         Some(FormerOverage { charge, plan, booking: record.booking.as_ref()? })
+    }
+
+    /// Gives a part the price of its day, which it may have from a booking that has gone since.
+    pub(super) fn keep_price_of_day(&self, part: &mut Part) {
+        if let Some(record) = self.record(part).filter(|record| record.date == part.date)
+            && record.overage().is_some_and(|charge| charge.allowance.unit == Unit::Days)
+            && let Some(booking) = record.booking.as_ref()
+        {
+            part.price_index = booking.price_index;
+        }
+    }
+
+    /// Leaves a part at the desk that it is charged for. Format 12 did not settle a change of the
+    /// desk alone, and an upgrade raises no amount.
+    pub(super) fn keep_charged_desk(&self, part: &mut Part) {
+        let bookings = self.records(part).iter().filter_map(|record| record.booking.as_ref());
+        let desks: Vec<_> = bookings.map(|booking| booking.desk).collect();
+        if part.desk.is_some() && !desks.contains(&part.desk) {
+            part.desk = desks.first().copied().flatten().or(part.desk);
+        }
     }
 
     /// Whether a part has time that was not charged on its date.

@@ -4,6 +4,7 @@
 //! state after it has written one. The work depends on the member's own month and passes, never on
 //! the size of the team, whose use is one stored sum.
 
+pub(crate) mod added;
 pub mod audit;
 pub(crate) mod by_booking;
 mod cover;
@@ -13,6 +14,7 @@ mod former_charges;
 mod former_teams;
 mod new_dates;
 pub(crate) mod overage;
+pub(crate) mod records;
 mod saved;
 
 use days::charge_all;
@@ -23,8 +25,8 @@ use super::{anonymous, passes};
 use crate::model::memberships::charges::quantities;
 use crate::model::{
     Allowance, AllowanceKey, AllowanceSource, Available, Charge, CountedBooking, Cover, DayCharges,
-    DaysOfMonth, DeskKind, MinutesByKind, MonthAllowances, Pass, Pricing, Quantities, SavedDay,
-    SettledMonth, Terms, Unit,
+    DaysOfMonth, DeskKind, MinutesByKind, MonthAllowances, MonthSummary, Pass, Pricing, Quantities,
+    SavedDay, SettledMonth, Terms, Unit,
 };
 use crate::store::{Store, StoreMut, keys};
 use crate::values::{Added, BookingId, Month, Stamp, UserId, gate};
@@ -58,6 +60,8 @@ pub(crate) struct Occasion<'a> {
 pub(crate) struct Settlement {
     pub(crate) before: Quantities,
     pub(crate) after: Quantities,
+    /// Whether any record was written. Only a month that is priced by booking tells.
+    pub(crate) has_new_records: bool,
 }
 
 impl Settlement {
@@ -157,9 +161,9 @@ pub(crate) fn settle(
     let keeps_terms = has_sums
         || !after.is_empty()
         || (stored.is_some() && terms != terms_by_history(store, user, month));
-    store_terms(store, (user, month), stored.as_ref(), keeps_terms.then_some(terms));
+    store_terms(store, (user, month), stored.as_ref(), keeps_terms.then_some(terms), None);
 
-    let settlement = Settlement { before, after };
+    let settlement = Settlement { before, after, has_new_records: false };
     update_sums(store, month, passes, &settlement, stamp.format);
     settlement
 }
@@ -184,8 +188,10 @@ fn store_terms(
     (user, month): (UserId, Month),
     stored: Option<&SettledMonth>,
     terms: Option<Terms>,
+    summary: Option<MonthSummary>,
 ) {
-    let settled = terms.map(|terms| SettledMonth { terms, is_frozen: false });
+    let settled =
+        terms.map(|terms| SettledMonth { terms, is_frozen: false, summary: Added(summary) });
     if settled.as_ref() == stored {
         return;
     }

@@ -1,11 +1,14 @@
 //! Decides where a booking's time counts if no allowance covers it, and which code prices it.
 //!
-//! The price is that of the team that pays for the member, else the allowance's, else the room's
-//! own, else the standard rate. Only a price that existed at the booking counts.
+//! The price is the agreed one, else that of the team that pays for the member, else the
+//! allowance's, else the room's own, else the standard rate. A percentage is taken off the last two.
+//! Only a price that existed at the booking counts.
 
 use super::cover::{Budget, OverageTerms, Part};
 use super::former_charges::FormerOverage;
-use crate::model::{AllowanceKey, AllowanceSource, Charge, Cover, Terms, Unit};
+use crate::model::{
+    AllowanceKey, AllowanceSource, Charge, Codes, Cover, DeskKinds, Rate, Terms, Unit,
+};
 use crate::rules::statements::price_book::{PriceBook, codes_of_plan, codes_of_team};
 use crate::store::Store;
 use crate::values::{Code, Month, Since};
@@ -18,70 +21,155 @@ pub(super) fn terms_for(
     terms: &Terms,
     former: Option<&FormerOverage<'_>>,
 ) -> Option<OverageTerms> {
-    let index = part.price_index;
-    let priced_code = |key: AllowanceKey| {
-        // The allowance may have got another code since the booking.
-        let code = former_code(former, terms, key, part)
-            .filter(|(_, weight)| weight.is_none())
-            .map(|(code, _)| code)
-            .or_else(|| code_at(prices, terms, key, index))?;
-        prices.had_price(&code, index).then_some(code)
-    };
+    let rate = prices.rate(part.kind, part.price_index);
+    let pricer = Pricer { budget, part, prices, terms, former, rate };
+    if part.agreed_amount.is_some() {
+        return Some(pricer.agreed());
+    }
 
-    let permitting: Vec<AllowanceKey> = budget
-        .allowances_for(part)
-        .filter(|available| available.permits_overage)
-        .map(|available| available.key)
-        .collect();
-    let of_paying_team = permitting.iter().find(|key| {
-        let paying = terms.paying_teams.as_deref().unwrap_or_default();
-        key.source.team().is_some_and(|team| paying.contains(&team)) && priced_code(**key).is_some()
-    });
-
-    let mut keys = budget.allowances_for(part).map(|available| available.key);
-    let limit = keys.find(|key| key.source.pass().is_none());
-    let rate = prices.rate(part.kind, index);
-    let of_rate = rate.map(|rate| AllowanceKey {
-        source: AllowanceSource::Rate(Since),
-        kinds: rate.kinds,
-        unit: rate.unit,
-    });
-
-    let (mut allowance, cover) = match (limit, of_paying_team.or(permitting.first())) {
-        (None, _) => (of_rate?, Cover::Overage),
-        (Some(_), Some(key)) => (*key, Cover::Overage),
-        (Some(_), None) if let Some(key) = removed_pass(budget, part, former) => {
-            (key, Cover::Overage)
-        }
-        (Some(key), None) => (key, Cover::Excess),
-    };
+    let (allowance, cover) = pricer.allowance()?;
+    let unpriced = OverageTerms { allowance, cover, code: None, weight: None, percent_off: 0 };
 
     // A booking keeps its price for as long as it stays at its desk, under the same allowance.
     if let Some((code, weight)) = former_code(former, terms, allowance, part) {
-        return Some(OverageTerms { allowance, cover, code: Some(code), weight });
+        let is_listed = weight.is_some() || prices.is_code_of_rate(&code);
+        let percent_off = if is_listed { pricer.best_percent() } else { 0 };
+        return Some(OverageTerms { code: Some(code), weight, percent_off, ..unpriced });
     }
-    if let Some(code) = priced_code(allowance) {
-        return Some(OverageTerms { allowance, cover, code: Some(code), weight: None });
+    if let Some(code) = pricer.priced_code(allowance) {
+        let percent_off = if prices.is_code_of_rate(&code) { pricer.best_percent() } else { 0 };
+        return Some(OverageTerms { code: Some(code), percent_off, ..unpriced });
+    }
+    Some(pricer.listed(allowance, cover).unwrap_or(unpriced))
+}
+
+/// All that decides the price of one part.
+struct Pricer<'a> {
+    budget: &'a Budget,
+    part: &'a Part,
+    prices: &'a PriceBook<'a>,
+    terms: &'a Terms,
+    former: Option<&'a FormerOverage<'a>>,
+    rate: Option<&'a Rate>,
+}
+
+impl Pricer<'_> {
+    /// The allowance that the part's overage counts against; `None` if its time is free.
+    fn allowance(&self) -> Option<(AllowanceKey, Cover)> {
+        let Self { budget, part, former, .. } = *self;
+        let permitting: Vec<AllowanceKey> = budget
+            .allowances_for(part)
+            .filter(|available| available.permits_overage)
+            .map(|available| available.key)
+            .collect();
+        let of_paying_team = permitting.iter().find(|key| self.is_price_of_paying_team(**key));
+
+        let mut keys = budget.allowances_for(part).map(|available| available.key);
+        let limit = keys.find(|key| key.source.pass().is_none());
+
+        Some(match (limit, of_paying_team.or(permitting.first())) {
+            (None, _) => (key_of(self.rate?), Cover::Overage),
+            (Some(_), Some(key)) => (*key, Cover::Overage),
+            (Some(_), None) if let Some(key) = removed_pass(budget, part, former) => {
+                (key, Cover::Overage)
+            }
+            (Some(key), None) => (key, Cover::Excess),
+        })
     }
 
-    let Some((rate, of_rate)) = rate.zip(of_rate) else {
-        return Some(OverageTerms { allowance, cover, code: None, weight: None });
-    };
-    if rate.unit != allowance.unit {
-        // A rate for a day cannot price hours. Time beyond a hard limit must stay recognisable.
-        if cover == Cover::Excess {
-            return Some(OverageTerms { allowance, cover, code: None, weight: None });
+    fn is_price_of_paying_team(&self, key: AllowanceKey) -> bool {
+        let paying = self.terms.paying_teams.as_deref().unwrap_or_default();
+        key.source.team().is_some_and(|team| paying.contains(&team))
+            && (self.priced_code(key).is_some() || self.percent(key) > 0)
+    }
+
+    /// The code of an allowance's own price, unless a percentage takes its place.
+    fn priced_code(&self, key: AllowanceKey) -> Option<Code> {
+        if self.percent(key) > 0 {
+            return None;
         }
-        allowance = of_rate;
+
+        // The allowance may have got another code since the booking.
+        let code = former_code(self.former, self.terms, key, self.part)
+            .filter(|(_, weight)| weight.is_none())
+            .map(|(code, _)| code)
+            .or_else(|| self.codes(key)?.of_allowances.remove(&key.kinds))?;
+        self.prices.had_price(&code, self.part.price_index).then_some(code)
     }
 
-    let own_code = match (rate.unit, part.desk) {
-        (Unit::Hours, Some(desk)) => prices.own_code(desk, index),
-        _ => None,
-    };
-    let weight = own_code.is_some().then(|| part.weight.unwrap_or(100));
-    let code = own_code.unwrap_or_else(|| rate.code.clone());
-    Some(OverageTerms { allowance, cover, code: Some(code), weight })
+    fn percent(&self, key: AllowanceKey) -> u8 {
+        // An older booking was made before there were percentages.
+        if !self.part.has_one_price {
+            return 0;
+        }
+        self.codes(key).map_or(0, |codes| codes.percent_off(key.kinds))
+    }
+
+    /// The larger of the plan's percentage and the team's.
+    fn best_percent(&self) -> u8 {
+        let keys = self.budget.allowances_for(self.part).map(|available| available.key);
+        keys.map(|key| self.percent(key)).max().unwrap_or(0)
+    }
+
+    /// The codes that the plan or the team of an allowance had at the booking.
+    fn codes(&self, key: AllowanceKey) -> Option<Codes> {
+        let PriceBook { store, month, .. } = *self.prices;
+        let owner = match key.source.team() {
+            Some(team) => team.number(),
+            None => self.terms.plan_of(key.source)?.number(),
+        };
+        let present = || present_codes(store, month, self.terms, key).unwrap_or_default();
+        Some(self.prices.codes_at(owner, self.part.price_index, present))
+    }
+
+    /// The terms by the room's own price, or else by the standard rate.
+    fn listed(&self, allowance: AllowanceKey, cover: Cover) -> Option<OverageTerms> {
+        let Self { part, rate, .. } = *self;
+        let of_rate = match rate {
+            Some(rate) => key_of(rate),
+            None if part.has_one_price => self.hours_of_kind(),
+            None => return None,
+        };
+
+        // A rate for a day cannot price hours. Time beyond a hard limit must stay recognisable.
+        let has_same_unit = of_rate.unit == allowance.unit;
+        if !has_same_unit && cover == Cover::Excess {
+            return None;
+        }
+
+        let own_code = if of_rate.unit == Unit::Hours { self.own_code() } else { None };
+        Some(OverageTerms {
+            allowance: if has_same_unit { allowance } else { of_rate },
+            cover,
+            weight: own_code.is_some().then(|| part.weight.unwrap_or(100)),
+            code: Some(own_code.or_else(|| Some(rate?.code.clone()))?),
+            percent_off: self.best_percent(),
+        })
+    }
+
+    /// An agreed amount is invoiced under the code that would have priced the place.
+    fn agreed(&self) -> OverageTerms {
+        let code = match self.part.desk {
+            Some(_) => self.own_code().or_else(|| Some(self.rate?.code.clone())),
+            None => self.former.and_then(|former| former.booking.code.clone()),
+        };
+        let allowance = self.hours_of_kind();
+        OverageTerms { allowance, cover: Cover::Overage, code, weight: None, percent_off: 0 }
+    }
+
+    fn own_code(&self) -> Option<Code> {
+        self.prices.own_code(self.part.desk?, self.part.price_index)
+    }
+
+    /// Stands for a rate by the hour where there is none.
+    fn hours_of_kind(&self) -> AllowanceKey {
+        let kinds: DeskKinds = [self.part.kind].into_iter().collect();
+        AllowanceKey { source: AllowanceSource::Rate(Since), kinds, unit: Unit::Hours }
+    }
+}
+
+const fn key_of(rate: &Rate) -> AllowanceKey {
+    AllowanceKey { source: AllowanceSource::Rate(Since), kinds: rate.kinds, unit: rate.unit }
 }
 
 /// The pass that has permitted a part's overage, if it was removed since. That overage stays permitted.
@@ -121,18 +209,6 @@ fn former_code(
     Some((booking.code.clone()?, weight))
 }
 
-/// The code that an allowance of a plan or a team had at a log index.
-fn code_at(prices: &PriceBook<'_>, terms: &Terms, key: AllowanceKey, index: u64) -> Option<Code> {
-    let owner = match key.source.team() {
-        Some(team) => team.number(),
-        None => terms.plan_of(key.source)?.number(),
-    };
-    match prices.replaced_codes(owner, index) {
-        Some(mut replaced) => replaced.codes.of_allowances.remove(&key.kinds),
-        None => code_of(prices.store, prices.month, terms, key),
-    }
-}
-
 /// The code that an allowance of a plan or a team has in a month.
 pub(crate) fn code_of(
     store: &dyn Store,
@@ -140,9 +216,17 @@ pub(crate) fn code_of(
     terms: &Terms,
     key: AllowanceKey,
 ) -> Option<Code> {
-    let mut codes = match key.source.team() {
+    present_codes(store, month, terms, key)?.of_allowances.remove(&key.kinds)
+}
+
+fn present_codes(
+    store: &dyn Store,
+    month: Month,
+    terms: &Terms,
+    key: AllowanceKey,
+) -> Option<Codes> {
+    Some(match key.source.team() {
         Some(team) => codes_of_team(store, team, month),
         None => codes_of_plan(store, terms.plan_of(key.source)?, month),
-    };
-    codes.of_allowances.remove(&key.kinds)
+    })
 }
