@@ -3,7 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::slice;
 
-use mesto_booking::model::Booking;
+use mesto_booking::model::{Booking, Unit};
+use mesto_booking::rules::memberships::balance::charges;
 use mesto_booking::rules::memberships::settlement::audit::{settle_again, settle_from_nothing};
 use mesto_booking::rules::statements::amounts::{BookingCost, cost_of};
 use mesto_booking::values::{BookingId, LocalDate, Month, UserId};
@@ -24,6 +25,14 @@ pub(super) fn check(
     for (user, month) in months {
         settle_again(&mut again, user, month, stamp);
         settle_from_nothing(&mut from_nothing, user, month, stamp);
+
+        let stored = charges(store, user, month);
+        let again = charges(&again, user, month);
+        if stored != again {
+            return Err(format!(
+                "{user} has used {stored:?} in {month}, and {again:?} if settled again"
+            ));
+        }
     }
 
     let cost = |store: &MemoryStore, booking: &Booking| {
@@ -47,7 +56,8 @@ pub(super) fn check(
     let other_cover = costs.iter().filter(|(_, stored, anew)| included(stored) != included(anew));
     let other_cover: BTreeSet<_> = other_cover.flat_map(|(booking, ..)| dates(booking)).collect();
     for (booking, stored, anew) in costs {
-        if stored.amount != anew.amount && !dates(booking).any(|date| other_cover.contains(&date)) {
+        let has_other_cover = dates(booking).any(|date| other_cover.contains(&date));
+        if stored.amount != anew.amount && !has_other_cover && !keeps_lower_day(&stored, &anew) {
             return Err(format!("{} costs {stored:?}, and {anew:?} from nothing", booking.id));
         }
     }
@@ -63,4 +73,12 @@ fn dates(booking: &Booking) -> impl Iterator<Item = (UserId, LocalDate)> {
 
 fn included(cost: &BookingCost) -> (u32, u32, bool) {
     (cost.included_minutes, cost.included_days, cost.uses_pass)
+}
+
+/// A day keeps its lower price when the booking that first had it goes.
+fn keeps_lower_day(stored: &BookingCost, anew: &BookingCost) -> bool {
+    let days = |cost: &BookingCost| -> i64 {
+        cost.paid.iter().filter(|paid| paid.unit == Unit::Days).map(|paid| paid.quantity).sum()
+    };
+    stored.amount < anew.amount && days(stored) > 0 && days(stored) == days(anew)
 }
