@@ -4,6 +4,8 @@ mod changes;
 mod checks;
 mod passes;
 mod plans;
+mod reviews;
+mod room_prices;
 mod standard;
 
 use serde_json::json;
