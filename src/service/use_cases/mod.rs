@@ -116,8 +116,8 @@ pub use reports::analytics::{Analytics, AnalyticsQuery, DeskUsage, Utilisation, 
 pub use reports::audit::{ActorFilter, AuditQuery, Proof, ShownRecord};
 pub use reports::changes::{Changes, ResumePoint};
 pub use review::{
-    AffectedBooking, AffectedSeries, BookingEffect, DryRun, MonthChange, PayerChange, Review,
-    Reviewed, TimelineChange, UndoToken, Warning,
+    AffectedBooking, AffectedSeries, BookingEffect, DryRun, GroupPrices, MonthChange, PayerChange,
+    Review, Reviewed, TimePriceChange, TimelineChange, UndoToken, Warning,
 };
 pub use rotation::RotatedDataKey;
 pub use settings::SettingsChange;

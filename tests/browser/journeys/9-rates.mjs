@@ -45,6 +45,7 @@ async function saveRoomRate(page, click) {
     await page.keyboard.type("eur");
   }
   await click("#rate-room button.main");
+  await click("#review button.main");
   await page.getByText("Rooms cost €20 an hour.").waitFor();
 }
 
@@ -88,7 +89,11 @@ export const alone = {
       await owner.selectOption("[name='allowances/1/overage']", "own");
       await owner.fill("[name='allowances/1/price']", "15");
       await owner.selectOption("#plan-included [name=terms_from]", "next");
-      await saveRoomRate(owner, (selector) => owner.click(selector));
+
+      // A rate that stays as it is has no review, so the page stays too.
+      await owner.click("#rate-room > summary");
+      await owner.click("#rate-room button.main");
+      await saved(owner);
 
       assert.equal(await owner.inputValue("[name='allowances/1/price']"), "15");
       assert.equal(await owner.inputValue("#plan-included [name=terms_from]"), "next");

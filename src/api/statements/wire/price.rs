@@ -29,7 +29,7 @@ pub struct NewPrice {
     /// The net price of one month, day, hour, pass or item, as a decimal string.
     #[schema(example = "190.00")]
     pub amount: String,
-    /// Its first month. If left out, a code's first price is for all open months, and a later one begins with the current month.
+    /// Its first month. If left out, a code's first price is for all open months, and a later one begins with the current month, or with the next if a closed invoice has this month's fee in advance.
     #[serde(default)]
     #[schema(example = "2027-03")]
     pub from: Option<String>,

@@ -19,7 +19,7 @@ use crate::model::{
     Advance, ClosedMonths, InvoicingHistory, Line, Payer, PayerMonth, Priced, Pricing,
 };
 use crate::store::{Store, View, keys};
-use crate::values::{Added, Amount, LocalDate, Month, TeamId, UserId};
+use crate::values::{Added, Amount, Code, LocalDate, Month, TeamId, UserId};
 
 /// A payer's lines now, with each fee on the invoice that it belongs to.
 pub(super) fn lines_to_invoice(view: View<'_>, payer: Payer, month: Month) -> Option<PayerMonth> {
@@ -237,6 +237,21 @@ fn dates_of(fees: &[Line]) -> BTreeSet<LocalDate> {
         dates.extend(own.take(days.unsigned_abs().into()));
     }
     dates
+}
+
+/// Whether a closed invoice has a fee with this code for a month.
+pub fn is_invoiced(store: &dyn Store, code: &Code, month: Month) -> bool {
+    let settings = keys::INVOICING.get_or_default(store);
+    let Some(previous) = month.previous().filter(|it| settings.has_fees_in_advance(*it)) else {
+        return false;
+    };
+
+    let payers = keys::CLOSED_PAYER.all_of(store, previous).into_iter();
+    let mut lines =
+        payers.flat_map(|stored| keys::CLOSED_LINE.all_of(store, (previous, stored.payer)));
+    lines.any(|line| {
+        line.advance.is_some() && line.corrects.is_none() && line.code.as_ref() == Some(code)
+    })
 }
 
 /// The members whose fees a closed invoice of a team has in advance.

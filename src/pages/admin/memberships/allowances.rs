@@ -20,7 +20,7 @@ use crate::{
         statements::price_fields::{self, PriceEdits, Priced},
     },
     memberships::{allowances, month_name, new_terms},
-    shared::{context::PageContext, draft::Draft, field::Field, form::Form, locale::Locale},
+    shared::{context::PageContext, draft::Draft, field::Field, form::Form, links, locale::Locale},
 };
 
 /// The combinations of kinds that an allowance can be for. The empty one means all kinds.
@@ -28,6 +28,8 @@ const CHOICES: [&[DeskKind]; 7] =
     [&[Desk], &[Room], &[Parking], &[Desk, Room], &[Desk, Parking], &[Room, Parking], &[]];
 /// The value of the choice for all kinds.
 const ALL: &str = "all";
+/// The query parameter of a page that is opened to give booked time its missing price.
+const UNPRICED: &str = "unpriced";
 
 /// The value of the select field for a set of kinds.
 fn kinds_value(kinds: DeskKinds) -> String {
@@ -60,8 +62,8 @@ pub(in crate::admin) fn terms(
     let mut amount_field =
         Field::input("number", &format!("{prefix}amount"), locale.t("allowance-amount"));
     if let Some(Allowance { amount: None, overage, .. }) = current {
-        // While the amount is blank, either all time has a price or none has.
-        amount_field = amount_field.attribute("placeholder", if *overage { "0" } else { "∞" });
+        // A blank amount is no limit only where it is stored so. Otherwise nothing is included.
+        amount_field = amount_field.attribute("placeholder", if *overage { "–" } else { "∞" });
     }
 
     html! {
@@ -93,6 +95,17 @@ struct Row<'a> {
     code: Option<&'a Code>,
 }
 
+impl Row<'_> {
+    fn has_limit(&self) -> bool {
+        self.allowance.is_some_and(|allowance| allowance.amount.is_some())
+    }
+}
+
+/// The address of a plan's or a team's page, whose form then shows the fields for the price of more.
+pub(in crate::admin) fn asking_for_price(page: &str) -> String {
+    links::replacing(page, UNPRICED, Some("yes"))
+}
+
 /// The stored allowances, and then rows that are ready for desks and rooms.
 fn first_rows<'a>(
     current: &[Allowance],
@@ -114,7 +127,7 @@ fn first_rows<'a>(
             let rate = prices.and_then(|prices| prices.rate(kind));
             let unit = rate.map_or(rates::usual_unit(kind), |rate| rate.unit);
             let kinds = [kind].into_iter().collect();
-            let allowance = Some(Allowance { unit, amount: None, kinds, overage: rate.is_some() });
+            let allowance = Some(Allowance { unit, amount: None, kinds, overage: true });
             let beyond = if rate.is_some() { Beyond::Rate } else { Beyond::Nothing };
             Row { prefix, allowance, beyond, code: None }
         } else {
@@ -140,12 +153,18 @@ pub(super) fn rows(
     let prices = ctx.service().prices_for_form().ok().filter(|_| price_fields::are_offered(ctx));
     let rows = first_rows(current, codes, prices.as_ref());
 
+    let query = locale.here.split_once('?').map_or("", |(_, query)| query);
+    let asks_for_price = links::parameter(query, UNPRICED).is_some();
+
     let fields = html! {
+        @if asks_for_price { p.banner { (locale.t("beyond-unpriced")) } }
         @for (position, row) in rows.iter().enumerate() {
             div.allowance role="group" aria-label={ (locale.t("allowances")) " " (position + 1) } {
                 (terms(ctx, sent, &row.prefix, (row.allowance.as_ref(), true)))
                 (row.beyond.field(ctx, draft, &row.prefix, prices.as_ref()))
-                div.own-price { (price_fields::field(ctx, draft, (&row.prefix, "beyond-price"), row.code)) }
+                div.own-price.asked[asks_for_price && row.has_limit()] {
+                    (price_fields::field(ctx, draft, (&row.prefix, "beyond-price"), row.code))
+                }
             }
         }
         p.hint { (locale.t("allowances-hint")) }

@@ -146,6 +146,10 @@ impl Row<'_> {
             Some(Beyond::Rate | Beyond::OwnPrice) if has_new_price && !self.is_filled("amount") => {
                 Err(self.error("amount", "amount_needed", "enter 0 if nothing is included"))
             }
+            // Without an amount the row would be dropped, and its time could still be booked.
+            Some(Beyond::Nothing) if self.is_edited("overage") && !self.is_filled("amount") => {
+                Err(self.error("amount", "amount_needed", "enter 0 if nothing is included"))
+            }
             Some(Beyond::Rate) if has_new_price => Ok(Some(Beyond::OwnPrice)),
             Some(Beyond::OwnPrice) if !self.is_filled("price") && !self.has_listed_code() => {
                 Err(self.error("price", "not_an_amount", "enter the price"))

@@ -6,6 +6,7 @@
 
 mod bookings;
 mod payers;
+mod prices;
 mod table;
 pub(super) mod undo;
 
@@ -135,6 +136,7 @@ pub(super) fn contents(ctx: &PageContext, review: &Review) -> Html {
 
 fn sections(ctx: &PageContext, review: &Review, offer: &Html) -> Html {
     html! {
+        (prices::show(ctx, review))
         (payers::show(ctx, review))
         (offer)
         (bookings::show(ctx, review))

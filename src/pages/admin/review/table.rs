@@ -1,9 +1,11 @@
 //! The table of one payer in a review: their dates and each month's lines, before and after.
 
+use std::collections::BTreeMap;
+
 use maud::{Html, html};
 use mesto_booking::model::{Item, Line, Overage, Period};
 use mesto_booking::query::terms::{MemberTimeline, Term};
-use mesto_booking::values::{Amount, Code};
+use mesto_booking::values::{Amount, Code, Currency, TeamId};
 use mesto_service::use_cases::statements::invoices;
 use mesto_service::use_cases::{
     MonthChange, PayerChange, PayerStatement, StatementRow, TimelineChange,
@@ -128,14 +130,36 @@ fn month_rows(locale: &Locale, change: &MonthChange, detail: Detail) -> Html {
     }
 }
 
-/// A month's net totals and their difference, if it has any price.
+/// A month's net totals: that of the payer's own invoice, and what goes on those of teams.
 fn totals(locale: &Locale, change: &MonthChange) -> Html {
-    let sum = |rows: Vec<StatementRow<'_>>| {
-        let currency = rows.iter().find_map(|row| Some(row.line.owed?.cost?.currency));
-        (invoices::total(rows.iter().map(|row| row.line)), currency)
-    };
-    let (before, old_currency) = sum(change.rows_before());
-    let (after, new_currency) = sum(change.rows_after());
+    let rows = [change.rows_before(), change.rows_after()];
+    let teams: BTreeMap<_, _> = rows.iter().flatten().filter_map(|row| row.paid_by).collect();
+
+    html! {
+        (total(locale, &locale.t("statement-net-total"), &rows, None))
+        @for (id, name) in teams {
+            @let label = locale.t_with("review-total-of-team", &[("team", name.into())]);
+            (total(locale, &label, &rows, Some(id)))
+        }
+    }
+}
+
+/// The sum of the rows that this team pays, or no team, and the currency of all rows.
+fn sum(rows: &[StatementRow<'_>], team: Option<TeamId>) -> (Amount, Option<Currency>) {
+    let currency = rows.iter().find_map(|row| Some(row.line.owed?.cost?.currency));
+    let lines = rows.iter().map(|row| row.line).filter(|line| line.paid_by.get() == team);
+    (invoices::total(lines), currency)
+}
+
+/// One invoice's totals and their difference, if the month has any price.
+fn total(
+    locale: &Locale,
+    label: &str,
+    [rows_before, rows_after]: &[Vec<StatementRow<'_>>; 2],
+    team: Option<TeamId>,
+) -> Html {
+    let (before, old_currency) = sum(rows_before, team);
+    let (after, new_currency) = sum(rows_after, team);
     let Some(currency) = new_currency.or(old_currency) else {
         return html! {};
     };
@@ -144,7 +168,7 @@ fn totals(locale: &Locale, change: &MonthChange) -> Html {
     let difference = after.minus(before);
     html! {
         tr.sum.same[difference == Amount::ZERO] {
-            th scope="row" { (locale.t("statement-net-total")) }
+            th.user-text scope="row" { (label) }
             td { (locale.money(before, old_currency)) }
             td {
                 (locale.money(after, currency))

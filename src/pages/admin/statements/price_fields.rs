@@ -5,7 +5,7 @@
 
 use maud::{Html, html};
 use mesto_booking::model::{DeskKind, Price, PricePeriod, Unit};
-use mesto_booking::values::{Amount, Change, Code, gate};
+use mesto_booking::values::{Amount, Change, Code, Month, gate};
 use mesto_service::shared::{money, text};
 use mesto_service::use_cases::statements::prices::code_from;
 use mesto_service::use_cases::{PriceRequest, Prices};
@@ -38,15 +38,26 @@ pub(in crate::admin) struct Priced {
     pub(in crate::admin) description: Option<String>,
 }
 
-/// The prices that a form changes, by the prefix of their fields.
+/// The prices that a form changes.
 #[derive(Default)]
-pub(in crate::admin) struct PriceEdits(Vec<(String, PriceRequest)>);
+pub(in crate::admin) struct PriceEdits(Vec<PriceEdit>);
+
+struct PriceEdit {
+    /// That of its fields.
+    prefix: String,
+    request: PriceRequest,
+    /// The month of a planned price, if the request only goes back to the present one.
+    takes_back: Option<Month>,
+}
 
 pub(in crate::admin) fn are_offered(ctx: &PageContext) -> bool {
     ctx.service().is_enabled(gate::HAS_PRICES)
 }
 
 /// The field `{prefix}price`, with the price that `code` has this month.
+///
+/// It is blank while next month has another price. Either amount may be typed for either month, and
+/// one that was filled in could not be told from a field that is left alone.
 pub(in crate::admin) fn field(
     ctx: &PageContext,
     draft: Draft<'_>,
@@ -60,12 +71,37 @@ pub(in crate::admin) fn field(
     let locale = &ctx.locale;
     let currency = prices.list.currency(prices.current);
     let present = code.and_then(|code| prices.list.price(code, prices.current));
-    let present = present.map(|price| locale.typed_money(price.amount, currency));
+    let has_two_prices = present.is_some_and(|price| planned_after(&prices, price).is_some());
+    let shown = present.filter(|_| !has_two_prices);
+    let shown = shown.map(|price| locale.typed_money(price.amount, currency));
+
+    let next = code.and_then(|code| next_in_words(ctx, &prices, code));
+    let amounts = match (present, next) {
+        (Some(price), Some(next)) if has_two_prices => {
+            let present = ("present", locale.money(price.amount, currency).into());
+            Some(locale.t_with("price-now-and-next", &[present, ("next", next.into())]))
+        }
+        (_, next) => next,
+    };
+    let fee = code.filter(|_| prefix.is_empty());
 
     let field = amount_field(&format!("{prefix}price"), locale.t(label))
         .attribute("placeholder", currency.code().unwrap_or_default())
-        .hint(code.and_then(|code| next_in_words(ctx, &prices, code)));
-    draft.field(field, &present.unwrap_or_default())
+        .hint(amounts)
+        .hint(fee.and_then(|code| invoiced_hint(ctx, &prices, code)));
+    draft.field(field, &shown.unwrap_or_default())
+}
+
+/// The price that replaces the present one next month.
+fn planned_after<'a>(prices: &'a Prices, present: &Price) -> Option<&'a Price> {
+    prices.list.prices.get(&present.code)?.get(&prices.current.next())
+}
+
+/// Says when a new price begins, if this month's fee is on a closed invoice.
+fn invoiced_hint(ctx: &PageContext, prices: &Prices, code: &Code) -> Option<String> {
+    let first = ctx.service().usual_first_month(prices, code).ok()?;
+    let month = ("month", month_name(&ctx.locale, first).into());
+    (first > prices.current).then(|| ctx.locale.t_with("price-is-invoiced", &[month]))
 }
 
 /// The choice of what the price of a place is for. `usual` is chosen until `code` has a price.
@@ -178,7 +214,10 @@ pub(in crate::admin) async fn read(
         }
 
         match edit_of(&form, &prices, &priced) {
-            Ok(Some(request)) => edits.add(priced.prefix, request, &mut wrong),
+            Ok(Some(request)) => {
+                let takes_back = month_taken_back(ctx, &prices, &request)?;
+                edits.add(PriceEdit { prefix: priced.prefix, request, takes_back }, &mut wrong);
+            }
             Ok(None) => {}
             Err(error) => wrong.push(error),
         }
@@ -202,18 +241,22 @@ fn edit_of(
     else {
         return Ok(None);
     };
-    let has_price = prices.list.price(&code, prices.current).is_some();
+    let present = prices.list.price(&code, prices.current);
+    let keeps_code = form.text(&first(&format!("{}code", priced.prefix))) == code.as_str();
     let is_edited =
         [name.as_str(), PER].iter().any(|name| form.text(name).trim() != form.text(&first(name)));
 
-    // Another code brings its own price, unless the owner has typed one.
-    let Some(amount) = form.optional(&name).filter(|_| is_edited || !has_price) else {
-        let code_name = format!("{}code", priced.prefix);
-        let keeps_code = form.text(&first(&code_name)) == code.as_str();
-        if is_edited && has_price && keeps_code {
+    let amount = match (form.optional(&name), present) {
+        (Some(typed), _) if is_edited || present.is_none() => typed,
+        (None, Some(_)) if keeps_code && form.optional(&first(&name)).is_some() => {
             return Err(FieldError::new(&pointer, "price_emptied", "enter 0 if it is free"));
         }
-        return Ok(None);
+        // The field was blank beside a planned price.
+        (None, Some(price)) if keeps_code && is_edited => {
+            prices.list.currency(prices.current).text(price.amount)
+        }
+        // Another code brings its own price, unless the owner has typed one.
+        _ => return Ok(None),
     };
 
     let waits = form.text(TERMS_FROM) == NEXT_MONTH;
@@ -236,14 +279,41 @@ fn edit_of(
     }))
 }
 
+/// The month of the planned price that a request takes back. Saved as a price of its own, the present
+/// amount would return in that month after a later change.
+fn month_taken_back(
+    ctx: &PageContext,
+    prices: &Prices,
+    request: &PriceRequest,
+) -> Result<Option<Month>, Failure> {
+    let present = prices.list.price(&request.code, prices.current);
+    let Some((present, planned)) = present.and_then(|it| Some((it, planned_after(prices, it)?)))
+    else {
+        return Ok(None);
+    };
+
+    let month = match request.from {
+        Some(month) => month,
+        None => ctx.service().usual_first_month(prices, &request.code)?,
+    };
+    let typed = money::parse_price("", &request.amount, prices.list.currency(month)).ok();
+    let differs_only_in_amount =
+        *present == Price { from: present.from, amount: present.amount, ..planned.clone() };
+    let is_taken_back = month == planned.from
+        && typed == Some(present.amount)
+        && differs_only_in_amount
+        && !request.per.alters(present.per.as_ref());
+    Ok(is_taken_back.then_some(month))
+}
+
 impl PriceEdits {
     /// A code has one price, even if two rows of a form have that code.
-    fn add(&mut self, prefix: String, request: PriceRequest, wrong: &mut Vec<FieldError>) {
-        match self.0.iter().find(|(_, other)| other.code == request.code) {
-            None => self.0.push((prefix, request)),
-            Some((_, other)) if other.amount == request.amount => {}
+    fn add(&mut self, edit: PriceEdit, wrong: &mut Vec<FieldError>) {
+        match self.0.iter().find(|other| other.request.code == edit.request.code) {
+            None => self.0.push(edit),
+            Some(other) if other.request.amount == edit.request.amount => {}
             Some(_) => {
-                let pointer = format!("/{prefix}price");
+                let pointer = format!("/{}price", edit.prefix);
                 wrong.push(FieldError::new(&pointer, "two_prices", "its code has another price"));
             }
         }
@@ -255,8 +325,13 @@ impl PriceEdits {
         admin: &Admin,
         write: &Write,
     ) -> Result<(), Failure> {
-        for (prefix, request) in &self.0 {
-            service.set_price(admin, &write.step(format!("{prefix}price")), request).await?;
+        for PriceEdit { prefix, request, takes_back } in &self.0 {
+            let write = write.step(format!("{prefix}price"));
+            if let Some(month) = takes_back {
+                service.remove_price(admin, &write, request.code.clone(), *month).await?;
+            } else {
+                service.set_price(admin, &write, request).await?;
+            }
         }
         Ok(())
     }

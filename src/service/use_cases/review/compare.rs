@@ -79,7 +79,15 @@ pub(super) fn review(overlay: &Overlay, snapshot: &dyn Store, reader: Actor) -> 
         comparison.add_changed_bookings(&changed, &mut bookings);
         let bookings = bookings.by_start();
         let series = comparison.series(&changed, &bookings);
-        Review { payers, bookings, series }
+
+        // Prices depend on the price list, the places, the plans and the teams.
+        let has_team = changed.payers.iter().any(|payer| matches!(payer, Payer::Team(_)));
+        let prices = if changed.affects_everybody || has_team {
+            comparison.time_prices(&changed.payers, &payers)
+        } else {
+            Vec::new()
+        };
+        Review { payers, prices, bookings, series }
     })
 }
 

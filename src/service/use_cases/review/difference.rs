@@ -1,17 +1,19 @@
 //! The contents of a review.
 
-use mesto_booking::model::{Payer, Period, Series};
+use mesto_booking::model::{DeskKind, Payer, Period, Series};
 use mesto_booking::query::terms::MemberTimeline;
 use mesto_booking::values::{LocalDate, Month};
 
 use crate::shared::ShownBooking;
-use crate::use_cases::{PayerStatement, StatementRow};
+use crate::use_cases::{PayerStatement, StatementRow, TimePrice};
 
 /// The difference that a change makes.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Review {
     /// The affected payers, in the order of a statement.
     pub payers: Vec<PayerChange>,
+    /// What time that is not included would cost from now on.
+    pub prices: Vec<GroupPrices>,
     /// In order of start, with those of series.
     pub bookings: Vec<AffectedBooking>,
     pub series: Vec<AffectedSeries>,
@@ -28,6 +30,25 @@ pub struct PayerChange {
     /// Set for a member whose plans, teams, desks, pauses or end differ.
     pub timeline: Option<TimelineChange>,
     pub warnings: Vec<Warning>,
+}
+
+/// The prices that change for everybody with one plan and one team, or without.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct GroupPrices {
+    pub plan: Option<String>,
+    pub team: Option<String>,
+    pub changes: Vec<TimePriceChange>,
+}
+
+/// The price of an hour or a day. It is `None` where there is nothing to pay.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct TimePriceChange {
+    pub kind: DeskKind,
+    /// The label of a place whose price is not that of its kind.
+    pub place: Option<String>,
+    pub from: Month,
+    pub before: Option<TimePrice>,
+    pub after: Option<TimePrice>,
 }
 
 /// All lines of one payer, in consecutive months that change in the same way.

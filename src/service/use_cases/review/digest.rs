@@ -22,6 +22,7 @@ impl Review {
         for payer in &self.payers {
             digest.add_payer(payer);
         }
+        digest.add(&self.prices);
         for affected in &self.bookings {
             let booking = &affected.shown.details.booking;
             digest.add(&(affected.effect, booking.user, booking.desk, booking.interval));

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use mesto_booking::model::{Payer, PriceList};
 use mesto_booking::query::terms::eventful_months;
-use mesto_booking::values::Month;
+use mesto_booking::values::{Added, Month};
 
 use super::MonthChange;
 use super::compare::Comparison;
@@ -80,5 +80,10 @@ fn lines(
     statement.figures.rows = Vec::new();
     statement.members.clear();
     prices.apply_to(month, &mut statement.figures);
+
+    // What a fee owes is worked out now. How its days were counted is no change.
+    for line in &mut statement.figures.lines {
+        line.fee_days = Added(None);
+    }
     Some(statement)
 }

@@ -1,4 +1,4 @@
-//! The review of a change of terms: what it would do to statements, bookings and desks.
+//! The review of a change of terms: what it would do to statements, prices, bookings and desks.
 //!
 //! ```text
 //! snapshot ─▶ the real use case, on an overlay ─▶ compare before and after ─▶ Review
@@ -14,6 +14,7 @@ mod difference;
 mod digest;
 pub(crate) mod entries;
 mod lines;
+mod prices;
 mod undo;
 
 use std::sync::Arc;
@@ -22,8 +23,8 @@ use mesto_booking::{Refusal, query};
 use tokio::sync::OwnedSemaphorePermit;
 
 pub use self::difference::{
-    AffectedBooking, AffectedSeries, BookingEffect, MonthChange, PayerChange, Review,
-    TimelineChange, Warning,
+    AffectedBooking, AffectedSeries, BookingEffect, GroupPrices, MonthChange, PayerChange, Review,
+    TimePriceChange, TimelineChange, Warning,
 };
 pub use self::undo::UndoToken;
 use crate::shared::{Admin, Failure, Indexed, OverlayReplica, boxed};

@@ -6,7 +6,7 @@ use mesto_booking::model::{
     ClosedMonths, Codes, Desk, DeskKind, Invalid, PassOffer, Price, PriceList, PricePeriod,
     Pricing, Rate, RateHistory, StatementCommand,
 };
-use mesto_booking::rules::statements::price_book::codes_of_plan;
+use mesto_booking::rules::statements::{advance, price_book::codes_of_plan};
 use mesto_booking::values::{
     Added, Change, Code, Currency, MembershipPlanId, Month, Name, Since, Title, gate,
 };
@@ -35,7 +35,7 @@ pub struct PriceRequest {
     pub code: Code,
     /// As it was typed. What it means depends on the currency.
     pub amount: String,
-    /// See [`Prices::usual_first_month`].
+    /// See [`Service::usual_first_month`].
     pub from: Option<Month>,
     pub per: Change<PricePeriod>,
     pub description: Change<Title>,
@@ -71,13 +71,19 @@ impl Prices {
     }
 
     /// When a price begins, unless a month is named. A code's first price is for all open months,
-    /// and a later one leaves the past as it is.
-    pub fn usual_first_month(&self, code: &Code) -> Month {
-        if self.list.price(code, self.current).is_some() { self.current } else { self.first_open }
+    /// and a later one leaves the past as it is, with the fees that are invoiced in advance.
+    fn usual_first_month(&self, store: &dyn Store, code: &Code) -> Month {
+        if self.list.price(code, self.current).is_none() {
+            self.first_open
+        } else if advance::is_invoiced(store, code, self.current) {
+            self.current.next()
+        } else {
+            self.current
+        }
     }
 
-    /// As [`Self::usual_first_month`], for the settings. The first ones also hold for closed months
-    /// that have no prices yet.
+    /// When settings begin, unless a month is named. The first ones also hold for closed months that
+    /// have no prices yet.
     pub fn usual_first_month_of_settings(&self) -> Month {
         let has_closed_prices = self.list.first_month().is_some_and(|it| it < self.first_open);
         match (self.list.invoicing.has_choices(), has_closed_prices) {
@@ -94,10 +100,10 @@ impl Prices {
         self.list.currency(last.unwrap_or(Month::LAST).min(self.current).max(from))
     }
 
-    fn price_for(&self, request: &PriceRequest) -> Result<Price, Failure> {
+    fn price_for(&self, store: &dyn Store, request: &PriceRequest) -> Result<Price, Failure> {
         let PriceRequest { code, amount, from, per, description, account, tax, pass } =
             request.clone();
-        let month = from.unwrap_or_else(|| self.usual_first_month(&code));
+        let month = from.unwrap_or_else(|| self.usual_first_month(store, &code));
 
         // A price that is filled in for a closed month is in the currency of that month.
         let is_filled_in = month < self.first_open && self.list.price(&code, month).is_none();
@@ -108,7 +114,7 @@ impl Prices {
             .map_err(|error| Failure::Fields(vec![error]))?;
 
         // New texts for the same amount belong to its price, from its first month that is open.
-        let listed = self.list.price_or_first(&code, month);
+        let listed = self.list.price_or_first(&code, month.min(self.current));
         let same = listed.filter(|it| from.is_none() && it.amount == amount);
         let from = same.map_or(month, |price| price.from.max(self.first_open));
 
@@ -141,6 +147,11 @@ impl Service {
     /// The prices in this node's state, for a form that shows one beside its code.
     pub fn prices_for_form(&self) -> Result<Prices, Failure> {
         Ok(self.read_local(Prices::read)?.value)
+    }
+
+    /// The month in which a code's new price begins unless one is named, in this node's state.
+    pub fn usual_first_month(&self, prices: &Prices, code: &Code) -> Result<Month, Failure> {
+        Ok(self.read_local(|view| prices.usual_first_month(view.store, code))?.value)
     }
 
     /// The codes that a plan has in a month, in this node's state.
@@ -184,8 +195,12 @@ impl Service {
         write: &Write,
         request: &PriceRequest,
     ) -> Result<Indexed<(Price, Currency)>, Failure> {
-        let prices = self.read_as_admin(admin, Prices::read).await?.value;
-        let price = prices.price_for(request);
+        let read = self.read_as_admin(admin, |view| {
+            let prices = Prices::read(view);
+            let price = prices.price_for(view.store, request);
+            (prices, price)
+        });
+        let (prices, price) = read.await?.value;
 
         let command = price.clone().map(|price| {
             if prices.is_corrected_by(request) {

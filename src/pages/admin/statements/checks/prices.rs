@@ -4,11 +4,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use maud::html;
 use mesto_booking::model::{Desk, DeskKind, Item, Line, Payer, Unit};
-use mesto_booking::values::{Amount, Code, Month};
+use mesto_booking::values::{Amount, Code, MembershipPlanId, Month};
 use mesto_service::use_cases::{Invoice, PayerStatement, Statement, StatementRow};
 
 use super::{Check, Fix, Subject, some_names};
-use crate::admin::memberships::{plan_fields, plans, rates};
+use crate::admin::memberships::{allowances, plan_fields, plans, rates};
+use crate::admin::rows;
 use crate::admin::statements::{has_amounts, own_page, price_fields, prices};
 use crate::memberships::lines;
 
@@ -119,13 +120,14 @@ fn where_priced(subject: &Subject<'_>, entry: &PayerStatement, line: &Line) -> O
     match (line.item, figures.payer) {
         (Item::PlanAllowance, _) => {
             let plan = plans.find(|plan| Some(&plan.name) == figures.plan.as_ref())?;
-            Some(subject.price_plan(plan, plan_fields::INCLUDED))
+            Some(price_of_more(subject, plan.id))
         }
         (Item::OtherPlanAllowance(_, id), _) => {
-            Some(subject.price_plan(plans.find(|plan| plan.id == id)?, plan_fields::INCLUDED))
+            Some(price_of_more(subject, plans.find(|plan| plan.id == id)?.id))
         }
         (Item::TeamAllowance, Payer::Team(id)) => {
-            Some(subject.fix("check-set-price", &format!("/admin/teams/{id}?tab=details")))
+            let page = allowances::asking_for_price(&format!("/admin/teams/{id}?tab=details"));
+            Some(subject.fix("check-set-price", &page))
         }
         _ => {
             let booked = &figures.rows_of(line).next()?.place;
@@ -134,6 +136,11 @@ fn where_priced(subject: &Subject<'_>, entry: &PayerStatement, line: &Line) -> O
             Some(subject.price_place(place))
         }
     }
+}
+
+fn price_of_more(subject: &Subject<'_>, plan: MembershipPlanId) -> Fix {
+    let page = allowances::asking_for_price(&format!("{}/{plan}", plans::PATH));
+    subject.fix("check-set-price", &rows::opened(&page, plan_fields::INCLUDED))
 }
 
 fn place_with<'a>(subject: &'a Subject<'_>, code: &Code) -> Option<&'a Desk> {
