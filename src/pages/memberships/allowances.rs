@@ -1,7 +1,7 @@
 //! Allowances in words: their terms, their balances, and how much a booking would use.
 
 use maud::{Html, html};
-use mesto_booking::model::{Allowance, Cover, DeskKinds, Unit};
+use mesto_booking::model::{Allowance, Codes, Cover, DeskKind, DeskKinds, Unit};
 use mesto_booking::rules::memberships::balance::{AllowanceUse, Balance};
 use mesto_booking::values::MINUTE_MS;
 
@@ -39,6 +39,49 @@ pub(crate) fn describe(locale: &Locale, allowance: &Allowance) -> String {
             ("amount", amount(locale, allowance).into()),
         ],
     )
+}
+
+/// As [`describe`], for an allowance of a plan or a team with these codes.
+pub(crate) fn with_discount(
+    locale: &Locale,
+    allowance: &Allowance,
+    codes: Option<&Codes>,
+) -> String {
+    match discount(locale, allowance, codes) {
+        None => describe(locale, allowance),
+        Some(discount) if allowance.amount == Some(0) => discount,
+        Some(discount) => {
+            let included = describe(locale, &Allowance { overage: false, ..*allowance });
+            format!("{included}, {}", then(locale, discount))
+        }
+    }
+}
+
+/// Such as "20 % off each room", if time beyond the allowance has a percentage off.
+pub(crate) fn discount(
+    locale: &Locale,
+    allowance: &Allowance,
+    codes: Option<&Codes>,
+) -> Option<String> {
+    let percent = codes?.percent_off(allowance.kinds);
+    if percent == 0 || allowance.amount.is_none() {
+        return None;
+    }
+
+    let percent = ("percent", percent.into());
+    Some(match allowance.kinds.listed().collect::<Vec<_>>()[..] {
+        [DeskKind::Desk] => locale.t_with("discount-desk", &[percent]),
+        [DeskKind::Room] => locale.t_with("discount-room", &[percent]),
+        _ => {
+            let kinds = ("kinds", kinds(locale, allowance.kinds).into());
+            locale.t_with("discount-of-kinds", &[percent, kinds])
+        }
+    })
+}
+
+/// A [`discount`] that follows included time.
+pub(crate) fn then(locale: &Locale, discount: String) -> String {
+    locale.t_with("discount-then", &[("discount", discount.into())])
 }
 
 /// Such as "4 days of 10 days left".

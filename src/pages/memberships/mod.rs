@@ -424,7 +424,8 @@ fn terms(
                 dd {
                     @for allowance in plan.allowances() {
                         @let overage = allowance.overage && !has_amounts;
-                        div { (allowances::describe(locale, &Allowance { overage, ..*allowance })) }
+                        @let allowance = Allowance { overage, ..*allowance };
+                        div { (allowances::with_discount(locale, &allowance, plan.codes.as_ref())) }
                     }
                 }
             }

@@ -4,7 +4,7 @@ use mesto_booking::model::{
     Allowance, Codes, CodesChange, Cover, DeskKind, DeskKinds, MAX_AMOUNT, Overage, Unit,
 };
 use mesto_booking::rules::memberships::balance::{AllowanceUse, Balance};
-use mesto_booking::values::Change;
+use mesto_booking::values::{Added, Change};
 use serde::{Deserialize, Serialize};
 use serde_json::Number;
 use utoipa::ToSchema;
@@ -35,13 +35,17 @@ pub struct AllowanceTermsBody {
     #[serde(default)]
     #[schema(max_items = 3)]
     pub kinds: Option<Vec<String>>,
-    /// Whether more may be booked, and is then counted as overage; `false` if left out.
+    /// Whether more may be booked, and is then counted as overage. If left out, it is `false`, or `true` beside a `percent_off`.
     #[serde(default)]
     pub overage: Option<bool>,
     /// The code of its line on the statement. If it is left out of a request, it stays as it is; `null` removes it.
     #[serde(default, skip_serializing_if = "Change::is_keep")]
     #[schema(value_type = Option<String>, max_length = 40)]
     pub code: Change<String>,
+    /// The percentage off a place's own price or the standard rate, for time beyond `amount`. It comes before the price of `code`. If it is left out of a request, it stays as it is; `null` or 0 removes it.
+    #[serde(default, skip_serializing_if = "Change::is_keep")]
+    #[schema(value_type = Option<i64>, minimum = 0, maximum = 100)]
+    pub percent_off: Change<i64>,
 }
 
 /// One allowance in one month. Hours have up to two decimals.
@@ -133,6 +137,16 @@ impl From<Unit> for UnitBody {
 }
 
 impl AllowanceTermsBody {
+    /// Terms that say nothing about the price of more.
+    pub(crate) const fn new(
+        unit: UnitBody,
+        amount: Option<i64>,
+        kinds: Option<Vec<String>>,
+        overage: Option<bool>,
+    ) -> Self {
+        Self { unit, amount, kinds, overage, code: Change::Keep, percent_off: Change::Keep }
+    }
+
     /// Parses the allowance at the JSON pointer `at`. Errors are noted in `fields`.
     pub(crate) fn parse(&self, fields: &mut Fields, at: &str) -> Allowance {
         // A negative or huge amount becomes `u32::MAX`, and so is out of range.
@@ -152,7 +166,7 @@ impl AllowanceTermsBody {
             },
             amount,
             kinds: kinds.collect(),
-            overage: self.overage == Some(true),
+            overage: self.overage.unwrap_or_else(|| self.percent_off.value() > Some(0)),
         }
     }
 
@@ -167,7 +181,7 @@ impl AllowanceTermsBody {
             .collect()
     }
 
-    /// Parses the `own` code of a plan or a team, and those of its allowances.
+    /// Parses the `own` code of a plan or a team, and the codes and percentages of its allowances.
     pub(super) fn codes(
         own: Change<&String>,
         all: Option<&[Self]>,
@@ -177,36 +191,48 @@ impl AllowanceTermsBody {
             own: fields.optional_text_change("/code", own),
             ..CodesChange::default()
         };
+        let mut percents = Vec::new();
         for (number, terms) in all.unwrap_or_default().iter().take(DeskKind::ALL.len()).enumerate()
         {
             // An unknown kind is reported with the allowance.
             let kinds =
                 terms.kinds.iter().flatten().filter_map(|kind| kind.parse::<DeskKind>().ok());
+            let kinds: DeskKinds = kinds.collect();
             let code = fields
                 .optional_text_change(&format!("/allowances/{number}/code"), terms.code.as_ref());
-            change.of_allowances.extend(code.new_value().map(|code| (kinds.collect(), code)));
+            change.of_allowances.extend(code.new_value().map(|code| (kinds, code)));
+            percents.extend(terms.new_percent_off(fields, number).map(|percent| (kinds, percent)));
         }
+
+        change.percents_off = Added((!percents.is_empty()).then_some(percents));
         change
     }
 
-    pub(super) fn show_all(allowances: &[Allowance], codes: Option<&Codes>) -> Vec<Self> {
-        let with_code = |allowance: &Allowance| {
-            let code = codes.and_then(|codes| codes.of_allowances.get(&allowance.kinds));
-            Self {
-                code: Change::set_or_keep(code.map(ToString::to_string)),
-                ..Self::show(allowance)
-            }
-        };
-        allowances.iter().map(with_code).collect()
+    /// The percentage that the allowance with this number names, with 0 for `null`.
+    fn new_percent_off(&self, fields: &mut Fields, number: usize) -> Option<u8> {
+        let named = self.percent_off.new_value()?.unwrap_or(0);
+        let percent = u8::try_from(named).ok().filter(|percent| *percent <= 100);
+        if percent.is_none() {
+            let pointer = format!("/allowances/{number}/percent_off");
+            fields.refuse(&pointer, "out_of_range", "it is a whole number from 0 to 100");
+        }
+        percent
     }
 
-    fn show(allowance: &Allowance) -> Self {
+    pub(super) fn show_all(allowances: &[Allowance], codes: Option<&Codes>) -> Vec<Self> {
+        allowances.iter().map(|allowance| Self::show(allowance, codes)).collect()
+    }
+
+    fn show(allowance: &Allowance, codes: Option<&Codes>) -> Self {
+        let code = codes.and_then(|codes| codes.of_allowances.get(&allowance.kinds));
+        let percent_off = codes.map(|codes| codes.percent_off(allowance.kinds));
         Self {
-            code: Change::Keep,
             unit: allowance.unit.into(),
             amount: allowance.amount.map(i64::from),
             kinds: Some(kind_names(allowance.kinds)),
             overage: Some(allowance.overage),
+            code: Change::set_or_keep(code.map(ToString::to_string)),
+            percent_off: Change::set_or_keep(percent_off.filter(|it| *it > 0).map(i64::from)),
         }
     }
 }

@@ -101,7 +101,7 @@ impl NewPass {
         }
         let allowance = unit.map(|unit| {
             let amount = amount.value();
-            let terms = AllowanceTermsBody { unit, amount, kinds, overage, code: Change::Keep };
+            let terms = AllowanceTermsBody::new(unit, amount, kinds, overage);
             terms.parse(&mut fields, "")
         });
 

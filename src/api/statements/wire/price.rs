@@ -29,6 +29,10 @@ pub struct NewPrice {
     /// The net price of one month, day, hour, pass or item, as a decimal string.
     #[schema(example = "190.00")]
     pub amount: String,
+    /// The most that the hours of one booking cost on one date, before any `percent_off`. It is only for an hourly price, and not less than `amount`.
+    #[serde(default)]
+    #[schema(value_type = Option<String>, example = "180.00")]
+    pub day_amount: Change<String>,
     /// Its first month. If left out, a code's first price is for all open months, and a later one begins with the current month, or with the next if a closed invoice has this month's fee in advance.
     #[serde(default)]
     #[schema(example = "2027-03")]
@@ -65,6 +69,8 @@ pub struct PriceBody {
     /// Net, as a decimal string.
     #[schema(example = "190.00")]
     pub amount: String,
+    /// The most that the hours of one booking cost on one date; `null` without such a cap.
+    pub day_amount: Option<String>,
     /// `null` if the amount is for whatever unit a line has.
     pub per: Option<PricePeriodBody>,
     /// The text of its invoice lines.
@@ -253,11 +259,12 @@ impl NewPrice {
         let tax = fields.optional_text_change("/tax", self.tax.as_ref());
 
         let pass = self.pass.map(|offer| offer.parse(&mut fields));
-        let amount = self.amount;
+        let Self { amount, day_amount, .. } = self;
         let per = self.per.map(PricePeriod::from);
         fields.finish(code.map(|code| PriceRequest {
             code,
             amount,
+            day_amount,
             from,
             per,
             description,
@@ -271,7 +278,7 @@ impl NewPrice {
 impl PassOfferBody {
     fn parse(self, fields: &mut Fields) -> PassOffer {
         let Self { unit, amount, kinds, valid_days } = self;
-        let terms = AllowanceTermsBody { unit, amount, kinds, overage: None, code: Change::Keep };
+        let terms = AllowanceTermsBody::new(unit, amount, kinds, None);
 
         let days = valid_days.and_then(|days| u16::try_from(days).ok());
         let days = days.filter(|days| (1..=MAX_VALID_DAYS).contains(days));
@@ -300,13 +307,7 @@ impl RateBody {
         let mut rates: Vec<Rate> = Vec::new();
         for (number, body) in all.iter().enumerate() {
             let at = format!("/rates/{number}");
-            let terms = AllowanceTermsBody {
-                unit: body.unit,
-                amount: None,
-                kinds: body.kinds.clone(),
-                overage: None,
-                code: Change::Keep,
-            };
+            let terms = AllowanceTermsBody::new(body.unit, None, body.kinds.clone(), None);
             let Allowance { kinds, unit, .. } = terms.parse(fields, &at);
 
             let has_rate = |kind| rates.iter().any(|rate| rate.kinds.includes(kind));
@@ -401,6 +402,7 @@ impl PriceBody {
             code: price.code.to_string(),
             from: price.from.to_string(),
             amount: currency.text(price.amount),
+            day_amount: price.day_amount.map(|amount| currency.text(amount)),
             per: price.per.map(PricePeriodBody::from),
             description: text_of(price.description.as_ref()),
             account: text_of(price.account.as_ref()),

@@ -38,6 +38,12 @@ impl Applier<'_> {
             return Err(Refusal::Invalid(Invalid::Price));
         }
 
+        if let Some(day_amount) = price.day_amount.get()
+            && !(price.may_be_hourly() && (price.amount..=Amount::MAX_PRICE).contains(&day_amount))
+        {
+            return Err(Refusal::Invalid(Invalid::Price));
+        }
+
         if let Some(offer) = price.pass.get() {
             let is_empty = offer.allowance.amount == Some(0) || offer.valid_days == Some(0);
             if is_empty || allowance::validate(&[offer.allowance]).is_err() {
@@ -128,8 +134,8 @@ impl Applier<'_> {
         // What was booked at a lower price in the meantime keeps that.
         let history = PriceHistory(keys::PRICE_CHANGE.all_of(self.store, code));
         let undone = history.0.iter().find(|change| (change.index, change.from) == (index, from));
-        let amount_at = |index| history.as_of(index, from).map(|price| price.amount);
-        let was_lower = amount_at(index + 1).is_some_and(|new| Some(new) < amount_at(index));
+        let prices = history.as_of(index + 1, from).zip(history.as_of(index, from));
+        let was_lower = prices.is_some_and(|(new, old)| can_cost_less(new, old));
         if undone.is_some_and(|change| change.is_correction || !was_lower) {
             keys::PRICE_CHANGE.delete(self.store, (code, (index, from)));
         } else {
@@ -248,6 +254,13 @@ impl Applier<'_> {
         }
         Ok(())
     }
+}
+
+/// Whether some booking costs less at the `new` price.
+fn can_cost_less(new: UnitPrice, old: UnitPrice) -> bool {
+    let has_lower_cap =
+        new.day_amount.get().is_some_and(|cap| old.day_amount.get().is_none_or(|old| cap < old));
+    new.amount < old.amount || has_lower_cap
 }
 
 fn only_names_currency(old: Invoicing, new: Invoicing) -> bool {

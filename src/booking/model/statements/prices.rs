@@ -63,6 +63,11 @@ impl Price {
         UnitPrice::from(self).applies_to(item)
     }
 
+    /// Whether it can be the price of an hour. One that does not say is for whatever has its code.
+    pub fn may_be_hourly(&self) -> bool {
+        self.per != Some(PricePeriod::Month) && self.pass.is_none()
+    }
+
     /// Whether it has the amount of `old`, and each text that `old` has.
     pub(crate) fn only_adds_to(&self, old: &Price) -> bool {
         self.amount == old.amount

@@ -7,7 +7,7 @@ use mesto_api::{
 };
 use mesto_booking::model::DeskKind::{Desk, Parking, Room};
 use mesto_booking::model::{Allowance, Codes, DeskKind, DeskKinds, MAX_AMOUNT, Unit};
-use mesto_booking::values::{Code, Month};
+use mesto_booking::values::{Change, Code, Month};
 use mesto_service::use_cases::Prices;
 use mesto_service::{Consistency, Failure, FieldError};
 
@@ -93,11 +93,22 @@ struct Row<'a> {
     allowance: Option<Allowance>,
     beyond: Beyond,
     code: Option<&'a Code>,
+    /// 0 for none.
+    percent_off: u8,
 }
 
 impl Row<'_> {
     fn has_limit(&self) -> bool {
         self.allowance.is_some_and(|allowance| allowance.amount.is_some())
+    }
+
+    fn percent_field(&self, ctx: &PageContext, draft: Draft<'_>) -> Html {
+        let name = format!("{}percent_off", self.prefix);
+        let field = Field::input("number", &name, ctx.locale.t("beyond-percent-off"))
+            .attribute("placeholder", "–");
+        let stored =
+            if self.percent_off > 0 { self.percent_off.to_string() } else { String::new() };
+        html! { div.percent-off { (draft.field(field, &stored)) } }
     }
 }
 
@@ -122,16 +133,18 @@ fn first_rows<'a>(
             let code = codes.and_then(|codes| codes.of_allowances.get(&allowance.kinds));
             let beyond = Beyond::of(allowance, code, prices);
             let overage = matches!(beyond, Beyond::Rate | Beyond::OwnPrice);
-            Row { prefix, allowance: Some(Allowance { overage, ..*allowance }), beyond, code }
+            let percent_off = codes.map_or(0, |codes| codes.percent_off(allowance.kinds));
+            let allowance = Some(Allowance { overage, ..*allowance });
+            Row { prefix, allowance, beyond, code, percent_off }
         } else if let Some(kind) = unnamed.next() {
             let rate = prices.and_then(|prices| prices.rate(kind));
             let unit = rate.map_or(rates::usual_unit(kind), |rate| rate.unit);
             let kinds = [kind].into_iter().collect();
             let allowance = Some(Allowance { unit, amount: None, kinds, overage: true });
             let beyond = if rate.is_some() { Beyond::Rate } else { Beyond::Nothing };
-            Row { prefix, allowance, beyond, code: None }
+            Row { prefix, allowance, beyond, code: None, percent_off: 0 }
         } else {
-            Row { prefix, allowance: None, beyond: Beyond::Nothing, code: None }
+            Row { prefix, allowance: None, beyond: Beyond::Nothing, code: None, percent_off: 0 }
         };
         rows.push(row);
     }
@@ -165,6 +178,7 @@ pub(super) fn rows(
                 div.own-price.asked[asks_for_price && row.has_limit()] {
                     (price_fields::field(ctx, draft, (&row.prefix, "beyond-price"), row.code))
                 }
+                @if price_fields::has_room_prices(ctx) { (row.percent_field(ctx, draft)) }
             }
         }
         p.hint { (locale.t("allowances-hint")) }
@@ -201,7 +215,7 @@ pub(in crate::admin) fn parse(
 ) -> Option<AllowanceTermsBody> {
     let amount = number(form, &format!("{prefix}amount"), 0..=MAX_AMOUNT, wrong);
     let Some(kinds) = form.optional(&format!("{prefix}kinds")) else {
-        for name in ["amount", "price"].map(|name| format!("{prefix}{name}")) {
+        for name in ["amount", "price", "percent_off"].map(|name| format!("{prefix}{name}")) {
             if form.optional(&name).is_some() {
                 wrong.push(FieldError::new(
                     &format!("/{name}"),
@@ -211,6 +225,13 @@ pub(in crate::admin) fn parse(
             }
         }
         return None;
+    };
+
+    let percent_name = format!("{prefix}percent_off");
+    let percent_off = if form.has(&percent_name) {
+        Change::to(number(form, &percent_name, 0..=100_u8, wrong).map(i64::from))
+    } else {
+        Change::Keep
     };
 
     Some(AllowanceTermsBody {
@@ -223,6 +244,7 @@ pub(in crate::admin) fn parse(
         kinds: (kinds != ALL).then(|| kinds.split_whitespace().map(str::to_owned).collect()),
         overage: Some(form.optional(&format!("{prefix}overage")).is_some()),
         code: form.change(&format!("{prefix}code")),
+        percent_off,
     })
 }
 

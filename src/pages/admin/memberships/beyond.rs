@@ -84,7 +84,7 @@ pub(super) fn translated(form: &Form, prices: &Prices) -> Result<Form, Failure> 
     let mut wrong = Vec::new();
     for row in 0..DeskKind::ALL.len() {
         let row = Row { form, prices, prefix: format!("allowances/{row}/") };
-        match row.choice() {
+        match row.choice().and_then(|choice| row.with_discount(choice)) {
             Ok(Some(choice)) => row.translate(choice, &mut translated),
             Ok(None) => {}
             Err(error) => wrong.push(error),
@@ -158,9 +158,33 @@ impl Row<'_> {
         }
     }
 
+    fn has_discount(&self) -> bool {
+        !self.form.text(&self.name("percent_off")).trim().trim_start_matches('0').is_empty()
+    }
+
+    /// The choice of a row that may have a percentage, which is off the standard rate.
+    fn with_discount(&self, choice: Option<Beyond>) -> Result<Option<Beyond>, FieldError> {
+        let is_edited = ["percent_off", "overage", "price"].iter().any(|it| self.is_edited(it));
+        if !self.has_discount() || !is_edited {
+            return Ok(choice);
+        }
+
+        match choice {
+            None | Some(Beyond::Rate) => Ok(choice),
+            // A row that includes nothing was only suggested, and so was its choice.
+            Some(Beyond::Nothing) if !self.is_filled("amount") => Ok(Some(Beyond::Rate)),
+            Some(_) => Err(self.error("percent_off", "discount_unused", "nobody would get it")),
+        }
+    }
+
     fn translate(&self, choice: Beyond, form: &mut Form) {
         if choice != Beyond::Unlimited && !self.is_filled("amount") {
-            form.set(&self.name("kinds"), "");
+            if self.has_discount() {
+                form.set(&self.name("amount"), "0");
+            } else {
+                form.set(&self.name("kinds"), "");
+                form.remove(&self.name("percent_off"));
+            }
         }
         if matches!(choice, Beyond::Nothing | Beyond::Unlimited) {
             form.remove(&self.name("overage"));

@@ -40,6 +40,8 @@ pub(super) struct PlanFields<'a> {
     pub(super) plan: Option<&'a MembershipPlan>,
     pub(super) places: &'a [SpaceWithHalls],
     pub(super) prices: &'a Prices,
+    /// The kinds of which a place has its own price for an hour.
+    pub(super) priced_kinds: &'a [DeskKind],
     /// The form, if it was refused.
     pub(super) sent: Option<(&'a Form, &'a Problem)>,
 }
@@ -59,7 +61,7 @@ impl PlanFields<'_> {
 
     /// The sentences of a saved plan, each with its form.
     pub(super) fn of_saved_plan(&self, plan: &MembershipPlan) -> Html {
-        let Self { ctx, prices, .. } = *self;
+        let ctx = self.ctx;
         let sent = self.sent_for(INCLUDED);
         let allowances = allowances::rows(ctx, sent, plan.allowances(), plan.codes.as_ref());
         let price = html! { div.side-by-side { (self.price_fields()) } };
@@ -67,7 +69,7 @@ impl PlanFields<'_> {
         html! {
             div.setting-rows {
                 @if dates::are_offered(ctx) { (self.fold(PRICE, &self.fee_in_words(plan), &price)) }
-                (self.fold(INCLUDED, &included::sentences(ctx, prices, plan), &allowances))
+                (self.fold(INCLUDED, &included::sentences(self, plan), &allowances))
                 (self.places_fold())
                 (self.guests_fold())
                 (self.cap_fold())

@@ -12,7 +12,7 @@ use mesto_service::use_cases::{Owner, PlanRequest, Prices, Reviewed};
 use mesto_service::{Consistency, Failure, Service};
 
 use super::plan_fields::{GUESTS, PART, PlanFields, WHERE};
-use super::{allowances, included, rates::RatesCard};
+use super::{allowances, included, rates, rates::RatesCard};
 use crate::admin::statements::way_back;
 use crate::{
     PageResult,
@@ -68,6 +68,7 @@ pub(super) async fn plans_page(
     let default_plan = service.settings(admin, local).await?.value.default_plan.get();
     let prices = service.prices(admin, local).await?.value;
     let all_places = service.places_in_use(admin, local).await?.value;
+    let teams = service.teams(admin, local).await?.value;
     let open = match name {
         Some(name) => Some(service.plan(admin, local, name).await?.value),
         None => None,
@@ -81,9 +82,18 @@ pub(super) async fn plans_page(
         Some(Refusal::Deletion(problem)) => (None, None, Some(problem)),
         None => (None, None, None),
     };
-    let fields = PlanFields { ctx, plan: open.as_ref(), places: &places, prices: &prices, sent };
-    let rates =
-        RatesCard { ctx, prices: &prices, places: &all_places, open_plan: name, sent: sent_rate };
+    let prices = &prices;
+    let priced_kinds = &rates::priced_kinds(ctx, prices, &all_places);
+    let fields =
+        PlanFields { ctx, plan: open.as_ref(), places: &places, prices, priced_kinds, sent };
+    let rates = RatesCard {
+        ctx,
+        prices,
+        places: &all_places,
+        teams: &teams,
+        open_plan: name,
+        sent: sent_rate,
+    };
 
     let locale = &ctx.locale;
     let list = html! {
@@ -163,7 +173,9 @@ pub(in crate::admin) async fn form_of_new_plan(
     is_first: bool,
 ) -> Result<Html, Failure> {
     let places = ctx.service().plan_places(caller, Consistency::LOCAL).await?.value;
-    Ok(new_form(&PlanFields { ctx, plan: None, places: &places, prices, sent: None }, is_first))
+    let fields =
+        PlanFields { ctx, plan: None, places: &places, prices, priced_kinds: &[], sent: None };
+    Ok(new_form(&fields, is_first))
 }
 
 fn new_form(fields: &PlanFields<'_>, is_first: bool) -> Html {

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use axum::{extract::Path, response::Response};
 use maud::{Html, html};
 use mesto_api::{problem::Problem, wire::Fields};
-use mesto_booking::model::{Desk, DeskKind, InvoicingChange, Rate, Unit};
+use mesto_booking::model::{Desk, DeskKind, InvoicingChange, Rate, Team, Unit};
 use mesto_booking::values::{Change, Code, gate};
 use mesto_service::use_cases::statements::prices::code_from;
 use mesto_service::use_cases::{PriceRequest, Prices, Reviewed};
@@ -19,18 +19,23 @@ use crate::admin::{
     layout::Section,
     review::{self, Heading},
     rows::{self, Fold},
-    statements::{price_fields, prices::path_for, way_back},
+    statements::{
+        price_fields::{self, DAY_AMOUNT},
+        prices::path_for,
+        way_back,
+    },
 };
-use crate::memberships::{kind_name, month_name};
+use crate::memberships::{allowances, kind_name, month_name};
 use crate::shared::{alert::alert, context::PageContext, draft::Draft, field::Field, form::Form};
 
-/// The most places whose own price a sentence names.
+/// The most places whose own price a sentence names, and the most teams.
 const MAX_NAMED: usize = 5;
 
 pub(in crate::admin) struct RatesCard<'a> {
     pub(super) ctx: &'a PageContext,
     pub(super) prices: &'a Prices,
     pub(super) places: &'a [Desk],
+    pub(super) teams: &'a [Team],
     /// The plan that is open below the card.
     pub(super) open_plan: Option<&'a str>,
     /// The form that was refused, with the kind that it is for.
@@ -57,6 +62,43 @@ pub(in crate::admin) fn later_start(ctx: &PageContext, prices: &Prices) -> Optio
     (first > prices.current).then(|| ctx.locale.t_with("rates-begin", &[("month", month.into())]))
 }
 
+/// The message that says who pays a place's own price for an hour, unless everybody does.
+pub(in crate::admin) fn only_some_pay(
+    ctx: &PageContext,
+    prices: &Prices,
+    kind: DeskKind,
+) -> Option<&'static str> {
+    match prices.rate(kind) {
+        Some(rate) if rate.unit == Unit::Hours => None,
+        None if price_fields::has_room_prices(ctx) => Some("place-paid-beyond-plans"),
+        _ => Some("place-paid-by-outsiders"),
+    }
+}
+
+/// The kinds of which a place has its own price, which time beyond an allowance costs without a rate.
+pub(super) fn priced_kinds(ctx: &PageContext, prices: &Prices, places: &[Desk]) -> Vec<DeskKind> {
+    let kinds = DeskKind::ALL.into_iter().filter(|_| price_fields::has_room_prices(ctx));
+    kinds.filter(|kind| !with_own_price(prices, places, *kind).is_empty()).collect()
+}
+
+/// The places of a kind that have their own price for an hour, with the code of that.
+fn with_own_price<'a>(
+    prices: &Prices,
+    places: &'a [Desk],
+    kind: DeskKind,
+) -> Vec<(&'a Desk, &'a Code)> {
+    let mut priced = Vec::new();
+    for place in places.iter().filter(|place| place.kind() == kind) {
+        if let Some(code) = place.code.as_ref()
+            && let Some(price) = prices.list.price(code, prices.current)
+            && price_fields::is_hourly(price, kind)
+        {
+            priced.push((place, code));
+        }
+    }
+    priced
+}
+
 impl<'a> RatesCard<'a> {
     /// The card for a page without plans.
     pub(in crate::admin) fn new(
@@ -64,7 +106,7 @@ impl<'a> RatesCard<'a> {
         prices: &'a Prices,
         places: &'a [Desk],
     ) -> Self {
-        Self { ctx, prices, places, open_plan: None, sent: None }
+        Self { ctx, prices, places, teams: &[], open_plan: None, sent: None }
     }
 
     pub(in crate::admin) fn show(&self) -> Html {
@@ -87,6 +129,9 @@ impl<'a> RatesCard<'a> {
                 (self.fold(DeskKind::Room))
                 (self.fold(DeskKind::Desk))
                 @if shows_parking { (self.fold(DeskKind::Parking)) }
+                @if price_fields::has_room_prices(ctx) && !prices.list.is_empty() {
+                    p.fine.user-text { (self.team_discounts()) (ctx.locale.t("rates-agreed")) }
+                }
             }
         }
     }
@@ -124,30 +169,47 @@ impl<'a> RatesCard<'a> {
         }
     }
 
-    /// Such as "Boardroom has its own price, €50."
-    fn own_prices(&self, kind: DeskKind) -> Html {
-        let Self { ctx, prices, places, .. } = *self;
-        let locale = &ctx.locale;
+    /// Such as "Acme: 20 % off each room."
+    fn team_discounts(&self) -> Html {
+        let locale = &self.ctx.locale;
+        let today = self.ctx.service().latest_date();
 
-        let mut priced = Vec::new();
-        for place in places.iter().filter(|place| place.kind() == kind) {
-            let code = place.code.as_ref();
-            let price = code.and_then(|code| prices.list.price(code, prices.current));
-            if let Some(price) = price.filter(|price| price_fields::is_hourly(price, kind)) {
-                priced.push((place, price_fields::plain_amount(ctx, prices, price.amount)));
+        let mut all = Vec::new();
+        for team in self.teams {
+            let has_ended = team.dates.and_then(|dates| dates.until).is_some_and(|it| it < today);
+            for allowance in team.allowances.iter().filter(|_| !has_ended) {
+                let discount = allowances::discount(locale, allowance, team.codes.as_ref());
+                all.extend(discount.map(|discount| (team.name.as_str(), discount)));
             }
         }
 
-        let is_paid_by_members = prices.rate(kind).is_some_and(|rate| rate.unit == Unit::Hours);
-        let message = if is_paid_by_members { "rate-own-price" } else { "rate-own-price-outside" };
         html! {
-            @for (place, amount) in priced.iter().take(MAX_NAMED) {
+            @for (name, discount) in all.iter().take(MAX_NAMED) {
+                (locale.t_with("rate-of-team", &[("name", (*name).into()), ("discount", discount.as_str().into())])) " "
+            }
+            @if all.len() > MAX_NAMED {
+                (locale.t_with("rate-more-teams", &[("count", (all.len() - MAX_NAMED).into())])) " "
+            }
+        }
+    }
+
+    /// Such as "Boardroom costs €50 an hour."
+    fn own_prices(&self, kind: DeskKind) -> Html {
+        let Self { ctx, prices, places, .. } = *self;
+        let locale = &ctx.locale;
+        let priced = with_own_price(prices, places, kind);
+
+        let payers = only_some_pay(ctx, prices, kind).filter(|_| !priced.is_empty());
+        html! {
+            @for (place, code) in priced.iter().take(MAX_NAMED) {
                 @let name = place.label.to_string();
-                (locale.t_with(message, &[("name", name.into()), ("amount", amount.as_str().into())])) " "
+                @let price = price_fields::per_unit(ctx, prices, code, Unit::Hours).unwrap_or_default();
+                (locale.t_with("rate-own-price", &[("name", name.into()), ("price", price.into())])) " "
             }
             @if priced.len() > MAX_NAMED {
-                (locale.t_with("rate-more-own-prices", &[("count", (priced.len() - MAX_NAMED).into())]))
+                (locale.t_with("rate-more-own-prices", &[("count", (priced.len() - MAX_NAMED).into())])) " "
             }
+            @if let Some(message) = payers { (locale.t(message)) }
         }
     }
 
@@ -179,6 +241,7 @@ impl<'a> RatesCard<'a> {
                 div.side-by-side {
                     (draft.field(amount_field, &amount.unwrap_or_default()))
                     (draft.choice("unit", &locale.t("price-for"), units, unit.name()))
+                    (price_fields::day_amount_field(ctx, draft, prices, rate.map(|rate| &rate.code)))
                     @if currency.code().is_none() { (draft.field(currency_field, "")) }
                 }
                 p.hint {
@@ -229,7 +292,10 @@ async fn save(admin_ctx: &AdminContext, kind: DeskKind, form: &Form) -> Result<R
     if let Some(amount) = form.optional("amount") {
         let code = code_for(admin_ctx, &prices, kind, unit).await?;
         rates.push(Rate { kinds: [kind].into_iter().collect(), unit, code: code.clone() });
-        price = Some(price_request(ctx, &prices, kind, code, amount));
+        let request = price_request(ctx, &prices, kind, code, amount);
+        price = Some(PriceRequest { day_amount: form.change(DAY_AMOUNT), ..request });
+    } else if form.optional(DAY_AMOUNT).is_some() && prices.rate(kind).is_none() {
+        return Err(Failure::field("/amount", "not_an_amount", "enter the price of an hour"));
     }
     // The same rates in another order would be stored as a change.
     rates.sort_by_key(|rate| rate.kinds);
@@ -310,6 +376,7 @@ fn price_request(
     PriceRequest {
         code,
         amount,
+        day_amount: Change::Keep,
         from: None,
         per: Change::Keep,
         description: Change::set_or_keep(description),

@@ -18,7 +18,6 @@ use crate::admin::layout::{Section, page, sub_pages};
 use crate::admin::people::{self, terms::Action};
 use crate::admin::statements::{billing, extras};
 use crate::admin::timeline::{self, Bar, BarKind, Row, Window};
-use crate::memberships::allowances::describe;
 use crate::shared::locale::Locale;
 use crate::shared::picker::Picker;
 use crate::shared::{
@@ -114,7 +113,7 @@ fn terms_card(ctx: &PageContext, people: &TeamMembers) -> Html {
     let team = &people.team;
     let today = ctx.service().latest_date();
     let last_day = team.dates.and_then(|dates| dates.until);
-    let allowances: Vec<_> = team.allowances.iter().map(|it| describe(locale, it)).collect();
+    let allowances = super::teams::allowances_in_words(ctx, team);
 
     html! {
         section.card #membership {
@@ -123,7 +122,7 @@ fn terms_card(ctx: &PageContext, people: &TeamMembers) -> Html {
                     h2 { (locale.t("allowances")) }
                     p.fine {
                         @if allowances.is_empty() { (locale.t("team-no-allowances")) }
-                        (allowances.join(" · "))
+                        (allowances)
                     }
                 }
                 div.buttons {

@@ -39,7 +39,7 @@ use crate::{
             prices,
         },
     },
-    memberships::{allowances::describe, month_name, zones},
+    memberships::{allowances::with_discount, month_name, zones},
     shared::{
         alert::alert,
         calls::read,
@@ -121,15 +121,18 @@ async fn list_page(admin_ctx: &AdminContext, query: &str, sent: RefusedForm<'_>)
 }
 
 fn team_row(ctx: &PageContext, team: &Team) -> Html {
-    let allowances: Vec<_> =
-        team.allowances.iter().map(|allowance| describe(&ctx.locale, allowance)).collect();
     html! {
         tr {
             th scope="row" { a.user-text href={ (PATH) "/" (team.id) } { (team.name) } }
             td { (team.members) }
-            td { (allowances.join(" · ")) }
+            td { (allowances_in_words(ctx, team)) }
         }
     }
+}
+
+pub(super) fn allowances_in_words(ctx: &PageContext, team: &Team) -> String {
+    let all = team.allowances.iter().map(|it| with_discount(&ctx.locale, it, team.codes.as_ref()));
+    all.collect::<Vec<_>>().join(" · ")
 }
 
 /// Renders the fields of a team, or of a new one.

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use axum::{extract::Path, response::Response};
 use maud::{Html, html};
 use mesto_api::wire::Fields;
-use mesto_booking::model::{Desk, DeskKind, PricePeriod, Unit};
+use mesto_booking::model::{Desk, DeskKind, PricePeriod};
 use mesto_booking::values::DeskId;
 use mesto_service::use_cases::{AssignmentRequest, Prices, Reviewed};
 use mesto_service::{Consistency, Failure, Service};
@@ -58,6 +58,9 @@ pub(super) fn fold(view: &PlaceView<'_>) -> Html {
             div.columns {
                 (price_fields::field(ctx, draft, ("", "price-net"), code))
                 (price_fields::period_field(ctx, draft, code, usual))
+                @if let Some(prices) = &prices {
+                    (price_fields::day_amount_field(ctx, draft, prices, code))
+                }
             }
             (dates::code_field(ctx, draft, ("code", "invoice-code"), code))
             @if rates::are_offered(ctx) {
@@ -84,8 +87,11 @@ fn who_pays(view: &PlaceView<'_>, prices: &Prices) -> Option<String> {
             let price = price_fields::per_unit(ctx, prices, &rate.code, rate.unit)?;
             locale.t_with("place-at-rate", &[("price", price.into())])
         }
-        Some(rate) if rate.unit == Unit::Hours => locale.t("place-paid-by-all"),
-        _ => return is_hourly.then(|| locale.t("place-paid-by-outsiders")),
+        _ if !is_hourly => return None,
+        _ => match rates::only_some_pay(ctx, prices, place.kind()) {
+            Some(message) => return Some(locale.t(message)),
+            None => locale.t("place-paid-by-all"),
+        },
     };
     Some(match rates::later_start(ctx, prices) {
         Some(start) => format!("{sentence} {start}"),

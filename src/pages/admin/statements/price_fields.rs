@@ -20,6 +20,8 @@ use crate::shared::{
     form::{Form, NEXT_MONTH, TERMS_FROM},
 };
 
+/// The field with the most that the hours of a day cost.
+pub(in crate::admin) const DAY_AMOUNT: &str = "day_amount";
 /// The field that says what the price of a place is for.
 const PER: &str = "per";
 /// Its values, with their messages.
@@ -52,6 +54,11 @@ struct PriceEdit {
 
 pub(in crate::admin) fn are_offered(ctx: &PageContext) -> bool {
     ctx.service().is_enabled(gate::HAS_PRICES)
+}
+
+/// Whether a price can have a day's cap, and an allowance a percentage off.
+pub(in crate::admin) fn has_room_prices(ctx: &PageContext) -> bool {
+    ctx.service().is_enabled(gate::HAS_ROOM_PRICES)
 }
 
 /// The field `{prefix}price`, with the price that `code` has this month.
@@ -125,6 +132,34 @@ pub(in crate::admin) fn period_field(
     draft.choice(PER, &ctx.locale.t("price-for"), options, chosen)
 }
 
+/// The field [`DAY_AMOUNT`], with the cap that `code` has this month.
+pub(in crate::admin) fn day_amount_field(
+    ctx: &PageContext,
+    draft: Draft<'_>,
+    prices: &Prices,
+    code: Option<&Code>,
+) -> Html {
+    if !has_room_prices(ctx) {
+        return html! {};
+    }
+
+    let currency = prices.list.currency(prices.current);
+    let present = code.and_then(|code| prices.list.price(code, prices.current)?.day_amount.get());
+    let present = present.map_or_default(|amount| ctx.locale.typed_money(amount, currency));
+    let field =
+        amount_field(DAY_AMOUNT, ctx.locale.t("price-day-amount")).attribute("placeholder", "–");
+    html! { div.day-amount { (draft.field(field, &present)) } }
+}
+
+/// The words for a price, followed by its cap if it has one: "€30 an hour, at most €180 a day".
+fn with_day_amount(ctx: &PageContext, prices: &Prices, price: &Price, words: String) -> String {
+    let Some(day_amount) = price.day_amount.get() else {
+        return words;
+    };
+    let amount = ("amount", plain_amount(ctx, prices, day_amount).into());
+    ctx.locale.t_with("price-with-day-amount", &[("price", words.into()), amount])
+}
+
 pub(in crate::admin) fn amount_field(name: &str, label: String) -> Field {
     Field::text(name, label).attribute("inputmode", "decimal")
 }
@@ -137,13 +172,14 @@ pub(in crate::admin) fn in_words(
 ) -> Option<String> {
     let price = prices.list.price(code, prices.current)?;
     let amount = ctx.locale.money(price.amount, prices.list.currency(prices.current));
-    Some(match price.per {
+    let words = match price.per {
         Some(PricePeriod::Hour) => ctx.locale.t_with("price-an-hour", &[("amount", amount.into())]),
         Some(PricePeriod::Month) => {
             ctx.locale.t_with("price-a-month", &[("amount", amount.into())])
         }
         None => amount,
-    })
+    };
+    Some(with_day_amount(ctx, prices, price, words))
 }
 
 /// An amount of this month in a sentence, without cents if it has none: "€20".
@@ -163,9 +199,14 @@ pub(in crate::admin) fn per_unit(
     code: &Code,
     unit: Unit,
 ) -> Option<String> {
-    let amount = plain_amount(ctx, prices, prices.list.price(code, prices.current)?.amount);
-    let message = if unit == Unit::Hours { "price-an-hour" } else { "price-a-day" };
-    Some(ctx.locale.t_with(message, &[("amount", amount.into())]))
+    let price = prices.list.price(code, prices.current)?;
+    let amount = [("amount", plain_amount(ctx, prices, price.amount).into())];
+    Some(match unit {
+        Unit::Hours => {
+            with_day_amount(ctx, prices, price, ctx.locale.t_with("price-an-hour", &amount))
+        }
+        Unit::Days => ctx.locale.t_with("price-a-day", &amount),
+    })
 }
 
 /// Whether the price of a place is for an hour. Where the owner has not said, only a room's is.
@@ -182,7 +223,7 @@ pub(in crate::admin) fn next_in_words(
     let (month, next) = prices.list.prices.get(code)?.range(prices.current.next()..).next()?;
     let amount = ctx.locale.money(next.amount, prices.list.currency(*month));
     let with = [("amount", amount.into()), ("month", month_name(&ctx.locale, *month).into())];
-    Some(ctx.locale.t_with("price-from-month", &with))
+    Some(with_day_amount(ctx, prices, next, ctx.locale.t_with("price-from-month", &with)))
 }
 
 /// Reads the prices of a form. Returns them, and the form with the codes that were made for them.
@@ -204,7 +245,8 @@ pub(in crate::admin) async fn read(
 
     for priced in all {
         let code_name = format!("{}code", priced.prefix);
-        let has_price = form.optional(&format!("{}price", priced.prefix)).is_some();
+        let has_price = form.optional(&format!("{}price", priced.prefix)).is_some()
+            || form.optional(DAY_AMOUNT).is_some();
         if has_price
             && form.optional(&code_name).is_none()
             && let Some(code) = code_from(&priced.name, &taken)
@@ -243,8 +285,7 @@ fn edit_of(
     };
     let present = prices.list.price(&code, prices.current);
     let keeps_code = form.text(&first(&format!("{}code", priced.prefix))) == code.as_str();
-    let is_edited =
-        [name.as_str(), PER].iter().any(|name| form.text(name).trim() != form.text(&first(name)));
+    let is_edited = [name.as_str(), PER, DAY_AMOUNT].iter().any(|name| has_edit(form, name));
 
     let amount = match (form.optional(&name), present) {
         (Some(typed), _) if is_edited || present.is_none() => typed,
@@ -254,6 +295,9 @@ fn edit_of(
         // The field was blank beside a planned price.
         (None, Some(price)) if keeps_code && is_edited => {
             prices.list.currency(prices.current).text(price.amount)
+        }
+        (None, _) if has_edit(form, DAY_AMOUNT) => {
+            return Err(FieldError::new(&pointer, "not_an_amount", "enter the price of an hour"));
         }
         // Another code brings its own price, unless the owner has typed one.
         _ => return Ok(None),
@@ -269,6 +313,7 @@ fn edit_of(
     Ok(Some(PriceRequest {
         code,
         amount,
+        day_amount: form.change(DAY_AMOUNT),
         from: waits.then_some(month),
         per: period.map_or(Change::Keep, |(period, ..)| Change::to(*period)),
         description: Change::set_or_keep(description)
@@ -277,6 +322,10 @@ fn edit_of(
         tax: Change::Keep,
         pass: Change::Keep,
     }))
+}
+
+fn has_edit(form: &Form, name: &str) -> bool {
+    form.text(name).trim() != form.text(&first(name))
 }
 
 /// The month of the planned price that a request takes back. Saved as a price of its own, the present
@@ -302,6 +351,7 @@ fn month_taken_back(
     let is_taken_back = month == planned.from
         && typed == Some(present.amount)
         && differs_only_in_amount
+        && !request.day_amount.is_set()
         && !request.per.alters(present.per.as_ref());
     Ok(is_taken_back.then_some(month))
 }

@@ -272,6 +272,7 @@ pub(crate) async fn set(admin_ctx: AdminContext, form: Form) -> PageResult {
         };
         let price = NewPrice {
             amount: form.text("amount"),
+            day_amount: Change::Keep,
             from: month_in(&form, "from"),
             per: Change::Keep,
             description: text("description"),

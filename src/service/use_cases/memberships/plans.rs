@@ -2,7 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use mesto_booking::model::{Hall, MembershipCommand, MembershipPlan, PlanChange, Space};
+use mesto_booking::model::{
+    Allowance, Codes, CodesChange, Hall, MembershipCommand, MembershipPlan, PlanChange, Space,
+};
 use mesto_booking::query;
 use mesto_booking::values::{Added, MembershipPlanId, SpaceId, ZoneId, gate};
 
@@ -159,7 +161,7 @@ fn resolve(
 
     let old_codes = old.and_then(|old| old.codes.as_ref());
     change.codes =
-        Added(change.codes.into_inner().and_then(|codes| codes.unless_same_as(old_codes)));
+        changed_codes(change.codes.into_inner(), change.allowances.as_deref(), old_codes);
 
     if let Some(name) = &mut change.name {
         // `apply` compares bytes, so a name that equals another plan's gets that spelling.
@@ -196,6 +198,27 @@ fn resolve(
     }
 
     Ok(change)
+}
+
+/// What a request changes of the codes of a plan or a team, whose `allowances` it may replace. What
+/// it leaves as it is must not need a new format.
+pub(super) fn changed_codes(
+    change: Option<CodesChange>,
+    allowances: Option<&[Allowance]>,
+    old: Option<&Codes>,
+) -> Added<10, CodesChange> {
+    let mut change = change.unwrap_or_default();
+    let mut percents = change.percents_off.take().unwrap_or_default();
+    percents.retain(|(kinds, percent)| *percent != old.map_or(0, |old| old.percent_off(*kinds)));
+
+    // A percentage goes with its allowance. It would otherwise return, unseen, with a later one.
+    if let Some((allowances, old)) = allowances.zip(old.and_then(|old| old.percents_off.as_ref())) {
+        let removed = old.keys().filter(|kinds| allowances.iter().all(|it| it.kinds != **kinds));
+        percents.extend(removed.map(|kinds| (*kinds, 0)));
+    }
+
+    change.percents_off = Added((!percents.is_empty()).then_some(percents));
+    Added(change.unless_same_as(old))
 }
 
 /// The ids that `find` gives for a list of names. A name without any fails with `why`, at its

@@ -11,7 +11,7 @@ use super::{
     balances::{time_zone_for, today_for},
     command,
     dates::{DateFields, RequestedDates},
-    plans::{ids, places, plan_named},
+    plans::{changed_codes, ids, places, plan_named},
 };
 use crate::shared::{Admin, Consistency, Failure, Indexed, ReadView, Write, boxed, text};
 use crate::use_cases::Service;
@@ -155,7 +155,7 @@ fn resolve(
     change.billing_email.0 =
         change.billing_email.0.if_different(old.and_then(|old| old.billing_email.as_ref()));
     change.codes =
-        Added(change.codes.into_inner().and_then(|codes| codes.unless_same_as(old_codes)));
+        changed_codes(change.codes.into_inner(), change.allowances.as_deref(), old_codes);
 
     if let Some(names) = &request.zones {
         let halls: Vec<Hall> = places(view).into_iter().flat_map(|(_, halls)| halls).collect();

@@ -4,11 +4,11 @@ use std::collections::BTreeSet;
 
 use mesto_booking::model::{
     ClosedMonths, Codes, Desk, DeskKind, Invalid, PassOffer, Price, PriceList, PricePeriod,
-    Pricing, Rate, RateHistory, StatementCommand,
+    Pricing, Rate, RateHistory, StatementCommand, Unit,
 };
 use mesto_booking::rules::statements::{advance, price_book::codes_of_plan};
 use mesto_booking::values::{
-    Added, Change, Code, Currency, MembershipPlanId, Month, Name, Since, Title, gate,
+    Added, Amount, Change, Code, Currency, MembershipPlanId, Month, Name, Since, Title, gate,
 };
 use mesto_booking::{Outcome, Store, query};
 
@@ -35,6 +35,8 @@ pub struct PriceRequest {
     pub code: Code,
     /// As it was typed. What it means depends on the currency.
     pub amount: String,
+    /// The most that the hours of one date cost, as it was typed.
+    pub day_amount: Change<String>,
     /// See [`Service::usual_first_month`].
     pub from: Option<Month>,
     pub per: Change<PricePeriod>,
@@ -101,7 +103,7 @@ impl Prices {
     }
 
     fn price_for(&self, store: &dyn Store, request: &PriceRequest) -> Result<Price, Failure> {
-        let PriceRequest { code, amount, from, per, description, account, tax, pass } =
+        let PriceRequest { code, amount, day_amount, from, per, description, account, tax, pass } =
             request.clone();
         let month = from.unwrap_or_else(|| self.usual_first_month(store, &code));
 
@@ -110,16 +112,18 @@ impl Prices {
         let former =
             Some(self.list.currency(month)).filter(|it| is_filled_in && it.code().is_some());
         let currency = former.unwrap_or_else(|| self.currency_of(&code, month));
-        let amount = money::parse_price("/amount", &amount, currency)
-            .map_err(|error| Failure::Fields(vec![error]))?;
+        let amount = parse_price("/amount", &amount, currency)?;
+        let day_amount = day_amount.try_map(|it| parse_price("/day_amount", &it, currency))?;
 
         // New texts for the same amount belong to its price, from its first month that is open.
         let listed = self.list.price_or_first(&code, month.min(self.current));
-        let same = listed.filter(|it| from.is_none() && it.amount == amount);
+        let same = listed.filter(|it| {
+            from.is_none() && it.amount == amount && !day_amount.alters(it.day_amount.as_ref())
+        });
         let from = same.map_or(month, |price| price.from.max(self.first_open));
 
         let old = self.list.price_or_first(&code, from);
-        Ok(Price {
+        let mut price = Price {
             since: Since,
             from,
             amount,
@@ -128,9 +132,60 @@ impl Prices {
             account: account.applied_to(old.and_then(|old| old.account.clone())),
             tax: tax.applied_to(old.and_then(|old| old.tax.clone())),
             pass: Added(pass.applied_to(old.and_then(|old| old.pass.get()))),
-            day_amount: Added(old.and_then(|old| old.day_amount.get())),
+            day_amount: Added(None),
             code,
-        })
+        };
+
+        let kept = old.and_then(|old| old.day_amount.get()).filter(|_| price.may_be_hourly());
+        price.day_amount = Added(day_amount.applied_to(kept));
+        self.check_day_amount(store, &price, day_amount.is_set())?;
+        Ok(price)
+    }
+
+    /// A cap that the request has not named is no field of it, so its amount is what is wrong.
+    fn check_day_amount(
+        &self,
+        store: &dyn Store,
+        price: &Price,
+        is_named: bool,
+    ) -> Result<(), Failure> {
+        let Some(day_amount) = price.day_amount.get() else {
+            return Ok(());
+        };
+
+        if is_named && !self.is_hourly(store, price) {
+            return Err(Failure::field("/day_amount", "not_hourly", "is only for an hourly price"));
+        }
+        if day_amount >= price.amount {
+            Ok(())
+        } else if is_named {
+            Err(Failure::field("/day_amount", "below_hour", "must not be less than `amount`"))
+        } else {
+            let why = "is more than the price's `day_amount`; raise that too, or send null for it";
+            Err(Failure::field("/amount", "above_day_amount", why))
+        }
+    }
+
+    /// A price that does not say is hourly, unless its code is that of a fee or of days.
+    fn is_hourly(&self, store: &dyn Store, price: &Price) -> bool {
+        if !price.may_be_hourly() || price.per.is_some() {
+            return price.may_be_hourly();
+        }
+
+        let rates = self.list.rates.of(price.from.max(self.current));
+        let of_days = rates.iter().filter(|rate| rate.unit == Unit::Days);
+        let mut others: Vec<Code> = of_days.map(|rate| rate.code.clone()).collect();
+
+        let plans = query::membership_plans(store).into_iter();
+        let plans = plans.map(|plan| (plan.allowances().to_vec(), plan.codes));
+        let teams = query::teams(store).into_iter().map(|team| (team.allowances, team.codes));
+        for (allowances, codes) in plans.chain(teams) {
+            let mut codes = codes.into_inner().unwrap_or_default();
+            let of_days = allowances.iter().filter(|allowance| allowance.unit == Unit::Days);
+            others.extend(of_days.filter_map(|it| codes.of_allowances.remove(&it.kinds)));
+            others.extend(codes.own);
+        }
+        !others.contains(&price.code)
     }
 }
 
@@ -252,6 +307,10 @@ impl Service {
         });
         Ok(read.await?.value)
     }
+}
+
+fn parse_price(pointer: &str, typed: &str, currency: Currency) -> Result<Amount, Failure> {
+    money::parse_price(pointer, typed, currency).map_err(|error| Failure::Fields(vec![error]))
 }
 
 /// Points the refusal of a month that is too far ahead at its field.

@@ -99,12 +99,12 @@ async fn the_pages_say_who_pays_a_rooms_price() {
     let room = page_of_room(&club);
     let form = owner.open(&room).await.form(&format!("{room}/price"));
     owner.save(&form.fill("price", "50")).await;
-    assert_says(&owner.open(&room).await.words(), "Only outside customers pay it.");
-    assert_says(&owner.open(PLANS).await.words(), "R costs €50 an hour, but only for outside");
+    assert_says(&owner.open(&room).await.words(), "members beyond the hours of their plan");
+    assert_says(&owner.open(PLANS).await.words(), "R costs €50 an hour. Only outside customers");
 
     set_rate(&club, "room", "20").await;
     assert_says(&owner.open(&room).await.words(), "and so do members");
-    assert_says(&owner.open(PLANS).await.words(), "€20 an hour. R has its own price, €50.");
+    assert_says(&owner.open(PLANS).await.words(), "€20 an hour. R costs €50 an hour.");
 }
 
 #[tokio::test]
