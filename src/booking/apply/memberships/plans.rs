@@ -2,8 +2,8 @@
 
 use crate::apply::{Applier, check_version};
 use crate::model::{
-    AccountEvent, Grant, Limited, MAX_PLANS, MembershipPlan, Outcome, PlanChange, RecordKind,
-    Refusal,
+    AccountEvent, Codes, Grant, Limited, MAX_PLANS, MembershipPlan, Outcome, PlanChange,
+    RecordKind, Refusal,
 };
 use crate::store::keys;
 use crate::store::keys::pending_work::{AffectedUsers, PendingWork};
@@ -81,6 +81,22 @@ impl Applier<'_> {
             self.defer(&PendingWork::PlanChanged { plan: plan.id, after: None });
         }
         Ok(Outcome::MembershipPlan(plan))
+    }
+
+    /// What was booked before an Undo keeps the percentages that the Undo takes back.
+    pub(super) fn keep_undone_percents(
+        &mut self,
+        owner: u64,
+        undone: Option<&Codes>,
+        restored: Option<&Codes>,
+    ) {
+        let restored = restored.and_then(|codes| codes.percents_off.as_ref());
+        if let Some(undone) = undone
+            && undone.percents_off.is_some()
+            && undone.percents_off.as_ref() != restored
+        {
+            self.keep_replaced_codes(owner, undone.clone(), None);
+        }
     }
 
     /// Whether it is the default plan now or from the next month.

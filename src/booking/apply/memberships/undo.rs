@@ -162,6 +162,7 @@ impl Applier<'_> {
         let present = self.team(former.id)?;
         let mut team = Team { members: present.members, version: present.version, ..former };
         let first_new_date = self.write_team(&present, &mut team)?;
+        self.keep_undone_percents(team.id.number(), present.codes.as_ref(), team.codes.as_ref());
 
         let month = self.month();
         match this_month {
@@ -195,6 +196,7 @@ impl Applier<'_> {
         };
         keys::MEMBERSHIP_PLAN.save(self.store, &plan);
         self.note(AccountEvent::PlanSaved { plan: plan.id });
+        self.keep_undone_percents(plan.id.number(), present.codes.as_ref(), plan.codes.as_ref());
 
         let month = self.month();
         match this_month {
