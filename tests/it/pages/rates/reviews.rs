@@ -98,6 +98,21 @@ async fn a_rooms_own_price_is_reviewed() {
 }
 
 #[tokio::test]
+async fn a_rooms_weight_is_reviewed() {
+    let club = in_euros().await;
+    let mut owner = set_rate(&club, "room", "20").await;
+    let action = format!("/admin/desks/{}", club.room);
+    let form = owner.open(&page_of_room(&club)).await.form_with(&action, "charge_percent");
+
+    let review = owner.submit(&form.fill("charge_percent", "200")).await;
+    assert_says(&review.words(), "R €20.00 an hour €40.00 an hour");
+
+    owner.confirm(&review).await;
+    club.book("anna", &club.room, "03-10", (9, 10)).await;
+    assert_eq!(priced_lines(&club, "03").await, ["anna ROOM-HOUR 2 20.00"]);
+}
+
+#[tokio::test]
 async fn a_planned_rise_can_be_taken_back() {
     let club = with_resident().await;
     enter_fee(&club, "330", "next").await;
@@ -220,12 +235,32 @@ async fn set_a_price_leads_to_a_field_that_removes_the_warning() {
     let mut owner = set_rate(&club, "room", "20").await;
 
     let page = page_of_plan(&club, "anna").await;
-    let link = owner.open("/admin/statement").await.links(&page).remove(0);
+    let month = owner.open("/admin/statement").await;
+    assert_says(&month.words(), "Not in the total.");
+    let link = month.links(&page).remove(0);
     let opened = owner.open(link.split('#').next().expect("a path")).await;
     assert!(opened.text.contains("class=\"own-price asked\""), "{link}");
 
     let form = opened.form_with(&page, "allowances/0/kinds");
     owner.save(&form.fill("allowances/0/price", "15")).await;
-    assert_says(&owner.open("/admin/statement").await.words(), "Nothing to check");
+    assert!(!owner.open("/admin/statement").await.words().contains("Not in the total."));
     assert_eq!(priced_lines(&club, "03").await, ["anna ANNA-ROOM 2 15.00"]);
+}
+
+#[tokio::test]
+async fn set_a_price_also_works_beside_a_teams_percentage() {
+    let club = in_euros().await;
+    club.price("LUNCH", "12").await;
+    let mut allowance = with_overage(hours(0, "room"));
+    allowance["percent_off"] = 20.into();
+    club.team(&["anna"], &[allowance]).await;
+    club.book("anna", &club.room, "03-10", (9, 11)).await;
+
+    let mut owner = owner_of(&club).await;
+    let team = format!("/admin/teams/{}", id_of(&club, "teams/Acme").await);
+    let link = owner.open("/admin/statement").await.links(&format!("{team}?tab=details")).remove(0);
+    let form = owner.open(&link).await.form_with(&team, "allowances/0/kinds");
+
+    assert_eq!(owner.save(&form.fill("allowances/0/price", "15")).await.status, 303);
+    assert!(!owner.open("/admin/statement").await.words().contains("Not in the total."));
 }
