@@ -92,9 +92,9 @@ impl Changed {
     }
 }
 
-/// The parts of a desk that the lines and the access of anybody who has booked it depend on.
+/// The parts of a desk that the lines, the prices and the access of anybody depend on.
 fn shown_on_lines(desk: Desk) -> impl PartialEq {
-    (desk.kind(), desk.zone, desk.label, desk.code)
+    (desk.kind(), desk.charge_percent().get(), desk.zone, desk.label, desk.code)
 }
 
 /// The ids at one position of the written keys of one kind.

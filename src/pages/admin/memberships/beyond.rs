@@ -164,7 +164,10 @@ impl Row<'_> {
 
     /// The choice of a row that may have a percentage, which is off the standard rate.
     fn with_discount(&self, choice: Option<Beyond>) -> Result<Option<Beyond>, FieldError> {
-        let is_edited = ["percent_off", "overage", "price"].iter().any(|it| self.is_edited(it));
+        // A first price may stand beside it, for time that was booked without any.
+        let is_edited = self.is_edited("percent_off")
+            || self.is_edited("overage")
+            || self.is_edited("price") && self.has_listed_code();
         if !self.has_discount() || !is_edited {
             return Ok(choice);
         }

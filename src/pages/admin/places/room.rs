@@ -3,13 +3,15 @@
 //! Each field has a hidden copy of its saved value, named `was_…`. Only a field that differs from
 //! its copy is saved, so a form leaves alone what it lacks.
 
+use std::sync::Arc;
+
 use maud::{Html, html};
 use mesto_api::wire::Fields;
 use mesto_booking::model::{Desk, MAX_CHARGE_PERCENT, RoomChange};
 use mesto_booking::values::{Added, Change, DeskId, gate};
-use mesto_service::Consistency;
 use mesto_service::shared::IMAGE_FILE_BYTES;
-use mesto_service::use_cases::{ShownDevice, ShownRoom};
+use mesto_service::use_cases::{Reviewed, ShownDevice, ShownRoom};
+use mesto_service::{Consistency, Failure, Service};
 
 use super::{
     place,
@@ -21,7 +23,9 @@ use crate::{
         branding::image_field,
         context::AdminContext,
         inputs::{number, require_valid},
+        layout::Section,
         memberships::dates,
+        review::{self, Heading},
         room_rules,
         spaces::earlier_form,
     },
@@ -269,20 +273,28 @@ pub(in crate::admin) async fn save(
         }))?;
 
         let photo = upload.file("image").map(|file| file.bytes.clone());
-        let call = || {
-            ctx.service().change_room(
-                admin,
-                form.write(),
-                id,
-                (change.clone(), code.clone()),
-                photo.clone(),
-            )
+        let (change, code, photo) = (&change, &code, &photo);
+        let call = |service: Arc<Service>| async move {
+            let changes = (change.clone(), code.clone());
+            service.change_room(admin, form.write(), id, changes, photo.clone()).await.map(drop)
         };
-        with_retries(call).await
+
+        // Only the weight changes what somebody pays, and a review could not send a photo again.
+        if fold_of(form) != CHARGE_PERCENT {
+            with_retries(|| call(Arc::clone(ctx.service()))).await?;
+        } else if let Reviewed::Pending { review, .. } = review::run(&admin_ctx, form, call).await?
+        {
+            let heading = Heading::new(Section::Places, ctx.locale.t("places-hours-count"));
+            return review::page(&admin_ctx, form, heading, &review).await.map(Some);
+        }
+        Ok::<_, Failure>(None)
     };
 
     match saved.await {
-        Ok(_) => Ok(Flash::new(ctx.locale.t("done-details")).at(ctx, &super::path(space, id), "")),
+        Ok(Some(review)) => Ok(review),
+        Ok(None) => {
+            Ok(Flash::new(ctx.locale.t("done-details")).at(ctx, &super::path(space, id), ""))
+        }
         Err(failure) => {
             let problem = form.problem(ctx, failure)?;
             // An earlier release's form has the fields of every fold.
