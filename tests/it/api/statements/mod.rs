@@ -1,6 +1,7 @@
 //! Statements: sales, closing, waivers, and who pays after new terms.
 
 mod advance;
+mod agreed;
 mod amounts;
 mod billing;
 mod closed_invoices;

@@ -3,11 +3,13 @@
 //! Rooms cost 20 an hour and desks 25 a day. Anna has Flex, which costs 190 and includes 4 room
 //! hours; Boris has no plan. It is Monday, 2 March 2026.
 
+mod agreed;
 mod booking;
 mod buttons;
 mod month;
 mod series;
 mod sheet;
+mod statement;
 
 use serde_json::json;
 
