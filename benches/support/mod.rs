@@ -281,6 +281,7 @@ pub(crate) fn create(space: SpaceId, desk: DeskId, interval: Interval) -> Comman
         grid: Ok(Grid { slots: 1 }),
         bookable_from: Instant::EPOCH,
         overrides_rules: Added(None),
+        agreed_amount: AddedChange::default(),
         week,
         local: local(interval),
     };

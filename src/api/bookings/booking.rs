@@ -74,6 +74,7 @@ pub(crate) async fn create(
         info: request.info()?,
         exception: request.exception(),
         overrides_rules: request.override_rules,
+        agreed_amount: request.agreed_amount()?,
         answers: request.answers,
     };
 
@@ -106,7 +107,7 @@ pub(crate) async fn create(
                 that space",
         ),
         (status = 404, description = "`not_found`: there is no such desk, booking or user"),
-        (status = 409, description = "`not_in_plan`, `teams_only`"),
+        (status = 409, description = "`not_in_plan`, `teams_only`, `has_agreed_amount`"),
     ),
 )]
 pub(crate) async fn check(
@@ -304,7 +305,7 @@ pub(crate) async fn show(
         (
             status = 409,
             description = "As for a new booking; `already_started`, `booking_cancelled`, \
-                `too_late_to_cancel`, `month_closed`",
+                `too_late_to_cancel`, `month_closed`, `has_agreed_amount`",
         ),
         (status = 412, description = "`version_mismatch`"),
     ),

@@ -165,6 +165,7 @@ codes! {
     OverCapacity = "over_capacity", CONFLICT, false, "The room is too small";
     AmountExceeded = "amount_exceeded", CONFLICT, false, "It costs more than was agreed";
     CostsAnotherMember = "costs_another_member", CONFLICT, false, "Another member would have to pay";
+    HasAgreedAmount = "has_agreed_amount", CONFLICT, false, "An amount was agreed for this time and place";
     MonthClosed = "month_closed", CONFLICT, false, "The month is closed";
     MonthNotEnded = "month_not_ended", CONFLICT, false, "The month has not ended in every space";
     TooLateToUndo = "too_late_to_undo", CONFLICT, false, "This can no longer be undone";

@@ -319,6 +319,10 @@ pub enum Refusal {
     /// Stands in the place of [`Self::NotInPlan`], and has its code.
     #[error("the user's membership is paused or has ended on this day")]
     NoMembership(Since<12>),
+    #[error(
+        "an amount was agreed for this time and place; staff send `agreed_amount` with the change, or null for the usual price, and anybody else asks them"
+    )]
+    HasAgreedAmount(Since<13>),
 }
 
 impl Refusal {
@@ -388,6 +392,7 @@ impl Refusal {
             Refusal::MonthClosed(..) => "month_closed",
             Refusal::AmountExceeded(..) => "amount_exceeded",
             Refusal::CostsAnotherMember(_) => "costs_another_member",
+            Refusal::HasAgreedAmount(_) => "has_agreed_amount",
             Refusal::MonthNotEnded => "month_not_ended",
             Refusal::TeamNameTaken => "team_name_taken",
             Refusal::TeamInUse { .. } => "team_in_use",

@@ -169,6 +169,8 @@ pub(crate) fn routes() -> Router<Arc<App>> {
         .post("/admin/extras", statements::extras::record)
         .post("/admin/extras/end", statements::extras::end)
         .post("/admin/extras/delete", statements::extras::remove)
+        .get("/admin/bookings/{id}/amount", statements::set_amount::ask)
+        .post("/admin/bookings/{id}/amount", statements::set_amount::submit)
         .get("/admin/bookings/{id}/waive", statements::waive::ask)
         .post("/admin/bookings/{id}/waive", statements::waive::submit)
         .post("/admin/bookings/{id}/waive/delete", statements::waive::remove)

@@ -48,7 +48,7 @@ function isChanged(field) {
   }
   if (!(field instanceof HTMLInputElement)) return false;
   if (field.type === "checkbox") return field.checked !== field.defaultChecked;
-  return (field.type === "date" || field.name === "user") && field.value !== field.defaultValue;
+  return (field.type === "date" || field.name === "user" || field.name === "agreed_amount") && field.value !== field.defaultValue;
 }
 
 /** @type {Promise<unknown>} */

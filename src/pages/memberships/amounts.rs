@@ -1,7 +1,7 @@
 //! This module puts the amounts of bookings into words.
 
 use maud::{Html, html};
-use mesto_booking::model::{Cover, Desk, Payer, Unit};
+use mesto_booking::model::{Cover, Desk, Flat, Payer, Tariff, Unit};
 use mesto_booking::rules::statements::amounts::{BookingCost, PaidTime, Quote};
 use mesto_booking::values::{Amount, Currency, LocalDate, Month, UserId};
 use mesto_service::shared::Costs;
@@ -53,14 +53,44 @@ pub(super) fn included(locale: &Locale, unit: Unit, count: impl Into<u64>) -> St
     locale.t_with("amount-included", &[("time", quantity(locale, unit, count).into())])
 }
 
-/// Such as "1 h × €20.00".
+/// Such as "1 h × €20.00", "1 day × €144.00 (the day's price, 20% off)" or "€50.00 (agreed)".
 pub(super) fn paid_time(locale: &Locale, paid: PaidTime, currency: Currency) -> String {
+    let time = paid_quantity(locale, paid);
+    let Some(price) = paid.unit_amount.map(|price| locale.money(price, currency)) else {
+        return locale.t_with("amount-without-price", &[("time", time.into())]);
+    };
+
+    let is_one_booking = paid.tariff.flat == Some(Flat::Agreed) && paid.quantity == 1;
+    let product = if is_one_booking { price } else { format!("{time} × {price}") };
+    with_tariff(locale, product, paid.tariff)
+}
+
+/// Such as "3 h", "−1 day" or "2 bookings".
+pub(super) fn paid_quantity(locale: &Locale, paid: PaidTime) -> String {
     let sign = if paid.quantity < 0 { "−" } else { "" };
-    let time = format!("{sign}{}", quantity(locale, paid.unit, paid.quantity.unsigned_abs()));
-    match paid.unit_amount {
-        Some(price) => format!("{time} × {}", locale.money(price, currency)),
-        None => locale.t_with("amount-without-price", &[("time", time.into())]),
+    let count = paid.quantity.unsigned_abs();
+    let words = match paid.tariff.flat {
+        None => quantity(locale, paid.unit, count),
+        Some(Flat::Day) => quantity(locale, Unit::Days, count),
+        Some(Flat::Agreed) => locale.t_with("tariff-bookings", &[("count", count.into())]),
+    };
+    format!("{sign}{words}")
+}
+
+/// Adds to some words how their price departs from the listed one, if it does.
+pub(super) fn with_tariff(locale: &Locale, words: String, tariff: Tariff) -> String {
+    let mut remarks = Vec::new();
+    match tariff.flat {
+        Some(Flat::Day) => remarks.push(locale.t("tariff-day")),
+        Some(Flat::Agreed) => remarks.push(locale.t("tariff-agreed")),
+        None => {}
     }
+    if tariff.percent_off > 0 {
+        remarks
+            .push(locale.t_with("tariff-percent-off", &[("percent", tariff.percent_off.into())]));
+    }
+
+    if remarks.is_empty() { words } else { format!("{words} ({})", remarks.join(", ")) }
 }
 
 /// The sentence with the net amount and, for a change, how it differs from the present one.
@@ -116,13 +146,19 @@ fn button(locale: &Locale, id: &str, action: String, quote: &Quote) -> String {
     locale.t_with(id, &[("action", action.into()), ("amount", amount.into())])
 }
 
-/// Such as "€20.00 an hour".
+/// Such as "€20.00 an hour", or "€20.00 an hour, at most €120.00 a day".
 pub(crate) fn time_price(locale: &Locale, price: TimePrice) -> String {
     let id = match price.unit {
         Unit::Hours => "amount-an-hour",
         Unit::Days => "amount-a-day",
     };
-    with_amount(locale, id, price.amount, price.currency)
+    let each = with_amount(locale, id, price.amount, price.currency);
+    let Some(cap) = price.day_amount else {
+        return each;
+    };
+
+    let cap = locale.money(cap, price.currency);
+    locale.t_with("tariff-with-cap", &[("price", each.into()), ("amount", cap.into())])
 }
 
 /// The message `id`, which names an amount.

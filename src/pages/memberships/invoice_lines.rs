@@ -114,21 +114,12 @@ fn of_time(locale: &Locale, line: &Line, currency: Currency, hides_price: bool) 
         parts.push(amounts::included(locale, unit, line.used.unsigned_abs()));
     }
 
-    match line.exact_quantity() {
-        (0, _) => {}
-        (beyond, _) if hides_price => {
-            let time = lines::signed(locale, line, beyond);
-            parts.push(time.trim_start_matches('+').to_owned());
-        }
-        (beyond, _) => {
-            let paid = PaidTime {
-                unit,
-                quantity: beyond,
-                tariff: line.tariff(),
-                unit_amount: unit_amount(line),
-            };
-            parts.push(amounts::paid_time(locale, paid, currency));
-        }
+    let (quantity, _) = line.exact_quantity();
+    let paid = PaidTime { unit, quantity, tariff: line.tariff(), unit_amount: unit_amount(line) };
+    match quantity {
+        0 => {}
+        _ if hides_price => parts.push(amounts::paid_quantity(locale, paid)),
+        _ => parts.push(amounts::paid_time(locale, paid, currency)),
     }
     parts.extend(lines::period(locale, line));
     parts

@@ -7,7 +7,7 @@ use mesto_service::use_cases::{PayerStatement, Statement};
 
 use super::{
     allowances::{kinds, quantity},
-    month_in_full, month_name,
+    amounts, month_in_full, month_name,
 };
 use crate::shared::{context::PageContext, locale::Locale};
 
@@ -140,6 +140,11 @@ pub(crate) fn in_words(locale: &Locale, line: &Line) -> Html {
 pub(crate) fn use_in_words(locale: &Locale, line: &Line) -> String {
     let used = amount(locale, line, line.used);
     match line.item {
+        // Such a line has none of an allowance's included time.
+        _ if line.tariff().flat.is_some() => {
+            let time = amount(locale, line, line.used + line.overage);
+            amounts::with_tariff(locale, time, line.tariff())
+        }
         Item::PlanAllowance | Item::OtherPlanAllowance(..) | Item::TeamAllowance => {
             format!("{used} / {}", limit(locale, line))
         }

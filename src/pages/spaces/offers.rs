@@ -10,7 +10,7 @@ use mesto_api::problem::Problem;
 use mesto_booking::model::{Cover, Desk, DeskKind, RulesKey};
 use mesto_booking::rules::bookings::judge::Verdict;
 use mesto_booking::rules::memberships::balance::AllowanceUse;
-use mesto_booking::values::{Code, DeskId, MINUTE_MS};
+use mesto_booking::values::{Change, Code, DeskId, MINUTE_MS};
 use mesto_booking::{Interval, Refusal};
 use mesto_service::shared::Costs;
 use mesto_service::use_cases::{Cell, DryRunQuery};
@@ -163,6 +163,7 @@ async fn dry_run(view: &DayView<'_>, desk: &Desk, time: Interval) -> Result<Cost
         spans: vec![(time.starts(), Some(time.ends()))],
         overrides_rules: false,
         overridable: None,
+        agreed_amount: Change::Keep,
     };
     let Ok(checked) = ctx.service().check(&ctx.context, caller, Consistency::LOCAL, &wanted).await
     else {

@@ -5,7 +5,7 @@ use mesto_booking::model::{
     AccountEvent, EventKind, Exception, NewTerm, Period, RemovalTarget, Role,
 };
 use mesto_booking::rules::bookings::judge::Rule;
-use mesto_booking::values::{BookingId, DeskId, LocalDate, TimeZoneName, WaitId};
+use mesto_booking::values::{BookingId, Currency, DeskId, LocalDate, TimeZoneName, WaitId};
 use mesto_booking::{Instant, Interval};
 use serde_json::{Value, json};
 
@@ -53,6 +53,9 @@ pub fn show_kind(kind: &EventKind, zone: &TimeZoneName) -> Value {
         EventKind::Exception { booking, what: Exception::RulesOverridden(_, overrides) } => {
             let rules: Vec<_> = overrides.rules().map(Rule::name).collect();
             json!({"booking": booking.to_string(), "rules": rules})
+        }
+        EventKind::Exception { booking, what: Exception::AmountAgreed(_, amount) } => {
+            json!({"booking": booking.to_string(), "amount": Currency::default().text(*amount)})
         }
         EventKind::GuestEmailDue { booking, .. }
         | EventKind::TitleChanged { booking }

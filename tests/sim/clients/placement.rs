@@ -1,7 +1,9 @@
 //! Placements for the commands that only the pages make, so that a client must make them itself.
 
 use mesto_booking::model::Grid;
-use mesto_booking::values::{Added, DAY_MS, HOUR_MS, LocalDate, LocalStart, MINUTE_MS};
+use mesto_booking::values::{
+    Added, AddedChange, DAY_MS, HOUR_MS, LocalDate, LocalStart, MINUTE_MS,
+};
 use mesto_booking::{Instant, Interval, Placement};
 use serde_json::Value;
 
@@ -17,6 +19,7 @@ pub(super) fn placement_in_utc(space: &Value, interval: Interval) -> Option<Plac
         grid: Ok(Grid { slots: u16::try_from(interval.length_ms() / HOUR_MS).ok()? }),
         bookable_from: Instant::EPOCH,
         overrides_rules: Added(None),
+        agreed_amount: AddedChange::default(),
         week: interval,
         local: LocalStart {
             date: LocalDate::new(1970, 1, 1).ok()?.plus_days(starts.day().number())?,

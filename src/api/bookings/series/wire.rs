@@ -16,6 +16,7 @@ use mesto_booking::values::{Added, BookingId, Change, LocalDate, Since};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use crate::bookings::wire::amount::parse_agreed;
 use crate::bookings::wire::booking::{BookingBody, ForCustomer, optional};
 use crate::bookings::wire::info::{CancelRequest, GuestRequest, parse_info};
 use crate::meetings::wire::attendee::{AttendeeBody, AttendeeRequest, parse_attendees};
@@ -104,6 +105,10 @@ pub struct SeriesRequest {
     /// Whether the dates that it books later may cost overage and use passes. Otherwise such a date is skipped.
     #[serde(default)]
     pub allow_overage: bool,
+    /// For staff: the net amount that each date costs in place of its price, also those that are booked later.
+    #[serde(default)]
+    #[schema(example = "150.00")]
+    pub agreed_amount: Option<String>,
     /// Whether an occurrence that is refused now is listed in `skipped`, instead of refusing all.
     #[serde(default)]
     pub skip_conflicts: bool,
@@ -210,6 +215,11 @@ pub struct SeriesChangeRequest {
     /// Whether the dates that it books later may cost overage and use passes.
     #[serde(default)]
     pub allow_overage: Option<bool>,
+    /// For staff: the net amount of each date from now on, or `null` for the usual price. A series that has one changes its
+    /// times, days or desk only with this field.
+    #[serde(default)]
+    #[schema(value_type = Option<String>, example = "150.00")]
+    pub agreed_amount: Change<String>,
     /// A new rhythm, as for a new series. It counts from the first date that changes.
     #[serde(default)]
     #[schema(example = "week", pattern = "^(day|week|month)$")]
@@ -348,6 +358,8 @@ impl SeriesRequest {
             ..parse_info(None, self.guest.as_ref())?
         };
 
+        let agreed_amount = parse_agreed(Change::set_or_keep(self.agreed_amount.as_deref()))?;
+
         let series = || {
             Some(NewSeries {
                 user: user?,
@@ -364,6 +376,7 @@ impl SeriesRequest {
                 adopts,
                 accepts_costs: self.allow_overage,
                 overrides_rules: self.override_rules,
+                agreed_amount,
             })
         };
         fields.finish(series())
@@ -513,6 +526,7 @@ impl SeriesChangeRequest {
             && self.until.is_keep()
             && self.rolling.is_none()
             && self.allow_overage.is_none()
+            && self.agreed_amount.is_keep()
             && self.every.is_none()
             && self.interval.is_none()
             && self.except.is_empty()
@@ -549,6 +563,7 @@ impl SeriesChangeRequest {
             },
             rolling: self.rolling,
             accepts_costs: self.allow_overage,
+            agreed_amount: parse_agreed(self.agreed_amount.as_deref())?,
             rhythm: self.rhythm(&mut fields),
             except: dates(&mut fields, "/except", &self.except).unwrap_or_default(),
             include: dates(&mut fields, "/include", &self.include).unwrap_or_default(),

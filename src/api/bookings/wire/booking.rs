@@ -1,7 +1,7 @@
 //! Request and response bodies of single bookings.
 
 use mesto_booking::model::{Answer, Approval, BookingStatus, CustomerChoice, GuestChange, NewInfo};
-use mesto_booking::values::{Added, BookingId, Change, Email, UserId};
+use mesto_booking::values::{Added, Amount, BookingId, Change, Email, UserId};
 use mesto_service::Failure;
 use mesto_service::shared::{GivenAnswers, ShownBooking};
 use mesto_service::use_cases::meetings::questions::to_json;
@@ -9,6 +9,7 @@ use mesto_service::use_cases::{DetailsEdit, Move, NewBooking, StaffException};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use super::amount::parse_agreed;
 use super::info::{
     GuestBody, GuestRequest, parse_description, parse_info, parse_meeting, parse_title,
 };
@@ -73,6 +74,10 @@ pub struct BookingRequest {
     /// For staff: records a visit that has begun or is over. It is charged as with `allow_overage`, and no limit on booking applies.
     #[serde(default)]
     pub record_visit: bool,
+    /// For staff: the net amount that the booking costs in place of its price. It may be 0, and spends no allowance.
+    #[serde(default)]
+    #[schema(example = "150.00")]
+    pub agreed_amount: Option<String>,
     /// For staff: books despite opening hours, closures, notice, window, length, buffer and quotas.
     #[serde(default)]
     pub override_rules: bool,
@@ -128,6 +133,11 @@ pub struct BookingChange {
     /// For staff: the id of the outside customer who is invoiced for it from now on, or `new`.
     #[serde(default)]
     pub customer: Option<String>,
+    /// For staff: the net amount that it costs from now on, or `null` for the usual price. Alone, it changes any booking of
+    /// an open month. A booking that has one changes its time or desk only with this field.
+    #[serde(default)]
+    #[schema(value_type = Option<String>, example = "150.00")]
+    pub agreed_amount: Change<String>,
     /// For staff: moves it despite opening hours, closures, notice, window, length, buffer and quotas.
     #[serde(default)]
     pub override_rules: bool,
@@ -251,6 +261,10 @@ pub struct BookingBody {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = "40.00")]
     pub amount: Option<String>,
+    /// The net amount that staff have agreed in place of its price. It is shown with `amount`; left out without one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "150.00")]
+    pub agreed_amount: Option<String>,
     /// The id of the member, the team or the outside customer who is invoiced for it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub paid_by: Option<String>,
@@ -386,6 +400,10 @@ impl BookingRequest {
         Ok(NewInfo { title, guest, customer: Added(self.for_customer().choice()?), ..meeting })
     }
 
+    pub fn agreed_amount(&self) -> Result<Option<Amount>, Failure> {
+        parse_agreed(Change::set_or_keep(self.agreed_amount.as_deref())).map(Change::value)
+    }
+
     fn for_customer(&self) -> ForCustomer<'_> {
         ForCustomer {
             without_host: self.without_host,
@@ -428,8 +446,11 @@ impl BookingChange {
             optional(self.starts_at.as_deref(), |text| fields.instant("/starts_at", text));
         let ends_at = optional(self.ends_at.as_deref(), |text| fields.instant("/ends_at", text));
 
+        let agreed_amount = parse_agreed(self.agreed_amount.as_deref())?;
+
         fields.finish_with(|| {
             Some(Move {
+                agreed_amount,
                 booking,
                 desk: desk?,
                 starts_at: starts_at?,
@@ -496,6 +517,7 @@ impl BookingChange {
             && self.attendees.is_none()
             && self.guest.is_none()
             && self.customer.is_none()
+            && self.agreed_amount.is_keep()
     }
 }
 
@@ -539,6 +561,10 @@ impl BookingBody {
             description: details.description.clone().map(String::from),
             arrival_instructions: None,
             amount: shown.cost.as_ref().map(|cost| cost.currency.text(cost.amount)),
+            agreed_amount: shown
+                .cost
+                .as_ref()
+                .and_then(|cost| Some(cost.currency.text(booking.agreed_amount.get()?))),
             paid_by: shown.cost.as_ref().and_then(|cost| Some(cost.paid_by?.to_string())),
             guest: GuestBody::show(details),
             customer: details.customer.map(|id| id.to_string()),

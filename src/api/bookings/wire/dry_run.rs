@@ -2,7 +2,7 @@
 
 use mesto_booking::rules::bookings::dry_run::RuleResult;
 use mesto_booking::rules::bookings::judge::Verdict;
-use mesto_booking::values::TimeZoneName;
+use mesto_booking::values::{Change, TimeZoneName};
 use mesto_booking::{Instant, Interval, Refusal};
 use mesto_service::Failure;
 use mesto_service::shared::MAX_CHECKED_INTERVALS;
@@ -11,6 +11,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 use utoipa::ToSchema;
 
+use super::amount::parse_agreed;
 use super::booking::{ForCustomer, optional};
 use crate::{
     memberships::wire::allowance::AllowanceUseBody,
@@ -44,6 +45,10 @@ pub struct CheckRequest {
     /// For staff: whether they would override the rules that they can.
     #[serde(default)]
     pub override_rules: bool,
+    /// For staff: the net amount that they would agree for each interval, or `null` for the usual price.
+    #[serde(default)]
+    #[schema(value_type = Option<String>, example = "150.00")]
+    pub agreed_amount: Change<String>,
     /// At most 50; each is checked independently.
     #[schema(min_items = 1, max_items = 50)]
     pub intervals: Vec<IntervalRequest>,
@@ -158,6 +163,8 @@ impl CheckRequest {
             .map(|(number, interval)| interval.parse(&mut fields, &format!("/intervals/{number}")))
             .collect();
 
+        let agreed_amount = parse_agreed(self.agreed_amount.as_deref())?;
+
         fields.finish_with(|| {
             Some(DryRunQuery {
                 user: user?,
@@ -167,6 +174,7 @@ impl CheckRequest {
                 spans: spans?,
                 overrides_rules: self.override_rules,
                 overridable: None,
+                agreed_amount,
             })
         })
     }

@@ -77,11 +77,16 @@ pub struct DeskRateBody {
     /// `hours` or `days`, of which it is the price of one.
     #[schema(example = "hours")]
     pub unit: String,
+    /// The most that the hours of one booking cost on one date; left out without a cap.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "120.00")]
+    pub day_amount: Option<String>,
 }
 
 impl DeskRateBody {
-    fn show(TimePrice { unit, amount, currency }: TimePrice) -> Self {
+    fn show(TimePrice { unit, amount, day_amount, currency }: TimePrice) -> Self {
         Self {
+            day_amount: day_amount.map(|cap| currency.text(cap)),
             amount: currency.text(amount),
             currency: currency.code().map(str::to_owned),
             unit: unit.name().to_owned(),

@@ -43,7 +43,7 @@ pub struct StatementLineBody {
     pub item: String,
     /// Its kinds of desks; all if empty.
     pub kinds: Vec<String>,
-    /// `hours`, `days`, `months`, or `items` for an extra.
+    /// `hours`, `days`, `months`, `items` for an extra, or `bookings` for agreed amounts. Hours that have reached a day's cap count as `days`.
     pub unit: String,
     /// The amount of an allowance, or of a pass that was given; `null` without a limit.
     #[schema(value_type = Option<f64>)]
@@ -60,7 +60,7 @@ pub struct StatementLineBody {
     /// The last date of a pass, or of a plan, a team or an assignment that ended in the month.
     #[schema(format = Date)]
     pub until: Option<String>,
-    /// The name of a pass or an extra, or the label of a desk. In a correction it begins with the item that is corrected.
+    /// The name of a pass or an extra, or the label of a desk; or `day price`, `20% off` or `agreed`. In a correction it begins with the item that is corrected.
     pub note: Option<String>,
     /// The closed month that a correction is for.
     #[schema(example = "2026-02")]

@@ -70,8 +70,13 @@ impl Applier<'_> {
     ) -> Result<Outcome, Refusal> {
         let changed = match patch {
             // A plain move checks everything before it writes, so it needs no scratch store.
-            Patch { expected_version, to: Some(to), title: Change::Keep, details: None } => {
+            Patch { expected_version, to: Some(to), title: Change::Keep, details: None }
+                if to.placement.agreed_amount.is_keep() =>
+            {
                 self.move_booking(id, &to, expected_version)
+            }
+            Patch { expected_version, to: Some(to), title: Change::Keep, details: None } => {
+                self.atomically(|applier| applier.move_booking(id, &to, expected_version))
             }
             patch => self.atomically(|applier| applier.edit_booking(id, patch)),
         };
@@ -111,7 +116,14 @@ impl Applier<'_> {
             Some(to) => self.move_booking(id, to, None)?,
             None => old.clone(),
         };
-        let has_moved = booking.version != old.version;
+        // A new amount alone raises the version too, but emails nobody.
+        let names_amount =
+            patch.to.as_ref().is_some_and(|to| !to.placement.agreed_amount.is_keep());
+        let has_moved = if names_amount {
+            (booking.desk, booking.interval) != (old.desk, old.interval)
+        } else {
+            booking.version != old.version
+        };
 
         // A move emails the attendees already.
         let details = patch.details.as_ref();
@@ -262,7 +274,8 @@ impl Applier<'_> {
         {
             check_version(expected_version, old.version)?;
             self.record(old.space, EventKind::Approved { booking: id });
-            return Ok(self.return_to(approved, None));
+            let returned = self.return_to(approved, None);
+            return self.agree_amount(returned, to.placement.agreed_amount.0);
         }
 
         // Check the caller's right, then that the request is up to date, and then the rules.
@@ -273,13 +286,14 @@ impl Applier<'_> {
         }
         let admitted = admission.admit(desk, &to.placement)?;
         if (old.desk, old.charged()) == (desk, interval) {
-            return Ok(old);
+            return self.agree_amount(old, to.placement.agreed_amount.0);
         }
         super::check_not_released(&old)?;
 
         self.save_move(&old, &admitted);
         let moved = self.move_admitted(&old, &admitted)?;
         self.record_overrides(&moved, &admitted);
+        self.record_amount(old.agreed_amount.get(), &moved);
         Ok(moved)
     }
 
@@ -473,6 +487,7 @@ impl Admitted {
             booking.overrides().of_closed_time()
         };
 
+        let names_amount = !self.placement.agreed_amount.is_keep();
         let mut placed = Booking {
             overrides: Added(self.overrides.union(kept).unless_empty()),
             slots: self.slots,
@@ -484,6 +499,8 @@ impl Admitted {
             is_closed_by_staff: Added(None),
             charge_percent: self.desk.charge_percent(),
             is_at_own_desk: Added(self.is_at_own_desk.then_some(())),
+            agreed_amount: Added(self.agreed_amount),
+            has_one_price: Added(names_amount.then_some(()).or(booking.has_one_price.get())),
             ..booking.clone()
         };
         placed.set_time(self.occupied, self.placement.interval);

@@ -137,6 +137,7 @@ impl Applier<'_> {
         let has_event = !policy.is_history;
         self.commit_new(&booking, has_event);
         self.note_if_pending(&booking);
+        self.record_amount(None, &booking);
         self.charge_new_booking(&booking, admitted);
 
         let Some(NewInfo { title, guest, answers, attendees, description, customer }) = draft.info
@@ -222,7 +223,7 @@ impl Applier<'_> {
             charged_until: Added(None),
             overrides: Added(admitted.overrides.unless_empty()),
             earlier_price_index: Added(draft.earlier_price_index),
-            agreed_amount: Added(None),
+            agreed_amount: Added(admitted.agreed_amount),
             is_shut_out: Added(None),
             has_one_price: Added(self.is_enabled(gate::HAS_ONE_PRICE).then_some(())),
             same_guest_as: Added(None),

@@ -11,7 +11,7 @@ use crate::rules::bookings::judge::{
     charged_after_leaving, has_room_for_short_bookings, used_before,
 };
 use crate::store::keys;
-use crate::values::{Added, BookingId, Instant, Interval, MINUTE_MS, gate};
+use crate::values::{Added, Amount, BookingId, Instant, Interval, MINUTE_MS, gate};
 
 const SECOND_MS: u64 = 1_000;
 
@@ -149,6 +149,8 @@ impl Applier<'_> {
             series: None,
             hold: None,
             charged_until: Added(None),
+            // An agreed amount is for both parts together, and the rest has it.
+            agreed_amount: Added(rest.agreed_amount.map(|_| Amount::ZERO)),
             ..first_part
         };
         self.commit_new(&past, true);

@@ -69,13 +69,19 @@ impl Applier<'_> {
         }
     }
 
-    fn change_booking_details(
+    pub(in crate::apply) fn change_booking_details(
         &mut self,
         id: BookingId,
         change: DetailsChange,
         expected_version: Option<u32>,
         to: Option<MoveTo>,
     ) -> Result<Outcome, Refusal> {
+        if !change.agreed_amount.is_keep() {
+            return self.atomically(|applier| {
+                applier.change_details_and_amount(id, change, expected_version, to)
+            });
+        }
+
         let patch = Patch {
             expected_version,
             to: to.map(Destination::from),

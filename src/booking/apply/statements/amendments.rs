@@ -4,7 +4,7 @@ use crate::apply::bookings::Draft;
 use crate::apply::{Applier, check_version};
 use crate::model::{Amendment, Booking, EventKind, Exception, Invalid, Refusal};
 use crate::rules::authorization::{own_booking, user_booked_for};
-use crate::rules::bookings::admission::Admission;
+use crate::rules::bookings::admission::{Admission, check_amount_is_named};
 use crate::rules::bookings::judge::{Admitted, Rule, check_coherent};
 use crate::rules::bookings::origin::Origin;
 use crate::rules::memberships::settlement::SettlementCause;
@@ -18,8 +18,9 @@ impl Applier<'_> {
         let user = amendment.user.unwrap_or(old.user);
         let time = amendment.occupied.unwrap_or(amendment.placement.interval);
         if (old.user, old.desk, old.interval) == (user, amendment.desk, time) {
-            return Ok(old);
+            return self.agree_amount(old, amendment.placement.agreed_amount.0);
         }
+        check_amount_is_named(&old, amendment.desk, &amendment.placement)?;
 
         // Its present place must not stand in its own way.
         self.lift(&old);
@@ -77,6 +78,7 @@ impl Applier<'_> {
     fn admit_amendment(&self, old: &Booking, amendment: &Amendment) -> Result<Admitted, Refusal> {
         let user = amendment.user.unwrap_or(old.user);
         let admission = Admission::new(self.view(), Origin::Visit, user).for_guest(old.is_guest());
+        let admission = admission.at_amount(old.agreed_amount.get());
         let case = admission.case(amendment.desk, &amendment.placement)?;
         if !case.is_in(amendment.placement.space) {
             return Err(Refusal::BadCommand);
@@ -118,6 +120,7 @@ impl Applier<'_> {
             new.waived_minutes = Added(Some(super::exceptions::minutes_of(new.charged())));
         }
         self.commit_amendment(old, &mut new);
+        self.record_amount(old.agreed_amount.get(), &new);
 
         // The former payer gives the time back first. A pass that was given after the booking does
         // not pay for it.

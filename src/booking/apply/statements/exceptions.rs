@@ -24,9 +24,9 @@ pub(super) fn minutes_of(interval: Interval) -> u16 {
 }
 
 impl Applier<'_> {
-    /// A booking whose waiver the caller may change. An anonymous one is charged only as part of a
-    /// sum.
-    fn booking_to_waive(&self, id: BookingId) -> Result<Booking, Refusal> {
+    /// A booking whose waiver or amount the caller may change. An anonymous one is charged only as
+    /// part of a sum.
+    pub(super) fn booking_to_waive(&self, id: BookingId) -> Result<Booking, Refusal> {
         let booking = own_booking(self.store, self.actor, id)?;
         self.require_staff_of(booking.space)?;
 

@@ -1,6 +1,7 @@
 //! Commands about [statements](crate::model::statements), and the upkeep of their facts.
 
 mod accounting;
+mod agreed_amounts;
 mod amendments;
 mod billing;
 mod closing;

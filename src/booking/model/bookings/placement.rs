@@ -1,6 +1,8 @@
 //! An interval on a space's slot grid, as the proposer has placed it in local time.
 
-use crate::values::{AddedFlag, DeskId, Instant, Interval, LocalStart, Month, SpaceId};
+use crate::values::{
+    AddedChange, AddedFlag, Amount, DeskId, Instant, Interval, LocalStart, Month, SpaceId,
+};
 use serde::{Deserialize, Serialize};
 
 /// An interval's position on a space's grid, as the proposer computed it from its time-zone data.
@@ -23,6 +25,8 @@ pub struct Placement {
     pub local: LocalStart,
     /// Set if staff want this time even though it breaks rules that they can override.
     pub overrides_rules: AddedFlag<11>,
+    /// The amount that staff agree for this time and place. Clearing it gives the usual price.
+    pub agreed_amount: AddedChange<13, Amount>,
 }
 
 impl Placement {

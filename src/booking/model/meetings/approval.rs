@@ -10,7 +10,7 @@
 
 use crate::model::{Booking, CountedBooking, DeskKind, Overrides, Unavailable};
 use crate::values::{
-    Added, AddedFlag, DeskId, HallId, Instant, Interval, LocalStart, Month, SpaceId, ZoneId,
+    Added, AddedFlag, Amount, DeskId, HallId, Instant, Interval, LocalStart, Month, SpaceId, ZoneId,
 };
 use serde::{Deserialize, Serialize};
 
@@ -75,6 +75,7 @@ pub struct ApprovedAs {
     charge_percent: Added<10, u16>,
     is_at_own_desk: AddedFlag<10>,
     overrides: Added<11, Overrides>,
+    agreed_amount: Added<13, Amount>,
 }
 
 impl From<&Booking> for ApprovedAs {
@@ -96,6 +97,7 @@ impl From<&Booking> for ApprovedAs {
             charge_percent: booking.charge_percent,
             is_at_own_desk: booking.is_at_own_desk,
             overrides: booking.overrides,
+            agreed_amount: booking.agreed_amount,
         }
     }
 }
@@ -121,6 +123,7 @@ impl Booking {
             charge_percent: place.charge_percent,
             is_at_own_desk: place.is_at_own_desk,
             overrides: place.overrides,
+            agreed_amount: place.agreed_amount,
             approved_as: Added(None),
             ..self.clone()
         })

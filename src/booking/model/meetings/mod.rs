@@ -12,8 +12,8 @@ pub mod visitor;
 
 use crate::model::{CustomerAction, Guest, GuestChange, Language, MoveTo, Placement};
 use crate::values::{
-    Added, AddedChange, AddedFlag, BookingId, Change, Description, DeskId, DeviceId, Instant,
-    LocalDate, Notice, SeriesId, Since, SpaceId, Title, TokenHash, UserId, VisitorId,
+    Added, AddedChange, AddedFlag, Amount, BookingId, Change, Description, DeskId, DeviceId,
+    Instant, LocalDate, Notice, SeriesId, Since, SpaceId, Title, TokenHash, UserId, VisitorId,
 };
 use attendee::{Person, Response};
 use device::{DeviceAction, DeviceSettings};
@@ -177,4 +177,6 @@ pub struct DetailsChange {
     pub is_silent: AddedFlag<11>,
     /// For an outside customer's booking. In a series, it holds for all dates.
     pub guest: Added<12, GuestChange>,
+    /// For a booking that stays where it is. A move has its amount in its placement.
+    pub agreed_amount: AddedChange<13, Amount>,
 }

@@ -36,8 +36,8 @@ use self::rates::Rate;
 use crate::model::{NewInfo, Overrides, PersonChange, Placement};
 use crate::values::named::named;
 use crate::values::{
-    Added, BookingId, Code, CustomerId, DeskId, ExtraId, Interval, LocalDate, Month, Notice,
-    PassId, Since, UserId,
+    Added, Amount, BookingId, Code, CustomerId, DeskId, ExtraId, Interval, LocalDate, Month,
+    Notice, PassId, Since, UserId,
 };
 use serde::{Deserialize, Serialize};
 
@@ -137,6 +137,8 @@ pub enum Exception {
     VisitRecorded,
     Amended(Since<10>),
     RulesOverridden(Since<11>, Overrides),
+    AmountAgreed(Since<13>, Amount),
+    UsualPriceGiven(Since<13>),
 }
 
 named! { Exception:
@@ -146,4 +148,6 @@ named! { Exception:
     Exception::VisitRecorded => "visit_recorded",
     Exception::Amended(_) => "corrected",
     Exception::RulesOverridden(..) => "rules_overridden",
+    Exception::AmountAgreed(..) => "amount_agreed",
+    Exception::UsualPriceGiven(_) => "usual_price_given",
 }

@@ -101,6 +101,12 @@ impl PaidUses {
                     lines.insert(last + 1, further);
                     last + 1
                 }
+                // A flat price counts days or bookings, and the allowance's own line hours.
+                Some(last) if key.tariff.flat.is_some() && !lines[last].invoices_use() => {
+                    lines[last].overage = 0;
+                    lines.insert(last + 1, Line { included: None, used: 0, ..lines[last].clone() });
+                    last + 1
+                }
                 Some(last) => last,
                 None => {
                     lines.push(Line::new(key.item, key.kinds, Some(key.unit), 0));

@@ -16,7 +16,7 @@ use crate::model::{Actor, Booking, Desk, Overrides, Placement, RecordKind, Refus
 use crate::rules::authorization::{self, Authority, account_to_seat, host_booked_for, may_move_to};
 use crate::store::lookups::series_guest;
 use crate::store::{View, keys};
-use crate::values::{DeskId, Instant, Interval, SpaceId, UserId, gate};
+use crate::values::{Amount, DeskId, Instant, Interval, Since, SpaceId, UserId, gate};
 
 /// The occupant of a new booking: a user, or that user's guest. `None` means the caller.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -56,6 +56,10 @@ pub(crate) struct Admission<'a> {
     moving_since: Instant,
     /// The rules that staff have overridden earlier: for its series, or the place that it returns to.
     granted: Overrides,
+    /// The amount that staff have agreed earlier, for the same two.
+    agreed_amount: Option<Amount>,
+    /// Whether it returns to a place that it has had, for which that amount was agreed.
+    is_returning: bool,
 }
 
 impl<'a> Admission<'a> {
@@ -71,6 +75,8 @@ impl<'a> Admission<'a> {
             moving: None,
             moving_since: Instant::EPOCH,
             granted: Overrides::NONE,
+            agreed_amount: None,
+            is_returning: false,
         }
     }
 
@@ -152,9 +158,15 @@ impl<'a> Admission<'a> {
     }
 
     /// Makes it the admission of a booking to a place that it has had. The rules that staff have
-    /// overridden for that place stay overridden.
+    /// overridden for that place stay overridden, and the amount that they have agreed holds.
     pub(crate) fn returning_to(self, place: &Booking) -> Self {
-        self.granting(place.overrides())
+        let admission = self.granting(place.overrides()).at_amount(place.agreed_amount.get());
+        Admission { is_returning: true, ..admission }
+    }
+
+    /// Gives the booking an amount that staff have agreed earlier, unless its placement has another.
+    pub(crate) fn at_amount(self, agreed_amount: Option<Amount>) -> Self {
+        Admission { agreed_amount, ..self }
     }
 
     /// Lets the booking break rules that staff have overridden earlier.
@@ -206,7 +218,8 @@ impl<'a> Admission<'a> {
     }
 
     /// Reads the desk, and makes the case that the rules judge. Fails if the desk does not exist,
-    /// or if somebody other than its staff asks to override rules.
+    /// if somebody other than its staff asks to override rules or names an amount, or if a move
+    /// leaves an agreed amount open.
     pub(crate) fn case<'c>(
         &'c self,
         desk: DeskId,
@@ -215,8 +228,12 @@ impl<'a> Admission<'a> {
         let desk =
             keys::DESK.get(self.view.store, desk).ok_or(Refusal::NotFound(RecordKind::Desk))?;
         let candidate = self.candidate(&desk, placement);
-        if placement.overrides_rules.is_some() && !candidate.policy.may_override {
+        let names_amount = !placement.agreed_amount.is_keep();
+        if (placement.overrides_rules.is_some() || names_amount) && !candidate.policy.may_override {
             return Err(Refusal::Forbidden);
+        }
+        if let Some(old) = self.moving.as_ref().filter(|_| !self.is_returning) {
+            check_amount_is_named(old, desk.id, placement)?;
         }
 
         let case = Case::of(self.view, candidate, desk);
@@ -245,7 +262,13 @@ impl<'a> Admission<'a> {
         let policy = self.policy_in(desk.space);
         let is_overriding = placement.overrides_rules.is_some() && policy.may_override;
 
+        let former_amount = match &self.moving {
+            Some(old) if !self.is_returning => old.agreed_amount.get(),
+            _ => self.agreed_amount,
+        };
+
         Candidate {
+            agreed_amount: placement.agreed_amount.0.applied_to(former_amount),
             user: if self.is_guest { UserId::NOBODY } else { self.user },
             host: self.is_guest.then_some(self.user),
             policy,
@@ -294,4 +317,17 @@ impl<'a> Admission<'a> {
             result => result,
         }
     }
+}
+
+/// An amount is agreed for one time and place, so a booking that leaves them needs a new decision.
+pub(crate) fn check_amount_is_named(
+    old: &Booking,
+    desk: DeskId,
+    placement: &Placement,
+) -> Result<(), Refusal> {
+    let stays = (old.desk, old.charged()) == (desk, placement.interval);
+    if old.agreed_amount.is_some() && placement.agreed_amount.is_keep() && !stays {
+        return Err(Refusal::HasAgreedAmount(Since));
+    }
+    Ok(())
 }

@@ -14,7 +14,7 @@ use crate::rules::imports::needs_invitation;
 use crate::rules::memberships::anonymous;
 use crate::store::lookups::is_stranger;
 use crate::store::{Store, View, keys};
-use crate::values::{Added, DAY_MS, Instant, Interval, SpaceId, UserId, gate};
+use crate::values::{Added, AddedChange, DAY_MS, Instant, Interval, SpaceId, UserId, gate};
 
 /// The change that a row requests.
 pub(crate) enum RowChange<New, Old> {
@@ -241,6 +241,7 @@ impl Importer {
             // The booking window does not apply to imports.
             bookable_from: Instant::EPOCH,
             overrides_rules: Added(None),
+            agreed_amount: AddedChange::default(),
             // A row names no week, so it may be as long as any week is.
             week: row.interval,
             local: row.local,

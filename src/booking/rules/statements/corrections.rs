@@ -25,7 +25,7 @@ pub(super) fn by_price(prices: &PriceBook<'_>, now: Vec<Line>, invoiced: &[Line]
         if !line.invoices_use() {
             included.entry(subject).or_insert_with(|| empty.clone()).used += used;
         }
-        if line.invoices_use() || overage != 0 {
+        if line.invoices_use() || overage != 0 || line.tariff().flat.is_some() {
             let sum = paid.entry((subject, line.price_key())).or_insert(empty);
             sum.used += if line.invoices_use() { used } else { 0 };
             sum.overage += overage;
@@ -38,7 +38,9 @@ pub(super) fn by_price(prices: &PriceBook<'_>, now: Vec<Line>, invoiced: &[Line]
 
     let mut lines: Vec<Line> = paid.into_values().filter(has_quantity).collect();
     for (subject, line) in included.into_iter().filter(|(_, line)| has_quantity(line)) {
-        match lines.iter_mut().find(|other| (other.item, other.kinds, other.unit) == subject) {
+        // A flat price counts days or bookings, so its line takes no included hours.
+        let mut by_time = lines.iter_mut().filter(|other| other.tariff().flat.is_none());
+        match by_time.find(|other| (other.item, other.kinds, other.unit) == subject) {
             Some(first) => first.used = line.used,
             None => lines.push(Line { priced: Added(None), ..line }),
         }
@@ -67,12 +69,14 @@ fn without_quantities(line: &Line, prices: &PriceBook<'_>) -> Line {
 /// the correction would take it all back for nothing, and invoice it again.
 fn with_filled_code(prices: &PriceBook<'_>, invoiced: &Line, now: &[Line]) -> Line {
     let mut line = invoiced.clone();
-    if line.code.is_some() || line.invoices_use() {
+    if line.code.is_some() || line.invoices_use() || line.tariff().flat.is_some() {
         return line;
     }
 
     let subject = |line: &Line| (line.item, line.kinds, line.unit);
-    let same: Vec<&Line> = now.iter().filter(|line| subject(line) == subject(invoiced)).collect();
+    let mut same: Vec<&Line> =
+        now.iter().filter(|line| subject(line) == subject(invoiced)).collect();
+    same.retain(|line| line.tariff().flat.is_none());
     let is_still_without = same.iter().any(|line| line.code.is_none());
     if !is_still_without {
         let mut codes = same.iter().filter_map(|line| line.code.cloned());

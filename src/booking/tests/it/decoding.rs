@@ -3,8 +3,8 @@
 use mesto_booking::model::{Booking, Command, Draw, Grid, GridRefusal, Hold, MAX_COMMAND_BYTES};
 use mesto_booking::values::format::NEWEST;
 use mesto_booking::values::{
-    Added, BookingId, DAY_MS, DecodeError, DeskId, Email, GroupId, HallId, KeyId, LocalDate,
-    LocalStart, Seed, SeriesId, SpaceId, UserId, WaitId, ZoneId, codec,
+    Added, AddedChange, BookingId, DAY_MS, DecodeError, DeskId, Email, GroupId, HallId, KeyId,
+    LocalDate, LocalStart, Seed, SeriesId, SpaceId, UserId, WaitId, ZoneId, codec,
 };
 use mesto_booking::{
     Actor, DedupKey, Envelope, Fingerprint, Instant, Interval, Outcome, Placement, Reply, Stamp,
@@ -87,6 +87,7 @@ fn a_placement() -> impl Strategy<Value = Placement> {
             grid,
             bookable_from,
             overrides_rules: Added(None),
+            agreed_amount: AddedChange::default(),
             week,
             local: a_local_start(u64::from(schedule_revision)),
         },

@@ -7,8 +7,8 @@ use mesto_booking::model::{
 use mesto_booking::query::Page;
 use mesto_booking::values::format::NEWEST;
 use mesto_booking::values::{
-    Added, BookingId, Closure, DAY_MS, DeskId, HallId, LocalDate, LocalStart, MINUTE_MS, Opening,
-    OpeningHours, PasswordHash, SpaceId, UserId, ZoneId,
+    Added, AddedChange, BookingId, Closure, DAY_MS, DeskId, HallId, LocalDate, LocalStart,
+    MINUTE_MS, Opening, OpeningHours, PasswordHash, SpaceId, UserId, ZoneId,
 };
 use mesto_booking::{
     Actor, DedupKey, Envelope, Fingerprint, Instant, Interval, MemoryStore, Outcome, Placement,
@@ -245,6 +245,7 @@ fn place_in(space: &Space, interval: Interval) -> Placement {
         grid: Ok(Grid { slots: u16::try_from(interval.length_ms() / slot_ms).unwrap_or(u16::MAX) }),
         bookable_from: Instant::from_ms(day_starts).minus_ms(ahead_ms),
         overrides_rules: Added(None),
+        agreed_amount: AddedChange::default(),
         week: week_of(interval.starts()),
         local: local_of(interval.starts()),
     }

@@ -7,6 +7,7 @@ use mesto_booking::{Actor, Interval};
 use mesto_service::use_cases::ShownRecord;
 
 use super::terms;
+use crate::bookings::sheet::agreed_amount;
 use crate::{
     admin::{bookings::occupant_name, people},
     bookings::overrides,
@@ -195,6 +196,9 @@ fn value(ctx: &PageContext, shown: &ShownRecord, spaces: &[Space]) -> Option<Str
         }
         EventKind::Exception { what: Exception::RulesOverridden(_, rules), .. } => {
             Some(overrides::in_words(locale, *rules))
+        }
+        EventKind::Exception { what: Exception::AmountAgreed(_, amount), .. } => {
+            Some(agreed_amount::in_words(ctx, *amount))
         }
         EventKind::Imported { bookings } => Some(bookings.to_string()),
         _ => shown.plan_or_team.as_ref().or(shown.hall.as_ref()).map(ToString::to_string),

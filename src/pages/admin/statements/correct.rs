@@ -19,6 +19,7 @@ use crate::{
         undo,
     },
     bookings::overrides::OVERRIDE_RULES,
+    bookings::sheet::agreed_amount::{self, AGREED_AMOUNT},
     shared::{
         alert::alert,
         calls::{read, with_retries},
@@ -94,6 +95,7 @@ async fn form_page(
     let stored = fields_of(details);
     let value = |name: &str| match sent {
         Some((form, _)) => form.text(name),
+        None if name == AGREED_AMOUNT => agreed_amount::value_of(ctx, booking),
         None => {
             stored.iter().find(|(own, _)| *own == name).map_or_default(|(_, value)| value.clone())
         }
@@ -112,6 +114,7 @@ async fn form_page(
             (alert(ctx, problem))
 
             (place_fields(ctx, &today, &value, problem))
+            (agreed_amount::field(ctx, value(AGREED_AMOUNT), "agreed-amount-hint", problem))
             @if !booking.is_guest() {
                 (Picker {
                     name: "user",
@@ -185,6 +188,7 @@ async fn correct(
         ends_at: Some(ends_at),
         expected_version: form.text("version").parse().ok(),
         overrides_rules: form.optional(OVERRIDE_RULES).is_some(),
+        agreed_amount: agreed_amount::change(ctx, form, old.booking.agreed_amount.is_some())?,
     };
     let write = form.write();
     let new = with_retries(|| service.amend_booking(caller, write, wanted, user)).await?.value;
@@ -195,6 +199,9 @@ async fn correct(
         ("from", links::instant(old.booking.interval.starts())),
         ("to", links::instant(old.booking.interval.ends())),
     ];
+    if !wanted.agreed_amount.is_keep() {
+        undo_fields.push((AGREED_AMOUNT, agreed_amount::value_of(ctx, &old.booking)));
+    }
     undo_fields.extend(user.map(|_| ("user", old.booking.user.to_string())));
     if !old.booking.overrides().is_empty() {
         undo_fields.push((OVERRIDE_RULES, "yes".to_owned()));

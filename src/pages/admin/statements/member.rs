@@ -1,5 +1,7 @@
 //! One member's month, down to the bookings and who pays for each date.
 
+use std::collections::BTreeMap;
+
 use axum::extract::{Path, RawQuery};
 use maud::{Html, html};
 use mesto_booking::model::{Charge, CountedBooking, Cover, DayCharges, Payer, Unit};
@@ -84,11 +86,7 @@ pub(crate) async fn show(
                             tr {
                                 th scope="row" { (locale.short_date(date)) }
                                 td.wrapping { (bookings_on(ctx, member, date, &here)) }
-                                td {
-                                    @for day in days.iter().filter(|day| day.date == date) {
-                                        (charges(locale, day))
-                                    }
-                                }
+                                td { (charges_on(locale, days, date)) }
                             }
                         }
                     }
@@ -134,13 +132,22 @@ fn bookings_on(ctx: &PageContext, member: &MemberBookings, date: LocalDate, back
     }
 }
 
-/// Renders a day's charges. One day of an allowance pays for all its kinds, so they share a row.
-fn charges(locale: &Locale, day: &DayCharges) -> Html {
+/// Renders a date's charges, person by person. Each booking has a record of its own.
+fn charges_on(locale: &Locale, days: &[DayCharges], date: LocalDate) -> Html {
+    let mut by_person = BTreeMap::<u16, Vec<Charge>>::new();
+    for day in days.iter().filter(|day| day.date == date) {
+        by_person.entry(day.person).or_default().extend(day.charges.iter().copied());
+    }
+    html! { @for (person, own) in by_person { (charges(locale, person, own)) } }
+}
+
+/// Renders one person's charges on a date. One day of an allowance pays for all its kinds, so they share a row.
+fn charges(locale: &Locale, person: u16, mut charges: Vec<Charge>) -> Html {
     let is_same_day = |a: &Charge, b: &Charge| {
         a.allowance.unit == Unit::Days && (a.allowance, a.cover) == (b.allowance, b.cover)
     };
-    let mut charges = day.charges.clone();
     charges.sort_by_key(|charge| (charge.allowance, charge.cover, charge.kind));
+    charges.dedup_by(|next, first| is_same_day(first, next) && first.kind == next.kind);
 
     html! {
         @for shared in charges.chunk_by(is_same_day) {
@@ -163,7 +170,7 @@ fn charges(locale: &Locale, day: &DayCharges) -> Html {
                 @else {
                     span.tag.bad { (locale.t("statement-overage")) }
                 }
-                @if day.person > 0 { " " span.tag { (locale.t("guest")) } }
+                @if person > 0 { " " span.tag { (locale.t("guest")) } }
             }
         }
     }

@@ -15,6 +15,7 @@ pub(super) mod month;
 mod payers;
 pub(super) mod price_fields;
 pub(super) mod prices;
+pub(super) mod set_amount;
 mod totals;
 mod turnover;
 pub(super) mod usage;

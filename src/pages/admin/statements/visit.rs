@@ -25,7 +25,10 @@ use crate::{
     },
     bookings::{
         overrides::{self, OVERRIDE_RULES},
-        sheet::info_of,
+        sheet::{
+            agreed_amount::{self, AGREED_AMOUNT},
+            info_of,
+        },
     },
     shared::{
         alert::alert,
@@ -96,6 +99,7 @@ async fn visit_page(
             }
 
             (place_fields(ctx, today, value, problem))
+            (agreed_amount::field(ctx, value(AGREED_AMOUNT), "agreed-amount-hint", problem))
             button.main { (locale.t("visit-record")) }
         }
     };
@@ -216,6 +220,7 @@ async fn book_visit(
         info: has_guest.then(|| info_of(form)).transpose()?.unwrap_or_default(),
         answers: form.answers(),
         exception: Some(StaffException::Visit),
+        agreed_amount: agreed_amount::typed(ctx, form)?,
         overrides_rules: form.optional(OVERRIDE_RULES).is_some(),
     };
 

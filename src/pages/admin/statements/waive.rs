@@ -66,6 +66,7 @@ pub(crate) fn on_booking_page(ctx: &PageContext, details: &BookingDetails) -> Ht
         } @else if is_staff {
             p { (link(ctx, details, &format!("/bookings/{}", booking.id))) }
         }
+        @if is_staff { (super::set_amount::link(ctx, booking)) }
         @if let Some(correct) = super::correct::link(ctx, details) { p { (correct) } }
         @if is_staff && (booking.has_no_host() || !booking.is_anonymous()) {
             (super::extras::booking_link(ctx, booking.id))

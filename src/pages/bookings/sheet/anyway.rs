@@ -77,6 +77,7 @@ impl Sheet<'_> {
             spans: vec![(wanted.starts_at, wanted.ends_at)],
             overrides_rules: true,
             overridable: None,
+            agreed_amount: self.agreed_amount().unwrap_or_default(),
         };
         let service = self.ctx.service();
         let checked = service.check(&self.ctx.context, &order.caller, Consistency::LOCAL, &query);

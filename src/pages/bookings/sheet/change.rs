@@ -104,13 +104,15 @@ impl Sheet<'_> {
                 && version.is_none_or(|version| version == booking.version)
         };
         let wanted = order.wanted.filter(|wanted| !stays(wanted));
+        let agreed_amount =
+            if wanted.is_some() { self.agreed_amount()? } else { self.new_agreed_amount()? };
         let only_title = DetailsEdit { title: edit.title.clone(), ..DetailsEdit::default() };
         let what = match wanted {
             Some(_) => "moved",
             None if !edit.title.is_keep() && edit == only_title => "titled",
             None => "details",
         };
-        if wanted.is_none() && edit == DetailsEdit::default() {
+        if wanted.is_none() && edit == DetailsEdit::default() && agreed_amount.is_keep() {
             let back = self.back().map(|back| redirect(&back, Vec::new()));
             return Ok(back.unwrap_or_else(|| done(ctx, booking, what, false)));
         }
@@ -127,6 +129,7 @@ impl Sheet<'_> {
             starts_at: wanted.map(|wanted| wanted.starts_at),
             ends_at: wanted.and_then(|wanted| wanted.ends_at),
             overrides_rules: self.overrides_rules(),
+            agreed_amount,
             ..Move::none(booking.id, version)
         };
         let call =

@@ -11,7 +11,7 @@ use mesto_service::use_cases::{
 };
 
 use super::{
-    Sheet,
+    Sheet, agreed_amount,
     footer::ALLOW_OVERAGE,
     refusal::WAIT,
     repeat::SKIPPED,
@@ -39,14 +39,16 @@ impl Sheet<'_> {
             }
             if let Some(series) = self.wanted_series(wanted, &space.details.time_zone).await? {
                 let overrides_rules = self.overrides_rules();
-                let series = NewSeries { info, answers, overrides_rules, ..series };
+                let agreed_amount = self.agreed_amount()?;
+                let series = NewSeries { info, answers, overrides_rules, agreed_amount, ..series };
                 return self.book_series(order, series).await;
             }
         }
 
         let exception = form.optional(ALLOW_OVERAGE).map(|_| StaffException::Overage);
         let overrides_rules = self.overrides_rules();
-        let details = NewDetails { info, answers, exception, overrides_rules };
+        let agreed_amount = agreed_amount::typed(self.ctx, form)?;
+        let details = NewDetails { info, answers, exception, overrides_rules, agreed_amount };
         self.book_once(order, wanted, &details).await
     }
 
@@ -64,6 +66,7 @@ impl Sheet<'_> {
         let expected_version = self.form.text("version").parse().ok();
         let series = NewSeries {
             user: Some(booking.user),
+            agreed_amount: self.agreed_amount()?,
             info: self.new_info(order)?,
             answers: Asked::at(self.ctx, wanted.desk).await.answers(&self.form),
             // A shorter form has no fields for the details, and must not remove them.

@@ -20,6 +20,7 @@ use mesto_service::shared::{Costs, LocalTime};
 use mesto_service::use_cases::{BookingWithPlace, Bound, DateInSeries, NewBooking, SeriesEdit};
 
 use super::Sheet;
+use super::agreed_amount::{self, AGREED_AMOUNT};
 use super::repeat::{WEEKDAYS, weekday_chips, weekday_of};
 use super::submit::Order;
 use super::view::Shown;
@@ -141,7 +142,9 @@ impl Sheet<'_> {
         let has_typed_people = TYPED.iter().any(|name| self.form.optional(name).is_some());
         let edits_others = has_typed_people
             || self.form.all(PERSON) != self.form.all(&first(PERSON))
-            || answers.chain(["title", "description", "until", "weekday"]).any(is_edited);
+            || answers
+                .chain(["title", "description", "until", "weekday", AGREED_AMOUNT])
+                .any(is_edited);
         self.changed_series().is_some()
             && !self.form.has(FOLLOW)
             && self.stays(desk, time)
@@ -223,6 +226,28 @@ impl Sheet<'_> {
         Ok((weekdays != own).then_some(weekdays))
     }
 
+    /// As [`Self::edit_of_places`], with the agreed amount if that is new or the dates move.
+    fn edit_with_amount(
+        &self,
+        wanted: Option<NewBooking>,
+        old: &BookingWithPlace,
+        series: &DateInSeries,
+    ) -> Result<SeriesEdit, Failure> {
+        let edit = self.edit_of_places(wanted, old, series)?;
+        let moves = edit.desk.is_some()
+            || edit.start_minute.is_some()
+            || edit.weekdays.is_some()
+            || edit.edited_from.is_some();
+        let agreed_amount = if moves {
+            let was_agreed = series.template.agreed_amount.is_some()
+                || old.shown.details.booking.agreed_amount.is_some();
+            agreed_amount::change(self.ctx, &self.form, was_agreed)?
+        } else {
+            self.new_agreed_amount()?
+        };
+        Ok(SeriesEdit { agreed_amount, ..edit })
+    }
+
     /// The edit of the dates, the times and the desk that the form asks for.
     fn edit_of_places(
         &self,
@@ -292,7 +317,7 @@ impl Sheet<'_> {
         };
         let caller = self.ctx.caller().ok_or(Failure::Unauthenticated)?;
 
-        let edit = SeriesEdit { desk: None, ..self.edit_of_places(Some(wanted), old, series)? };
+        let edit = SeriesEdit { desk: None, ..self.edit_with_amount(Some(wanted), old, series)? };
         self.ctx.service().dates_after_change(caller, series.series.id, &edit).await
     }
 
@@ -303,7 +328,7 @@ impl Sheet<'_> {
         };
         let caller = self.ctx.caller().ok_or(Failure::Unauthenticated)?;
 
-        let places = self.edit_of_places(Some(wanted), old, series)?;
+        let places = self.edit_with_amount(Some(wanted), old, series)?;
         let skips_conflicts = self.form.optional(SKIP_CONFLICTS).is_some();
         let edit = SeriesEdit { skips_conflicts, ..places };
         self.ctx.service().costs_of_change(caller, series.series.id, &edit).await
@@ -320,7 +345,7 @@ impl Sheet<'_> {
         let details = &old.shown.details;
         let desk = details.booking.desk;
         let new_desk = order.wanted.map_or(desk, |wanted| wanted.desk);
-        let places = self.edit_of_places(order.wanted, old, series)?;
+        let places = self.edit_with_amount(order.wanted, old, series)?;
         let own = self.edit(order, old, new_desk).await?;
 
         // A series' agenda is part of its recurring event, which calendars must get.

@@ -7,6 +7,7 @@
 //! form, and every refusal shows that form again, so nothing typed is lost on the way. With scripts,
 //! `sheet.js` shows it as a dialog and sends it with `apply` after each change.
 
+pub(crate) mod agreed_amount;
 mod anyway;
 mod change;
 mod create;

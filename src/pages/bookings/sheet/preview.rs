@@ -57,7 +57,9 @@ impl Sheet<'_> {
         let whom = self.whom();
         let user = if whom == Whom::Member { self.form.text("user") } else { String::new() };
         let later = self.choice_of_dates();
-        let all = format!("{desk} {time:?} {dates:?} {later:?} {whom:?} {}", user.trim());
+        let amount = self.new_agreed_amount().unwrap_or_default().new_value();
+        let amount = amount.map_or_default(|amount| format!(" {amount:?}"));
+        let all = format!("{desk} {time:?} {dates:?} {later:?} {whom:?} {}{amount}", user.trim());
         blake3::hash(all.as_bytes()).to_hex()[..16].to_owned()
     }
 
@@ -93,10 +95,11 @@ impl Sheet<'_> {
 
         // A dry run cannot judge the change of a series, or a booking for nobody.
         let lacks_member = self.whom() == Whom::Member && user.is_none();
+        let has_new_amount = self.new_agreed_amount().is_ok_and(|change| !change.is_keep());
         let can_judge = !lacks_member
             && preview.until_error.is_none()
             && self.changed_series().is_none()
-            && (self.every().is_some() || !self.stays(desk.id, time));
+            && (self.every().is_some() || !self.stays(desk.id, time) || has_new_amount);
         if can_judge {
             self.skip_refused_parts(&mut preview, &feedback.parts);
             self.judge(candidate, &mut preview).await;
@@ -143,6 +146,9 @@ impl Sheet<'_> {
         } else {
             vec![(time.from, Some(time.to))]
         };
+        let Ok(agreed_amount) = self.agreed_amount() else {
+            return;
+        };
         let old = self.old_booking();
         let query = DryRunQuery {
             user: if is_series { user.or(old.map(|old| old.user)) } else { user },
@@ -150,6 +156,7 @@ impl Sheet<'_> {
             moving: if is_series { None } else { old.map(|old| old.id) },
             desk: Some(desk.id),
             spans,
+            agreed_amount,
             overrides_rules: self.overrides_rules(),
             overridable: is_series
                 .then(|| Overrides::of_series(self.last_day(day.date) != Some(LocalDate::LAST))),

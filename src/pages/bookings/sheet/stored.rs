@@ -6,6 +6,7 @@ use maud::{Html, html};
 use mesto_api::problem::Problem;
 use mesto_booking::query::BookingDetails;
 
+use super::agreed_amount::{self, AGREED_AMOUNT};
 use super::{Sheet, time::ClockTime};
 use crate::{
     meetings::{
@@ -44,6 +45,11 @@ impl Sheet<'_> {
         ];
         let mut fields =
             Fields::from_iter(single.map(|(name, value)| (name.to_owned(), vec![value])));
+
+        if self.ctx.caller().is_some_and(|caller| caller.manages(old.booking.space)) {
+            let amount = agreed_amount::value_of(self.ctx, &old.booking);
+            fields.push((AGREED_AMOUNT.to_owned(), vec![amount]));
+        }
 
         let chips = old.attendees.iter().map(|attendee| Chip::of_listed(&attendee.person).value());
         fields.push((PERSON.to_owned(), chips.collect()));

@@ -190,8 +190,10 @@ impl Sheet<'_> {
         if let Some(old) = &self.old
             && self.form.has(DRAGGED)
         {
+            let is_staff = ctx.caller().is_some_and(|caller| caller.manages(old.space.id));
+            let needs_amount = is_staff && problem.code() == Code::HasAgreedAmount;
             if let Some(wanted) = wanted
-                && failure.is_question()
+                && (failure.is_question() || needs_amount)
             {
                 return Ok(self.to_sheet(old, wanted));
             }

@@ -162,7 +162,8 @@ impl Sheet<'_> {
         let member_error = self.form.optional("user").and(member.err());
         let title_error = parse_title(self.form.optional("title").as_deref()).err();
         let agenda_error = parse_description(self.form.optional("description").as_deref()).err();
-        let known = [member_error, title_error, agenda_error].into_iter().flatten();
+        let amount_error = self.agreed_amount().err();
+        let known = [member_error, title_error, agenda_error, amount_error].into_iter().flatten();
         let attempted = feedback.problem.clone().or_else(|| preview.refusal.clone());
         let problems = attempted.into_iter().chain(known.map(Problem::from));
         let errors = Vec::from_iter(problems.flat_map(|problem| problem.errors().to_vec()));
@@ -283,6 +284,7 @@ impl Sheet<'_> {
             @if !shown.asked.questions.is_empty() {
                 (row("sheet-questions", "list", &self.questions(shown)))
             }
+            (self.agreed_amount_row(shown))
             (self.text_fold(shown))
             (self.other_forms(shown))
         }

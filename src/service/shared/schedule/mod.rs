@@ -27,7 +27,9 @@ use std::borrow::Cow;
 
 use jiff::{ToSpan, tz::TimeZone};
 use mesto_booking::model::{Grid, GridRefusal, MAX_DAYS_AHEAD, Space};
-use mesto_booking::values::{Added, DAY_MINUTES, DAY_MS, LocalDate, LocalStart, Opening};
+use mesto_booking::values::{
+    Added, AddedChange, DAY_MINUTES, DAY_MS, LocalDate, LocalStart, Opening,
+};
 use mesto_booking::{Instant, Interval, Placement};
 
 use self::time_zone::{from_civil, minute_of_day, to_civil};
@@ -89,6 +91,7 @@ impl<'a> Schedule<'a> {
             grid: self.check_grid(interval, date),
             bookable_from: self.bookable_from(date)?,
             overrides_rules: Added(None),
+            agreed_amount: AddedChange::default(),
             week: Interval::new(self.midnight(monday)?, self.midnight(next_monday)?).ok()?,
             local: LocalStart::new(date, minute_of_day(starts.time())?),
         })

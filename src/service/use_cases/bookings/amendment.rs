@@ -4,6 +4,7 @@ use mesto_booking::model::{Amendment, Booking, StatementCommand};
 use mesto_booking::values::{Since, UserId, gate};
 use mesto_booking::{Command, Interval, Placement};
 
+use super::agreed_amount::agreeing;
 use super::booking::{Move, visible_booking};
 use super::placement::{for_move, interval, overriding, place_in, space_at};
 use crate::shared::{
@@ -59,6 +60,7 @@ fn amendment(view: &ReadView<'_>, wanted: &Move, user: Option<UserId>) -> Result
     let space = space_at(view, desk)?;
     let in_closed_time = wanted.overrides_rules || !booking.overrides().of_closed_time().is_empty();
     let (placement, occupied) = place_visit(view, &Schedule::of(&space)?, time, in_closed_time)?;
+    let placement = agreeing(view, placement, wanted.agreed_amount)?;
     let amendment = Amendment {
         booking: booking.id,
         user,

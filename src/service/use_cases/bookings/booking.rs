@@ -14,9 +14,10 @@
 //! The `change` module moves and edits a booking by the same steps.
 
 use mesto_booking::model::{Booking, NewInfo};
-use mesto_booking::values::{BookingId, DeskId, Notice, UserId, gate};
+use mesto_booking::values::{Amount, BookingId, Change, DeskId, Notice, UserId, gate};
 use mesto_booking::{Command, Instant, Interval, query};
 
+use super::agreed_amount::agreeing;
 pub use super::change::{DetailsEdit, Move};
 use super::channel::Channel;
 use super::placement::{interval, overriding, place_in, space_at};
@@ -50,6 +51,8 @@ pub struct NewDetails {
     pub exception: Option<StaffException>,
     /// Whether staff book it even though it breaks rules that they can override.
     pub overrides_rules: bool,
+    /// The amount that staff have agreed, in place of the price.
+    pub agreed_amount: Option<Amount>,
 }
 
 /// A booking that only staff can make.
@@ -145,6 +148,7 @@ fn prepare_booking(
     } else {
         (place_in(view.format, &schedule, interval)?, None)
     };
+    let placement = agreeing(view, placement, Change::set_or_keep(details.agreed_amount))?;
 
     // Resolve the answers against the desk's questions. A program that books for a guest may leave
     // out the required ones.

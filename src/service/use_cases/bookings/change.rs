@@ -2,10 +2,11 @@
 
 use mesto_booking::model::{Answer, Booking, DetailsChange, GuestChange, MoveTo, Person};
 use mesto_booking::values::{
-    Added, AddedChange, BookingId, Change, Description, DeskId, SpaceId, Title,
+    Added, AddedChange, Amount, BookingId, Change, Description, DeskId, Month, SpaceId, Title,
 };
 use mesto_booking::{Command, Instant, Interval, query};
 
+use super::agreed_amount::{self, agreeing};
 use super::amendment::is_amendment;
 use super::booking::visible_booking;
 use super::channel::Channel;
@@ -31,6 +32,8 @@ pub struct Move {
     pub expected_version: Option<u32>,
     /// Whether staff move it even though that breaks rules that they can override.
     pub overrides_rules: bool,
+    /// The amount that staff agree from now on. Clearing it gives the usual price.
+    pub agreed_amount: Change<Amount>,
 }
 
 impl Move {
@@ -43,6 +46,7 @@ impl Move {
             ends_at: None,
             expected_version,
             overrides_rules: false,
+            agreed_amount: Change::Keep,
         }
     }
 
@@ -89,7 +93,8 @@ impl Service {
         let request = ChangeRequest { caller, channel, wanted, edit };
 
         // A request that changes nothing at all is sent as a move to the booking's own place.
-        if wanted.is_none() && *edit != DetailsEdit::default() {
+        if wanted.is_none() && (*edit != DetailsEdit::default() || !wanted.agreed_amount.is_keep())
+        {
             self.edit_details(write, &request).await
         } else {
             self.move_booking(write, &request).await
@@ -165,6 +170,7 @@ impl ChangeRequest<'_> {
             place_on(view, desk, |schedule| moved_span(view, &current, schedule, wanted))?;
         let placement = for_move(view, &current, desk, placement)?;
         let placement = overriding(placement, wanted.overrides_rules);
+        let placement = agreeing(view, placement, wanted.agreed_amount)?;
 
         // The new desk may have a required question that the booking has not answered.
         if let Some(new_desk) = wanted.desk
@@ -197,6 +203,10 @@ impl ChangeRequest<'_> {
             None => None,
         };
 
+        // A move has its amount in its placement.
+        let amount = if to.is_some() { Change::Keep } else { self.wanted.agreed_amount };
+        agreed_amount::check(view, Month::of(booking.local.date), amount)?;
+
         let draft = ChangeDraft {
             booking: self.wanted.booking,
             expected_version: self.wanted.expected_version,
@@ -208,6 +218,7 @@ impl ChangeRequest<'_> {
                 description: AddedChange(self.edit.description.clone()),
                 is_silent: Added(self.edit.is_silent.then_some(())),
                 guest: Added(self.edit.guest.clone()),
+                agreed_amount: AddedChange(amount),
             },
         };
         Ok(stored_command::change(draft))

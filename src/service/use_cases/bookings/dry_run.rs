@@ -9,10 +9,11 @@ use mesto_booking::rules::bookings::dry_run::{DryRun, RuleResult, check, quote, 
 use mesto_booking::rules::bookings::judge::{Rule, Verdict};
 use mesto_booking::rules::bookings::series::rivals;
 use mesto_booking::rules::statements::amounts::Quote;
-use mesto_booking::values::{BookingId, DeskId, SeriesId, TimeZoneName, UserId};
+use mesto_booking::values::{Amount, BookingId, Change, DeskId, SeriesId, TimeZoneName, UserId};
 use mesto_booking::{Actor, Instant, Interval, Refusal, query};
 
 use super::{
+    agreed_amount::agreeing,
     booking::Move,
     placement::{for_move, in_list, interval, overriding, place_in},
     proposal::forbidden_first,
@@ -41,6 +42,8 @@ pub struct DryRunQuery {
     pub overrides_rules: bool,
     /// Set for the dates of a series, which can override only these.
     pub overridable: Option<Overrides>,
+    /// The amount that staff would agree for each interval.
+    pub agreed_amount: Change<Amount>,
 }
 
 /// A rolling series that would skip a date, because a booking takes its place first.
@@ -128,6 +131,7 @@ impl Service {
             spans: vec![(time.starts(), Some(time.ends()))],
             overrides_rules: false,
             overridable: None,
+            agreed_amount: Change::Keep,
         };
 
         match self.read_local(|view| judge(view, caller.user, &wanted)).ok()?.value {
@@ -195,6 +199,7 @@ fn judge(
             placement = for_move(view, booking, desk, placement)?;
         }
         let placement = overriding(placement, wanted.overrides_rules);
+        let placement = agreeing(view, placement, wanted.agreed_amount)?;
 
         // The schedule cannot be stale: the same state placed the interval and judges it.
         let mut results = check(view.judged(), &dry_run, &placement).map_err(refused)?;

@@ -1,5 +1,6 @@
 //! Use cases of bookings: single, group and recurring bookings, check-in and waitlists.
 
+mod agreed_amount;
 pub(crate) mod alternatives;
 mod amendment;
 pub(crate) mod batch;

@@ -5,7 +5,7 @@ use mesto_booking::rules::bookings::dry_run::{self, DryRun};
 use mesto_booking::rules::statements::amounts::Quote;
 use mesto_booking::rules::statements::price_book;
 use mesto_booking::values::ids::index_of;
-use mesto_booking::values::{DeskId, LocalDate, MINUTE_MS, Since, UserId};
+use mesto_booking::values::{AddedChange, Change, DeskId, LocalDate, MINUTE_MS, Since, UserId};
 use mesto_booking::{Actor, Command, Instant, Placement, query};
 
 use super::booking::Move;
@@ -65,6 +65,13 @@ impl Service {
             let results = dry_run::check(view.judged(), &request, &placement).ok()?;
             if !results.iter().all(|result| result.verdict.passes()) {
                 return None;
+            }
+            if let Some(amount) = template.agreed_amount.get() {
+                // Only staff can name an amount, and they have.
+                let agreed_amount = AddedChange(Change::Set(amount));
+                let as_operator = DryRun { actor: Actor::Operator, ..request };
+                let placements = [Placement { agreed_amount, ..placement }];
+                return dry_run::quote(view.judged(), &as_operator, &placements).ok()?;
             }
             dry_run::quote(view.judged(), &request, &[placement]).ok()?
         })

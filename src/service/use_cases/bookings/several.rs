@@ -109,8 +109,12 @@ fn add_quote(total: &mut Option<Quote>, Quote { cost, added }: Quote) {
     }
 
     for paid in cost.paid {
-        let price = (paid.unit, paid.unit_amount);
-        match sum.paid.iter_mut().find(|other| (other.unit, other.unit_amount) == price) {
+        let price = (paid.unit, paid.tariff, paid.unit_amount);
+        match sum
+            .paid
+            .iter_mut()
+            .find(|other| (other.unit, other.tariff, other.unit_amount) == price)
+        {
             Some(same) => same.quantity += paid.quantity,
             None => sum.paid.push(paid),
         }

@@ -89,6 +89,7 @@ pub(super) fn change(draft: ChangeDraft) -> Command {
                 description: AddedChange(Change::Keep),
                 is_silent: Added(None),
                 guest: Added(None),
+                agreed_amount: AddedChange(Change::Keep),
             },
             Some(MoveTo { desk, placement, placed_from }),
         ) => Command::MoveBooking {
@@ -106,6 +107,7 @@ pub(super) fn change(draft: ChangeDraft) -> Command {
                 description: AddedChange(Change::Keep),
                 is_silent: Added(None),
                 guest: Added(None),
+                agreed_amount: AddedChange(Change::Keep),
             },
             to,
         ) if !title.is_keep() => {

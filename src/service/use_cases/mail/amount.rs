@@ -1,6 +1,6 @@
 //! An email about a booking names its amount to whoever has booked it.
 
-use mesto_booking::model::{Booking, Payer};
+use mesto_booking::model::{Booking, Flat, Payer, Tariff};
 use mesto_booking::query::{self, DetailsReader};
 use mesto_booking::rules::mail::notification::Addressee;
 use mesto_booking::rules::memberships::balance;
@@ -25,8 +25,9 @@ pub(super) fn rows(viewer: &EventRecipient<'_>, booking: &Booking) -> Vec<EmailD
 
     let is_unpriced = is_over && cost.paid.iter().any(|paid| paid.unit_amount.is_none());
     let is_included = cost.paid.is_empty() && cost.included_minutes + cost.included_days > 0;
+    let has_tariff = cost.paid.iter().any(|paid| paid.tariff != Tariff::default());
     let mut rows = Vec::new();
-    if is_included || cost.amount != Amount::ZERO {
+    if is_included || cost.amount != Amount::ZERO || has_tariff {
         rows.push(EmailDetail::Amount { cost, is_of_series: booking.series.is_some() });
     }
     if is_unpriced {
@@ -35,9 +36,10 @@ pub(super) fn rows(viewer: &EventRecipient<'_>, booking: &Booking) -> Vec<EmailD
     rows
 }
 
-/// Such as "€20.00 net".
+/// Such as "€20.00 net", or "€144.00 net (the day's price, 20% off)".
 pub(super) fn in_words(texts: &Texts, cost: &BookingCost) -> String {
-    if cost.amount == Amount::ZERO {
+    let remarks = remarks(texts, cost);
+    if cost.amount == Amount::ZERO && remarks.is_empty() {
         return texts.get("amount-included");
     }
 
@@ -53,5 +55,21 @@ pub(super) fn in_words(texts: &Texts, cost: &BookingCost) -> String {
 
     let is_teams = matches!(cost.paid_by, Some(Payer::Team(_)));
     let id = if is_teams { "amount-of-team" } else { "amount-net" };
-    texts.format(id, [("amount", amount.into())])
+    let amount = texts.format(id, [("amount", amount.into())]);
+    if remarks.is_empty() { amount } else { format!("{amount} ({})", remarks.join(", ")) }
+}
+
+/// How an amount departs from the time at the listed price.
+fn remarks(texts: &Texts, cost: &BookingCost) -> Vec<String> {
+    let tariffs = cost.paid.iter().map(|paid| paid.tariff);
+    let mut remarks = Vec::new();
+    match tariffs.clone().filter_map(|tariff| tariff.flat).max() {
+        Some(Flat::Day) => remarks.push(texts.get("tariff-day")),
+        Some(Flat::Agreed) => remarks.push(texts.get("tariff-agreed")),
+        None => {}
+    }
+    if let Some(percent @ 1..) = tariffs.map(|tariff| tariff.percent_off).max() {
+        remarks.push(texts.format("tariff-percent-off", [("percent", percent.into())]));
+    }
+    remarks
 }

@@ -1,6 +1,8 @@
 //! The itemised rows of a statement: each line, divided among its bookings.
 
-use mesto_booking::model::{Item, Line, Payer, Row};
+use std::collections::BTreeSet;
+
+use mesto_booking::model::{Flat, Item, Line, Payer, Row};
 use mesto_booking::query;
 use mesto_booking::rules::statements::itemised::shared;
 use mesto_booking::values::Month;
@@ -22,6 +24,10 @@ pub struct ChargeRow<'a> {
 impl PayerStatement {
     /// The rows of one of its lines, by start.
     pub fn rows_of<'a>(&'a self, line: &'a Line) -> Vec<ChargeRow<'a>> {
+        if let Some(flat) = line.tariff().flat {
+            return self.flat_rows_of(line, flat);
+        }
+
         let mut rows = Vec::new();
         let mut used = RunningSum::default();
         let mut overage = RunningSum::default();
@@ -45,6 +51,32 @@ impl PayerStatement {
             rows.push(rest);
         }
         rows
+    }
+
+    /// The rows of a line that counts days or bookings. Each counts on its first row.
+    fn flat_rows_of<'a>(&'a self, line: &'a Line, flat: Flat) -> Vec<ChargeRow<'a>> {
+        const ONE: i64 = 100;
+        let mut left = line.quantity();
+        let mut counted = BTreeSet::new();
+
+        let mut rows = Vec::new();
+        for row in self.figures.rows_of(line) {
+            let is_first = counted.insert((row.booking, (flat == Flat::Day).then_some(row.date)));
+            let quantity = if is_first { left.min(ONE) } else { 0 };
+            left -= quantity;
+            rows.push(ChargeRow::invoicing(line, Some(row), quantity));
+        }
+        if left != 0 {
+            rows.push(ChargeRow::invoicing(line, None, left));
+        }
+        rows
+    }
+}
+
+impl<'a> ChargeRow<'a> {
+    fn invoicing(line: &'a Line, booking: Option<&'a Row>, quantity: i64) -> Self {
+        let (used, overage) = if line.invoices_use() { (quantity, 0) } else { (0, quantity) };
+        ChargeRow { line, booking, used, overage }
     }
 }
 

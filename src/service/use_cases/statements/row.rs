@@ -1,9 +1,10 @@
 //! A line to invoice with its payer, as both the file and the API have it.
 
-use mesto_booking::model::{Item, Line, Payer, Unit};
+use mesto_booking::model::{Flat, Item, Line, Payer, Unit};
 use mesto_booking::values::{Code, DisplayName, Email, LocalDate, Name, Slug, TeamId};
 
 use super::read::{PayerStatement, Statement};
+use super::tariff;
 
 /// Quantities are in hundredths of the unit.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -51,9 +52,14 @@ impl<'a> StatementRow<'a> {
                 | Item::OtherPlanAllowance(..)
                 | Item::PassUsed(_)
         );
+        let (used, overage) = match line.tariff().flat {
+            None => (line.hundredths(line.used), line.hundredths(line.overage)),
+            Some(_) if line.invoices_use() => (line.quantity(), 0),
+            Some(_) => (0, line.quantity()),
+        };
         let used = match line.item {
             Item::PassGiven(_) => is_correction.then_some(0),
-            _ => Some(line.used),
+            _ => Some(used),
         };
 
         let (plan, note) = match (line.item, &line.note) {
@@ -65,6 +71,10 @@ impl<'a> StatementRow<'a> {
                 let plan = line.former_plan.as_ref().unwrap_or(&figures.plan);
                 (plan.as_ref().map(Name::as_str), note.clone())
             }
+        };
+        let note = match (note, tariff::in_words(line.tariff())) {
+            (Some(note), Some(tariff)) => Some(format!("{note}, {tariff}")),
+            (note, tariff) => note.or(tariff),
         };
         let corrected = || {
             let is_taken_back = matches!(line.item, Item::PassGiven(_)) && line.used < 0;
@@ -83,12 +93,10 @@ impl<'a> StatementRow<'a> {
             name: contact.name.as_ref().map(DisplayName::as_str),
             plan,
             item: if is_correction { "correction" } else { item },
-            unit: line
-                .unit
-                .map_or(if line.item.is_extra() { "items" } else { "months" }, Unit::name),
+            unit: unit_of(line),
             included: line.included.map(|quantity| line.hundredths(quantity)),
-            used: used.map(|quantity| line.hundredths(quantity)),
-            overage: (has_overage || is_correction).then(|| line.hundredths(line.overage)),
+            used,
+            overage: (has_overage || is_correction).then_some(overage),
             from: line.from.or_else(|| line.advance.get()?.month.dates().next()),
             until: line.until.or_else(|| line.advance.get()?.month.dates().last()),
             note: if is_correction { Some(corrected()) } else { note },
@@ -99,5 +107,15 @@ impl<'a> StatementRow<'a> {
             paid_by: line.paid_by.map(|id| (id, invoice.name)),
             invoice_number: invoice.closed_number,
         }
+    }
+}
+
+fn unit_of(line: &Line) -> &'static str {
+    match (line.tariff().flat, line.unit) {
+        (Some(Flat::Day), _) => Unit::Days.name(),
+        (Some(Flat::Agreed), _) => "bookings",
+        (None, Some(unit)) => unit.name(),
+        (None, None) if line.item.is_extra() => "items",
+        (None, None) => "months",
     }
 }

@@ -20,6 +20,8 @@ use crate::use_cases::Service;
 pub struct TimePrice {
     pub unit: Unit,
     pub amount: Amount,
+    /// The most that the hours of one booking cost on one date.
+    pub day_amount: Option<Amount>,
     pub currency: Currency,
 }
 
@@ -106,11 +108,13 @@ impl TimePrices {
 
     fn price(&self, code: &Code, unit: Unit, percent: u16) -> Option<TimePrice> {
         let currency = self.list.currency(self.month);
-        let listed = self.list.price(code, self.month)?.amount;
+        let listed = self.list.price(code, self.month)?;
 
         // A weight multiplies hours, but not days.
         let percent = if unit == Unit::Hours { percent } else { 100 };
-        Some(TimePrice { unit, amount: currency.share(listed, percent.into(), 100), currency })
+        let amount = currency.share(listed.amount, percent.into(), 100);
+        let day_amount = listed.day_amount.get().filter(|_| unit == Unit::Hours);
+        Some(TimePrice { unit, amount, day_amount, currency })
     }
 }
 

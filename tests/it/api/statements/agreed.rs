@@ -4,8 +4,8 @@
 
 use serde_json::{Value, json};
 
-use super::cells;
-use crate::api::club::{Club, email, local, succeeded};
+use super::{cells, price_list::room_hours};
+use crate::api::club::{Club, email, hours, local, succeeded};
 use crate::api::fixture::{Response, get, patch, post};
 use crate::api::memberships::id;
 
@@ -68,7 +68,7 @@ async fn it_replaces_the_price_for_a_member_a_guest_and_a_customer() {
 #[tokio::test]
 async fn it_spends_no_allowance_and_is_not_refused_for_one() {
     let club = Club::with_price_list(&CLUB_OF).await;
-    club.plan("anna", &[crate::api::club::hours(1, "room")]).await;
+    club.plan("anna", &[hours(1, "room")]).await;
 
     club.agree("15").await;
 
@@ -183,7 +183,7 @@ async fn a_running_booking_that_changes_rooms_pays_it_once() {
 async fn a_declined_change_returns_to_the_amount_of_its_place() {
     let club = Club::with_price_list(&CLUB_OF).await;
     let booking = club.book("anna", &club.room, "03-03", (9, 11)).await;
-    club.edit_space(|space| space["rules"]["approval"] = true.into()).await;
+    club.set_desk(&club.room, json!({"approval": true})).await;
     succeeded(club.try_move("anna", &booking, "03-03", (9, 17)).await);
     succeeded(club.correct(&booking, json!({"agreed_amount": "100"})).await);
 
@@ -262,7 +262,7 @@ async fn a_series_asks_for_it_again_and_only_staff_extend_or_hand_it_over() {
 #[tokio::test]
 async fn every_file_counts_it_in_bookings() {
     let club = Club::with_price_list(&CLUB_OF).await;
-    club.plan("anna", &[super::price_list::room_hours(1, None)]).await;
+    club.plan("anna", &[room_hours(1, None)]).await;
     club.book("anna", &club.room, "03-04", (9, 10)).await;
     club.agree("15").await;
 

@@ -102,6 +102,9 @@ impl Applier<'_> {
                 return Err(Obstacle::OfDate(SkipReason::TAKEN));
             }
             applier.settle_marked();
+            if booking.agreed_amount.is_some() {
+                return Ok(booking);
+            }
             if intent.accepts_costs.is_none() && applier.costs_around(series, new) > allowed_costs {
                 return Err(Obstacle::OfDate(SkipReason::OVERAGE));
             }

@@ -15,7 +15,7 @@ use crate::rules::bookings::series::rivals::first_contested;
 use crate::rules::memberships::balance;
 use crate::store::keys::series_details;
 use crate::store::{Store, keys};
-use crate::values::{Added, BookingId, LocalDate, gate};
+use crate::values::{Added, BookingId, LocalDate, Since, gate};
 
 impl Applier<'_> {
     /// Applies a change whose bookings are known to be the present ones. It writes even if it
@@ -192,6 +192,9 @@ impl Applier<'_> {
             // Staff have approved the part as it was, and only until the end that the series had.
             let desk = keys::DESK.get(self.store, part.template.desk);
             let is_by_staff = desk.is_some_and(|desk| authority.manages(desk.space));
+            if !is_by_staff {
+                check_keeps_agreement((old, &before), (&*intent, &part))?;
+            }
             let is_shorter = before.template.covers(&part.template)
                 && self.is_enabled(gate::KEEPS_APPROVAL_OF_SHORTER_SERIES);
             let needs_decision = has_moved && !is_shorter;
@@ -345,6 +348,24 @@ fn loses_claim(store: &dyn Store, series: &Series, old: &Intent, new: &Intent) -
     let origin = |part: &Part| old.part(part.number).unwrap_or(old.part_on(part.from)).template;
     let has_new_place = new.parts.iter().any(|part| !origin(part).covers(&part.template));
     has_new_place || (new.until > old.until && first_contested(store, series, old, new).is_some())
+}
+
+/// Checks that a change of a part by somebody other than staff leaves its amount, and what that was
+/// agreed for.
+fn check_keeps_agreement(
+    (old, before): (&Intent, &Part),
+    (new, after): (&Intent, &Part),
+) -> Result<(), Refusal> {
+    if after.template.agreed_amount != before.template.agreed_amount {
+        return Err(Refusal::Forbidden);
+    }
+
+    let has_moved = !after.template.has_places_of(&before.template);
+    let goes_on_longer = new.end_of(after) > old.end_of(before);
+    if before.template.agreed_amount.is_some() && (has_moved || goes_on_longer) {
+        return Err(Refusal::HasAgreedAmount(Since));
+    }
+    Ok(())
 }
 
 /// Whether a part gives dates from the day of a change on.

@@ -106,6 +106,9 @@ impl Applier<'_> {
     ) -> Result<Intent, Refusal> {
         let mut template = new.template;
         let is_by_staff = self.authority()?.manages(series.space);
+        if template.agreed_amount.is_some() && !is_by_staff {
+            return Err(Refusal::Forbidden);
+        }
         let is_for_another = self.actor != Actor::Member(series.user);
         template.approved_until = (is_by_staff && is_for_another).then_some(new.until);
 

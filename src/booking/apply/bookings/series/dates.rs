@@ -52,6 +52,7 @@ impl Applier<'_> {
         let guest = self.guest_of(series);
         let admission = Admission::by(self.view(), authority, series.user)
             .for_guest(guest.is_some())
+            .at_amount(part.template.agreed_amount.get())
             .granting(self.overrides_of(guest.as_ref(), intent));
         let case = admission.case(desk, &new.placement)?;
         if self.can_wait(intent, new)

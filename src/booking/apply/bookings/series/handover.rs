@@ -8,7 +8,7 @@ use crate::apply::Applier;
 use crate::apply::bookings::batch::refuse_all;
 use crate::model::{
     Booking, BookingInfo, CalendarEvent, Conflict, EventKind, Handover, Intent, NewDate, Outcome,
-    PartNews, PartText, Placement, RecordKind, Refusal, Series, SeriesChange, Topic, User,
+    Part, PartNews, PartText, Placement, RecordKind, Refusal, Series, SeriesChange, Topic, User,
 };
 use crate::rules::bookings::admission::Admission;
 use crate::rules::bookings::judge::check_coherent;
@@ -43,6 +43,7 @@ impl Applier<'_> {
         upcoming.retain(|booking| booking.interval.starts() > self.now());
         let active =
             upcoming.iter().filter(|own| SeriesChange::reaches(own, Instant::EPOCH, self.now()));
+        self.check_may_pass_on_amounts(&series, &intent, &upcoming)?;
         let placed = handover.dates.iter().map(|(id, to)| (*id, to.placed_from));
         if !active.map(|booking| (booking.id, booking.version)).eq(placed) {
             return Err(self.stale_schedule(series.space));
@@ -84,6 +85,24 @@ impl Applier<'_> {
 
         let is_willing = user.privacy().bookable_by_others && (is_teammate || has_accepted);
         is_willing.ok_or(unknown)
+    }
+
+    /// Only staff can make another member pay an amount that was agreed with this one.
+    fn check_may_pass_on_amounts(
+        &self,
+        series: &Series,
+        intent: &Intent,
+        upcoming: &[Booking],
+    ) -> Result<(), Refusal> {
+        let of_later_dates = |part: &Part| {
+            part.template.agreed_amount.is_some() && intent.end_of(part) >= Some(self.today())
+        };
+        let has_amount = intent.parts.iter().any(of_later_dates)
+            || upcoming.iter().any(|booking| booking.agreed_amount.is_some());
+        if has_amount && !self.authority()?.manages(series.space) {
+            return Err(Refusal::HasAgreedAmount(Since));
+        }
+        Ok(())
     }
 
     fn drop_private_texts(&mut self, series: &Series, intent: &Intent, upcoming: &[Booking]) {

@@ -708,6 +708,10 @@ impl Applier<'_> {
         if admitted.needs_approval || admission.check_people(desk.id, &placement).is_err() {
             return Offer::PassedOver;
         }
+        // An amount was agreed for its present place.
+        if fallback.agreed_amount.is_some() {
+            return Offer::PassedOver;
+        }
         // This desk may have an earlier cancellation deadline than the fallback's.
         let notice_minutes = context.limits().cancel_notice_minutes;
         if placement.interval != fallback.interval

@@ -30,8 +30,8 @@ use super::booking::Booking;
 use crate::model::{Actor, Answer, Attendee, Limited, Refusal};
 use crate::values::named::named;
 use crate::values::{
-    Added, AddedFlag, BookingId, Description, DeskId, Instant, Limit, LocalDate, MINUTE_MS, Since,
-    SpaceId, Stamp, Title,
+    Added, AddedFlag, Amount, BookingId, Description, DeskId, Instant, Limit, LocalDate, MINUTE_MS,
+    Since, SpaceId, Stamp, Title,
 };
 use record::Series;
 use recurrence::Recurrence;
@@ -111,6 +111,8 @@ pub struct Template {
     pub minutes: u16,
     /// Staff have approved the dates up to this one in advance.
     pub approved_until: Option<LocalDate>,
+    /// The amount that staff have agreed for each date.
+    pub agreed_amount: Added<13, Amount>,
 }
 
 /// One booking of a series.
@@ -386,7 +388,8 @@ impl Template {
 
     /// Whether both give the same dates, times and desk.
     pub fn has_places_of(&self, other: &Template) -> bool {
-        Template { approved_until: other.approved_until, ..*self } == *other
+        let Template { approved_until, agreed_amount, .. } = *other;
+        Template { approved_until, agreed_amount, ..*self } == *other
     }
 }
 
@@ -589,6 +592,7 @@ mod tests {
             start_minute: 0,
             minutes: 60,
             approved_until: None,
+            agreed_amount: Added(None),
         })
     }
 

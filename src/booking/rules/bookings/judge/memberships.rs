@@ -321,7 +321,8 @@ impl Case<'_> {
         let charge_percent = old.map_or(of_desk, |old| charge_percent_after(old, place, of_desk));
 
         let has_one_price = gate::HAS_ONE_PRICE.is_enabled(self.format)
-            && old.is_none_or(|old| old.has_one_price.is_some() || old.desk != self.desk.id);
+            && (!self.candidate.placement.agreed_amount.is_keep()
+                || old.is_none_or(|old| old.has_one_price.is_some() || old.desk != self.desk.id));
         // The judge knows no names, so it takes a new booking's guest for one more.
         let new_guest = (has_one_price && !self.has_user()).then_some(PROPOSED);
 
@@ -336,7 +337,7 @@ impl Case<'_> {
             charge_percent,
             is_at_own_desk: Added(self.is_at_own_desk().then_some(())),
             earlier_price_index: Added(None),
-            agreed_amount: Added(None),
+            agreed_amount: Added(self.candidate.agreed_amount),
             is_shut_out: Added(None),
             has_one_price: Added(has_one_price.then_some(())),
             same_guest_as: old.map_or(Added(new_guest), |old| old.same_guest_as),
@@ -347,6 +348,7 @@ impl Case<'_> {
             id: PROPOSED,
             interval,
             earlier_price_index: Added(Some(CountedBooking::from(old).price_index())),
+            agreed_amount: Added(new.agreed_amount.map(|_| Amount::ZERO)),
             ..CountedBooking::from(old)
         });
         std::iter::once(new).chain(used)

@@ -61,7 +61,7 @@ pub(crate) use time::{MAX_BOOKING_MS, MAX_DAYS_TOUCHED, check_coherent};
 use super::origin::Policy;
 use crate::model::{Booking, Desk, Overrides, Placement, Refusal, Rules, Space, ZoneRules};
 use crate::store::{Store, View, keys};
-use crate::values::{BookingId, Instant, Interval, SpaceId, UserId, gate};
+use crate::values::{Amount, BookingId, Instant, Interval, SpaceId, UserId, gate};
 use rule::require;
 use std::{
     cell::{Cell, OnceCell},
@@ -79,6 +79,8 @@ pub(crate) struct Candidate<'a> {
     pub(crate) policy: Policy,
     /// The rules that it may break.
     pub(crate) overridable: Overrides,
+    /// See [`Booking::agreed_amount`].
+    pub(crate) agreed_amount: Option<Amount>,
     /// The interval, as the proposer placed it.
     pub(crate) placement: &'a Placement,
     /// The booking that moves. Its present place counts as free.
@@ -119,6 +121,8 @@ pub(crate) struct Admitted {
     pub(crate) needs_approval: bool,
     /// The rules that it breaks, and was allowed to.
     pub(crate) overrides: Overrides,
+    /// See [`Booking::agreed_amount`].
+    pub(crate) agreed_amount: Option<Amount>,
     /// Keeps other modules from making one.
     _judged: (),
 }
@@ -265,6 +269,7 @@ impl<'a> Case<'a> {
             is_at_own_desk: self.is_at_own_desk(),
             needs_approval: self.needs_approval(),
             overrides,
+            agreed_amount: self.candidate.agreed_amount,
             _judged: (),
         })
     }

@@ -7,7 +7,7 @@ use crate::model::{
     Booking, Frequency, Intent, MAX_GAPS, Part, Recurrence, Series, SeriesDate, Template, Weekdays,
 };
 use crate::store::{Store, keys, lookups};
-use crate::values::{Instant, LocalDate, MINUTE_MS, gate};
+use crate::values::{Added, Instant, LocalDate, MINUTE_MS, gate};
 
 pub struct Derived {
     pub intent: Intent,
@@ -45,6 +45,7 @@ pub fn derive(store: &dyn Store, series: &Series, bookings: &[Booking], now: Ins
             start_minute: model.local.minute,
             minutes: u16::try_from(length).unwrap_or(u16::MAX),
             approved_until: None,
+            agreed_amount: Added(None),
         };
 
         let from = if number == 0 { first } else { group[0].local.date.max(first) };

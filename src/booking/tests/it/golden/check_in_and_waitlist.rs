@@ -4,7 +4,7 @@ use mesto_booking::model::{
     BlockDraft, CheckIn, Command, DeskCode, Grid, Invalid, RecordKind, WantedDesks, ZonePlacements,
 };
 use mesto_booking::values::{
-    Added, BlockId, BookingId, DeskId, HallId, KeySecret, SpaceId, UserId, WaitId,
+    Added, AddedChange, BlockId, BookingId, DeskId, HallId, KeySecret, SpaceId, UserId, WaitId,
 };
 use mesto_booking::{Actor, Interval, Placement, Refusal};
 
@@ -111,6 +111,7 @@ fn place(hour: u64) -> Placement {
         grid: Ok(Grid { slots: 1 }),
         bookable_from: moment(1, 0),
         overrides_rules: Added(None),
+        agreed_amount: AddedChange::default(),
         week: Interval::new(moment(1, 0), moment(8, 0)).unwrap(),
         local: local_of(starts),
     }

@@ -54,8 +54,9 @@ use mesto_booking::model::{
     RecordKind, Recurrence, Role, Seat, SendAttempt, Topic, Wall, Weekdays, ZoneDraft, ZoneRules,
 };
 use mesto_booking::values::{
-    Added, BlockId, BookingId, Change, Closure, DeskId, EmailId, GroupId, HallId, KeyId, KeySecret,
-    PasswordHash, Seed, SeriesId, SessionId, SpaceId, TokenHash, UserId, WaitId, ZoneId, codec,
+    Added, AddedChange, BlockId, BookingId, Change, Closure, DeskId, EmailId, GroupId, HallId,
+    KeyId, KeySecret, PasswordHash, Seed, SeriesId, SessionId, SpaceId, TokenHash, UserId, WaitId,
+    ZoneId, codec,
 };
 use mesto_booking::{
     Actor, DedupKey, Envelope, Fingerprint, Interval, MemoryStore, Placement, Refusal, Reply,
@@ -82,6 +83,7 @@ fn placement() -> Placement {
         grid: Ok(Grid { slots: 1 }),
         bookable_from: moment(1, 0),
         overrides_rules: Added(None),
+        agreed_amount: AddedChange::default(),
         week: Interval::new(moment(1, 0), moment(8, 0)).unwrap(),
         local: local_of(interval().starts()),
     }

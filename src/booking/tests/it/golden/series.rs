@@ -21,7 +21,15 @@ fn template() -> Template {
         week_start: Added(None),
     };
     let desk = DeskId::from_number(7);
-    Template { rule, first, desk, start_minute: 540, minutes: 90, approved_until: Some(first) }
+    Template {
+        rule,
+        first,
+        desk,
+        start_minute: 540,
+        minutes: 90,
+        approved_until: Some(first),
+        agreed_amount: Added(None),
+    }
 }
 
 #[test]

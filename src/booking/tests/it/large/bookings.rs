@@ -192,6 +192,7 @@ impl Office {
             start_minute: 9 * 60,
             minutes: 60,
             approved_until: None,
+            agreed_amount: Added(None),
         };
         let intent = NewIntent {
             template,

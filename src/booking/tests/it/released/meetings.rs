@@ -243,6 +243,7 @@ fn rolling_series(world: &mut World, user: UserId, desk: DeskId) {
         start_minute: first.local.minute,
         minutes: 60,
         approved_until: None,
+        agreed_amount: Added(None),
     };
     let intent = NewIntent {
         template,

@@ -95,6 +95,7 @@ pub(super) fn create(world: &World, desk: DeskId, first_day: u64) -> Command {
         start_minute: occurrences[0].local.minute,
         minutes: 60,
         approved_until: None,
+        agreed_amount: Added(None),
     };
     let intent = NewIntent {
         template,

@@ -4,6 +4,7 @@
 
 mod corrections;
 mod fees;
+mod kept_prices;
 mod prices;
 mod program;
 mod recipients;
@@ -64,6 +65,7 @@ pub(super) async fn find(
     };
 
     let mut checks = prices::find(&subject);
+    checks.extend(kept_prices::find(&subject, admin).await?);
     checks.extend(fees::find(&subject));
     if has_amounts(statement) {
         checks.extend(program::find(&subject, drafts));

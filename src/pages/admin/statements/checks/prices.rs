@@ -153,6 +153,8 @@ fn in_two_units(subject: &Subject<'_>) -> Vec<Check> {
     for row in StatementRow::all(subject.statement) {
         // A pass and an extra are sold whole, and may stand for a day or a month.
         let is_whole = row.line.item.is_extra() || matches!(row.line.item, Item::PassGiven(_));
+        // A day's cap and an agreed amount are not the code's own price.
+        let is_whole = is_whole || row.line.tariff().flat.is_some();
         let is_priced = row.line.owed.is_some_and(|owed| owed.cost.is_some());
         if let Some(code) = row.line.code.as_ref().filter(|_| is_priced && !is_whole) {
             units.entry(code).or_default().insert(row.unit);

@@ -9,8 +9,8 @@ use mesto_booking::model::{
 use mesto_booking::query::BookingDetails;
 use mesto_booking::rules::bookings::series::{derived, rivals};
 use mesto_booking::values::{
-    Added, AddedChange, BookingId, Change, DAY_MS, Description, DeskId, LocalDate, MINUTE_MS,
-    SeriesId, Since, TimeZoneName, Title, gate,
+    Added, AddedChange, Amount, BookingId, Change, DAY_MS, Description, DeskId, LocalDate,
+    MINUTE_MS, Month, SeriesId, Since, TimeZoneName, Title, gate,
 };
 use mesto_booking::{Command, Instant, Interval, Placement, UtcDay, query};
 
@@ -25,6 +25,7 @@ use crate::shared::{
     Caller, Consistency, Costs, Failure, GivenAnswers, Indexed, LocalTime, ReadView, Schedule,
     WorkKind, Write, boxed,
 };
+use crate::use_cases::bookings::agreed_amount::{self, agreeing};
 use crate::use_cases::bookings::batch::RequestedPart;
 use crate::use_cases::bookings::placement::{
     beyond_the_calendar, for_move, interval, place_in, space_at,
@@ -94,6 +95,8 @@ pub struct SeriesEdit {
     pub rolling: Option<bool>,
     /// See [`Intent::accepts_costs`].
     pub accepts_costs: Option<bool>,
+    /// The amount that staff agree for each date. Clearing it gives the usual price.
+    pub agreed_amount: Change<Amount>,
     /// How often it repeats from now on.
     pub rhythm: Option<Rhythm>,
     /// Dates to leave out, whether they are booked or not.
@@ -147,6 +150,7 @@ impl SeriesEdit {
     fn needs_intent(&self) -> bool {
         self.rolling.is_some()
             || self.accepts_costs.is_some()
+            || !self.agreed_amount.is_keep()
             || self.rhythm.is_some()
             || self.until == Some(LocalDate::LAST)
             || self.skips_conflicts
@@ -336,6 +340,7 @@ fn prepare(
     if let Some(desk) = edit.desk {
         check_may_see_desk(view, desk, any_date.desk)?;
     }
+    agreed_amount::check(view, Month::of(from_date), edit.agreed_amount)?;
 
     // Plan the parts and the dates.
     let text = text_of(view, &series, old.part_on(from_date).number);
@@ -471,7 +476,7 @@ fn place_dates(
     for booking in reached {
         let desk = edit.desk.unwrap_or(booking.desk);
         let to = destination(view, booking, edit, plan.moved.get(&booking.id).copied())?;
-        let mut placement = for_move(view, booking, desk, to)?;
+        let mut placement = agreeing(view, for_move(view, booking, desk, to)?, edit.agreed_amount)?;
         if plan.beyond_window.contains(&booking.id) {
             placement.bookable_from = booking.created_at;
         }

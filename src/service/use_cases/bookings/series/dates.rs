@@ -11,12 +11,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem::discriminant;
 
-use mesto_booking::Interval;
 use mesto_booking::model::{
     Booking, Frequency, Intent, MAX_OCCURRENCES, NewDate, Part, Pricing, Recurrence, SeriesDate,
     Template, Weekdays,
 };
-use mesto_booking::values::{Added, BookingId, DAY_MINUTES, LocalDate, MINUTE_MS};
+use mesto_booking::values::{Added, BookingId, DAY_MINUTES, LocalDate, MINUTE_MS, Since};
+use mesto_booking::{Interval, Refusal};
 
 use super::change::{Rhythm, SeriesEdit};
 use super::recurrence::{Ends, MAX_SPAN_DAYS, Pattern};
@@ -140,7 +140,10 @@ impl Planner<'_> {
         let moves = !self.edited(current.template)?.has_places_of(&current.template);
         let mut position = intent.parts.iter().position(|part| *part == current).unwrap_or(0);
 
-        if (moves || self.changes_text) && self.has_earlier_dates(&current, moves) {
+        let has_new_amount =
+            self.edit.agreed_amount.alters(current.template.agreed_amount.as_ref());
+        if (moves || self.changes_text || has_new_amount) && self.has_earlier_dates(&current, moves)
+        {
             let number = intent.parts.iter().map(|part| part.number).max().unwrap_or(0) + 1;
             position += 1;
             intent.parts.insert(position, Part { number, from: self.from, ..current });
@@ -154,12 +157,21 @@ impl Planner<'_> {
         }
 
         for part in &mut intent.parts[position..] {
-            part.template = self.edited(part.template)?;
+            part.template = self.with_amount(&part.template, self.edited(part.template)?)?;
             if intent.is_rolling {
                 check_can_roll(&part.template.rule, "/weekdays")?;
             }
         }
         Ok(())
+    }
+
+    /// An edited template with its agreed amount, which is asked for again at another time or place.
+    fn with_amount(&self, old: &Template, new: Template) -> Result<Template, Failure> {
+        let change = self.edit.agreed_amount;
+        if old.agreed_amount.is_some() && change.is_keep() && !new.has_places_of(old) {
+            return Err(Failure::refused(Refusal::HasAgreedAmount(Since), self.view.index));
+        }
+        Ok(Template { agreed_amount: Added(change.applied_to(old.agreed_amount.get())), ..new })
     }
 
     /// Whether a part's event has dates before the first one of the edit. Past dates take a new

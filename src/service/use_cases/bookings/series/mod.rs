@@ -25,7 +25,9 @@ use mesto_booking::model::{
 use mesto_booking::query::{BookingDetails, DetailsReader};
 use mesto_booking::rules::bookings::series::derived;
 use mesto_booking::values::ids::index_of;
-use mesto_booking::values::{BookingId, DeskId, LocalDate, SeriesId, TimeZoneName, UserId};
+use mesto_booking::values::{
+    Amount, BookingId, Change, DeskId, LocalDate, SeriesId, TimeZoneName, UserId,
+};
 use mesto_booking::{Actor, Command, Instant, query};
 
 use super::batch::{RequestedPart, may_see};
@@ -72,6 +74,8 @@ pub struct NewSeries {
     pub accepts_costs: bool,
     /// For an outside customer's series: whether it may break [some rules](mesto_booking::model::Overrides::of_series).
     pub overrides_rules: bool,
+    /// The amount that staff have agreed for each date. Clearing it is for an adopted booking.
+    pub agreed_amount: Change<Amount>,
 }
 
 /// A single booking that becomes the first date of a new series.

@@ -4,7 +4,7 @@ use mesto_booking::model::bookings::series::record::max_occurrences;
 use mesto_booking::model::{MoveTo, NewInfo, NewIntent, NewSeriesGuest, SeriesDetails, Template};
 use mesto_booking::query::BookingDetails;
 use mesto_booking::values::{
-    Added, BookingId, DAY_MINUTES, DAY_MS, LocalDate, MINUTE_MS, TimeZoneName, UserId, gate,
+    Added, BookingId, DAY_MINUTES, DAY_MS, LocalDate, MINUTE_MS, Month, TimeZoneName, UserId, gate,
 };
 use mesto_booking::{Command, Instant, Interval, Placement, Refusal, query};
 
@@ -12,6 +12,7 @@ use super::dates::check_can_roll;
 use super::recurrence::{Ends, MAX_SPAN_DAYS};
 use super::{Adoption, NewSeries, too_many_dates};
 use crate::shared::{Caller, Failure, GivenAnswers, LocalTime, ReadView, Schedule};
+use crate::use_cases::bookings::agreed_amount::{self, agreeing};
 use crate::use_cases::bookings::batch::{PreparedCommand, RequestedPart};
 use crate::use_cases::bookings::placement::{
     beyond_the_calendar, for_move, interval, place_in, space_at,
@@ -32,6 +33,7 @@ pub(crate) fn prepare_series(
     let schedule = Schedule::of(&space)?;
     let span = first_interval(&schedule, wanted)?;
     let first = schedule.date_of(wanted.starts_at).ok_or_else(beyond_the_calendar)?;
+    agreed_amount::check(view, Month::of(first), wanted.agreed_amount)?;
 
     // Place the dates. That of an adopted booking is booked already.
     let until = last_day(&schedule, first, wanted)?;
@@ -61,7 +63,10 @@ pub(crate) fn prepare_series(
     details.guest = Added(guest_of(wanted)?.map(Box::new));
 
     // An older format refuses what it lacks, and says that it must be upgraded.
-    let needs_intent = wanted.is_rolling || wanted.skips_conflicts || adopted.is_some();
+    let needs_intent = wanted.is_rolling
+        || wanted.skips_conflicts
+        || adopted.is_some()
+        || wanted.agreed_amount.is_set();
     if needs_intent || gate::STORES_SERIES_INTENT.is_enabled(view.format) {
         let placement = place_in(view.format, &schedule, span)?;
         let adopts = adopted.map(|old| destination(view, &old, wanted, placement)).transpose()?;
@@ -201,6 +206,7 @@ fn destination(
 ) -> Result<(BookingId, MoveTo), Failure> {
     let booking = &old.booking;
     let placement = for_move(view, booking, wanted.desk, placement)?;
+    let placement = agreeing(view, placement, wanted.agreed_amount)?;
     Ok((booking.id, MoveTo { desk: Some(wanted.desk), placement, placed_from: booking.version }))
 }
 
@@ -258,6 +264,7 @@ fn intent_of(
         start_minute: start.minute,
         minutes: u16::try_from(minutes).unwrap_or(u16::MAX - DAY_MINUTES),
         approved_until: None,
+        agreed_amount: Added(wanted.agreed_amount.value()),
     };
     if wanted.is_rolling {
         check_can_roll(&template.rule, "/rolling")?;

@@ -4,6 +4,7 @@ use mesto_booking::model::{Cost, Item, Line, Owed, Price, Unit};
 use mesto_booking::values::{Amount, Code, Month, Name};
 
 use crate::use_cases::exports::csv::decimal_text;
+use crate::use_cases::statements::tariff;
 use crate::use_cases::{Invoice, PayerStatement, Statement};
 
 /// A quantity of one. Quantities are counted in hundredths.
@@ -48,6 +49,7 @@ impl<'a> DraftRow<'a> {
         }
         let has_two_months = prices.invoicing.of(statement.month).fees_in_advance.is_some();
         description.extend(dates(line, has_two_months.then_some(statement.month)));
+        description.extend(tariff::in_words(line.tariff()));
         description.extend(calculation(line, owed, quantity, rounded));
 
         // The first price of a fee in advance may begin with the fee's own month.
@@ -156,7 +158,7 @@ fn calculation(line: &Line, owed: Owed, quantity: i64, rounded: Option<Cost>) ->
 
 /// Writes a quantity exactly. Hours that have no exact decimals are written with their minutes.
 fn quantity_text(line: &Line, hundredths: i64) -> String {
-    if line.unit != Some(Unit::Hours) {
+    if line.unit != Some(Unit::Hours) || line.tariff().flat.is_some() {
         return decimal_text(hundredths);
     }
 

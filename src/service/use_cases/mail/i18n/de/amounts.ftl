@@ -9,3 +9,6 @@ amount-unpriced = Ein Teil dieser Zeit ist nicht enthalten. Er hat noch keinen P
 amount-with-sign = { $amount } { $sign }
 amount-with-code = { $amount } { $code }
 amount-decimal-mark = ,
+tariff-day = Tagespreis
+tariff-agreed = vereinbart
+tariff-percent-off = { $percent } % Rabatt

@@ -9,3 +9,6 @@ amount-unpriced = Some of this time is not included. It has no price yet, and ma
 amount-with-sign = { $sign }{ $amount }
 amount-with-code = { $code } { $amount }
 amount-decimal-mark = { "." }
+tariff-day = the day’s price
+tariff-agreed = agreed
+tariff-percent-off = { $percent }% off

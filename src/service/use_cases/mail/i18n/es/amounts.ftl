@@ -9,3 +9,6 @@ amount-unpriced = Parte de este tiempo no está incluida. Aún no tiene precio y
 amount-with-sign = { $amount } { $sign }
 amount-with-code = { $amount } { $code }
 amount-decimal-mark = ,
+tariff-day = precio del día
+tariff-agreed = acordado
+tariff-percent-off = { $percent } % de descuento

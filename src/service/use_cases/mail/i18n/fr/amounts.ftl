@@ -9,3 +9,6 @@ amount-unpriced = Une partie de ce temps n’est pas incluse. Elle n’a pas enc
 amount-with-sign = { $amount } { $sign }
 amount-with-code = { $amount } { $code }
 amount-decimal-mark = ,
+tariff-day = prix à la journée
+tariff-agreed = convenu
+tariff-percent-off = { $percent } % de remise

@@ -9,3 +9,6 @@ amount-unpriced = Часть этого времени не включена. Ц
 amount-with-sign = { $amount } { $sign }
 amount-with-code = { $amount } { $code }
 amount-decimal-mark = ,
+tariff-day = цена за день
+tariff-agreed = по договорённости
+tariff-percent-off = скидка { $percent } %
