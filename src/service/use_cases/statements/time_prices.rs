@@ -31,9 +31,24 @@ pub struct TimePrices {
     list: PriceList,
     month: Month,
     is_customer: bool,
-    /// The allowances of the plan and the team, each with the code of the time beyond it. A priced
-    /// one of a team that pays for the member comes first.
-    allowances: Vec<(Balance, Option<Code>)>,
+    /// The allowances of the plan and the team. A priced one of a team that pays for the member
+    /// comes first.
+    allowances: Vec<PricedAllowance>,
+}
+
+/// An allowance, with the code of the time beyond it and the percentage off that.
+#[derive(Debug, Clone)]
+struct PricedAllowance {
+    balance: Balance,
+    code: Option<Code>,
+    percent_off: u8,
+}
+
+impl TimePrice {
+    fn less(self, percent_off: u8) -> Self {
+        let reduced = |amount| self.currency.share(amount, 100 - i64::from(percent_off), 100);
+        Self { amount: reduced(self.amount), day_amount: self.day_amount.map(reduced), ..self }
+    }
 }
 
 impl Service {
@@ -85,25 +100,35 @@ impl TimePrices {
     }
 
     fn choose(&self, kind: DeskKind, own_code: Option<&Code>, percent: u16) -> Option<TimePrice> {
-        let of_kind = || self.allowances.iter().filter(|(it, _)| it.allowance.kinds.includes(kind));
-        if of_kind().any(|(balance, _)| balance.left().is_none()) {
+        let of_kind: Vec<_> = self
+            .allowances
+            .iter()
+            .filter(|own| own.balance.allowance.kinds.includes(kind))
+            .collect();
+        let beyond = of_kind.iter().find(|own| own.balance.allowance.overage);
+        let has_hard_limit = !of_kind.is_empty() && beyond.is_none();
+        if has_hard_limit || of_kind.iter().any(|own| own.balance.left().is_none()) {
             return None;
         }
 
-        if of_kind().next().is_some() {
-            let (balance, code) = of_kind().find(|(balance, _)| balance.allowance.overage)?;
-            if let Some(code) = code {
-                return self.price(code, balance.allowance.unit, percent);
-            }
+        // A percentage wins over an allowance's own price.
+        let percent_off = of_kind.iter().map(|own| own.percent_off).max().unwrap_or(0);
+        if let Some(PricedAllowance { balance, code: Some(code), .. }) = beyond
+            && percent_off == 0
+        {
+            return self.price(code, balance.allowance.unit, percent);
         }
 
-        // Members pay a room's own price only once rooms have a rate by the hour.
+        // Without a rate, members pay a room's own price only beyond an allowance of hours.
         let rate = self.list.rates.for_kind(kind, u64::MAX, self.month);
-        let has_hourly_rate = rate.is_some_and(|rate| rate.unit == Unit::Hours);
-        match own_code {
-            Some(code) if self.is_customer || has_hourly_rate => self.price(code, Unit::Hours, 100),
+        let unit = rate.map(|rate| rate.unit).or(beyond.map(|own| own.balance.allowance.unit));
+        let listed = match own_code {
+            Some(code) if self.is_customer || unit == Some(Unit::Hours) => {
+                self.price(code, Unit::Hours, 100)
+            }
             _ => rate.and_then(|rate| self.price(&rate.code, rate.unit, percent)),
-        }
+        };
+        listed.map(|price| price.less(percent_off))
     }
 
     fn price(&self, code: &Code, unit: Unit, percent: u16) -> Option<TimePrice> {
@@ -123,7 +148,7 @@ fn allowances_of(
     list: &PriceList,
     user: UserId,
     month: Month,
-) -> Vec<(Balance, Option<Code>)> {
+) -> Vec<PricedAllowance> {
     let store = view.store;
     let plan = query::plan_in_month(store, user, month, view.format);
 
@@ -134,12 +159,17 @@ fn allowances_of(
             _ => return None,
         };
         let code = codes.of_allowances.remove(&balance.allowance.kinds);
-        Some((balance, code.filter(|code| list.price(code, month).is_some())))
+        let code = code.filter(|code| list.price(code, month).is_some());
+        Some(PricedAllowance {
+            balance,
+            code,
+            percent_off: codes.percent_off(balance.allowance.kinds),
+        })
     };
     let mut all: Vec<_> =
         balance::of_member(store, user, month).into_iter().filter_map(with_code).collect();
 
-    all.sort_by_key(|(balance, code)| code.is_none() || !is_of_paying_team(store, balance, month));
+    all.sort_by_key(|own| own.code.is_none() || !is_of_paying_team(store, &own.balance, month));
     all
 }
 

@@ -241,7 +241,10 @@ async fn a_series_has_it_on_each_date_also_on_later_ones() {
 #[tokio::test]
 async fn a_series_asks_for_it_again_and_only_staff_extend_or_hand_it_over() {
     let club = Club::with_price_list(&CLUB_OF).await;
-    club.team(&CLUB_OF, &[]).await;
+    succeeded(club.admin_post("teams", &json!({"name": "Friends"})).await);
+    for name in CLUB_OF {
+        club.set(name, json!({"team": "Friends"})).await;
+    }
     let series = club.agree_series(json!({"until": "2026-03-10"})).await;
     let change = async |name, body: Value| club.call(name, patch(&series).json(&body)).await;
 
@@ -285,6 +288,6 @@ async fn the_email_says_that_it_was_agreed() {
 
     club.agree("15").await;
 
-    let emails = format!("{:?}", club.emails().await);
-    assert!(emails.contains("€15.00 net (agreed)"), "{emails}");
+    let text = club.emails().await.remove(0).text;
+    assert!(text.contains("€15.00 net (agreed)"), "{text}");
 }

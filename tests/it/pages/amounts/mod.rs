@@ -10,6 +10,7 @@ mod month;
 mod series;
 mod sheet;
 mod statement;
+mod tariffs;
 
 use serde_json::json;
 

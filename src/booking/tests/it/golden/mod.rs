@@ -9,6 +9,7 @@
 
 mod access;
 mod admin;
+mod agreed_amounts;
 mod allowances;
 mod answers_everywhere;
 mod begun_day;

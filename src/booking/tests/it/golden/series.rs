@@ -11,7 +11,7 @@ use mesto_booking::{Actor, Command};
 
 use super::{Golden, placement};
 
-fn template() -> Template {
+pub(super) fn template() -> Template {
     let first = placement().local.date;
     let rule = Recurrence {
         frequency: Frequency::Weekly,
