@@ -111,23 +111,21 @@ impl TimePrices {
             return None;
         }
 
-        // A percentage wins over an allowance's own price.
-        let percent_off = of_kind.iter().map(|own| own.percent_off).max().unwrap_or(0);
-        if let Some(PricedAllowance { balance, code: Some(code), .. }) = beyond
-            && percent_off == 0
-        {
+        // A percentage takes the place of an allowance's own price.
+        if let Some(PricedAllowance { balance, code: Some(code), percent_off: 0 }) = beyond {
             return self.price(code, balance.allowance.unit, percent);
         }
 
-        // Without a rate, members pay a room's own price only beyond an allowance of hours.
+        // Without a rate, members pay a room's own price only beyond an allowance.
         let rate = self.list.rates.for_kind(kind, u64::MAX, self.month);
-        let unit = rate.map(|rate| rate.unit).or(beyond.map(|own| own.balance.allowance.unit));
+        let unit = rate.map(|rate| rate.unit).or(beyond.map(|_| Unit::Hours));
         let listed = match own_code {
             Some(code) if self.is_customer || unit == Some(Unit::Hours) => {
                 self.price(code, Unit::Hours, 100)
             }
             _ => rate.and_then(|rate| self.price(&rate.code, rate.unit, percent)),
         };
+        let percent_off = of_kind.iter().map(|own| own.percent_off).max().unwrap_or(0);
         listed.map(|price| price.less(percent_off))
     }
 
@@ -169,7 +167,10 @@ fn allowances_of(
     let mut all: Vec<_> =
         balance::of_member(store, user, month).into_iter().filter_map(with_code).collect();
 
-    all.sort_by_key(|own| own.code.is_none() || !is_of_paying_team(store, &own.balance, month));
+    all.sort_by_key(|own| {
+        (own.code.is_none() && own.percent_off == 0)
+            || !is_of_paying_team(store, &own.balance, month)
+    });
     all
 }
 

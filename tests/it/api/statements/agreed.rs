@@ -291,3 +291,22 @@ async fn the_email_says_that_it_was_agreed() {
     let text = club.emails().await.remove(0).text;
     assert!(text.contains("€15.00 net (agreed)"), "{text}");
 }
+
+#[tokio::test]
+async fn it_is_owed_once_whatever_the_rooms_weight_and_the_number_of_dates() {
+    for percent in [0, 200] {
+        let club = Club::with_price_list(&CLUB_OF).await;
+        club.open_daily("00:00", "24:00").await;
+        club.set_desk(&club.room, json!({"charge_percent": percent})).await;
+
+        let customer = json!({"without_host": true, "guest": {"name": "Karin"}});
+        for (date, mut body) in [("03-31", json!({"user": email("anna")})), ("03-10", customer)] {
+            body["agreed_amount"] = "15".into();
+            body["override_rules"] = true.into();
+            succeeded(club.staff_books(&club.room, date, (22, 26), body).await);
+        }
+
+        assert_eq!(club.owed("03").await, ["Karin 15.00", "anna 15.00"], "{percent}");
+        assert!(club.owed("04").await.is_empty());
+    }
+}
