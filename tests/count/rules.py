@@ -230,7 +230,7 @@ def fees(book: Book, month: date) -> Iterator[Line]:
 
 
 def items(book: Book, month: date) -> Iterator[Line]:
-    """Passes and single extras. An extra on a booking is owed on the booking's date, wherever that has moved."""
+    """Passes and single extras. An extra on a booking is owed on the booking's date, wherever that has moved, unless that is cancelled."""
     for each in book.passes:
         if month_of(each.first) == month:
             price = price_of(book, each.code, month, each.moment) or Fraction(0)
@@ -238,7 +238,8 @@ def items(book: Book, month: date) -> Iterator[Line]:
 
     for sale in book.sales:
         day = sale.booking.day if sale.booking else sale.day
-        if not sale.is_monthly and month_of(day) == month:
+        has_lapsed = sale.booking and sale.booking.is_cancelled and sale.unit_amount is None
+        if not sale.is_monthly and month_of(day) == month and not has_lapsed:
             price = sale_price(book, sale, month)
             reason = f"{sale.buyer.name} {sale} {day}: {sale.quantity} x {float(price):.2f}"
             yield Line(payer_on(sale.buyer, day), sale.quantity * price, reason)

@@ -306,5 +306,5 @@ async fn the_extras_of_a_booking_are_added_up_and_named_before_it_is_cancelled()
     let mut root = admin(&club.app).await;
     assert!(root.open("/admin/statement").await.words().contains("10 × LUNCH"));
     let words = root.open(&format!("/admin/bookings/{booking}/cancel")).await.words();
-    assert!(words.contains("stay on the invoice") && words.contains("8 × LUNCH"), "{words}");
+    assert!(words.contains("are cancelled with") && words.contains("8 × LUNCH"), "{words}");
 }

@@ -34,7 +34,7 @@ pub(super) async fn set_code(club: &Club, code: &str) {
 }
 
 /// Books the room from 9:00 to 11:00 for Karin Vogt, at the address with this name.
-async fn rent(club: &Club, date: &str, address: &str) -> Value {
+pub(super) async fn rent(club: &Club, date: &str, address: &str) -> Value {
     let guest = json!({"name": "Karin Vogt", "email": email(address)});
     let body = json!({"guest": guest, "without_host": true, "title": format!("Yoga {date}")});
     club.meeting("desk", (date, 9, 11), body).await
@@ -63,7 +63,7 @@ async fn now(club: &Club, booking: &Value) -> Value {
 }
 
 /// A timer that fired later would be taken for an outage, in which nobody is released.
-async fn pass_check_in_window(club: &Club) {
+pub(super) async fn pass_check_in_window(club: &Club) {
     club.go_to("03-10", 9).await;
     club.app.clock.advance_ms(15 * 60_000);
     club.fire_all_timers().await;

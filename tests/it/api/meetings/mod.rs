@@ -1,11 +1,14 @@
 //! Tests of rooms and meetings.
 
+mod absent_customers;
 mod approval;
 mod arrival;
 mod attendees;
+mod consent;
 mod customer_links;
 mod customer_series;
 mod devices;
+mod extras;
 mod far_dates;
 mod handover;
 mod handover_texts;

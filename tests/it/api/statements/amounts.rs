@@ -6,7 +6,7 @@ use mesto_booking::values::format::NEWEST;
 use serde_json::{Value, json};
 
 use super::price_list::room_hours;
-use crate::api::club::{Club, email, hours, local, succeeded};
+use crate::api::club::{Club, email, local, succeeded};
 use crate::api::fixture::{Response, delete, get, patch, post};
 use crate::api::memberships::id;
 
@@ -193,17 +193,6 @@ async fn a_guest_costs_the_rate_on_the_hosts_invoice() {
     succeeded(club.request("anna", "bookings", "03-09", guest).await);
 
     assert_eq!(club.owed("03").await, ["anna 350.00"]);
-}
-
-#[tokio::test]
-async fn a_member_cannot_give_another_a_seat_that_costs_money_or_a_pass() {
-    let club = Club::with_price_list(&["anna", "boris", "carl"]).await;
-    club.pass("carl", hours(5, "room")).await;
-
-    for name in ["boris", "carl"] {
-        club.seat("anna", name).await.is_problem(409, "costs_another_member");
-        assert_eq!(club.active(name).await.len(), 0);
-    }
 }
 
 #[tokio::test]

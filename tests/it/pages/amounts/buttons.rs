@@ -3,9 +3,9 @@
 use serde_json::json;
 
 use super::{amounts_of, priced_club, says};
-use crate::api::club::{Club, succeeded};
+use crate::api::club::Club;
 use crate::api::fixture::Response;
-use crate::pages::browser::{Browser, Form};
+use crate::pages::browser::Form;
 use crate::pages::calendar::browser;
 
 /// The planner of a page, with Tuesday and Wednesday ticked.
@@ -22,22 +22,6 @@ async fn running_meeting(club: &Club) -> String {
     club.go_to("03-03", 9).await;
     club.app.clock.advance_ms(10 * 60_000);
     format!("/bookings/{id}")
-}
-
-async fn display_of_room(club: &Club) -> Browser<'_> {
-    let device =
-        json!({"name": "Door", "kind": "display", "space": "berlin", "desks": [club.room]});
-    let device = succeeded(club.admin_post("devices", &device).await);
-
-    let mut tablet = Browser::new(&club.app);
-    let form = tablet.open("/display").await.form("/display");
-    tablet.submit(&form.fill("code", device["token"].as_str().expect("a token"))).await;
-    tablet
-}
-
-fn extend_button(screen: &Response) -> Form {
-    let mut forms = screen.forms("/display/press").into_iter();
-    forms.find(|form| form.value("action") == "extend").expect("the button")
 }
 
 #[tokio::test]
@@ -133,28 +117,4 @@ async fn end_now_shows_the_charge_that_it_makes() {
         let id = path.trim_start_matches("/bookings/");
         assert_eq!(club.booking("boris", id).await["amount"], charged);
     }
-}
-
-#[tokio::test]
-async fn a_display_extends_for_the_amount_on_its_button() {
-    let club = priced_club().await;
-    running_meeting(&club).await;
-    let mut tablet = display_of_room(&club).await;
-
-    let screen = tablet.open("/display").await;
-    says(&screen, "for €20.00 more");
-    tablet.submit(&extend_button(&screen)).await;
-    assert_eq!(amounts_of(&club, "boris").await, ["80.00"]);
-}
-
-#[tokio::test]
-async fn a_display_that_has_shown_no_amount_adds_none() {
-    let club = priced_club().await;
-    running_meeting(&club).await;
-    let mut tablet = display_of_room(&club).await;
-
-    let mut form = extend_button(&tablet.open("/display").await);
-    form.fields.retain(|(name, _)| name != "max_amount");
-    tablet.submit(&form).await;
-    assert_eq!(amounts_of(&club, "boris").await, ["60.00"]);
 }

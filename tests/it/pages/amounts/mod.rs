@@ -6,6 +6,7 @@
 mod agreed;
 mod booking;
 mod buttons;
+mod display;
 mod month;
 mod series;
 mod sheet;
