@@ -2,7 +2,7 @@
 
 use maud::{Html, html};
 use mesto_booking::model::{Cost, Extra};
-use mesto_booking::rules::statements::amounts::BookingCost;
+use mesto_booking::rules::statements::{amounts::BookingCost, extras};
 use mesto_booking::values::Amount;
 
 use crate::memberships::amounts;
@@ -16,6 +16,7 @@ pub(crate) fn facts(
 ) -> Html {
     let locale = &ctx.locale;
     let reader = ctx.caller().map(|caller| caller.user);
+    let total = extras::total(cost, extras);
     let cost = cost.map(|cost| (cost, amounts::breakdown(locale, cost)));
 
     html! {
@@ -38,11 +39,15 @@ pub(crate) fn facts(
             dt { (locale.t("extras")) }
             dd #booking-extras { @for (extra, cost) in extras { (extra_line(locale, extra, *cost)) } }
         }
+        @if let Some((amount, currency)) = total {
+            dt { (locale.t("total")) }
+            dd #booking-total { strong { (amounts::with_amount(locale, "amount-net", amount, currency)) } }
+        }
     }
 }
 
 /// Such as "2 × Lunch: €18.00 net".
-fn extra_line(locale: &Locale, extra: &Extra, cost: Option<Cost>) -> Html {
+pub(crate) fn extra_line(locale: &Locale, extra: &Extra, cost: Option<Cost>) -> Html {
     html! {
         div {
             (locale.hundredths(extra.quantity.into())) " × " span.user-text { (extra.label()) }

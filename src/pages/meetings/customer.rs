@@ -106,7 +106,7 @@ impl LinkView<'_> {
                 }
                 (arrival::facts(ctx, ctx.service().instructions_for_guest(&all.booking)))
                 (details::facts(ctx, all))
-                (amount::facts(ctx, shown.cost.as_ref(), &[]))
+                (amount::facts(ctx, shown.cost.as_ref(), &page.next.extras))
             }
         }
     }
@@ -176,6 +176,11 @@ impl LinkView<'_> {
                             (locale.interval(all.booking.interval, &all.time_zone, None)) " · " (all.desk_label)
                             @if let Some(tag) = Status::of(&all.booking, now).unusual_tag(locale) {
                                 " " (tag)
+                            }
+                            @if !date.extras.is_empty() {
+                                div.fine {
+                                    @for (extra, cost) in &date.extras { (amount::extra_line(locale, extra, *cost)) }
+                                }
                             }
                             (self.cancel(date, "customer-cancel-date"))
                         }

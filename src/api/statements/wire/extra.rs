@@ -92,6 +92,8 @@ pub struct SaleBody {
     pub amount: Option<String>,
     /// The id of the booking that it belongs to.
     pub booking: Option<String>,
+    /// `true` while it is not invoiced, because its booking does not take place.
+    pub lapsed: bool,
     /// How many were sold, once or each month.
     #[schema(value_type = f64)]
     pub quantity: Number,
@@ -192,7 +194,7 @@ impl SalePatch {
 }
 
 impl SaleBody {
-    pub fn show(Sale { extra, has_price, cost }: &Sale) -> Self {
+    pub fn show(Sale { extra, has_price, has_lapsed, cost }: &Sale) -> Self {
         let (date, from, until) = match extra.dates {
             ExtraDates::Once(date) => (Some(date), None, None),
             ExtraDates::Monthly { from, until } => (None, Some(from), until),
@@ -206,6 +208,7 @@ impl SaleBody {
             unit_amount: cost.map(|cost| cost.currency.text(cost.unit_amount)),
             amount: cost.map(|cost| cost.currency.text(cost.amount)),
             booking: text_of(extra.booking.get()),
+            lapsed: *has_lapsed,
             quantity: decimal(extra.quantity.into()),
             date: text_of(date),
             from: text_of(from),

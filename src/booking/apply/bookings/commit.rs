@@ -174,9 +174,9 @@ impl Applier<'_> {
         if booking.is_active() {
             self.remove_from_user(booking);
         }
+        self.detach_extras(booking);
         self.keep_anonymous(booking);
         self.forget_rows_of(booking);
-        self.detach_extras(booking);
         self.update_history(Some(booking), None);
         keys::BOOKING_OF_USER.remove(self.store, (booking.user, booking.id));
 

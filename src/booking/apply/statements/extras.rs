@@ -14,10 +14,11 @@ use crate::values::{Added, Amount, ExtraId, LocalDate, Month, Since, gate};
 impl Applier<'_> {
     pub(super) fn record_extra(&mut self, new: NewExtra) -> Result<Extra, Refusal> {
         self.require_pass_giver()?;
-        let space = match new.buyer {
-            Buyer::Booking(id) => Some(own_booking(self.store, self.actor, id)?.space),
+        let sold_with = match new.buyer {
+            Buyer::Booking(id) => Some(own_booking(self.store, self.actor, id)?),
             Buyer::User(_) | Buyer::Team(_) | Buyer::Customer(..) => None,
         };
+        let space = sold_with.as_ref().map(|booking| booking.space);
         if let Some(space) = space {
             self.require_staff_of(space)?;
         }
@@ -45,7 +46,7 @@ impl Applier<'_> {
         let month = Month::of(new.dates.first());
         let prices = PriceList::get(self.store);
         let listed_name = || prices.price_or_first(&new.code, month)?.description.clone();
-        let extra = Extra {
+        let mut extra = Extra {
             since: Since,
             id: ExtraId::assigned(self.stamp.index, self.ordinal()),
             payer,
@@ -57,7 +58,13 @@ impl Applier<'_> {
             booking: Added(booking),
             own_price: Added(own_price),
             knows_booking: Added(knows_booking.then_some(())),
+            follows_booking: Added(None),
         };
+        if extras::can_lapse(self.view(), &extra)
+            && sold_with.is_some_and(|booking| extras::is_owed(self.store, &booking))
+        {
+            extra.follows_booking = Added(Some(()));
+        }
         if !self.has_room_for(&extra) {
             return Err(Refusal::Invalid(Invalid::Extras));
         }
@@ -115,6 +122,8 @@ impl Applier<'_> {
 
     /// Lets the extras of a booking follow it to another date, or to the user whom staff give it.
     pub(in crate::apply) fn move_extras(&mut self, old: &Booking, new: &Booking) {
+        self.note_lapse_of_extras(old, new);
+
         let has_moved = (old.local.date, old.user) != (new.local.date, new.user);
         if !has_moved || !self.is_enabled(gate::PRICES_BOOKINGS) {
             return;
@@ -137,7 +146,30 @@ impl Applier<'_> {
         }
     }
 
+    /// Lets the extras of a booking lapse when it is lost, or return with it.
+    fn note_lapse_of_extras(&mut self, old: &Booking, new: &Booking) {
+        if takes_place(old) == takes_place(new) {
+            return;
+        }
+
+        for extra in extras::of_booking(self.store, new.id) {
+            if !extras::can_lapse(self.view(), &extra) {
+                continue;
+            }
+
+            // An extra may be dated in another month than its booking.
+            self.mark_changed(extra.payer, extra.first_month());
+
+            // Extras from earlier formats get the flag only here, so that those of bookings that
+            // were lost before the upgrade stay as they were invoiced.
+            if takes_place(old) && extra.follows_booking.is_none() {
+                keys::EXTRA.save(self.store, &Extra { follows_booking: Added(Some(())), ..extra });
+            }
+        }
+    }
+
     /// Separates the extras from a booking that becomes anonymous, because they name its payer.
+    /// Call this while a no-show is still listed as charged.
     pub(in crate::apply) fn detach_extras(&mut self, booking: &Booking) {
         if !self.is_enabled(gate::PRICES_BOOKINGS) {
             return;
@@ -145,8 +177,16 @@ impl Applier<'_> {
 
         for extra in extras::of_booking(self.store, booking.id) {
             keys::EXTRA_OF_BOOKING.remove(self.store, (booking.id, extra.id));
+
             // An event here would tie the payer to the booking for good, in the audit log.
-            keys::EXTRA.save(self.store, &Extra { booking: Added(None), ..extra });
+            if extras::has_lapsed(self.store, &extra) {
+                // Without its booking, it would be owed again.
+                let listed = (extra.listed_in(), (extra.payer, extra.id));
+                keys::EXTRA_OF_PAYER.delete(self.store, listed);
+                keys::EXTRA.delete(self.store, extra.id);
+            } else {
+                keys::EXTRA.save(self.store, &Extra { booking: Added(None), ..extra });
+            }
         }
     }
 
@@ -265,4 +305,8 @@ impl Applier<'_> {
         keys::EXTRA.save(self.store, extra);
         self.note(AccountEvent::ExtraSaved { since: Since, extra: extra.id, payer: extra.payer });
     }
+}
+
+fn takes_place(booking: &Booking) -> bool {
+    booking.is_active() && booking.is_shut_out.is_none()
 }

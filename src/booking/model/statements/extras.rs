@@ -39,6 +39,9 @@ pub struct Extra {
     pub own_price: Added<12, Amount>,
     /// Whether `booking` can be trusted. An older extra may have been sold with any booking.
     pub knows_booking: AddedFlag<12>,
+    /// Set if it is owed only if its booking takes place. A charge or a credit is owed anyway, and so
+    /// is what was sold for a booking that was lost by then, such as a fee for cancelling.
+    pub follows_booking: AddedFlag<13>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -1,17 +1,20 @@
 //! The payers of extras, and their lines in a month.
 
+use super::amounts::BookingCost;
 use super::customer::UNNAMED;
 use super::itemised::only_space;
 use super::price_book::PriceBook;
 use super::{names, pricing, team};
 use crate::model::{
-    Buyer, Cost, DeskKinds, EVERY_MONTH, Extra, ExtraDates, Invalid, Item, Line, Payer, PayerMonth,
-    Period, PriceList, RecordKind, Refusal, Status, Team, UserStatus,
+    Booking, Buyer, Cost, DeskKinds, EVERY_MONTH, Extra, ExtraDates, Invalid, Item, Line, Payer,
+    PayerMonth, Period, PriceList, RecordKind, Refusal, Status, Team, UserStatus,
 };
 use crate::rules::memberships::by_day::PayersByDay;
 use crate::rules::memberships::team::team_period;
-use crate::store::{Store, keys};
-use crate::values::{Added, BookingId, ExtraId, LocalDate, Month, Since, UserId};
+use crate::store::{Store, View, keys};
+use crate::values::{
+    Added, Amount, BookingId, Currency, ExtraId, LocalDate, Month, Since, UserId, gate,
+};
 
 /// The payer of a buyer's extras, with their name.
 ///
@@ -113,6 +116,63 @@ pub fn of_booking(store: &dyn Store, booking: BookingId) -> Vec<Extra> {
     ids.into_iter().filter_map(|id| keys::EXTRA.get(store, id)).collect()
 }
 
+/// Whether a booking takes place, or is paid for as if it did.
+pub(crate) fn is_owed(store: &dyn Store, booking: &Booking) -> bool {
+    let no_show = (booking.user, (booking.interval.ends(), booking.id));
+    let is_charged = booking.released_at.is_none()
+        || keys::CHARGED_NO_SHOW.get(store, no_show).is_some()
+        || keys::CHARGED_CUSTOMER_NO_SHOW.contains(store, booking.id);
+    is_charged && booking.cancelled_at.is_none() && booking.is_shut_out.is_none()
+}
+
+/// Whether an extra is not invoiced, because its booking does not take place. That is derived, so
+/// whatever brings the booking back brings its extras too.
+pub fn has_lapsed(store: &dyn Store, extra: &Extra) -> bool {
+    let id = extra.booking.get().filter(|_| extra.follows_booking.is_some());
+    id.and_then(|id| keys::BOOKING.get(store, id)).is_some_and(|booking| !is_owed(store, &booking))
+}
+
+/// Whether an extra lapses if its booking is lost from now on.
+pub fn can_lapse(view: View<'_>, extra: &Extra) -> bool {
+    gate::DROPS_EXTRAS_OF_LOST_BOOKINGS.is_enabled(view.format)
+        && extra.booking.is_some()
+        && extra.own_price.is_none()
+}
+
+/// The extras of a booking that have not lapsed, oldest first.
+pub fn owed_with(store: &dyn Store, booking: BookingId) -> Vec<Extra> {
+    let mut all = of_booking(store, booking);
+    all.retain(|extra| !has_lapsed(store, extra));
+    all
+}
+
+/// Those that the booking's member or outside customer owes, with their amounts. After a handover,
+/// others may have ordered some.
+pub fn of_holder(store: &dyn Store, booking: &Booking) -> Vec<(Extra, Option<Cost>)> {
+    let mut all = owed_with(store, booking.id);
+    if all.is_empty() {
+        return Vec::new();
+    }
+
+    let holder = payer_of(store, Buyer::Booking(booking.id)).ok().map(|(payer, _)| payer);
+    all.retain(|extra| Some(extra.payer) == holder);
+
+    let prices = PriceList::get(store);
+    let costs = all.iter().map(|extra| cost(store, &prices, extra, extra.first_month()));
+    all.iter().cloned().zip(costs).collect()
+}
+
+/// What a booking's time and its extras cost together; `None` if no extra has a price.
+pub fn total(
+    time: Option<&BookingCost>,
+    extras: &[(Extra, Option<Cost>)],
+) -> Option<(Amount, Currency)> {
+    let costs = extras.iter().filter_map(|(_, cost)| *cost);
+    let currency = costs.clone().next()?.currency;
+    let amounts = costs.map(|cost| cost.amount).chain(time.map(|cost| cost.amount));
+    Some((amounts.sum(), currency))
+}
+
 /// A payer's monthly extras, also those that have ended; oldest first.
 pub fn monthly(store: &dyn Store, payer: Payer) -> Vec<Extra> {
     sold_in(store, payer, EVERY_MONTH)
@@ -164,7 +224,8 @@ pub(super) fn lines(store: &dyn Store, payer: Payer, month: Month) -> Vec<Line> 
     }
 
     if month != EVERY_MONTH {
-        for extra in sold_in(store, payer, month) {
+        let sold = sold_in(store, payer, month).into_iter();
+        for extra in sold.filter(|extra| !has_lapsed(store, extra)) {
             let date = Period { from: Some(extra.dates.first()), until: None };
             lines.push(line(store, Item::Extra(Since, extra.id), extra, date));
         }

@@ -80,7 +80,8 @@ pub(super) fn booking_link(ctx: &PageContext, booking: BookingId) -> Html {
     }
 }
 
-/// For the page that cancels a booking: what its payer has bought on its date, which stays owed.
+/// For the page that cancels a booking: the extras that lapse with it, and the others that its
+/// payer has bought on its date.
 pub(in crate::admin) async fn on_date_of(
     ctx: &PageContext,
     staff: &Staff,
@@ -95,12 +96,16 @@ pub(in crate::admin) async fn on_date_of(
 
     let extras = found.value;
     let sold = in_order(&extras).into_iter().map(|(extra, _)| extra);
-    let of_date: Vec<_> =
-        sold.filter(|extra| extra.dates == ExtraDates::Once(extras.usual_date)).collect();
+    let (lapsing, mut staying): (Vec<_>, Vec<_>) =
+        sold.partition(|extra| extras.lapsing.contains(&extra.id));
+    staying.retain(|extra| extra.dates == ExtraDates::Once(extras.usual_date));
+
     html! {
-        @if !of_date.is_empty() {
-            p #extras { (ctx.locale.t("extras-stay")) " " a href=(path(&buyer)) { (ctx.locale.t("extras-manage")) } }
-            ul.rows { @for extra in of_date { li { (in_words(&ctx.locale, &extras, extra, None)) } } }
+        @for (id, list) in [("extras-lapse", lapsing), ("extras-stay", staying)] {
+            @if !list.is_empty() {
+                p #(id) { (ctx.locale.t(id)) " " a href=(path(&buyer)) { (ctx.locale.t("extras-manage")) } }
+                ul.rows { @for extra in list { li { (in_words(&ctx.locale, &extras, extra, None)) } } }
+            }
         }
     }
 }

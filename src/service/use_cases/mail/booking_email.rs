@@ -4,15 +4,15 @@
 //! not matter.
 
 use mesto_booking::model::{
-    Approval, Attendance, Attendee, Booking, DeskKind, EndOfWait, Event, EventKind, Hall, Intent,
-    Interruption, Language, PartNews, Recurrence, SkipReason, StopReason, Topic, Unavailable,
-    WaitNews,
+    Approval, Attendance, Attendee, Booking, Cost, DeskKind, EndOfWait, Event, EventKind, Extra,
+    Hall, Intent, Interruption, Language, PartNews, Recurrence, SkipReason, StopReason, Topic,
+    Unavailable, WaitNews,
 };
 use mesto_booking::rules::mail::notification::{
     Addressee, Notification, Subject, notification_of_any_age, part_of,
 };
 use mesto_booking::rules::statements::amounts::BookingCost;
-use mesto_booking::values::{LocalDate, LocalStart, TimeZoneName, WaitId, gate};
+use mesto_booking::values::{Amount, Currency, LocalDate, LocalStart, TimeZoneName, WaitId, gate};
 use mesto_booking::{Actor, Instant, Interval, query};
 
 use super::{
@@ -168,6 +168,10 @@ pub(super) enum EmailDetail {
         cost: BookingCost,
         is_of_series: bool,
     },
+    /// What is sold with the booking.
+    Extras(Vec<(Extra, Option<Cost>)>),
+    /// What the booking and its extras cost together.
+    Total(Amount, Currency),
     /// The note of time beyond an allowance, for which there is no price yet.
     Unpriced,
     /// The same note where there are no amounts.

@@ -8,6 +8,7 @@ use super::{
     amount,
     booking_email::{ChangeReason, EmailDetail},
     booking_event::{Date, EventRecipient},
+    extras,
     quoting::{Quoted, name_of},
 };
 
@@ -75,6 +76,7 @@ pub(super) fn rows(
     }
     if !is_removal {
         rows.extend(amount::rows(viewer, booking));
+        rows.extend(extras::rows(viewer, booking));
     }
 
     // The reason belongs to the cancellation or the decision that is in force, and to no earlier

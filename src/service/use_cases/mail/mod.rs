@@ -18,6 +18,7 @@ mod booking_event;
 mod booking_rows;
 mod brand;
 mod example;
+mod extras;
 mod file;
 mod forward;
 pub(crate) mod health;

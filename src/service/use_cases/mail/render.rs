@@ -11,6 +11,7 @@ use mesto_booking::{Instant, Interval};
 use super::{
     Brand, Email, amount,
     booking_email::{About, BookingEmail, ChangeReason, EmailDetail, Wording},
+    extras,
     i18n::Texts,
     quoting::Quoted,
 };
@@ -193,6 +194,10 @@ impl BookingEmail {
             EmailDetail::Amount { cost, is_of_series } => {
                 let label = if *is_of_series { "row-amount-of-date" } else { "row-amount" };
                 (label, amount::in_words(texts, cost))
+            }
+            EmailDetail::Extras(all) => ("row-extras", extras::in_words(texts, all)),
+            EmailDetail::Total(amount, currency) => {
+                ("row-total", extras::net(texts, *amount, *currency))
             }
             EmailDetail::Unpriced => ("row-note", texts.get("amount-unpriced")),
             EmailDetail::Overage => ("row-overage", texts.get("booking-overage")),

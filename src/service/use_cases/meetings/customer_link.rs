@@ -3,9 +3,10 @@
 //! It opens by the link in their emails, or by that of their public request, without a sign-in.
 
 use mesto_booking::model::{
-    Booking, CustomerAction, MeetingCommand, Recurrence, Role, SpaceDetails,
+    Booking, Cost, CustomerAction, Extra, MeetingCommand, Recurrence, Role, SpaceDetails,
 };
 use mesto_booking::query::{self, DetailsReader, customers};
+use mesto_booking::rules::statements::extras;
 use mesto_booking::values::ids::index_of;
 use mesto_booking::values::{BookingId, Email, Name, SeriesId, Since, gate};
 use mesto_booking::{Actor, Command};
@@ -42,6 +43,7 @@ pub struct CustomerPage {
 #[derive(Debug, Clone)]
 pub struct CustomerDate {
     pub shown: ShownBooking,
+    pub extras: Vec<(Extra, Option<Cost>)>,
     pub can_cancel: bool,
 }
 
@@ -172,6 +174,7 @@ fn page(view: &ReadView<'_>, token: &str) -> Option<CustomerPage> {
     };
     let shown = |booking: &Booking| CustomerDate {
         shown: view.show(booking, DetailsReader::Guest),
+        extras: extras::of_holder(view.store, booking),
         can_cancel: booking.is_active() && would_succeed(booking, CustomerAction::Cancel),
     };
     let later = dates.iter().filter(|booking| is_ahead(booking) && booking.id != next.id);

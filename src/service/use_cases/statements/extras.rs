@@ -66,6 +66,8 @@ pub struct Extras {
     pub usual_date: LocalDate,
     /// Oldest first. A monthly one comes with the days for which it is owed.
     pub sold: Vec<(Extra, Option<Period>)>,
+    /// If the buyer is a booking: those that lapse if it is cancelled.
+    pub lapsing: Vec<ExtraId>,
     /// Without those of plans, teams, passes and standard rates.
     pub prices: Prices,
     /// Only administrators may be shown the amounts of the prices.
@@ -73,8 +75,8 @@ pub struct Extras {
 }
 
 impl Service {
-    /// A buyer's monthly extras, and the others of the last year. The front desk gets no charges or
-    /// credits.
+    /// A buyer's monthly extras, and the others of the last year that have not lapsed. The front
+    /// desk gets no charges or credits.
     #[boxed]
     pub async fn extras(
         &self,
@@ -91,6 +93,13 @@ impl Service {
             let mut all = extras::of_payer(view.store, payer, months_around(today));
             let shows_amounts = view.caller.is_none_or(|caller| caller.role == Role::Admin);
             all.retain(|extra| shows_amounts || extra.own_price.is_none());
+            all.retain(|extra| !extras::has_lapsed(view.store, extra));
+
+            let lapsing = all.iter().filter(|extra| {
+                extra.booking.get().map(Buyer::Booking) == Some(buyer)
+                    && extras::can_lapse(view.judged(), extra)
+            });
+            let lapsing = lapsing.map(|extra| extra.id).collect();
 
             let mut prices = Prices::read(view);
             let mut unsold = codes_of_plans_and_teams(view.store);
@@ -103,7 +112,15 @@ impl Service {
                 let period = extras::period(view.store, &extra);
                 (extra, period)
             });
-            Ok(Extras { payer, name, usual_date, sold: sold.collect(), prices, shows_amounts })
+            Ok(Extras {
+                payer,
+                name,
+                usual_date,
+                sold: sold.collect(),
+                lapsing,
+                prices,
+                shows_amounts,
+            })
         };
         self.read(staff, consistency, reader).await?.transpose()
     }

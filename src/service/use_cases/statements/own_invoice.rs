@@ -147,7 +147,7 @@ impl Service {
                 (extra, cost)
             };
             // After a handover, earlier extras stay on the invoice of whoever ordered them.
-            let mut all = extras::of_booking(view.store, booking.id);
+            let mut all = extras::owed_with(view.store, booking.id);
             all.retain(|it| {
                 let is_for_staff = it.own_price.is_none() || caller.role == Role::Admin;
                 (caller.manages(booking.space) && is_for_staff)

@@ -16,6 +16,8 @@ use crate::use_cases::{NamedBuyer, Service};
 pub struct Sale {
     pub extra: Extra,
     pub has_price: bool,
+    /// See [`extras::has_lapsed`].
+    pub has_lapsed: bool,
     /// `None` also if the reader may not see it. The front desk sees what belongs to a booking.
     pub cost: Option<Cost>,
 }
@@ -185,5 +187,6 @@ fn with_cost(view: &ReadView<'_>, prices: &Prices, extra: Extra, shows_all: bool
 
     let is_shown = shows_all || extra.booking.is_some();
     let has_price = cost.is_some();
-    Sale { extra, has_price, cost: if is_shown { cost } else { None } }
+    let has_lapsed = extras::has_lapsed(view.store, &extra);
+    Sale { extra, has_price, has_lapsed, cost: if is_shown { cost } else { None } }
 }

@@ -48,22 +48,22 @@ fn prices_and_extras_keep_their_bytes() {
     let payer = Payer::Member(user);
     let dates = ExtraDates::Monthly { from: date, until: Some(date) };
     let name = price.description.clone();
-    golden.pin(
-        "extra",
-        Extra {
-            booking: Added(None),
-            own_price: Added(None),
-            knows_booking: Added(None),
-            since: Since,
-            id,
-            payer,
-            code: code.clone(),
-            name,
-            quantity: 150,
-            dates,
-            space: None,
-        },
-    );
+    let extra = Extra {
+        booking: Added(None),
+        own_price: Added(None),
+        knows_booking: Added(None),
+        follows_booking: Added(None),
+        since: Since,
+        id,
+        payer,
+        code: code.clone(),
+        name,
+        quantity: 150,
+        dates,
+        space: None,
+    };
+    golden.pin("extra", extra.clone());
+    golden.pin("extra_that_follows", Extra { follows_booking: Added(Some(())), ..extra });
     golden.pin("items", vec![Item::Extra(Since, id), Item::MonthlyExtra(Since, id)]);
 
     let dates = ExtraDates::Once(date);

@@ -1,0 +1,4 @@
+## The extras of a booking
+
+row-extras = Extras
+row-total = Total

@@ -1,0 +1,4 @@
+## The extras of a booking
+
+row-extras = Suppléments
+row-total = Total

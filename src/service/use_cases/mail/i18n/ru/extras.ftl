@@ -1,0 +1,4 @@
+## The extras of a booking
+
+row-extras = Доп. услуги
+row-total = Итого
