@@ -304,7 +304,11 @@ impl Applier<'_> {
             return self.record_details_changed(&booking);
         }
 
-        if rules.charge_no_shows.is_some() {
+        // An outside customer has agreed to a price, and the rule is about members.
+        let is_sold = booking.has_no_host()
+            && booking.has_one_price.is_some()
+            && self.is_enabled(gate::CHARGES_ABSENT_CUSTOMERS);
+        if rules.charge_no_shows.is_some() || is_sold {
             self.charge_no_show(&booking);
         }
         booking.released_at = Some(self.now());

@@ -2,7 +2,7 @@
 //!
 //! An attendee can do that for the organiser. The booking keeps its id, and with it its title,
 //! attendees and approval. It goes on from the running slot. Where no-shows are charged, the slots
-//! that were missed stay one.
+//! that were missed stay one, and both parts together cost no more than the whole did.
 
 use super::running::first_part;
 use crate::apply::Applier;
@@ -12,8 +12,9 @@ use crate::rules::bookings::admission::Admission;
 use crate::rules::bookings::judge::{check_coherent, used_before};
 use crate::rules::bookings::origin::Origin;
 use crate::rules::memberships::settlement::SettlementCause;
+use crate::rules::statements::amounts::{self, BookingCost};
 use crate::store::keys;
-use crate::values::{Added, BookingId, gate};
+use crate::values::{Added, Amount, BookingId, gate};
 
 impl Applier<'_> {
     pub(in crate::apply) fn check_in_late(
@@ -105,22 +106,56 @@ impl Applier<'_> {
         let admitted = admission.admit(old.desk, placement)?;
 
         let missed = used_before(&old.clone().with_whole_first_slot(), placement.interval);
+        let whole = self.cost_of_parts(std::slice::from_ref(old));
         let was_charged = self.stop_charging_no_show(old);
         self.mark_unsettled(old, SettlementCause::Other);
 
         let mut booking = Booking {
             released_at: None,
             waived_minutes: Added(old.waiver_after(missed)),
+            agreed_amount: old.agreed_amount,
+            has_one_price: old.has_one_price,
             ..admitted.place(old)
         };
         self.commit(&mut booking);
 
+        // An agreed amount pays for the missed time too.
         if let Some(missed) = missed
             && was_charged
+            && old.agreed_amount.is_none()
         {
             let no_show = self.split_off(&booking, first_part(old, missed));
             self.charge_no_show(&no_show);
+            self.keep_within(&whole, &booking, no_show);
         }
         Ok(self.mark_checked_in(booking))
+    }
+
+    /// Lowers the amount of the missed time if both parts cost more than the `whole`, as they do
+    /// where each has a day's cap of its own.
+    fn keep_within(&mut self, whole: &BookingCost, rest: &Booking, mut missed: Booking) {
+        // Included time may pass to another booking, which then costs that much less.
+        let has_included = whole.included_minutes + whole.included_days > 0;
+        if has_included || !self.is_enabled(gate::CHARGES_ABSENT_CUSTOMERS) {
+            return;
+        }
+
+        self.settle_marked();
+        if self.cost_of_parts(&[rest.clone(), missed.clone()]).amount <= whole.amount {
+            return;
+        }
+
+        let left = whole.amount.minus(self.cost_of_parts(std::slice::from_ref(rest)).amount);
+        if left > Amount::ZERO {
+            missed.agreed_amount = Added(Some(left));
+            self.commit(&mut missed);
+        } else {
+            self.stop_charging_no_show(&missed);
+        }
+        self.mark_unsettled(&missed, SettlementCause::Other);
+    }
+
+    fn cost_of_parts(&self, parts: &[Booking]) -> BookingCost {
+        amounts::cost_of(self.view(), parts).unwrap_or_default()
     }
 }

@@ -139,15 +139,15 @@ async fn hours_at_another_desk_do_not_get_the_code_of_an_older_months_line() {
 }
 
 #[tokio::test]
-async fn a_no_show_is_invoiced_where_a_members_is_and_can_be_waived() {
-    for (is_charged, wanted) in [(true, &["outside_guest 2"][..]), (false, &[])] {
+async fn a_no_show_is_invoiced_whether_or_not_a_members_is_and_can_be_waived() {
+    for is_charged in [true, false] {
         let club = Club::with_front_desk(&[]).await;
         let check_in = json!({"opens_minutes_before": 10, "release_minutes_after": 10});
         club.rules(json!({"charge_no_shows": is_charged, "check_in": check_in})).await;
         let booking = rent_with_link(&club, "03-03", (9, 11)).await;
 
         super::exceptions::be_late(&club, "03-03", 9).await;
-        assert_eq!(lines(&club, "03").await, wanted);
+        assert_eq!(lines(&club, "03").await, ["outside_guest 2"]);
         club.waive(&booking).await;
         assert_eq!(lines(&club, "03").await, [""; 0]);
     }
