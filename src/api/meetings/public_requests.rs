@@ -4,13 +4,13 @@ use std::sync::Arc;
 
 use axum::{Extension, extract::State};
 use mesto_service::use_cases::Channel;
-use mesto_service::{Context, Indexed};
+use mesto_service::{Context, Indexed, Write};
 
-use super::wire::request::{RequestToken, RoomRequest};
+use super::wire::request::{RequestConfirmation, RequestToken, RoomRequest};
 use crate::{
     App,
     accounts::wire::credentials::AcceptedBody,
-    bookings::wire::booking::BookingBody,
+    bookings::wire::{amount::limited, booking::BookingBody},
     extract::{ClientAddress, InPath, Json, path},
     problem::Problem,
     response::JsonResponse,
@@ -62,14 +62,14 @@ pub(crate) async fn create(
     tag = "meetings",
     operation_id = "confirm_request",
     security(()),
-    request_body = RequestToken,
+    request_body = RequestConfirmation,
     responses(
         (status = 201, description = "The booking", body = BookingBody),
         (status = 404, description = "`not_found`: the room is gone, or takes no requests"),
         (
             status = 409,
             description = "As for a booking, without alternatives; `full`: too many requests are \
-                pending",
+                pending; `amount_exceeded`",
         ),
         (status = 422, description = "`token_invalid`"),
     ),
@@ -77,9 +77,11 @@ pub(crate) async fn create(
 pub(crate) async fn confirm(
     State(app): State<Arc<App>>,
     Extension(context): Extension<Context>,
-    request: Json<RequestToken>,
+    request: Json<RequestConfirmation>,
 ) -> Result<JsonResponse<BookingBody>, Problem> {
-    let result = app.service.confirm_request(&context, &request.value.token).await?;
+    let RequestConfirmation { token, max_amount } = &request.value;
+    let max_amount = limited(&Write::unkeyed(&context), max_amount.as_deref())?.max_amount;
+    let result = app.service.confirm_request(&context, token, max_amount).await?;
     Ok(JsonResponse::created(result, |booking| BookingBody::show(&booking)))
 }
 

@@ -6,19 +6,22 @@ use axum::extract::RawQuery;
 use axum::response::Response;
 use maud::{Html, html};
 use mesto_booking::values::{BookingId, TimeZoneName};
-use mesto_booking::{Instant, Interval};
+use mesto_booking::{Instant, Interval, Refusal};
+use mesto_service::Failure;
 use mesto_service::use_cases::{CustomerDate, CustomerPage, RequestState};
 
-use super::{details, public};
-use crate::PageResult;
+use super::details;
 use crate::bookings::{Status, amount, arrival, series::describe_rule};
+use crate::memberships::{amounts, consent};
 use crate::shared::{
+    calls::with_retries,
     context::PageContext,
-    dates,
+    flash::Flash,
     form::Form,
     layout::{NavItem, Page, redirect},
     links,
 };
+use crate::{PageError, PageResult};
 
 const PATH: &str = "/requests/confirm";
 
@@ -37,13 +40,19 @@ pub(crate) async fn state(ctx: PageContext, RawQuery(query): RawQuery) -> PageRe
     ctx.set_return_page("/");
 
     let (title, body) = match ctx.service().request_state(&token).await? {
-        RequestState::Unconfirmed { room, interval, time_zone } => {
-            let date = dates::local_date(interval.starts(), &time_zone);
+        RequestState::Unconfirmed { room, interval, time_zone, quote } => {
+            let quote = quote.as_deref();
+            let button = html! {
+                (consent::amount_field(quote))
+                button.main { (amounts::label(locale, locale.t("request-confirm"), quote)) }
+            };
             let body = html! {
                 h1 { (room.label) }
-                dl.facts { (view.when(interval, &time_zone)) }
-                (public::price(&ctx, &room, date))
-                (view.form(PATH, None, &html! { button.main { (locale.t("request-confirm")) } }))
+                dl.facts {
+                    (view.when(interval, &time_zone))
+                    (amount::facts(&ctx, quote.map(|quote| &quote.cost), &[]))
+                }
+                (view.form(PATH, None, &button))
             };
             ("request-confirm", body)
         }
@@ -204,8 +213,17 @@ impl LinkView<'_> {
 
 pub(crate) async fn confirm(ctx: PageContext, form: Form) -> PageResult {
     let token = form.text("token");
-    form.submit(&ctx, || ctx.service().confirm_request(&ctx.context, &token)).await?;
-    Ok(back_to_state(&token))
+    let shown = ctx.service().as_shown(form.write()).max_amount;
+
+    match with_retries(|| ctx.service().confirm_request(&ctx.context, &token, shown)).await {
+        Ok(_) => Ok(back_to_state(&token)),
+        Err(Failure::Refused(refused))
+            if matches!(refused.refusal, Refusal::AmountExceeded(..)) =>
+        {
+            Ok(Flash::refusal(ctx.locale.t("amount-risen")).at(&ctx, &link(&token), ""))
+        }
+        Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
+    }
 }
 
 pub(crate) async fn withdraw(ctx: PageContext, form: Form) -> PageResult {
@@ -222,5 +240,9 @@ pub(crate) async fn check_in(ctx: PageContext, form: Form) -> PageResult {
 }
 
 fn back_to_state(token: &str) -> Response {
-    redirect(&links::with_query(PATH, [("token", token.to_owned())]), Vec::new())
+    redirect(&link(token), Vec::new())
+}
+
+fn link(token: &str) -> String {
+    links::with_query(PATH, [("token", token.to_owned())])
 }

@@ -164,7 +164,7 @@ fn room_list(ctx: &PageContext, space: &str, all: &PublicRooms) -> Html {
 }
 
 /// The net price that an outside customer pays for a room, if it has one.
-pub(super) fn price(ctx: &PageContext, room: &Desk, date: LocalDate) -> Html {
+fn price(ctx: &PageContext, room: &Desk, date: LocalDate) -> Html {
     let price = amounts::room_price(ctx, UserId::NOBODY, room, date);
     html! {
         @if let Some(price) = price {

@@ -49,6 +49,26 @@ impl std::fmt::Debug for RequestToken {
     }
 }
 
+/// The confirmation of a request.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct RequestConfirmation {
+    /// The `token` in the link of the email.
+    #[schema(min_length = 1)]
+    pub token: String,
+    /// The most that the booking may cost, net. If it would cost more, nothing is booked, and the
+    /// response is 409 `amount_exceeded`.
+    #[serde(default)]
+    #[schema(example = "40.00")]
+    pub max_amount: Option<String>,
+}
+
+impl std::fmt::Debug for RequestConfirmation {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("RequestConfirmation(redacted)")
+    }
+}
+
 impl RoomRequest {
     pub fn parse(&self) -> Result<NewRequest, Failure> {
         let mut fields = Fields::new();

@@ -9,9 +9,10 @@ use std::net::IpAddr;
 use mesto_booking::model::{Desk, Guest, Language, MeetingCommand, Question, Rules, Space};
 use mesto_booking::query::DetailsReader;
 use mesto_booking::rules::bookings::origin::Origin;
+use mesto_booking::rules::statements::amounts::Quote;
 use mesto_booking::values::{
-    Added, DeskId, DisplayName, Email, HOUR_MS, LocalDate, MINUTE_MS, Name, TimeZoneName,
-    TokenHash, gate,
+    Added, Amount, DeskId, DisplayName, Email, HOUR_MS, LocalDate, MINUTE_MS, Name, Since,
+    TimeZoneName, TokenHash, gate,
 };
 use mesto_booking::{Actor, Command, Instant, Interval, Refusal, query};
 
@@ -104,7 +105,13 @@ pub struct PublicRoom {
 /// The state of a request, for the holder of its link.
 #[derive(Debug, Clone)]
 pub enum RequestState {
-    Unconfirmed { room: Box<Desk>, interval: Interval, time_zone: TimeZoneName },
+    Unconfirmed {
+        room: Box<Desk>,
+        interval: Interval,
+        time_zone: TimeZoneName,
+        /// What confirming it would cost now.
+        quote: Option<Box<Quote>>,
+    },
     Confirmed(Box<CustomerPage>),
 }
 
@@ -215,12 +222,14 @@ impl Service {
     /// Makes the pending booking of a link. Confirming again returns the same booking.
     ///
     /// # Errors
-    /// Fails if the link is not valid, or the room can no longer be had.
+    /// Fails if the link is not valid, if the room can no longer be had, or if it would cost more
+    /// than `max_amount`.
     #[boxed]
     pub async fn confirm_request(
         &self,
         context: &Context,
         token: &str,
+        max_amount: Option<Amount>,
     ) -> Result<Indexed<ShownBooking>, Failure> {
         let hash = request_token::hash(token);
         if let Some(page) = self.customer_page(token).await? {
@@ -229,12 +238,14 @@ impl Service {
 
         let request = self.unseal_request(token).await?.ok_or_else(invalid_token)?;
         let prepare = || async {
-            Ok((self.read_local(|view| confirmation(view, hash, &request))?.value?, ()))
+            let read = self.read_local(|view| {
+                let command = confirmation(view, hash, &request)?;
+                check_amount(view, &command, max_amount).map(|()| command)
+            });
+            Ok((read?.value?, ()))
         };
-        let decided = self
-            .propose_by_schedule(Actor::System, &Write::unkeyed(context), prepare)
-            .await
-            .decided;
+        let write = Write { max_amount, ..Write::unkeyed(context) };
+        let decided = self.propose_by_schedule(Actor::System, &write, prepare).await.decided;
 
         self.show_to(DetailsReader::Guest, decided.map_err(discreet)?).await
     }
@@ -246,12 +257,14 @@ impl Service {
             return Ok(RequestState::Confirmed(Box::new(page.value)));
         }
 
-        let SealedRequest { desk, interval, .. } =
-            self.unseal_request(token).await?.ok_or_else(invalid_token)?;
+        let request = self.unseal_request(token).await?.ok_or_else(invalid_token)?;
+        let SealedRequest { desk, interval, .. } = request;
         let state = self.read_local(|view| {
             let room = query::desk(view.store, desk)?;
             let time_zone = query::space(view.store, room.space)?.details.time_zone;
-            Some(RequestState::Unconfirmed { room: Box::new(room), interval, time_zone })
+            let command = confirmation(view, request_token::hash(token), &request).ok();
+            let quote = command.and_then(|command| quote(view, command)).map(Box::new);
+            Some(RequestState::Unconfirmed { room: Box::new(room), interval, time_zone, quote })
         });
         state?.value.ok_or_else(invalid_token)
     }
@@ -346,6 +359,26 @@ fn confirmation(
         language: request.language,
     }
     .into())
+}
+
+fn quote(view: &ReadView<'_>, confirmation: Command) -> Option<Quote> {
+    mesto_booking::preview(view.judged(), view.index, Actor::System, confirmation).quote
+}
+
+/// Refuses a confirmation that costs too much before it reaches the log, which checks that again.
+fn check_amount(
+    view: &ReadView<'_>,
+    confirmation: &Command,
+    max_amount: Option<Amount>,
+) -> Result<(), Failure> {
+    if let Some(max_amount) = max_amount
+        && let Some(Quote { cost, added }) = quote(view, confirmation.clone())
+        && added > max_amount
+    {
+        let refusal = Refusal::AmountExceeded(Since, added, cost.currency);
+        return Err(Failure::refused(refusal, view.index));
+    }
+    Ok(())
 }
 
 pub(super) fn invalid_token() -> Failure {
