@@ -80,8 +80,8 @@ pub use bookings::shift::{MAX_SHIFTS, Shift};
 pub use bookings::timetable::{Taken, Timetable, TimetableRow};
 pub use bookings::undo::{LastMove, MAKER_UNDO_WITHIN_MS};
 pub use bookings::waitlist::{
-    HOLD_MS, Held, MAX_RESOLVED, MAX_WAITS_PER_SPACE, MAX_WAITS_PER_USER, Wait, WaitDetails,
-    WantedDesks, ZonePlacements,
+    HOLD_MS, Held, MAX_RESOLVED, MAX_WAITS_PER_SPACE, MAX_WAITS_PER_USER, PassUse, Wait,
+    WaitDetails, WantedDesks, ZonePlacements,
 };
 pub use branding::image::{
     CHUNK_BYTES, ImageFormat, ImageId, ImageInfo, ImageOwner, ImagePart, ImageRecord,

@@ -5,13 +5,15 @@ use crate::model::{
     MAX_PUBLIC_REQUESTS, MAX_REQUESTS_PER_ADDRESS, Placement, RecordKind, Refusal, Visitor,
 };
 use crate::rules::bookings::admission::Admission;
+use crate::rules::bookings::consent;
 use crate::rules::bookings::dry_run::{self, DryRun};
 use crate::rules::bookings::judge::{Admitted, Verdict, ZoneContext, check_coherent};
 use crate::rules::bookings::origin::Origin;
 use crate::store::lookups::{attendees, invited};
 use crate::store::{Store, View, keys};
 use crate::values::{
-    BookingId, DeskId, DeviceId, Email, Interval, SpaceId, TokenHash, UserId, VisitorId,
+    BookingId, DeskId, DeviceId, Email, Interval, Since, SpaceId, TokenHash, UserId, VisitorId,
+    gate,
 };
 
 use super::Page;
@@ -185,7 +187,7 @@ pub fn device_by_token(store: &dyn Store, token: TokenHash) -> Option<Device> {
 }
 
 /// Whether a display may extend a booking. It is judged as its user's own change. Anybody can stand
-/// at a display, so it may not spend a pass or cause overage.
+/// at a display, so it may add no amount and spend no allowance of a member.
 ///
 /// # Errors
 /// The refusal that `apply` would give.
@@ -195,6 +197,13 @@ pub fn check_extension(
     placement: &Placement,
 ) -> Result<(), Refusal> {
     let extension = check_rules_of_extension(view, booking, placement)?;
+
+    if gate::NEEDS_CONSENT_OF_PAYER.is_enabled(view.format) {
+        // Staff have agreed to an amount for the time that it has.
+        let needs_payer = booking.agreed_amount.is_some()
+            || consent::is_needed(view, &extension, placement, None);
+        return if needs_payer { Err(Refusal::CostsAnotherMember(Since)) } else { Ok(()) };
+    }
 
     let uses = dry_run::uses(view, &extension, &[*placement])?;
     let costs_extra = uses.iter().any(|used| {

@@ -7,15 +7,14 @@ use axum::{
 };
 use maud::{Html, html};
 use mesto_api::{extract::ClientAddress, problem::Problem};
-use mesto_booking::Instant;
 use mesto_booking::model::Device;
 use mesto_booking::values::MINUTE_MS;
+use mesto_booking::{Instant, Refusal};
 use mesto_service::Failure;
 use mesto_service::use_cases::{DisplayAction, DisplayedMeeting, RoomNow, RoomState, Screen};
 
 use crate::{
     PageError, PageResult,
-    memberships::{amounts, consent},
     shared::{
         alert::alert,
         calls::with_retries,
@@ -145,6 +144,7 @@ fn room(ctx: &PageContext, screen: &Screen, room: &RoomNow) -> Html {
                     (action_form(ctx, screen, room, action))
                 }
             }
+            @if let Some(advice) = advice(room) { p { (locale.t(advice)) } }
 
             @if let Some(open) = room.open {
                 (day_bar::show(
@@ -163,6 +163,14 @@ fn room(ctx: &PageContext, screen: &Screen, room: &RoomNow) -> Html {
                 }
             }
         }
+    }
+}
+
+/// The message that says what to do in place of the buttons that would cost something.
+fn advice(room: &RoomNow) -> Option<&'static str> {
+    match room.withheld.first()? {
+        DisplayAction::Extend(..) => Some("display-extend-elsewhere"),
+        _ => Some("display-book-elsewhere"),
     }
 }
 
@@ -189,8 +197,6 @@ fn action_form(ctx: &PageContext, screen: &Screen, room: &RoomNow, action: Displ
         DisplayAction::End(id, at) => ("end", id.to_string(), at, with_time("display-end", at)),
         DisplayAction::Undo(id) => ("undo", id.to_string(), screen.now, locale.t("display-undo")),
     };
-    let quote = room.quotes.iter().find(|(other, _)| *other == action).map(|(_, quote)| quote);
-    let label = amounts::label(locale, label, quote);
 
     html! {
         form method="post" action={ (PATH) "/press" } data-send {
@@ -198,7 +204,6 @@ fn action_form(ctx: &PageContext, screen: &Screen, room: &RoomNow, action: Displ
             input type="hidden" name="action" value=(name);
             input type="hidden" name="id" value=(id);
             input type="hidden" name="at" value=(links::instant(at));
-            (consent::amount_field(quote))
             button.user-text.main[matches!(name, "check-in" | "book")] { (label) }
         }
     }
@@ -245,6 +250,15 @@ pub(crate) async fn press(ctx: PageContext, headers: HeaderMap, form: Form) -> P
 
     match pressed.await {
         Ok(_) | Err(Failure::Unauthenticated) => Ok(redirect(PATH, Vec::new())),
+        // The screen that follows says what to do instead.
+        Err(Failure::Refused(refused))
+            if matches!(
+                refused.refusal,
+                Refusal::CostsAnotherMember(_) | Refusal::AmountExceeded(..)
+            ) =>
+        {
+            Ok(redirect(PATH, Vec::new()))
+        }
         Err(failure @ (Failure::Refused(_) | Failure::NotFound(_) | Failure::Fields(_))) => {
             Ok(Flash::refusal(errors::title(&ctx.locale, &failure.into())).at(&ctx, PATH, ""))
         }

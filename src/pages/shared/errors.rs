@@ -410,7 +410,7 @@ fn allowance_refusal(locale: &Locale, quota: &serde_json::Value) -> String {
 /// only as a conflict.
 pub fn of_part(locale: &Locale, part: &RefusedPart) -> String {
     match &part.refusal {
-        Refusal::NotFound(RecordKind::User) => locale.t("user-unknown"),
+        Refusal::NotFound(RecordKind::User) => locale.t("seat-unavailable"),
         Refusal::UserAlreadyBooked { .. }
         | Refusal::QuotaExceeded(_)
         | Refusal::NotInPlan

@@ -1,8 +1,11 @@
 //! Displays and doors, held to laws 2 and 6.
 
 use mesto_booking::model::{Attendee, Booking};
-use mesto_booking::query;
-use mesto_booking::values::{HOUR_MS, MINUTE_MS};
+use mesto_booking::rules::memberships::balance;
+use mesto_booking::rules::statements::amounts;
+use mesto_booking::values::{Amount, DeskId, HOUR_MS, MINUTE_MS, Month, format::NEWEST};
+use mesto_booking::{View, query};
+use mesto_service::use_cases::DisplayAction;
 use mesto_service::{Context, Failure, Write};
 use serde_json::{Value, json};
 
@@ -21,6 +24,24 @@ async fn wait_for_booking(world: &mut World) -> Option<Booking> {
         world.wait_until(at).await;
     }
     Some(booking)
+}
+
+/// What a desk's bookings cost, and how much their members have used of allowances with a limit.
+fn owed_at(world: &World, desk: DeskId) -> (Amount, u32) {
+    let mut bookings = world.bookings();
+    bookings.retain(|booking| booking.desk == desk);
+
+    world.app.look(|store| {
+        let view = View { store, now: world.now(), format: NEWEST };
+        let amount = amounts::cost_of(view, &bookings).unwrap_or_default().amount;
+
+        let of_members = bookings.iter().filter(|booking| !booking.is_anonymous());
+        let balances = of_members.flat_map(|booking| {
+            balance::of_member(store, booking.user, Month::of(booking.local.date))
+        });
+        let limited = balances.filter(|balance| balance.left().is_some());
+        (amount, limited.map(|balance| balance.used).sum())
+    })
 }
 
 /// Pairs a display, presses one of its buttons, and revokes it.
@@ -45,6 +66,7 @@ pub(super) async fn use_display(world: &mut World) -> Checked {
         return Ok(());
     }
     let button = *world.rng.pick(&buttons);
+    let owed_before = owed_at(world, desk);
     let pressed = service.press(&display, &write(), button).await;
     world.log.push(format!("{button:?} -> {}", pressed.is_ok()));
     let refusal = match &pressed {
@@ -59,6 +81,12 @@ pub(super) async fn use_display(world: &mut World) -> Checked {
         format!("a display's {name} is refused with {refusal}"),
         pressed,
     )?;
+
+    if matches!(button, DisplayAction::Book(..) | DisplayAction::Extend(..)) {
+        let owed = owed_at(world, desk);
+        let kind = "a display adds an amount or spends an allowance";
+        Law::Rights.require(owed == owed_before, kind, (owed_before, owed))?;
+    }
 
     world.call("operator", format!("DELETE {path}"), Value::Null).await?;
     let again = service.press(&display, &write(), button).await;

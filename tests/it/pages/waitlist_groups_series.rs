@@ -102,7 +102,7 @@ async fn a_group_is_booked_once_everybody_has_an_account_and_cancelled_at_once()
     };
     let nobody = anna.submit(&two("nobody@example.com")).await;
     assert_eq!(nobody.status, StatusCode::CONFLICT);
-    assert!(nobody.text.contains("No account uses this email address."), "{}", nobody.text);
+    assert!(nobody.text.contains("You cannot book for this address."), "{}", nobody.text);
     let malformed = anna.submit(&two("nobody@")).await;
     assert_eq!(malformed.status, StatusCode::UNPROCESSABLE_ENTITY);
     assert!(malformed.text.contains("Enter a valid email address"), "{}", malformed.text);

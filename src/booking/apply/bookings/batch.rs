@@ -121,6 +121,7 @@ impl Applier<'_> {
 
     fn admit_part(&self, space: SpaceId, part: &PlannedBooking<'_>) -> Result<Admitted, Refusal> {
         let user = part.user.clone()?;
+        self.check_seat_is_free_of_charge(user, part)?;
         let authority = self.authority()?;
         let admission = Admission::by(self.view(), authority, user);
         let case = admission.case(part.desk, part.placement)?;

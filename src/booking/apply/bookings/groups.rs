@@ -10,11 +10,13 @@ use crate::model::{
 };
 use crate::query;
 use crate::rules::authorization::user_booked_for;
+use crate::rules::bookings::consent;
+use crate::rules::bookings::dry_run::DryRun;
 use crate::rules::memberships::access::{PlanAccess, no_membership, plan_access};
 use crate::rules::statements::amounts;
 use crate::store::keys;
 use crate::store::lookups::is_stranger;
-use crate::values::{Amount, GroupId, Since, SpaceId, UserId, gate};
+use crate::values::{Amount, GroupId, Since, SpaceId, TeamId, UserId, gate};
 
 impl Applier<'_> {
     /// Books several desks of one space for the same time, all or none.
@@ -83,24 +85,55 @@ impl Applier<'_> {
         if is_shut_out { Err(no_membership(self.stamp.format)) } else { Ok(()) }
     }
 
-    /// Only staff, and a team's manager, can make another member pay or spend a pass. Anybody can
-    /// add to what their own team pays.
+    /// Only staff, and a team's manager, can make another member pay or spend an allowance. The
+    /// refusal is that of an unknown address and comes before all others, so it tells nobody who is
+    /// a member.
+    pub(super) fn check_seat_is_free_of_charge(
+        &self,
+        user: UserId,
+        seat: &PlannedBooking<'_>,
+    ) -> Result<(), Refusal> {
+        let Actor::Member(organiser) = self.actor else {
+            return Ok(());
+        };
+        if organiser == user
+            || !self.is_enabled(gate::NEEDS_CONSENT_OF_PAYER)
+            || self.authority()?.manages(seat.placement.space)
+        {
+            return Ok(());
+        }
+
+        let managed = query::managed_team(self.store, self.actor);
+        let is_manager = managed.is_some() && managed == self.present_team(user);
+        let request = DryRun::new(Actor::Operator, Some(user), seat.desk);
+        let own_team = self.present_team(organiser);
+        if !is_manager && consent::is_needed(self.view(), &request, seat.placement, own_team) {
+            return Err(Refusal::NotFound(RecordKind::User));
+        }
+        Ok(())
+    }
+
+    fn present_team(&self, user: UserId) -> Option<TeamId> {
+        keys::USER.get(self.store, user)?.team()
+    }
+
+    /// The rule of format 12, which protects only a member's money and passes.
     fn check_nobody_else_pays(&self, organiser: UserId, seats: &[Booking]) -> Result<(), Refusal> {
-        if !self.is_enabled(gate::PRICES_BOOKINGS) {
+        if !self.is_enabled(gate::PRICES_BOOKINGS) || self.is_enabled(gate::NEEDS_CONSENT_OF_PAYER)
+        {
             return Ok(());
         }
 
         let authority = self.authority()?;
-        let team_of = |user| keys::USER.get(self.store, user).and_then(|user| user.team());
         for seat in seats.iter().filter(|seat| seat.user != organiser) {
             let Some(cost) = amounts::cost_of(self.view(), std::slice::from_ref(seat)) else {
                 return Ok(());
             };
 
-            let is_teams = cost.paid_by == team_of(organiser).map(Payer::Team);
+            let is_teams = cost.paid_by == self.present_team(organiser).map(Payer::Team);
             let is_paid = cost.uses_pass || (cost.amount > Amount::ZERO && !is_teams);
             let managed = query::managed_team(self.store, self.actor);
-            let is_manager = managed.is_some() && managed == team_of(seat.user);
+            let is_manager = managed.is_some() && managed == self.present_team(seat.user);
             if is_paid && !is_manager && !authority.manages(seat.space) {
                 return Err(Refusal::CostsAnotherMember(Since));
             }

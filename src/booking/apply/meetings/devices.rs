@@ -18,8 +18,11 @@ use crate::rules::bookings::admission::Admission;
 use crate::rules::bookings::judge::{ZoneContext, check_coherent};
 use crate::rules::bookings::origin::Origin;
 use crate::rules::bookings::undo;
+use crate::rules::statements::amounts::{self, BookingCost};
 use crate::store::keys;
-use crate::values::{BookingId, DeskId, DeviceId, Email, Interval, TokenHash, UserId};
+use crate::values::{
+    Added, BookingId, DeskId, DeviceId, Email, Interval, MINUTE_MS, Since, TokenHash, UserId, gate,
+};
 
 impl Applier<'_> {
     pub(super) fn create_device(
@@ -248,7 +251,47 @@ impl Applier<'_> {
         self.check_display_may_take(device, old.desk, &to.placement, Some(&old))?;
         query::check_extension(self.view(), &old, &to.placement)?;
 
-        self.change_booking(id, Patch { to: Some(to.into()), ..Patch::default() })
+        let before = self.cost_at_display(&old);
+        match self.change_booking(id, Patch { to: Some(to.into()), ..Patch::default() })? {
+            Outcome::Booking(new) if new.has_no_host() => {
+                let added_ms =
+                    new.paid_for().length_ms().saturating_sub(old.paid_for().length_ms());
+                let waived_ms = if old.is_waived() { added_ms } else { 0 };
+                self.keep_free_of_charge(new, &before, waived_ms)
+            }
+            outcome => Ok(outcome),
+        }
+    }
+
+    /// Refuses time without a host that has a price, because whoever stands at a display is not
+    /// known. Time that has none yet may get one later, so all of it must be within `waived_ms`.
+    fn keep_free_of_charge(
+        &mut self,
+        mut booking: Booking,
+        before: &BookingCost,
+        waived_ms: u64,
+    ) -> Result<Outcome, Refusal> {
+        if !self.is_enabled(gate::NEEDS_CONSENT_OF_PAYER) {
+            return Ok(Outcome::Booking(booking));
+        }
+
+        let after = self.cost_at_display(&booking);
+        let adds_unpriced = unpriced_time(&after) > unpriced_time(before);
+        if after.amount > before.amount || (adds_unpriced && waived_ms == 0) {
+            return Err(Refusal::CostsAnotherMember(Since));
+        }
+
+        if waived_ms > 0 {
+            let added = u16::try_from(waived_ms.div_ceil(MINUTE_MS)).unwrap_or(u16::MAX);
+            let minutes = booking.waived_minutes.unwrap_or(0).saturating_add(added);
+            booking.waived_minutes = Added(Some(minutes));
+            self.commit(&mut booking);
+        }
+        Ok(Outcome::Booking(booking))
+    }
+
+    fn cost_at_display(&self, booking: &Booking) -> BookingCost {
+        amounts::cost_of(self.view(), std::slice::from_ref(booking)).unwrap_or_default()
     }
 
     fn book_at_display(
@@ -269,7 +312,10 @@ impl Applier<'_> {
         check_coherent(placement)?;
         let admission = Admission::new(self.view(), Origin::Display, UserId::NOBODY);
         let admitted = admission.for_guest(true).admit(desk, placement)?;
-        Ok(Outcome::Booking(self.create(&admitted, Draft::with(Some(info)))))
+        let booking = self.create(&admitted, Draft::with(Some(info)));
+
+        let whole_ms = booking.paid_for().length_ms();
+        self.keep_free_of_charge(booking, &BookingCost::default(), whole_ms)
     }
 
     /// A booking that is certain and not over, in one of a display's own rooms.
@@ -352,4 +398,9 @@ impl Applier<'_> {
         }
         Outcome::Done
     }
+}
+
+/// The minutes and days that have no price yet. The sum only tells whether they have grown.
+fn unpriced_time(cost: &BookingCost) -> i64 {
+    cost.paid.iter().filter(|paid| paid.unit_amount.is_none()).map(|paid| paid.quantity).sum()
 }

@@ -60,6 +60,22 @@ pub struct Wait {
     pub knows_of_most_time: AddedFlag<11>,
     /// The most that its booking may cost. `None` if there were no amounts when it was made.
     pub max_amount: Added<12, Amount>,
+    /// What its booking would have taken from passes when it was made, if anything. A booking that
+    /// takes more is only offered.
+    pub pass_use: Added<13, PassUse>,
+}
+
+/// The time that a booking takes from its user's passes.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PassUse {
+    pub minutes: u32,
+    pub days: u32,
+}
+
+impl PassUse {
+    pub(crate) fn exceeds(self, other: PassUse) -> bool {
+        self.minutes > other.minutes || self.days > other.days
+    }
 }
 
 /// The texts and people of the booking that an entry waits for.

@@ -1,6 +1,7 @@
 //! The rules about bookings: admission, the booking rules in order, dry runs and Undo.
 
 pub(crate) mod admission;
+pub(crate) mod consent;
 pub mod dry_run;
 pub mod judge;
 pub mod nearby;

@@ -7,9 +7,10 @@ use mesto_booking::model::{
 };
 use mesto_booking::query::DetailsReader;
 use mesto_booking::rules::bookings::undo;
-use mesto_booking::rules::statements::amounts::Quote;
-use mesto_booking::values::{Added, BookingId, DAY_MS, DeskId, Name, Since, TimeZoneName, Title};
-use mesto_booking::{Actor, Instant, Interval, query};
+use mesto_booking::values::{
+    Added, Amount, BookingId, DAY_MS, DeskId, Name, Since, TimeZoneName, Title, gate,
+};
+use mesto_booking::{Actor, Command, Instant, Interval, query};
 
 use crate::shared::collation::sort_by_name;
 use crate::shared::{Failure, Indexed, ReadView, Schedule, Write, boxed};
@@ -38,8 +39,8 @@ pub struct RoomNow {
     pub meetings: Vec<DisplayedMeeting>,
     /// The buttons; a lobby's display has none.
     pub actions: Vec<DisplayAction>,
-    /// What those buttons would cost that book or extend.
-    pub quotes: Vec<(DisplayAction, Quote)>,
+    /// The buttons that are left out, because somebody would have to pay for them.
+    pub withheld: Vec<DisplayAction>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -93,18 +94,11 @@ impl Service {
             let mut desks =
                 Vec::from_iter(whole.halls.iter().flat_map(|(_, desks)| desks).filter(is_shown));
             sort_by_name(&mut desks, |desk| desk.label.as_str());
-            let mut rooms: Vec<RoomNow> = desks
+            let rooms: Vec<RoomNow> = desks
                 .into_iter()
                 .take(MAX_ROOMS)
-                .map(|desk| room(view, display, desk))
+                .map(|desk| room(view, display, desk, has_amounts))
                 .collect::<Result<_, _>>()?;
-            if has_amounts {
-                for room in &mut rooms {
-                    let quoted =
-                        |action: &DisplayAction| Some((*action, quote(view, display, *action)?));
-                    room.quotes = room.actions.iter().filter_map(quoted).collect();
-                }
-            }
 
             let details = &whole.space.details;
             Ok(Screen {
@@ -134,7 +128,12 @@ impl Service {
 }
 
 /// The state, the meetings and the buttons of one room, for the rest of today.
-fn room(view: &ReadView<'_>, display: &Device, desk: &Desk) -> Result<RoomNow, Failure> {
+fn room(
+    view: &ReadView<'_>,
+    display: &Device,
+    desk: &Desk,
+    has_amounts: bool,
+) -> Result<RoomNow, Failure> {
     let space = space_at(view, desk.id)?;
     let schedule = Schedule::of(&space)?;
     let today = schedule.date_of(view.now);
@@ -175,6 +174,12 @@ fn room(view: &ReadView<'_>, display: &Device, desk: &Desk) -> Result<RoomNow, F
         }
     }
 
+    let (withheld, actions) = actions.into_iter().partition(|action| match action {
+        DisplayAction::Book(..) => has_amounts && needs_payer(view, display, *action),
+        DisplayAction::Extend(..) => needs_payer(view, display, *action),
+        _ => false,
+    });
+
     let shows_titles = display.settings.shows_titles;
     let meeting = |booking: &Booking| DisplayedMeeting {
         id: booking.id,
@@ -188,18 +193,26 @@ fn room(view: &ReadView<'_>, display: &Device, desk: &Desk) -> Result<RoomNow, F
         state,
         meetings: bookings.iter().map(meeting).collect(),
         actions,
-        quotes: Vec::new(),
+        withheld,
     })
 }
 
-fn quote(view: &ReadView<'_>, display: &Device, action: DisplayAction) -> Option<Quote> {
-    if !matches!(action, DisplayAction::Book(..) | DisplayAction::Extend(..)) {
-        return None;
-    }
+/// Whether a button that the booking rules allow would cost somebody money or included time.
+fn needs_payer(view: &ReadView<'_>, display: &Device, action: DisplayAction) -> bool {
+    let Ok(action) = device_action(view, display, action) else {
+        return true;
+    };
+    let command: Command = MeetingCommand::AtDevice { token: display.token, action }.into();
 
-    let action = device_action(view, display, action).ok()?;
-    let command = MeetingCommand::AtDevice { token: display.token, action }.into();
-    mesto_booking::preview(view.judged(), view.index, Actor::System, command).quote
+    // Earlier formats accept an amount, but the form that is sent allows none.
+    if !gate::NEEDS_CONSENT_OF_PAYER.is_enabled(view.format) {
+        let preview =
+            mesto_booking::preview(view.judged(), view.index, Actor::System, command.clone());
+        if preview.quote.is_some_and(|quote| quote.added > Amount::ZERO) {
+            return true;
+        }
+    }
+    mesto_booking::read_after(view.judged(), view.index, Actor::System, command, |_| ()).is_none()
 }
 
 /// Whether a display offers to check in to a booking. Without a check-in window, it does so from
@@ -235,7 +248,7 @@ impl Buttons<'_> {
         [extend, end, undo].into_iter().flatten()
     }
 
-    /// The button that extends a meeting by the next slot, if the rules would accept its command.
+    /// The button that extends a meeting by the next slot, if the rules allow that.
     fn extension(&self, booking: &Booking) -> Option<DisplayAction> {
         let next = self.schedule.slot_at(booking.interval.ends())?;
         if !self.may_add(next, 0) || booking.approval.is_some() {
@@ -248,7 +261,7 @@ impl Buttons<'_> {
         else {
             return None;
         };
-        query::check_extension(self.view.judged(), booking, &placement).is_ok().then_some(action)
+        query::may_extend(self.view.judged(), booking, &placement).then_some(action)
     }
 
     /// One button for each end that a meeting can have if it begins with the `current` slot.

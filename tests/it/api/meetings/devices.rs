@@ -127,7 +127,6 @@ async fn a_door_stops_admitting_for_a_suspended_organiser_and_a_removed_desk() {
 #[tokio::test]
 async fn a_display_causes_no_overage() {
     let club = Club::new(&["anna"]).await;
-    club.plan("anna", &[with_overage(hours(2, "room"))]).await;
     club.book("anna", &club.room, "03-03", (9, 10)).await;
     club.go_to("03-03", 9).await;
     let display =
@@ -139,6 +138,7 @@ async fn a_display_causes_no_overage() {
     let forms = tablet.open("/display").await.forms("/display/press");
     let extend = forms.iter().find(|it| it.value("action") == "extend").expect("a button");
 
+    club.plan("anna", &[with_overage(hours(2, "room"))]).await;
     club.book("anna", &club.room, "03-04", (9, 10)).await;
     let response = tablet.submit(extend).await;
     assert!(!tablet.follow(&response).await.text.contains("\"extend\""));

@@ -19,11 +19,13 @@ use crate::model::meetings::attendee::check_people;
 use crate::model::meetings::question::check_shared_answers;
 use crate::model::{
     Actor, Answer, Booking, Desk, EndOfWait, EventKind, Hall, Hold, Invalid, Limited, MAX_RESOLVED,
-    MAX_WAITS_PER_SPACE, MAX_WAITS_PER_USER, Outcome, RecordKind, Refusal, Wait, WaitDetails,
-    WantedDesks, ZonePlacements,
+    MAX_WAITS_PER_SPACE, MAX_WAITS_PER_USER, Outcome, PassUse, Placement, RecordKind, Refusal,
+    Wait, WaitDetails, WantedDesks, ZonePlacements,
 };
 use crate::query::fallback::{fallback_of, fulfils};
 use crate::rules::authorization::{authority, user_booked_for};
+use crate::rules::bookings::consent;
+use crate::rules::bookings::dry_run::DryRun;
 use crate::rules::bookings::judge::check_coherent;
 use crate::rules::bookings::judge::guests::Party;
 use crate::rules::bookings::origin::Origin;
@@ -87,9 +89,16 @@ impl Applier<'_> {
             knows_of_free_desk: Added(None),
             knows_of_most_time: Added(None),
             max_amount: Added(None),
+            pass_use: Added(None),
             retry_at: Added(None),
         };
         wait.max_amount = Added(self.quote_for_wait(&wait).map(|quote| quote.added));
+
+        // A preview shows what the last of the wanted desks would use.
+        let shown = desks
+            .last()
+            .and_then(|desk| self.pass_use_at(user, desk, wait.placements.of(desk.zone), None));
+        wait.pass_use = Added(shown);
 
         let passed_over = self.check_must_wait(&wait, &desks)?;
         self.check_waits_once(user, &wait.wanted, &wait.placements)?;
@@ -121,6 +130,26 @@ impl Applier<'_> {
             },
         );
         Ok(Outcome::Waiting(wait))
+    }
+
+    /// What a user's new booking of a desk, or the move of one to it, would take from their passes.
+    fn pass_use_at(
+        &self,
+        user: UserId,
+        desk: &Desk,
+        placement: &Placement,
+        moving: Option<BookingId>,
+    ) -> Option<PassUse> {
+        // Most users have no pass, which spares them a trial settlement.
+        if !self.is_enabled(gate::NEEDS_CONSENT_OF_PAYER)
+            || keys::PASS.list_of(self.store, user, None, 1).is_empty()
+        {
+            return None;
+        }
+
+        let request = DryRun { moving, ..DryRun::new(Actor::Operator, Some(user), desk.id) };
+        let used = consent::pass_use(self.view(), &request, placement);
+        (used != PassUse::default()).then_some(used)
     }
 
     /// Checks that waiting makes sense: no desk is free, and some desk could be booked if it were.

@@ -42,8 +42,8 @@ use crate::store::read_cache::ReadCache;
 use crate::store::{View, keys};
 use crate::values::ids::index_of;
 use crate::values::{
-    Added, DeskId, HallId, Interval, Limit, MINUTE_MS, MembershipPlanId, SpaceId, TeamId, UserId,
-    WaitId, ZoneId, gate,
+    Added, Amount, DeskId, HallId, Interval, Limit, MINUTE_MS, MembershipPlanId, SpaceId, TeamId,
+    UserId, WaitId, ZoneId, gate,
 };
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -691,16 +691,27 @@ impl Applier<'_> {
             Err(_) => return Offer::Unavailable,
         };
 
-        // If a price has risen, a new booking has the one that its user has agreed to.
-        let agreed = self.agreed_amount(wait);
+        // If a price has risen, a new booking has the one that its user has agreed to. An entry
+        // from before the first price has agreed to none.
+        let asks_consent = self.is_enabled(gate::NEEDS_CONSENT_OF_PAYER);
+        let agreed = self.agreed_amount(wait).or(asks_consent.then_some(Amount::ZERO));
         let is_dearer = |index| agreed.is_some_and(|agreed| case.costs_more_than(agreed, index));
         let price_index = is_dearer(None).then(|| index_of(wait.id.number()));
         if price_index.is_some() && (seeker.moving.is_some() || is_dearer(price_index)) {
             return Offer::PassedOver;
         }
 
+        // A pass that was not shown needs the user's confirmation, which neither a move nor a
+        // request asks for.
+        let moving = seeker.moving.as_ref().map(|fallback| fallback.id);
+        let pass_use = self.pass_use_at(wait.user, desk, &placement, moving);
+        let must_ask = pass_use.is_some_and(|used| used.exceeds(wait.pass_use.unwrap_or_default()));
+        if must_ask && (moving.is_some() || admitted.needs_approval) {
+            return Offer::PassedOver;
+        }
+
         let Some(fallback) = &seeker.moving else {
-            self.book_for_wait(wait, admitted, &context.limits(), price_index);
+            self.book_for_wait(wait, admitted, &context.limits(), price_index, must_ask);
             return Offer::Done;
         };
 
@@ -736,10 +747,11 @@ impl Applier<'_> {
         mut admitted: Admitted,
         limits: &Rules,
         earlier_price_index: Option<u64>,
+        must_ask: bool,
     ) {
         // A request can be withdrawn at any time, and a hold would expire even after its approval.
         let has_begun = admitted.placement.interval.starts() <= self.now();
-        let is_hold = (wait.hold || has_begun) && !admitted.needs_approval;
+        let is_hold = (wait.hold || has_begun || must_ask) && !admitted.needs_approval;
         let until = self.hold_until(admitted.occupied);
         if is_hold && self.is_enabled(gate::WAITS_FOR_THE_REST) {
             admitted.check_in =

@@ -1,7 +1,7 @@
 //! Golden bytes of the details of waitlist entries.
 
 use mesto_booking::Command;
-use mesto_booking::model::{Person, Wait, WaitDetails, WantedDesks, ZonePlacements};
+use mesto_booking::model::{PassUse, Person, Wait, WaitDetails, WantedDesks, ZonePlacements};
 use mesto_booking::values::{Added, HallId, UserId, WaitId};
 
 use super::{Golden, placement};
@@ -54,7 +54,11 @@ fn the_details_of_an_entry_keep_their_bytes() {
         knows_of_free_desk: Added(Some(())),
         knows_of_most_time: Added(None),
         max_amount: Added(None),
+        pass_use: Added(None),
         retry_at: Added(Some(placement().interval.ends())),
     };
-    golden.pin("wait", wait);
+    golden.pin("wait", wait.clone());
+
+    let pass_use = Added(Some(PassUse { minutes: 90, days: 1 }));
+    golden.pin("wait_with_pass_use", Wait { pass_use, ..wait });
 }
