@@ -97,10 +97,10 @@ const RULES: &[Rule] = &[
     (&["src/service", "src/api", "src/pages"], &["query::attendee", "query::attendees"], &[]),
     // Queries only read.
     (&["src/booking/query"], &["StoreMut"], &[]),
-    // One file stores bookings.
+    // One file stores bookings, and derives from each what must be charged again.
     (
         &["src/booking"],
-        &["keys::BOOKING.save", "keys::BOOKING.save_new"],
+        &["BOOKING.save", "BOOKING.save_new", "self.mark_unsettled"],
         &["src/booking/apply/bookings/commit.rs"],
     ),
     // Only a replica applies commands.
@@ -376,4 +376,13 @@ fn a_planted_word_is_found() {
     assert!(!names("let tokio_free = 1;", "tokio"));
     assert!(names("use lettre::Message;", "lettre::"));
     assert!(!names("let buf64 = f64s();", "f64"));
+}
+
+#[test]
+fn one_function_saves_bookings() {
+    let source = read("src/booking/apply/bookings/commit.rs");
+    let mut savers = source.split(" fn ").filter(|function| function.contains("BOOKING.save"));
+
+    assert!(savers.next().is_some_and(|function| function.starts_with("write_booking(")));
+    assert_eq!(savers.next(), None);
 }

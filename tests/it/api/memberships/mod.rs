@@ -1,10 +1,14 @@
 //! Tests of memberships: plans, allowances, passes, teams, assigned desks, and usage by member.
 
 mod allowances;
+mod approved_quotes;
 mod assignments;
 mod months;
 mod passes;
 mod plans;
+mod priced_club;
+mod restored_charges;
+mod shut_out;
 mod statement;
 mod teams;
 mod terms;
