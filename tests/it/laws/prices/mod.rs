@@ -5,6 +5,7 @@
 
 mod checks;
 mod steps;
+mod taking_back;
 mod year;
 
 use jiff::ToSpan;

@@ -10,7 +10,7 @@ use crate::api::memberships::id;
 use crate::api::statements::price_list::hundredths;
 
 /// What every year must have done.
-pub(super) const NAMES: [&str; 11] = [
+pub(super) const NAMES: [&str; 15] = [
     "book for free",
     "book for money",
     "cancel",
@@ -22,33 +22,40 @@ pub(super) const NAMES: [&str; 11] = [
     "team from a date",
     "invitation",
     "removal",
+    "approved change",
+    "declined change",
+    "restored booking",
+    "undone pause",
 ];
 
 impl Year {
     pub(super) async fn step(&mut self) {
         let member = *self.rng.pick(&MEMBERS);
-        match self.rng.below(20) {
+        match self.rng.below(25) {
             0..9 => self.book(member).await,
             9 | 10 => self.cancel(member).await,
             11 | 12 => self.move_booking(member).await,
             13 => self.change_price().await,
             14 => self.give_pass(member).await,
             15 | 16 => self.change_plan(member).await,
-            _ => self.change_team(member).await,
+            17..20 => self.change_team(member).await,
+            20..23 => self.request_change(member).await,
+            23 => self.cancel_and_restore(member).await,
+            _ => self.pause_and_undo(member).await,
         }
         self.check_unused_allowances().await;
     }
 
-    fn note(&mut self, name: &'static str, detail: impl std::fmt::Debug) {
+    pub(super) fn note(&mut self, name: &'static str, detail: impl std::fmt::Debug) {
         self.done.insert(name);
         self.log.push(format!("{}: {name} {detail:?}", self.today));
     }
 
-    fn day_within(&mut self, days: u64) -> Date {
+    pub(super) fn day_within(&mut self, days: u64) -> Date {
         self.today + i64::try_from(self.rng.below(days)).expect("a few days").days()
     }
 
-    fn coming_booking(&mut self, member: &str) -> Option<String> {
+    pub(super) fn coming_booking(&mut self, member: &str) -> Option<String> {
         let mut own = self.bookings.clone();
         own.retain(|_, booked| booked.member == member && booked.date > self.today);
         let ids: Vec<String> = own.into_keys().collect();
