@@ -17,6 +17,7 @@ use mesto_booking::values::{
 use mesto_booking::{Actor, Command, DedupKey, Outcome, Refusal, Stamp, apply, query};
 
 use crate::counted::Counted;
+use crate::golden::Golden;
 use crate::retention::{keep_for, pass_until};
 use crate::world::{DAY_ONE, World, hour, import_row, moment};
 use crate::{commands, guests};
@@ -630,4 +631,26 @@ fn a_member_can_have_another_plan_and_team_on_each_day_of_a_month() {
     let charges = balance::charges(&club.world.store, club.anna, Month::of(date(NOVEMBER)));
     assert!(charges.keys().all(|(_, cover)| *cover == Cover::Included), "{charges:?}");
     assert_eq!(charges.values().sum::<u32>(), 60);
+}
+
+#[test]
+fn a_suspension_frees_every_booking_over_several_entries() {
+    let mut club = Club::new();
+    club.set_rate();
+    club.import(NOVEMBER..NOVEMBER + 181, 12);
+    let anna = Payer::Member(club.anna);
+    assert_eq!(club.total(anna, APRIL), "7200.00");
+
+    club.must(Command::ChangeUser {
+        user: club.anna,
+        role: None,
+        disabled: Some(true),
+        plan: AddedChange(Change::Keep),
+        details: Added(None),
+        expected_version: None,
+    });
+    Golden::open("shut_out").pin_records(&club.world.store, |byte| byte == 0x2f);
+    club.must(Command::Noop);
+
+    assert_eq!(club.total(anna, APRIL), "0.00");
 }
