@@ -1,12 +1,13 @@
 //! Keeps a command, and a waitlist entry, from booking for more than was agreed.
 
 use std::collections::BTreeSet;
+use std::convert::Infallible;
 
 use super::Applier;
 use crate::model::{Actor, Booking, Command, Outcome, Pricing, Refusal, Wait};
 use crate::rules::bookings::dry_run::{self, DryRun};
 use crate::rules::statements::amounts::{self, Quote};
-use crate::store::View;
+use crate::store::{Store, View, keys};
 use crate::values::{Added, Amount, Since, gate};
 
 impl Applier<'_> {
@@ -24,15 +25,46 @@ impl Applier<'_> {
             }
             applier.settle_marked();
 
-            let after = applier.view();
-            let before = View { store: before, ..after };
-            match amounts::added_amount(before, after, bookings_of(&outcome)) {
+            let added =
+                applier.read_approved(before, bookings_of(&outcome), |applier, bookings| {
+                    let after = applier.view();
+                    amounts::added_amount(View { store: before, ..after }, after, bookings)
+                });
+            match added {
                 Some((amount, currency)) if amount > max_amount => {
                     Err(Refusal::AmountExceeded(Since, amount, currency))
                 }
                 _ => Ok(outcome),
             }
         })
+    }
+
+    /// Reads the state, and these bookings, as they will be once staff have approved what a command
+    /// has requested since `before`. The approvals are discarded.
+    pub(super) fn read_approved<T>(
+        &mut self,
+        before: &dyn Store,
+        bookings: &[Booking],
+        read: impl FnOnce(&Applier<'_>, &[Booking]) -> T,
+    ) -> T {
+        if !self.is_enabled(gate::QUOTES_APPROVED_CHANGES)
+            || !bookings.iter().any(|booking| is_requested_since(before, booking))
+        {
+            return read(self, bookings);
+        }
+
+        // Work that fails is rolled back, so the value leaves as an error.
+        let Err(value) = self.atomically(|applier| -> Result<Infallible, T> {
+            let mut approved = bookings.to_vec();
+            for booking in &mut approved {
+                if is_requested_since(before, booking) {
+                    applier.commit_approval(booking);
+                }
+            }
+            applier.settle_marked();
+            Err(read(applier, &approved))
+        });
+        value
     }
 
     /// The quote for the most expensive of the desks that a waitlist entry wants.
@@ -65,6 +97,15 @@ impl Applier<'_> {
         };
         wait.max_amount.get().or_else(|| has_rates().then_some(Amount::ZERO))
     }
+}
+
+/// Whether a booking waits for the approval of a place that it did not wait for in `before`. One that
+/// did was quoted then.
+fn is_requested_since(before: &dyn Store, booking: &Booking) -> bool {
+    booking.is_pending()
+        && keys::BOOKING.get(before, booking.id).is_none_or(|old| {
+            !old.is_pending() || (old.desk, old.interval) != (booking.desk, booking.interval)
+        })
 }
 
 /// The bookings that a command has made or changed.

@@ -88,11 +88,15 @@ impl Applier<'_> {
         self.settle_marked();
 
         let is_new = |booking: &Booking| index_of(booking.id.number()) == self.stamp.index;
-        Preview {
-            makes_booking: bookings.iter().any(is_new),
-            uses: self.uses_since(before, &bookings),
-            quote: amounts::quote(View { store: before, ..self.view() }, self.view(), &bookings),
-        }
+        let makes_booking = bookings.iter().any(is_new);
+        self.read_approved(before, &bookings, |applier, bookings| {
+            let after = applier.view();
+            Preview {
+                makes_booking,
+                uses: applier.uses_since(before, bookings),
+                quote: amounts::quote(View { store: before, ..after }, after, bookings),
+            }
+        })
     }
 
     /// The allowances that the users of these bookings use more of than in `before`.

@@ -24,13 +24,11 @@ impl Applier<'_> {
         }
         check_pending(&booking, expected_version)?;
 
-        booking.approval = Added(Some(Approval::Approved));
-        booking.approved_as = Added(None);
         let mut info = keys::booking_info::get(self.store, &booking);
         if info.approved_answers.take().is_some() {
             keys::booking_info::put(self.store, &booking, &info);
         }
-        self.commit(&mut booking);
+        self.commit_approval(&mut booking);
 
         self.record(booking.space, EventKind::Approved { booking: id });
         if booking.recurring_event().is_some() {
@@ -39,6 +37,13 @@ impl Applier<'_> {
         self.email_user_of_series(&booking, Topic::Booked);
         self.notify_invitees(&booking, Topic::Booked);
         Ok(Outcome::Booking(booking))
+    }
+
+    /// Stores a pending booking as approved, and tells nobody.
+    pub(in crate::apply) fn commit_approval(&mut self, booking: &mut Booking) {
+        booking.approval = Added(Some(Approval::Approved));
+        booking.approved_as = Added(None);
+        self.commit(booking);
     }
 
     pub(super) fn decline(
@@ -67,6 +72,9 @@ impl Applier<'_> {
         match booking.as_approved() {
             Some(approved) => self.return_to(approved, reason),
             None => {
+                if ending == Approval::Declined {
+                    self.save_before_staff_cancel(&booking);
+                }
                 let ended = self.cancel_as(booking, ending, reason);
                 self.restore_weekdays(&ended);
                 ended

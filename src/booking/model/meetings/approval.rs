@@ -10,7 +10,8 @@
 
 use crate::model::{Booking, CountedBooking, DeskKind, Overrides, Unavailable};
 use crate::values::{
-    Added, AddedFlag, Amount, DeskId, HallId, Instant, Interval, LocalStart, Month, SpaceId, ZoneId,
+    Added, AddedFlag, Amount, DeskId, HallId, Instant, Interval, LocalStart, MINUTE_MS, Month,
+    SpaceId, ZoneId,
 };
 use serde::{Deserialize, Serialize};
 
@@ -76,6 +77,7 @@ pub struct ApprovedAs {
     is_at_own_desk: AddedFlag<10>,
     overrides: Added<11, Overrides>,
     agreed_amount: Added<13, Amount>,
+    has_one_price: AddedFlag<13>,
 }
 
 impl From<&Booking> for ApprovedAs {
@@ -98,6 +100,7 @@ impl From<&Booking> for ApprovedAs {
             is_at_own_desk: booking.is_at_own_desk,
             overrides: booking.overrides,
             agreed_amount: booking.agreed_amount,
+            has_one_price: booking.has_one_price,
         }
     }
 }
@@ -124,6 +127,7 @@ impl Booking {
             is_at_own_desk: place.is_at_own_desk,
             overrides: place.overrides,
             agreed_amount: place.agreed_amount,
+            has_one_price: place.has_one_price,
             approved_as: Added(None),
             ..self.clone()
         })
@@ -156,7 +160,7 @@ impl Booking {
 /// The part of a waiting change that is charged, and whether its approved place is.
 ///
 /// A return to the approved place is never refused, so its date and its length stay charged. Within
-/// one allowance, the change is charged only for the length that it adds, so that a member who has
+/// one allowance, the change is charged only for the time that it adds, so that a member who has
 /// used everything can still ask for another time.
 pub(crate) fn charged_while_waiting(
     new: CountedBooking,
@@ -170,7 +174,7 @@ pub(crate) fn charged_while_waiting(
         return (Some(new), true);
     }
 
-    let added_ms = new.interval.length_ms().saturating_sub(approved.interval.length_ms());
+    let added_ms = added_ms(&new, &approved);
     if added_ms > 0 && new.local.date == approved.local.date {
         return (Some(new), false);
     }
@@ -178,4 +182,21 @@ pub(crate) fn charged_while_waiting(
     let added = Interval::new(new.interval.starts(), new.interval.starts().plus_ms(added_ms)).ok();
     let waived_minutes = new.waived_minutes.saturating_sub(approved.waived_minutes);
     (added.map(|interval| CountedBooking { interval, waived_minutes, ..new }), true)
+}
+
+/// How much of a change's time is more than its approved place has.
+///
+/// A room whose hours count more adds time even at the same length. Unless that is charged at once,
+/// another booking could take the included hours with which the change was quoted.
+fn added_ms(new: &CountedBooking, approved: &CountedBooking) -> u64 {
+    let new_ms = new.interval.length_ms();
+    let approved_ms = approved.interval.length_ms();
+    let new_weight = u64::from(new.charge_percent.unwrap_or(100));
+    let approved_weight = u64::from(approved.charge_percent.unwrap_or(100));
+    if new.has_one_price.is_none() || new_weight <= approved_weight {
+        return new_ms.saturating_sub(approved_ms);
+    }
+
+    let paid_minutes = approved_ms * approved_weight / new_weight / MINUTE_MS;
+    new_ms.saturating_sub(paid_minutes * MINUTE_MS)
 }

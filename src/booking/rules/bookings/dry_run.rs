@@ -14,8 +14,11 @@ use crate::model::{
 use crate::rules::authorization::{self, authority, own_booking};
 use crate::rules::memberships::balance::{AllowanceUse, Proposal};
 use crate::rules::statements::amounts::Quote;
+use crate::store::scratch_store::ScratchStore;
 use crate::store::{Store, View, keys};
-use crate::values::{BookingId, DeskId, Email, Instant, Interval, SpaceId, TokenHash, UserId};
+use crate::values::{
+    BookingId, DeskId, Email, Instant, Interval, SpaceId, TokenHash, UserId, gate,
+};
 use std::collections::BTreeMap;
 
 /// The booking to check, apart from its interval.
@@ -183,22 +186,21 @@ pub fn uses(
 ) -> Result<Vec<AllowanceUse>, Refusal> {
     let store = view.store;
 
-    let Some((user, mut uses)) =
-        with_proposal(view, dry_run, placements, |proposal| (proposal.user, proposal.uses(store)))?
-    else {
+    let Some(proposed) = Proposed::of(view, dry_run, placements)? else {
         return Ok(Vec::new());
     };
+    let mut uses = proposed.proposal(view, proposed.replaced, &proposed.added).uses(store);
 
     // A team's manager does not see a member's own passes.
     let authority = authority(store, dry_run.actor)?;
     let desk = keys::DESK.get(store, dry_run.desk);
-    if !authority.covers(user) && !desk.is_some_and(|desk| authority.manages(desk.space)) {
+    if !authority.covers(proposed.user) && !desk.is_some_and(|desk| authority.manages(desk.space)) {
         uses.retain(|usage| !matches!(usage.after.source, AllowanceSource::Pass(_)));
     }
     Ok(uses)
 }
 
-/// What the bookings would cost together. `None` if there are no amounts, or the caller is neither
+/// What the bookings would cost together, once they are approved. `None` if there are no amounts, or the caller is neither
 /// their user nor staff.
 ///
 /// # Errors
@@ -212,35 +214,74 @@ pub fn quote(
     let desk = keys::DESK.get(view.store, dry_run.desk);
     let is_staff = desk.is_some_and(|desk| authority.manages(desk.space));
 
-    let quote = with_proposal(view, dry_run, placements, |proposal| {
-        let may_know = is_staff || authority.covers(proposal.user);
-        if may_know { proposal.quote(view.store) } else { None }
-    });
-    Ok(quote?.flatten())
+    let proposed = Proposed::of(view, dry_run, placements)?;
+    let known = proposed.filter(|proposed| is_staff || authority.covers(proposed.user));
+    Ok(known.and_then(|proposed| proposed.quote(view)))
 }
 
-/// Runs `work` on the bookings that the placements would become. `None` if nobody would be charged.
-fn with_proposal<T>(
-    view: View<'_>,
-    dry_run: &DryRun,
-    placements: &[Placement],
-    work: impl FnOnce(&Proposal<'_>) -> T,
-) -> Result<Option<T>, Refusal> {
-    // Collect the bookings that would be charged. All have the same payer.
-    let mut added = Vec::new();
-    let mut payer = None;
-    let mut replaced = None;
-    for placement in placements {
-        let admission = dry_run.admission(view, placement.interval)?;
-        let case = admission.case(dry_run.desk, placement)?;
-        added.extend(case.while_waiting().unwrap_or_else(|| case.as_booked().collect()));
-        payer = case.payer();
-        replaced = admission.moving().map(CountedBooking::from);
-    }
-    let Some(user) = payer else {
-        return Ok(None);
-    };
+/// The bookings that some placements would become. All have the same payer.
+struct Proposed {
+    user: UserId,
+    replaced: Option<CountedBooking>,
+    added: Vec<CountedBooking>,
+    /// For a change that waits: its approved place, and what is charged until staff decide.
+    waiting: Option<(CountedBooking, Vec<CountedBooking>)>,
+}
 
-    let proposal = Proposal { user, replaced, added: &added, now: view.now, format: view.format };
-    Ok(Some(work(&proposal)))
+impl Proposed {
+    /// `None` if nobody would be charged.
+    fn of(
+        view: View<'_>,
+        dry_run: &DryRun,
+        placements: &[Placement],
+    ) -> Result<Option<Self>, Refusal> {
+        let mut added = Vec::new();
+        let mut payer = None;
+        let mut replaced = None;
+        let mut waiting = None;
+        for placement in placements {
+            let admission = dry_run.admission(view, placement.interval)?;
+            let case = admission.case(dry_run.desk, placement)?;
+            payer = case.payer();
+            replaced = admission.moving().map(CountedBooking::from);
+
+            match case.while_waiting().zip(admission.moving()) {
+                Some((charged, old)) if gate::QUOTES_APPROVED_CHANGES.is_enabled(view.format) => {
+                    let approved = old.as_approved();
+                    let place = CountedBooking::from(approved.as_ref().unwrap_or(old));
+                    waiting = Some((place, charged));
+                    added.extend(case.as_booked());
+                }
+                Some((charged, _)) => added.extend(charged),
+                None => added.extend(case.as_booked()),
+            }
+        }
+        Ok(payer.map(|user| Self { user, replaced, added, waiting }))
+    }
+
+    fn proposal<'a>(
+        &self,
+        view: View<'_>,
+        replaced: Option<CountedBooking>,
+        added: &'a [CountedBooking],
+    ) -> Proposal<'a> {
+        Proposal { user: self.user, replaced, added, now: view.now, format: view.format }
+    }
+
+    fn quote(&self, view: View<'_>) -> Option<Quote> {
+        let Some((approved, charged)) = &self.waiting else {
+            return self.proposal(view, self.replaced, &self.added).quote(view.store);
+        };
+
+        // What covers a booking depends on its history, so this takes the steps that `apply` takes.
+        let request = self.proposal(view, self.replaced, charged);
+        let mut requested = ScratchStore::over(view.store);
+        request.settle(&mut requested);
+        let mut quote = self.proposal(view, Some(*approved), &self.added).quote(&requested)?;
+
+        if let Some(first_step) = request.quote(view.store) {
+            quote.added = quote.added.plus(first_step.added);
+        }
+        Some(quote)
+    }
 }
