@@ -118,6 +118,18 @@ impl Applier<'_> {
         self.restore_by(self.authority()?, &old, placement, origin).map(Outcome::Booking)
     }
 
+    /// Gives a booking that returns to its place what priced it there. Its room's hours may count
+    /// more by now.
+    pub(super) fn restore_price(&self, before: &Booking, back: &mut Booking) {
+        if self.is_enabled(gate::RESTORES_CHARGES_EXACTLY) {
+            back.agreed_amount = before.agreed_amount;
+            back.has_one_price = before.has_one_price;
+            if back.kind() == before.kind() {
+                back.charge_percent = before.charge_percent;
+            }
+        }
+    }
+
     /// Whether a placement has the time of a cancelled booking. New rules of its time zone may have
     /// given that local time other instants.
     fn is_own_time(&self, cancelled: &Booking, placement: &Placement) -> bool {
@@ -159,6 +171,7 @@ impl Applier<'_> {
             booking.checked_in_at = None;
         }
         self.accept_seat(&mut booking);
+        self.restore_price(old, &mut booking);
 
         self.reset_invitations(&booking);
         if booking.info.is_some() {
@@ -174,7 +187,7 @@ impl Applier<'_> {
         }
 
         self.commit(&mut booking);
-        self.restore_charges(&booking);
+        self.restore_charges(old, &booking);
         Ok(booking)
     }
 }

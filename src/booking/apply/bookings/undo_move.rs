@@ -153,6 +153,7 @@ impl Applier<'_> {
         } else {
             self.moved_back(&mut last, &moved, to)?
         };
+        self.restore_price(&last.before, &mut back);
         self.check_fits_user(&back)?;
         self.commit_keeping_replies(&moved, &mut back);
         for placed in [&moved, &back] {

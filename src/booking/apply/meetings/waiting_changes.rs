@@ -108,6 +108,7 @@ impl Applier<'_> {
         }
 
         self.commit(&mut approved);
+        self.restore_approved_charges(&waiting, &approved);
         // Its desk or the opening hours may have been edited meanwhile.
         self.begin_recheck(approved.space);
         self.restore_weekdays(&waiting);
@@ -146,6 +147,7 @@ impl Applier<'_> {
             return false;
         }
 
+        self.save_before_staff_cancel(&booking);
         self.cancel(booking);
         true
     }

@@ -8,9 +8,10 @@ use crate::model::{
     SavedDay, Terms, UNDO_TERMS_WITHIN_MS, User,
 };
 use crate::rules::memberships::settlement::SettlementCause;
-use crate::rules::memberships::{balance, month, settlement};
+use crate::rules::memberships::{balance, month, passes, settlement};
 use crate::store::keys;
 use crate::store::keys::timer::{Timer, TimerKind};
+use crate::values::ids::index_of;
 use crate::values::{Month, UserId, gate};
 
 impl Applier<'_> {
@@ -45,34 +46,93 @@ impl Applier<'_> {
         }
     }
 
-    /// Call this before a booking is cancelled or moved. While the plan includes everything, charging
-    /// again gives the same charges.
+    /// Call this before a booking is cancelled or moved.
     pub(in crate::apply) fn save_for_undo(&mut self, booking: &Booking, action: SavedAction) {
         if !self.is_enabled(gate::CHARGES_BY_DATE) {
             return;
         }
 
         for month in CountedBooking::from(booking).months() {
-            let is_settled = keys::SETTLED_MONTH.get(self.store, (month, booking.user)).is_some();
-            let is_plain = || {
-                let mut charges = balance::charges(self.store, booking.user, month).into_keys();
-                charges.all(|(key, cover)| {
-                    (key.source, cover) == (AllowanceSource::Plan, Cover::Included)
-                        || key.source.is_rate()
-                })
-            };
-            if is_settled && !is_plain() {
+            if keys::SETTLED_MONTH.get(self.store, (month, booking.user)).is_some()
+                && self.saved_by_this_entry(booking.user, month).is_none()
+                && self.depends_on_history(booking, month)
+            {
                 self.save_charges(booking.user, month, action);
             }
         }
     }
 
-    /// Call this once a cancelled booking is restored.
-    pub(in crate::apply) fn restore_charges(&mut self, booking: &Booking) {
-        let of_series = booking.series.map(SavedAction::series_cancellation);
-        let actions =
-            Vec::from_iter([SavedAction::Cancellation(booking.id)].into_iter().chain(of_series));
-        self.restore_saved_charges(booking, &actions);
+    /// As [`Self::save_for_undo`], for a booking that staff decline, or clear out of the way.
+    pub(in crate::apply) fn save_before_staff_cancel(&mut self, booking: &Booking) {
+        if self.is_enabled(gate::RESTORES_CHARGES_EXACTLY) {
+            self.save_for_undo(booking, SavedAction::Cancellation(booking.id));
+        }
+    }
+
+    /// Whether charging a booking again could give its month other charges. It cannot while the plan
+    /// includes everything, or the rates price everything.
+    fn depends_on_history(&self, booking: &Booking, month: Month) -> bool {
+        let charges = balance::charges(self.store, booking.user, month).into_keys();
+        let (of_rates, others): (Vec<_>, Vec<_>) =
+            charges.partition(|(key, _)| key.source.is_rate());
+        if others
+            .iter()
+            .any(|(key, cover)| (key.source, *cover) != (AllowanceSource::Plan, Cover::Included))
+        {
+            return true;
+        }
+
+        // The rate may price what a plan's allowance has no room for, a booking from an earlier
+        // format may have kept another price, and a pass may be newer than the booking.
+        self.is_enabled(gate::RESTORES_CHARGES_EXACTLY)
+            && (!(of_rates.is_empty() || others.is_empty())
+                || booking.has_one_price.is_none()
+                || !passes::of_month(self.store, booking.user, month, self.stamp.format).is_empty())
+    }
+
+    /// Call this once the booking that was `cancelled` is restored.
+    pub(in crate::apply) fn restore_charges(&mut self, cancelled: &Booking, booking: &Booking) {
+        if !self.is_enabled(gate::RESTORES_CHARGES_EXACTLY) {
+            let mut actions = vec![SavedAction::Cancellation(booking.id)];
+            actions.extend(booking.series.map(SavedAction::series_cancellation));
+            return self.restore_saved_charges(booking, &actions);
+        }
+
+        for month in CountedBooking::from(booking).months() {
+            // A pass may be all that lets it fit an allowance again. Without one it pays the rate,
+            // as it did.
+            let terms = settlement::terms(self.store, booking.user, month);
+            let is_limited = terms.limits(booking.kind(), booking.local.date);
+            let index = if is_limited { self.stamp.index } else { index_of(booking.id.number()) };
+
+            // An entry saves a month once, whatever else it has changed, such as for a pause.
+            self.settle_undoing((booking.user, month), SettlementCause::Booked(index), |change| {
+                change.index == cancelled.index
+            });
+        }
+    }
+
+    /// Call this once a `waiting` change has returned to its `approved` place. That undoes the move,
+    /// unless the month has had a later change whose charges were saved.
+    pub(in crate::apply) fn restore_approved_charges(
+        &mut self,
+        waiting: &Booking,
+        approved: &Booking,
+    ) {
+        if !self.is_enabled(gate::RESTORES_CHARGES_EXACTLY) {
+            return;
+        }
+
+        let action = SavedAction::moved(waiting.index);
+        let places = [waiting, approved].map(CountedBooking::from);
+        for month in places.iter().flat_map(CountedBooking::months) {
+            let newest = self.saved_changes(waiting.user, month).pop();
+            if newest.is_some_and(|change| change.action == action) {
+                self.settle_undoing((waiting.user, month), SettlementCause::Other, |change| {
+                    change.action == action
+                });
+            }
+        }
     }
 
     /// Settles a booking's months, as the Undo of the newest of these actions.
