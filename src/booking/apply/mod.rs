@@ -48,6 +48,8 @@ mod statistics;
 mod timers;
 mod webhooks;
 
+use std::collections::BTreeSet;
+
 use bookings::series::SeriesNotes;
 use bookings::waitlist::promotion::Promotion;
 pub use lost_keys::remove_unreadable;
@@ -140,6 +142,8 @@ struct Applier<'a> {
     /// The months of members whose charges are out of date, in the order in which they are to be
     /// settled.
     unsettled: Vec<((UserId, Month), SettlementCause)>,
+    /// The users whom the door may have begun or ceased to refuse.
+    new_entries: BTreeSet<UserId>,
     /// The teams that have got some of a month's allowance back, which their other members may use.
     refunded: Vec<Refund>,
     /// The bookings that have become pending, and that staff are still to be told of.
@@ -163,6 +167,7 @@ impl<'a> Applier<'a> {
             head,
             promotion: Promotion::default(),
             unsettled: Vec::new(),
+            new_entries: BTreeSet::new(),
             refunded: Vec::new(),
             requests: Vec::new(),
             new_answers: Vec::new(),
@@ -241,6 +246,7 @@ impl<'a> Applier<'a> {
             store: &mut scratch,
             promotion: self.promotion.clone(),
             unsettled: self.unsettled.clone(),
+            new_entries: self.new_entries.clone(),
             refunded: self.refunded.clone(),
             requests: self.requests.clone(),
             new_answers: self.new_answers.clone(),
@@ -262,6 +268,7 @@ impl<'a> Applier<'a> {
             head: self.head,
             promotion: self.promotion,
             unsettled: self.unsettled,
+            new_entries: self.new_entries,
             refunded: self.refunded,
             requests: self.requests,
             new_answers: self.new_answers,

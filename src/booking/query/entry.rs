@@ -3,7 +3,7 @@
 //! The answer is about the booking's holder, or the host of its guest. Attendees follow their host.
 
 use crate::model::{Booking, Registration, Role, User};
-use crate::rules::memberships::access::{PlanAccess, is_own_desk};
+use crate::rules::memberships::access::{is_own_desk, is_refused_on};
 use crate::store::lookups::is_unproven;
 use crate::store::{View, keys};
 use crate::values::{DAY_MS, LocalDate, MINUTE_MS};
@@ -56,9 +56,8 @@ fn entry_of_member(view: View<'_>, member: &User, booking: &Booking) -> Entry {
     }
 
     let today = today_at(view, booking);
-    let is_away =
-        |date| PlanAccess::of(view.store, member, date, view.format) == PlanAccess::Nothing;
-    if is_away(today) || is_away(booking.local.date.max(today)) {
+    let dates = [today, booking.local.date.max(today)];
+    if dates.into_iter().any(|date| is_refused_on(view, member, booking, date)) {
         return Entry::Away;
     }
 

@@ -409,8 +409,6 @@ pub const RESTORES_DESKS_OF_LEAVERS: Gate = Gate(12);
 pub const RAISES_LIMITS: Gate = Gate(13);
 /// Whether work that passes the limit of one entry is refused, or continues in later entries.
 pub const FINISHES_LONG_WORK: Gate = Gate(13);
-/// Whether a booking is charged anew when only its desk changes.
-pub const SETTLES_CHANGED_DESKS: Gate = Gate(13);
 /// Whether a booking that has moved keeps its desk until its start, if its check-in is undone.
 pub const RELEASES_ONLY_AFTER_START: Gate = Gate(13);
 /// Whether a new booking, and one that changes its desk, gets

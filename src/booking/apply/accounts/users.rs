@@ -402,6 +402,7 @@ impl Applier<'_> {
     /// invitations to meetings that were sent to it.
     pub(in crate::apply) fn save_user(&mut self, user: &mut User) {
         user.version += 1;
+        self.compare_entry(user);
         keys::USER.save(self.store, user);
         self.index_staff(user);
         if user.is_active() && user.email_verified_at.is_some() {

@@ -8,6 +8,7 @@ use crate::model::{Actor, Booking, BookingInfo, EventKind, Taken, Topic};
 use crate::rules::memberships::settlement::SettlementCause;
 use crate::store::keys;
 use crate::store::keys::user_timetable::Stay;
+use crate::values::ids::index_of;
 use crate::values::{Added, BookingId, Instant, LocalStart, Since, SpaceId, UserId, gate};
 
 /// The effect of a change on the desk and time that a booking takes.
@@ -40,9 +41,37 @@ impl Transition {
 }
 
 impl Applier<'_> {
-    /// Stores a new booking. An imported one has no event of its own.
-    pub(in crate::apply) fn commit_new(&mut self, booking: &Booking, has_event: bool) {
-        keys::BOOKING.save_new(self.store, booking);
+    /// Saves a booking's record over `old`, and notes the months whose charges that changes. No
+    /// other code saves one.
+    ///
+    /// Only the caller knows the `cause`, which says whether added time may spend passes.
+    fn write_booking(&mut self, old: Option<&Booking>, new: &mut Booking, cause: SettlementCause) {
+        // A booking from an earlier format comes under the present rules of prices with a new desk,
+        // unless it only returns there.
+        if old.is_some_and(|old| old.desk != new.desk)
+            && matches!(cause, SettlementCause::Booked(_))
+            && self.is_enabled(gate::HAS_ONE_PRICE)
+        {
+            new.has_one_price = Added(Some(()));
+        }
+        self.judge_entry(old, new);
+
+        match old {
+            Some(_) => keys::BOOKING.save(self.store, new),
+            None => keys::BOOKING.save_new(self.store, new),
+        }
+        self.mark_unsettled(old, new, cause);
+    }
+
+    /// The cause of a booking or a change that the rules have allowed in this entry.
+    fn booked_now(&self) -> SettlementCause {
+        SettlementCause::Booked(self.stamp.index)
+    }
+
+    /// Stores a new booking. An imported one has no event of its own, and spends no pass.
+    pub(in crate::apply) fn commit_new(&mut self, booking: &mut Booking, has_event: bool) {
+        let cause = if has_event { self.booked_now() } else { SettlementCause::Other };
+        self.write_booking(None, booking, cause);
         if !booking.is_anonymous() {
             keys::BOOKING_OF_USER.insert_new(self.store, (booking.user, booking.id));
         }
@@ -70,7 +99,13 @@ impl Applier<'_> {
 
     /// As [`Self::commit`], for a caller that has the stored version.
     pub(super) fn commit_over(&mut self, old: &Booking, new: &mut Booking) {
-        let transition = self.store_version(old, new);
+        let returns = old
+            .approved_as
+            .as_ref()
+            .is_some_and(|approved| (approved.desk, approved.interval) == (new.desk, new.interval));
+        let cause =
+            if new.is_active() && !returns { self.booked_now() } else { SettlementCause::Other };
+        let transition = self.store_version(old, new, cause);
 
         // Attendees' replies are for the approved time until a change of it is approved.
         let approved_time = |booking: &Booking| {
@@ -87,14 +122,18 @@ impl Applier<'_> {
 
     /// As [`Self::commit_over`], for a booking that returns to the time that was replied to.
     pub(in crate::apply) fn commit_keeping_replies(&mut self, old: &Booking, new: &mut Booking) {
-        let transition = self.store_version(old, new);
+        let transition = self.store_version(old, new, SettlementCause::Other);
         self.announce(transition, old, new);
     }
 
     /// Stores the next version of a booking, with everything that is derived from it.
-    fn store_version(&mut self, old: &Booking, new: &mut Booking) -> Transition {
+    fn store_version(
+        &mut self,
+        old: &Booking,
+        new: &mut Booking,
+        cause: SettlementCause,
+    ) -> Transition {
         let transition = Transition::between(old, new);
-        self.note_new_desk(old, new);
 
         // Bring the timetables and the timers into line.
         match transition {
@@ -123,7 +162,7 @@ impl Applier<'_> {
         // Update what is derived from bookings: history, statistics, charges and statements.
         self.update_history(Some(old), Some(new));
         self.recount(old, new);
-        self.mark_change_unsettled(old, new);
+        self.mark_change_before_format_13(old, new);
         if (old.local, old.interval) != (new.local, new.interval) {
             self.update_statements(old);
         }
@@ -133,28 +172,22 @@ impl Applier<'_> {
         // Store the record itself.
         new.version += 1;
         new.index = self.stamp.index;
-        keys::BOOKING.save(self.store, new);
+        self.write_booking(Some(old), new, cause);
         self.reschedule_guest_erasure(new);
         transition
-    }
-
-    /// A booking from an earlier format comes under the present rules of prices with a new desk.
-    fn note_new_desk(&self, old: &Booking, new: &mut Booking) {
-        if old.desk != new.desk && self.is_enabled(gate::HAS_ONE_PRICE) {
-            new.has_one_price = Added(Some(()));
-        }
     }
 
     /// Gives a booking a new version for a change of its texts. Its index stays, since that leads
     /// to the notice of a bulk cancel.
     pub(in crate::apply) fn commit_version(&mut self, mut booking: Booking) {
+        let old = self.stored_booking(booking.id);
         booking.version += 1;
-        keys::BOOKING.save(self.store, &booking);
+        self.write_booking(Some(&old), &mut booking, SettlementCause::Other);
         self.record_details_changed(&booking);
     }
 
     /// Stores a booking with another waiver. Its index stays, since that says when a no-show was
-    /// released. The caller settles it.
+    /// released.
     pub(in crate::apply) fn commit_waiver(&mut self, booking: &mut Booking) {
         // `commit_version` raises the version of its own copy only.
         self.commit_version(booking.clone());
@@ -185,11 +218,17 @@ impl Applier<'_> {
     }
 
     /// Stores whether a booking is at its user's own desk. Only its charge depends on that, so it
-    /// keeps its version. The caller settles it.
-    pub(in crate::apply) fn commit_own_desk(&mut self, mut booking: Booking, is_own: bool) {
-        booking.is_at_own_desk = Added(is_own.then_some(()));
-        keys::BOOKING.save(self.store, &booking);
-        self.update_statements(&booking);
+    /// keeps its version.
+    pub(in crate::apply) fn commit_own_desk(&mut self, old: &Booking, is_own: bool) {
+        let mut new = Booking { is_at_own_desk: Added(is_own.then_some(())), ..old.clone() };
+        self.write_booking(Some(old), &mut new, booked_at_first(old));
+        self.update_statements(&new);
+    }
+
+    /// Stores anew whether a booking [is shut out](Booking::is_shut_out). It keeps its version too.
+    pub(in crate::apply) fn commit_entry(&mut self, old: &Booking) {
+        self.write_booking(Some(old), &mut old.clone(), booked_at_first(old));
+        self.update_statements(old);
     }
 
     /// Takes a booking off its timetables, so that it can be judged as a new one.
@@ -197,11 +236,11 @@ impl Applier<'_> {
     /// follow.
     pub(in crate::apply) fn lift(&mut self, booking: &Booking) {
         self.vacate(booking);
+        self.mark_given_back(booking);
     }
 
-    /// Stores a lifted booking at its amended place, or for another user. The caller settles it.
+    /// Stores a lifted booking at its amended place, or for another user.
     pub(in crate::apply) fn commit_amendment(&mut self, old: &Booking, new: &mut Booking) {
-        self.note_new_desk(old, new);
         keys::desk_timetable::insert(self.store, new.space, new.desk, taken(new));
         self.add_to_user(new);
         if old.user != new.user {
@@ -212,7 +251,7 @@ impl Applier<'_> {
 
         new.version += 1;
         new.index = self.stamp.index;
-        keys::BOOKING.save(self.store, new);
+        self.write_booking(Some(old), new, booked_at_first(old));
         self.reschedule_guest_erasure(new);
 
         match Transition::between(old, new) {
@@ -234,8 +273,8 @@ impl Applier<'_> {
 
         if new.is_active() {
             self.occupy(new);
-            self.mark_unsettled(old, SettlementCause::Other);
-            self.mark_unsettled(new, SettlementCause::Booked(self.stamp.index));
+            self.mark_before_format_13(old, SettlementCause::Other);
+            self.mark_before_format_13(new, self.booked_now());
         }
         keys::BOOKING_OF_USER.remove(self.store, (old.user, old.id));
         keys::BOOKING_OF_USER.insert(self.store, (new.user, new.id));
@@ -243,7 +282,7 @@ impl Applier<'_> {
 
         new.version += 1;
         new.index = self.stamp.index;
-        keys::BOOKING.save(self.store, new);
+        self.write_booking(Some(old), new, self.booked_now());
         self.forget_move(new.id);
         self.record_details_changed(new);
         self.record_handover(old, new);
@@ -262,23 +301,23 @@ impl Applier<'_> {
 
         let mut new =
             Booking { cancelled_at: Some(self.now()), is_void: Added(Some(())), ..old.clone() };
-        self.store_version(old, &mut new);
+        self.store_version(old, &mut new, SettlementCause::Other);
         self.record_cancellation(old);
     }
 
     /// Counts a booking in another time zone. Nothing that clients see of it changes, so it keeps
     /// its version.
     pub(in crate::apply) fn commit_local_start(&mut self, old: &Booking, local: LocalStart) {
-        let new = Booking { local, ..old.clone() };
+        let mut new = Booking { local, ..old.clone() };
         self.recount(old, &new);
-        keys::BOOKING.save(self.store, &new);
-        self.mark_new_dates(old, &new);
+        self.write_booking(Some(old), &mut new, self.cause_of_new_dates(old));
+        self.mark_new_dates_before_format_13(old, &new);
         self.update_statements(old);
         self.update_statements(&new);
     }
 
     /// Stores a booking that has other instants or another local start for a new rule of its time
-    /// zone. Its index stays, as nobody has changed it. The caller settles it.
+    /// zone. Its index stays, as nobody has changed it.
     pub(in crate::apply) fn commit_shift(&mut self, old: &Booking, new: &mut Booking) {
         if old.is_active() {
             self.vacate(old);
@@ -287,7 +326,7 @@ impl Applier<'_> {
         self.update_derived(old, new);
 
         new.version += 1;
-        keys::BOOKING.save(self.store, new);
+        self.write_booking(Some(old), new, self.cause_of_new_dates(old));
         self.reschedule_guest_erasure(new);
         self.forget_move(new.id);
         if old.is_active() && old.interval != new.interval {
@@ -312,20 +351,21 @@ impl Applier<'_> {
         start: (SpaceId, Instant),
         local: LocalStart,
     ) {
-        let Some(mut booking) = keys::BOOKING.get(self.store, id) else {
+        let Some(stored) = keys::BOOKING.get(self.store, id) else {
             return;
         };
-        let Some(old) = booking.as_approved() else {
+        let Some(old) = stored.as_approved() else {
             return;
         };
+        let mut booking = stored.clone();
 
         if (old.space, old.interval.starts()) == start
             && let Some(approved) = booking.approved_as.as_mut()
         {
             approved.local = local;
-            keys::BOOKING.save(self.store, &booking);
-            self.mark_new_dates(&old, &Booking { local, ..old.clone() });
-            self.mark_unsettled(&booking, SettlementCause::Other);
+            self.write_booking(Some(&stored), &mut booking, self.cause_of_new_dates(&old));
+            self.mark_new_dates_before_format_13(&old, &Booking { local, ..old.clone() });
+            self.mark_before_format_13(&booking, SettlementCause::Other);
         }
     }
 
@@ -485,6 +525,12 @@ impl Applier<'_> {
             keys::user_timetable::remove(self.store, booking.user, booking.kind(), stay(booking));
         }
     }
+}
+
+/// The cause of a change that its user has not asked for. A pass that was given after the booking
+/// does not pay for it.
+fn booked_at_first(booking: &Booking) -> SettlementCause {
+    SettlementCause::Booked(index_of(booking.id.number()))
 }
 
 fn cancelled(booking: &Booking) -> EventKind {

@@ -135,10 +135,11 @@ impl Applier<'_> {
         let guest = draft.info.as_ref().and_then(|info| info.guest.as_ref());
         booking.same_guest_as = Added(self.first_booking_of_guest(&booking, guest));
         let has_event = !policy.is_history;
-        self.commit_new(&booking, has_event);
+        let is_alone = self.unsettled.is_empty();
+        self.commit_new(&mut booking, has_event);
         self.note_if_pending(&booking);
         self.record_amount(None, &booking);
-        self.charge_new_booking(&booking, admitted);
+        self.charge_new_booking(&booking, admitted, is_alone);
 
         let Some(NewInfo { title, guest, answers, attendees, description, customer }) = draft.info
         else {
@@ -231,16 +232,16 @@ impl Applier<'_> {
     }
 
     /// Charges a new booking to its user's allowances, if they apply to it.
-    fn charge_new_booking(&mut self, booking: &Booking, admitted: &Admitted) {
+    fn charge_new_booking(&mut self, booking: &Booking, admitted: &Admitted, is_alone: bool) {
         if admitted.policy.is_history {
             // An import spends no pass, and its months are settled once, after all its rows.
-            self.mark_unsettled(booking, SettlementCause::Other);
+            self.mark_before_format_13(booking, SettlementCause::Other);
         } else if admitted.is_charged
             || admitted.policy.exceeds_allowances
-            || booking.agreed_amount.is_some()
+            || self.is_enabled(gate::DERIVES_UNSETTLED)
         {
             // At once, so that the next booking of a group or series is judged by what is left.
-            self.charge_added(booking);
+            self.charge_added(booking, is_alone);
         }
     }
 }

@@ -108,7 +108,7 @@ impl Applier<'_> {
         let missed = used_before(&old.clone().with_whole_first_slot(), placement.interval);
         let whole = self.cost_of_parts(std::slice::from_ref(old));
         let was_charged = self.stop_charging_no_show(old);
-        self.mark_unsettled(old, SettlementCause::Other);
+        self.mark_before_format_13(old, SettlementCause::Other);
 
         let mut booking = Booking {
             released_at: None,

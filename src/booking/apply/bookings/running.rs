@@ -138,7 +138,7 @@ impl Applier<'_> {
     /// Stores the first part of a booking, which is over, as a booking of its own.
     pub(in crate::apply) fn split_off(&mut self, rest: &Booking, first_part: Booking) -> Booking {
         let has_prices = self.is_enabled(gate::PRICES_BOOKINGS);
-        let past = Booking {
+        let mut past = Booking {
             earlier_price_index: Added(
                 has_prices.then(|| CountedBooking::from(rest).price_index()),
             ),
@@ -153,7 +153,7 @@ impl Applier<'_> {
             agreed_amount: Added(rest.agreed_amount.map(|_| Amount::ZERO)),
             ..first_part
         };
-        self.commit_new(&past, true);
+        self.commit_new(&mut past, true);
         self.copy_booking_info(rest, &past);
         self.record_customer_of_part(rest, &past);
         past

@@ -87,9 +87,9 @@ impl Applier<'_> {
         let keeps_time = (new_place.local.date, new_place.local.minute)
             == (place.local.date, place.local.minute);
         if keeps_time {
-            self.mark_unsettled(&new_place, SettlementCause::Other);
+            self.mark_before_format_13(&new_place, SettlementCause::Other);
         } else {
-            self.mark_new_dates(&place, &new_place);
+            self.mark_new_dates_before_format_13(&place, &new_place);
         }
 
         // The opening hours may cover it again, or no longer.

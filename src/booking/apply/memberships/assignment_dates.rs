@@ -458,6 +458,8 @@ impl Applier<'_> {
             return;
         }
 
+        // A member's own desk opens the door, also to their guests.
+        self.note_new_entry(user);
         for month in month::booked_months(self.view(), user, Month::of(from)) {
             for counted in month::bookings(self.store, user, month, self.stamp.format) {
                 let reaches_date = counted.days_in(month).any(|(date, _)| date >= from);
@@ -469,8 +471,8 @@ impl Applier<'_> {
                 let is_own = is_own_desk(self.store, user, desk, booking.local, booking.charged());
                 if booking.desk == desk && is_own != booking.is_at_own_desk.is_some() {
                     let cause = SettlementCause::Booked(index_of(booking.id.number()));
-                    self.mark_unsettled(&booking, cause);
-                    self.commit_own_desk(booking, is_own);
+                    self.mark_before_format_13(&booking, cause);
+                    self.commit_own_desk(&booking, is_own);
                 }
             }
         }

@@ -23,9 +23,50 @@ const USERS_PER_STEP: usize = 64;
 pub(super) const CHECKS_PER_MONTH: usize = 2;
 
 impl Applier<'_> {
-    /// Notes that the months of a booking must be settled.
-    pub(in crate::apply) fn mark_unsettled(&mut self, booking: &Booking, cause: SettlementCause) {
-        if booking.is_anonymous() || !self.is_enabled(gate::HAS_ALLOWANCES) {
+    /// Notes the months that must be settled because a booking is stored as `new`. It compares all
+    /// that settlement reads of a booking, so no field can be forgotten.
+    pub(in crate::apply) fn mark_unsettled(
+        &mut self,
+        old: Option<&Booking>,
+        new: &Booking,
+        cause: SettlementCause,
+    ) {
+        // A booking that becomes anonymous gives nothing back.
+        if new.is_anonymous() || !self.is_enabled(gate::DERIVES_UNSETTLED) {
+            return;
+        }
+
+        let before = old.map_or_default(charged_as);
+        let after = charged_as(new);
+        if before == after {
+            return;
+        }
+
+        // Time is given back first, since the same team may be asked for it again.
+        for (user, counted) in &before {
+            self.mark_months(*user, counted, SettlementCause::Other);
+        }
+        for (user, counted) in &after {
+            self.mark_months(*user, counted, cause);
+        }
+    }
+
+    /// Notes the months of a booking that is taken off its timetables before it is stored again.
+    pub(in crate::apply) fn mark_given_back(&mut self, booking: &Booking) {
+        if self.is_enabled(gate::DERIVES_UNSETTLED) {
+            for (user, counted) in charged_as(booking) {
+                self.mark_months(user, &counted, SettlementCause::Other);
+            }
+        }
+    }
+
+    pub(super) fn mark_months(
+        &mut self,
+        user: UserId,
+        booking: &CountedBooking,
+        cause: SettlementCause,
+    ) {
+        if user == UserId::NOBODY || !self.is_enabled(gate::HAS_ALLOWANCES) {
             return;
         }
 
@@ -33,8 +74,8 @@ impl Applier<'_> {
         let is_apart = self.is_enabled(gate::SETTLES_BOOKINGS_BESIDE_TERMS);
         let can_merge = |marked| !is_apart || marked != SettlementCause::NewTerms;
 
-        for month in CountedBooking::from(booking).months() {
-            let key = (booking.user, month);
+        for month in booking.months() {
+            let key = (user, month);
             match self.unsettled.iter_mut().find(|(own, old)| *own == key && can_merge(*old)) {
                 Some((_, old)) if cause != SettlementCause::Other => *old = cause,
                 Some(_) => {}
@@ -43,54 +84,12 @@ impl Applier<'_> {
         }
     }
 
-    /// As [`Self::mark_unsettled`], for a booking that was changed under the rules.
-    pub(in crate::apply) fn mark_change_unsettled(&mut self, old: &Booking, new: &Booking) {
-        if let Some(approved) = old.as_approved() {
-            self.mark_unsettled(&approved, SettlementCause::Other);
-            self.mark_unsettled(old, SettlementCause::Other);
-        }
-
-        // A waiver is settled where it is made.
-        let place = |booking: &Booking| {
-            let weight = (booking.charge_percent, booking.is_at_own_desk);
-            (booking.kind(), booking.paid_for(), booking.local, booking.is_active(), weight)
-        };
-        // A room may have a price of its own.
-        let has_new_desk = old.desk != new.desk && self.is_enabled(gate::SETTLES_CHANGED_DESKS);
-        if place(old) == place(new) && !has_new_desk {
-            return;
-        }
-
-        if old.is_active() && !self.has_nothing_to_refund(old, new) {
-            self.mark_unsettled(old, SettlementCause::Other);
-        }
-        if new.is_active() {
-            self.mark_unsettled(new, SettlementCause::Booked(self.stamp.index));
-        }
-    }
-
-    /// Whether a booking is cancelled in months without charges, which spares reading its user's
-    /// terms.
-    fn has_nothing_to_refund(&self, old: &Booking, new: &Booking) -> bool {
-        let is_charged = |month| keys::SETTLED_MONTH.get(self.store, (month, old.user)).is_some();
-        new.cancelled_at.is_some()
-            && self.is_enabled(gate::CHARGES_BY_DATE)
-            && !CountedBooking::from(old).months().any(is_charged)
-    }
-
-    /// As [`Self::mark_unsettled`], for a booking whose space has a new time zone. If it has spent
-    /// a pass, it does so on its new date.
-    pub(in crate::apply) fn mark_new_dates(&mut self, old: &Booking, new: &Booking) {
+    /// The cause for a booking that its time zone gives other dates. If it has spent a pass, it
+    /// does so on its new date.
+    pub(in crate::apply) fn cause_of_new_dates(&self, old: &Booking) -> SettlementCause {
         let days = keys::CHARGED_DAY.all_of(self.store, (Month::of(old.local.date), old.user));
         let has_pass = days.iter().any(|day| day.date == old.local.date && day.spends_a_pass());
-        let cause = if has_pass {
-            SettlementCause::Booked(self.stamp.index)
-        } else {
-            SettlementCause::Other
-        };
-
-        self.mark_unsettled(old, SettlementCause::Other);
-        self.mark_unsettled(new, cause);
+        if has_pass { SettlementCause::Booked(self.stamp.index) } else { SettlementCause::Other }
     }
 
     /// Brings the charges of the marked months up to date.
@@ -221,6 +220,8 @@ impl Applier<'_> {
                         self.give_dates(user, from);
                     }
 
+                    // A team's last day and the default plan decide whom the door lets in.
+                    self.note_new_entry(user.id);
                     let months = self.mark_new_terms(user.id, from);
                     self.promotion.spend_checks(months * CHECKS_PER_MONTH, 0);
                     // The waitlist is tried when all are settled.
@@ -290,4 +291,13 @@ impl Applier<'_> {
             }
         }
     }
+}
+
+/// Who is charged for a booking, and for what. A no-show may be charged, so only a cancellation
+/// leaves nothing.
+fn charged_as(booking: &Booking) -> Vec<(UserId, CountedBooking)> {
+    if booking.cancelled_at.is_some() {
+        return Vec::new();
+    }
+    booking.clone().as_charged().map(|part| (part.user, CountedBooking::from(&part))).collect()
 }

@@ -57,6 +57,7 @@ impl Applier<'_> {
 
     /// As [`Self::charge_marked`], and lets the members of a team use what it has got back.
     pub(in crate::apply) fn settle_marked(&mut self) {
+        self.follow_new_entries();
         self.charge_marked();
 
         let mut refunds = std::mem::take(&mut self.refunded);

@@ -124,8 +124,8 @@ impl Applier<'_> {
 
         // The former payer gives the time back first. A pass that was given after the booking does
         // not pay for it.
-        self.mark_unsettled(old, SettlementCause::Other);
-        self.mark_unsettled(&new, SettlementCause::Booked(index_of(old.id.number())));
+        self.mark_before_format_13(old, SettlementCause::Other);
+        self.mark_before_format_13(&new, SettlementCause::Booked(index_of(old.id.number())));
         new
     }
 }

@@ -61,7 +61,7 @@ impl Applier<'_> {
         }
 
         self.set_waiver(&mut booking, Some((minutes, reason)));
-        self.mark_unsettled(&booking, SettlementCause::Other);
+        self.mark_before_format_13(&booking, SettlementCause::Other);
         self.retry_waits_of(booking.user);
         Ok(booking)
     }
@@ -86,8 +86,7 @@ impl Applier<'_> {
         Ok(booking)
     }
 
-    /// Stores a booking with a waiver's minutes and reason, or without one. The caller settles its
-    /// months.
+    /// Stores a booking with a waiver's minutes and reason, or without one.
     fn set_waiver(&mut self, booking: &mut Booking, waiver: Option<(u16, Notice)>) {
         let what = if waiver.is_some() { Exception::Waived } else { Exception::WaiverRemoved };
         let (minutes, reason) = waiver.unzip();
@@ -112,7 +111,7 @@ impl Applier<'_> {
 
         self.commit_waiver(booking);
         if let Some(approved) = booking.as_approved() {
-            self.mark_unsettled(&approved, SettlementCause::Other);
+            self.mark_before_format_13(&approved, SettlementCause::Other);
         }
         self.record(booking.space, EventKind::Exception { booking: booking.id, what });
     }

@@ -2,7 +2,9 @@
 
 use super::team::team_period;
 use super::terms::{default_plan, plan_in_force, team_grant};
-use crate::model::{Allowance, Desk, MembershipDates, MembershipPlan, Refusal, Status, User};
+use crate::model::{
+    Allowance, Booking, Desk, MembershipDates, MembershipPlan, Refusal, Role, Status, User,
+};
 use crate::store::keys::ASSIGNED_DESK;
 use crate::store::{Store, View, keys};
 use crate::values::{DeskId, Interval, LocalDate, LocalStart, Month, Since, TeamId, UserId, gate};
@@ -96,6 +98,39 @@ pub(crate) fn is_own_desk(
     records.retain(|record| record.desk == desk);
     let is_assigned = |date| records.iter().any(|record| record.period.dates().contains(date));
     local.days(interval).all(|(date, _)| is_assigned(date))
+}
+
+/// Whether the door refuses a booking's holder on a date: they are suspended or erased, or have
+/// left, are paused or have no plan any more. Staff, and a member at their own desk, need no plan.
+pub(crate) fn is_refused_on(
+    view: View<'_>,
+    holder: &User,
+    booking: &Booking,
+    date: LocalDate,
+) -> bool {
+    if !holder.is_active() {
+        return true;
+    }
+
+    // Only dates end a plan, which spares most bookings reading one.
+    holder.role == Role::Member
+        && holder.dates.is_some()
+        && PlanAccess::of(view.store, holder, date, view.format) == PlanAccess::Nothing
+        && !is_own_desk(view.store, holder.id, booking.desk, booking.local, booking.interval)
+}
+
+/// Whether the door would refuse a booking's holder on each of its dates. With a change that waits,
+/// that must hold for both places.
+pub(crate) fn is_shut_out(view: View<'_>, booking: &Booking) -> bool {
+    let Some(holder) = keys::USER.get(view.store, booking.user) else {
+        return false;
+    };
+
+    let approved = booking.as_approved();
+    std::iter::once(booking).chain(&approved).all(|place| {
+        let mut days = place.local.days(place.charged());
+        days.all(|(date, _)| is_refused_on(view, &holder, place, date))
+    })
 }
 
 /// Which desks a user's plan lets them book on a date that has not passed.

@@ -60,6 +60,8 @@ pub(crate) enum PendingWork {
     },
     /// A suspended user still has upcoming bookings to cancel.
     Cancel { since: Since<13>, user: UserId, only_guests: bool },
+    /// The door answers otherwise for a user, whose bookings were judged up to this one.
+    JudgeEntry { since: Since<13>, user: UserId, after: Option<BookingId> },
 }
 
 /// Time that a team has got back.

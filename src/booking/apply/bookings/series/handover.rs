@@ -199,7 +199,7 @@ impl Applier<'_> {
 
         // A team that pays for both users must get the time back before it is asked for it again.
         self.lift(&old);
-        self.mark_unsettled(&old, SettlementCause::Other);
+        self.mark_before_format_13(&old, SettlementCause::Other);
         self.charge_marked();
 
         // The notice and the length were judged when it was booked.

@@ -422,6 +422,7 @@ impl Applier<'_> {
             Some(PendingWork::RefundByBooking { refund, after, .. }) => {
                 self.cover_oldest_overage(refund, after);
             }
+            Some(PendingWork::JudgeEntry { user, after, .. }) => self.follow_entry(user, after),
             Some(PendingWork::Cancel { user, only_guests, .. }) => {
                 // A step is as much work as one log entry may do.
                 self.cancel_all(user, only_guests);

@@ -338,7 +338,9 @@ impl Case<'_> {
             is_at_own_desk: Added(self.is_at_own_desk().then_some(())),
             earlier_price_index: Added(None),
             agreed_amount: Added(self.candidate.agreed_amount),
-            is_shut_out: Added(None),
+            is_shut_out: Added(
+                old.and_then(|old| old.is_shut_out.get()).filter(|()| self.only_shrinks()),
+            ),
             has_one_price: Added(has_one_price.then_some(())),
             same_guest_as: old.map_or(Added(new_guest), |old| old.same_guest_as),
             has_vacated_time: has_one_price && self.occupied() != self.interval(),

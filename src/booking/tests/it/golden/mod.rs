@@ -12,6 +12,7 @@ mod admin;
 mod agreed_amounts;
 mod allowances;
 mod answers_everywhere;
+mod approved_place;
 mod begun_day;
 mod branding;
 mod check_in_and_waitlist;
