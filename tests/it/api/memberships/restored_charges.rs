@@ -104,3 +104,19 @@ async fn a_booking_that_returns_keeps_the_weight_of_its_hours() {
         assert_eq!(priced.act("anna", &booking, action).await["amount"], "40.00", "{action}");
     }
 }
+
+#[tokio::test]
+async fn a_restored_booking_keeps_the_price_of_its_day() {
+    let priced = PricedClub::new().await;
+    let club = &priced.club;
+    club.price("DESK", "25").await;
+    let rates = json!([{"kinds": ["desk"], "unit": "days", "code": "DESK"}]);
+    club.change("invoicing", json!({"rates": rates})).await;
+    let morning = club.book("anna", &club.desk, "03-10", (9, 12)).await;
+    club.price("DESK", "40").await;
+    let afternoon = club.book("anna", &club.desk, "03-10", (13, 17)).await;
+    club.cancel("anna", &morning).await;
+    club.cancel("anna", &afternoon).await;
+
+    assert_eq!(priced.act("anna", &afternoon, "restore").await["amount"], "25.00");
+}
