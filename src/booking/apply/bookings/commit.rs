@@ -46,12 +46,8 @@ impl Applier<'_> {
     ///
     /// Only the caller knows the `cause`, which says whether added time may spend passes.
     fn write_booking(&mut self, old: Option<&Booking>, new: &mut Booking, cause: SettlementCause) {
-        // A booking from an earlier format comes under the present rules of prices with a new desk,
-        // unless it only returns there.
-        if old.is_some_and(|old| old.desk != new.desk)
-            && matches!(cause, SettlementCause::Booked(_))
-            && self.is_enabled(gate::HAS_ONE_PRICE)
-        {
+        // A booking from an earlier format comes under the present rules of prices with a new desk.
+        if old.is_some_and(|old| old.desk != new.desk) && self.is_enabled(gate::HAS_ONE_PRICE) {
             new.has_one_price = Added(Some(()));
         }
         self.judge_entry(old, new);
@@ -99,6 +95,7 @@ impl Applier<'_> {
 
     /// As [`Self::commit`], for a caller that has the stored version.
     pub(super) fn commit_over(&mut self, old: &Booking, new: &mut Booking) {
+        // A return to the approved place adds no time that could spend a newer pass.
         let returns = old
             .approved_as
             .as_ref()

@@ -123,7 +123,6 @@ impl Applier<'_> {
     pub(super) fn restore_price(&self, before: &Booking, back: &mut Booking) {
         if self.is_enabled(gate::RESTORES_CHARGES_EXACTLY) {
             back.agreed_amount = before.agreed_amount;
-            back.has_one_price = before.has_one_price;
             if back.kind() == before.kind() {
                 back.charge_percent = before.charge_percent;
             }

@@ -105,7 +105,8 @@ impl Applier<'_> {
     }
 
     /// Charges a new booking at once, if possible without reading the rest of its months.
-    pub(in crate::apply) fn charge_added(&mut self, booking: &Booking) {
+    /// `is_alone` says that no month was unsettled before it was written.
+    pub(in crate::apply) fn charge_added(&mut self, booking: &Booking, is_alone: bool) {
         if booking.is_anonymous() || !self.is_enabled(gate::HAS_ALLOWANCES) {
             return self.charge_marked();
         }
@@ -114,12 +115,12 @@ impl Applier<'_> {
         let counted = CountedBooking::from(booking);
         let key = (booking.user, Month::of(booking.local.date));
         let occasion = Occasion { stamp: self.stamp, cause, saved: &[] };
-        let is_alone = self.unsettled.is_empty();
 
         if is_alone && let Some(settlement) = added::settle(self.store, key, occasion, &counted) {
+            self.unsettled.clear();
             return self.mark_changed_payers(key, &settlement);
         }
-        self.mark_unsettled(booking, cause);
+        self.mark_before_format_13(booking, cause);
         self.charge_marked();
     }
 

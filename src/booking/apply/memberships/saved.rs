@@ -5,7 +5,7 @@
 use crate::apply::Applier;
 use crate::model::{
     AllowanceSource, Booking, CountedBooking, Cover, MAX_CHANGES, SavedAction, SavedChange,
-    SavedDay, Terms, UNDO_TERMS_WITHIN_MS, User,
+    SavedDay, Terms, UNDO_TERMS_WITHIN_MS, Unit, User,
 };
 use crate::rules::memberships::settlement::SettlementCause;
 use crate::rules::memberships::{balance, month, passes, settlement};
@@ -69,8 +69,8 @@ impl Applier<'_> {
         }
     }
 
-    /// Whether charging a booking again could give its month other charges. It cannot while the plan
-    /// includes everything, or the rates price everything.
+    /// Whether charging a booking again could give its month other charges. It mostly cannot while
+    /// the plan includes everything, or the rates price everything.
     fn depends_on_history(&self, booking: &Booking, month: Month) -> bool {
         let charges = balance::charges(self.store, booking.user, month).into_keys();
         let (of_rates, others): (Vec<_>, Vec<_>) =
@@ -82,12 +82,21 @@ impl Applier<'_> {
             return true;
         }
 
-        // The rate may price what a plan's allowance has no room for, a booking from an earlier
-        // format may have kept another price, and a pass may be newer than the booking.
-        self.is_enabled(gate::RESTORES_CHARGES_EXACTLY)
-            && (!(of_rates.is_empty() || others.is_empty())
-                || booking.has_one_price.is_none()
-                || !passes::of_month(self.store, booking.user, month, self.stamp.format).is_empty())
+        if !self.is_enabled(gate::RESTORES_CHARGES_EXACTLY) {
+            return false;
+        }
+
+        // A day may have the price of a booking that has gone, and a booking from an earlier format
+        // that of another room.
+        let may_have_kept_price = of_rates.iter().any(|(key, _)| key.unit == Unit::Days)
+            || booking.has_one_price.is_none();
+        // The rate may price what a plan's allowance has no room for.
+        let may_pass_time_on = !of_rates.is_empty() && !others.is_empty();
+
+        // A pass may be newer than the booking.
+        may_have_kept_price
+            || may_pass_time_on
+            || !passes::of_month(self.store, booking.user, month, self.stamp.format).is_empty()
     }
 
     /// Call this once the booking that was `cancelled` is restored.

@@ -77,7 +77,6 @@ pub struct ApprovedAs {
     is_at_own_desk: AddedFlag<10>,
     overrides: Added<11, Overrides>,
     agreed_amount: Added<13, Amount>,
-    has_one_price: AddedFlag<13>,
 }
 
 impl From<&Booking> for ApprovedAs {
@@ -100,7 +99,6 @@ impl From<&Booking> for ApprovedAs {
             is_at_own_desk: booking.is_at_own_desk,
             overrides: booking.overrides,
             agreed_amount: booking.agreed_amount,
-            has_one_price: booking.has_one_price,
         }
     }
 }
@@ -127,7 +125,6 @@ impl Booking {
             is_at_own_desk: place.is_at_own_desk,
             overrides: place.overrides,
             agreed_amount: place.agreed_amount,
-            has_one_price: place.has_one_price,
             approved_as: Added(None),
             ..self.clone()
         })
