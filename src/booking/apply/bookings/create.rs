@@ -8,7 +8,7 @@ use crate::model::meetings::attendee::check_people;
 use crate::model::meetings::question::check_answers;
 use crate::model::{
     Answer, Approval, Booking, BookingInfo, Desk, Hold, Language, NewInfo, Outcome, Placement,
-    Question, Refusal, Topic,
+    Pricing, Question, Refusal, Topic,
 };
 use crate::query;
 use crate::rules::bookings::admission::{Admission, Seated};
@@ -236,12 +236,19 @@ impl Applier<'_> {
         if admitted.policy.is_history {
             // An import spends no pass, and its months are settled once, after all its rows.
             self.mark_before_format_13(booking, SettlementCause::Other);
-        } else if admitted.is_charged
-            || admitted.policy.exceeds_allowances
-            || self.is_enabled(gate::DERIVES_UNSETTLED)
+        } else if admitted.is_charged || admitted.policy.exceeds_allowances || self.may_be_priced()
         {
             // At once, so that the next booking of a group or series is judged by what is left.
             self.charge_added(booking, is_alone);
+        } else if is_alone {
+            // The judge has found that its month has no charges.
+            self.unsettled.clear();
         }
+    }
+
+    /// The judge looks at allowances and rates, but an agreed amount needs neither.
+    fn may_be_priced(&self) -> bool {
+        self.is_enabled(gate::HAS_ROOM_PRICES)
+            && Pricing::get(self.store).is_some_and(|pricing| pricing.has_prices)
     }
 }

@@ -151,8 +151,8 @@ impl Applier<'_> {
             self.commit(&mut missed);
         } else {
             self.stop_charging_no_show(&missed);
+            self.mark_given_back(&missed);
         }
-        self.mark_unsettled(&missed, SettlementCause::Other);
     }
 
     fn cost_of_parts(&self, parts: &[Booking]) -> BookingCost {

@@ -7,8 +7,6 @@ use crate::model::{
     Booking, CountedBooking, DetailsChange, EventKind, Exception, MoveTo, Outcome, Refusal,
 };
 use crate::rules::authorization::own_booking;
-use crate::rules::memberships::settlement::SettlementCause;
-use crate::values::ids::index_of;
 use crate::values::{Added, Amount, BookingId, Change, Since};
 
 impl Applier<'_> {
@@ -53,9 +51,7 @@ impl Applier<'_> {
             return Err(Refusal::MonthClosed(Since, month));
         }
 
-        // A pass that was given after the booking does not pay for it.
         self.commit_waiver(&mut new);
-        self.mark_unsettled(&new, SettlementCause::Booked(index_of(new.id.number())));
         self.retry_waits_of(new.user);
         self.record_present_amount(&new);
         Ok(new)

@@ -6,7 +6,6 @@ use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::customer;
-pub use super::kept::{KeptPrice, kept_prices};
 use super::price_book::PriceBook;
 use super::time_price::{Agreed, TimePrice, TimeToPrice};
 use crate::model::statements::uses::{PaidUses, UseKey, UseSum};

@@ -1,6 +1,6 @@
 //! The bookings of a month that have kept an amount from the rules before an upgrade.
 
-use mesto_booking::rules::statements::amounts::{self, KeptPrice};
+use mesto_booking::rules::statements::kept::{KeptPrice, kept_prices};
 use mesto_booking::values::{Label, Month, TimeZoneName};
 
 use crate::shared::{Admin, Consistency, Failure, boxed};
@@ -14,7 +14,7 @@ pub struct ShownKeptPrice {
 }
 
 impl Service {
-    /// See [`amounts::kept_prices`].
+    /// See [`kept_prices`].
     #[boxed]
     pub async fn kept_prices(
         &self,
@@ -22,7 +22,7 @@ impl Service {
         month: Month,
     ) -> Result<Vec<ShownKeptPrice>, Failure> {
         let read = self.read_as_admin_at(admin, Consistency::LOCAL, |view| {
-            let all = amounts::kept_prices(view.judged(), month).into_iter();
+            let all = kept_prices(view.judged(), month).into_iter();
             all.map(|kept| {
                 let details = view.details(&kept.booking, admin.actor());
                 ShownKeptPrice {

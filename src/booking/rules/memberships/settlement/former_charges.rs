@@ -110,7 +110,7 @@ impl<'a> FormerCharges<'a> {
     }
 
     pub(super) fn overage(&self, part: &Part) -> Option<FormerOverage<'a>> {
-        let record = self.record(part)?;
+        let record = self.record(part).filter(|record| !has_lost_agreement(record, part))?;
         let charge = *record.overage()?;
         let plan = self.by_owner.get(&self.owner(part))?.terms.plan_of(charge.allowance.source);
         Some(FormerOverage { charge, plan, booking: record.booking.as_ref()? })
@@ -138,7 +138,10 @@ impl<'a> FormerCharges<'a> {
 
     /// Whether a part has time that was not charged on its date.
     pub(super) fn has_grown(&self, part: &Part) -> bool {
-        let of_date = self.records(part).iter().filter(|record| record.date == part.date);
+        let of_date = self
+            .records(part)
+            .iter()
+            .filter(|record| record.date == part.date && !has_lost_agreement(record, part));
         part.minutes > of_date.map(|record| record.minutes(part.kind)).sum()
     }
 
@@ -171,4 +174,10 @@ impl<'a> FormerCharges<'a> {
 
 fn included(record: &DayCharges) -> impl Iterator<Item = &Charge> {
     record.charges.iter().filter(|charge| charge.cover == Cover::Included)
+}
+
+/// A booking that returns from an agreed amount to the usual price is charged as a new one.
+fn has_lost_agreement(record: &DayCharges, part: &Part) -> bool {
+    let was_agreed = record.booking.as_ref().is_some_and(|booking| booking.agreed_amount.is_some());
+    was_agreed && part.agreed_amount.is_none()
 }
