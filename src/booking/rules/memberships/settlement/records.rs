@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::cover::{Budget, Part};
 use crate::model::{AllowanceKey, Charge, ChargedBooking, Cover, DayCharges, Unit};
+use crate::rules::memberships::balance::PROPOSED;
 use crate::rules::statements::price_book::PriceBook;
 use crate::store::{StoreMut, keys};
 use crate::values::{Added, Amount, BookingId, LocalDate, Month, UserId};
@@ -85,7 +86,10 @@ impl Recorder {
             ..DayCharges::new(part.date, part.person)
         };
         if part.agreed_amount.is_some() {
-            booking.shares_day = !part.is_first || !self.agreed.insert(part.booking);
+            // The dates of a series in a dry run are several bookings with one id.
+            let is_charged =
+                part.is_first && part.booking != PROPOSED && !self.agreed.insert(part.booking);
+            booking.shares_day = !part.is_first || is_charged;
         } else if let Some(day) = day_of(&record) {
             self.share_day(day, &mut booking, part, prices);
         }
