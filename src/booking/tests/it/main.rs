@@ -19,6 +19,7 @@ mod idempotent_secrets;
 mod images;
 mod imports;
 mod large;
+mod late_check_in;
 mod limits;
 mod properties;
 mod queries;

@@ -5,7 +5,7 @@ use mesto_booking::model::{
     MembershipCommand, NewExtra, PassOffer, PayingChange, Price, Rate, Seat, StatementCommand,
     TeamChange, Unit,
 };
-use mesto_booking::values::{Added, AddedChange, Amount, Change, Code, Month, Since};
+use mesto_booking::values::{Added, AddedChange, Amount, Change, Code, Month, Since, gate};
 use mesto_booking::{Actor, Command, DedupKey, Envelope, Fingerprint, Outcome};
 
 use crate::commands;
@@ -103,6 +103,8 @@ pub(crate) fn world() -> World {
         Actor::Member(boris),
         Command::CreateGroup { seats: vec![seat], answers: Added(None) },
     );
-    assert_eq!(refused.result.unwrap_err().code(), "costs_another_member");
+    let is_discreet = gate::NEEDS_CONSENT_OF_PAYER.is_enabled(world.format);
+    let code = if is_discreet { "conflicts" } else { "costs_another_member" };
+    assert_eq!(refused.result.unwrap_err().code(), code);
     world
 }
