@@ -1,11 +1,13 @@
 //! A history with every command and record of standard rates, and of prices as booked.
 
 use mesto_booking::model::{
-    AccountDetailsChange, Allowance, Buyer, CodesChange, DeskKinds, ExtraDates, MembershipChange,
-    MembershipCommand, NewExtra, PassOffer, PayingChange, Price, Rate, Seat, StatementCommand,
-    TeamChange, Unit,
+    AccountDetailsChange, Allowance, Buyer, CodesChange, DeskKinds, DeviceAction, DeviceKind,
+    DeviceSettings, ExtraDates, MeetingCommand, MembershipChange, MembershipCommand, NewExtra,
+    PassOffer, PayingChange, Price, Rate, Seat, StatementCommand, TeamChange, Unit,
 };
-use mesto_booking::values::{Added, AddedChange, Amount, Change, Code, Month, Since, gate};
+use mesto_booking::values::{
+    Added, AddedChange, Amount, Change, Code, DeskId, Month, Since, SpaceId, TokenHash,
+};
 use mesto_booking::{Actor, Command, DedupKey, Envelope, Fingerprint, Outcome};
 
 use crate::commands;
@@ -13,7 +15,7 @@ use crate::world::{World, hour, local_of, moment};
 
 pub(crate) fn world() -> World {
     let mut world = World::new();
-    let (_, _, desk) = world.make_one_desk();
+    let (space, _, desk) = world.make_one_desk();
     let [anna, boris] = ["anna", "boris"].map(|name| world.register(name));
     let today = local_of(moment(1, 0)).date;
     let from = Month::of(today);
@@ -103,8 +105,25 @@ pub(crate) fn world() -> World {
         Actor::Member(boris),
         Command::CreateGroup { seats: vec![seat], answers: Added(None) },
     );
-    let is_discreet = gate::NEEDS_CONSENT_OF_PAYER.is_enabled(world.format);
-    let code = if is_discreet { "conflicts" } else { "costs_another_member" };
-    assert_eq!(refused.result.unwrap_err().code(), code);
+    assert_eq!(refused.result.unwrap_err().code(), "conflicts");
+
+    refuse_at_display(&mut world, space, desk);
     world
+}
+
+/// A display books nothing that has a price.
+fn refuse_at_display(world: &mut World, space: SpaceId, desk: DeskId) {
+    let token = TokenHash::new([1; 32]);
+    let settings = DeviceSettings {
+        name: "Tablet".parse().unwrap(),
+        kind: DeviceKind::Display,
+        space,
+        desks: [desk].into(),
+        shows_titles: false,
+    };
+    world.must(Actor::Operator, MeetingCommand::CreateDevice { settings, token }.into());
+
+    let action = DeviceAction::BookNow { desk, placement: world.place(desk, hour(1, 7)) };
+    let refused = world.submit(Actor::System, MeetingCommand::AtDevice { token, action }.into());
+    assert_eq!(refused.result.unwrap_err().code(), "costs_another_member");
 }
