@@ -1,5 +1,6 @@
-//! Comparing what an hour or a day would cost. A new price spares what is booked, so no statement
-//! shows it.
+//! A review also compares what an hour or a day would cost.
+//!
+//! A new price spares what is booked, so no statement shows it.
 
 use std::collections::{BTreeMap, BTreeSet};
 
