@@ -301,7 +301,7 @@ async fn a_team_pays_and_is_invoiced_only_between_its_dates() {
     club.change("teams/Acme", json!({"until": "2026-03-15"})).await;
     assert_eq!(
         club.lines("03").await,
-        ["Acme team 1 03-02..03-15", "Acme team_allowance 2/2 over 1", "anna unlimited 5"]
+        ["Acme team 1 03-02..03-15", "Acme team_allowance 2/2 over 1"]
     );
     assert_eq!(club.lines("04").await, [""; 0]);
     club.try_book("anna", &club.room, "03-25", (9, 10)).await.is_problem(409, "not_in_plan");
