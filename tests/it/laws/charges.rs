@@ -79,6 +79,7 @@ pub(super) fn as_charged(world: &World) -> Vec<Booking> {
 pub(super) fn recount(world: &mut World) -> Checked {
     terms::follow(world);
     let all = as_charged(world);
+    check_shut_out(world, &all)?;
     let charges_no_shows = world.has(Feature::ChargeNoShows);
     for booking in all.iter().filter(|it| it.released_at.is_some()) {
         let no_shows = &mut world.history.no_shows;
@@ -124,6 +125,25 @@ pub(super) fn recount(world: &mut World) -> Checked {
                 check_sources(world, (user, month), terms, &days, &before)?;
                 check_balances(world, (user, month), terms, &taken)?;
             }
+        }
+    }
+    Ok(())
+}
+
+/// A suspended member's coming bookings are shut out, and those of a member whom nothing keeps out
+/// are not.
+fn check_shut_out(world: &World, all: &[Booking]) -> Checked {
+    let now = world.now();
+    for user in MEMBERS.map(|name| world.user(name)) {
+        let coming = all.iter().filter(|booking| {
+            booking.user == user.id
+                && booking.is_active()
+                && booking.first_start() > now
+                && booking.checked_in_at.is_none()
+        });
+        for booking in coming.filter(|_| !user.is_active() || user.dates.is_none()) {
+            let holds = booking.is_shut_out.is_some() != user.is_active();
+            Law::Totals.require(holds, "the charge differs from the door", booking)?;
         }
     }
     Ok(())
@@ -212,6 +232,9 @@ fn parts(world: &World, all: &[Booking], user: UserId) -> Parts {
 
 /// The time of a booking that staff have not waived.
 pub(super) fn unwaived(booking: &Booking) -> Option<Interval> {
+    if booking.is_shut_out.is_some() {
+        return None;
+    }
     let waived_ms = u64::from(booking.waived_minutes.unwrap_or(0)) * MINUTE_MS;
     Interval::new(booking.charged().starts().plus_ms(waived_ms), booking.paid_for().ends()).ok()
 }

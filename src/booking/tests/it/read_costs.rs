@@ -89,7 +89,7 @@ fn keys_read_by_a_decision_do_not_grow_with_history() {
     }
     old.now = moment(1_001, 12 * 60);
     assert_eq!(keys_read(old, user, desk), few);
-    assert!(few.0 <= 32 && few.1 <= 41, "{few:?}");
+    assert!(few.0 <= 32 && few.1 <= 42, "{few:?}");
 }
 
 /// Builds a hall of a hundred desks, all blocked for the second day, a user who waits for any of

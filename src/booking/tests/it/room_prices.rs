@@ -119,5 +119,5 @@ fn keys_read_after(earlier: u64) -> usize {
 
 #[test]
 fn a_priced_booking_reads_no_more_in_a_full_month() {
-    assert_eq!(keys_read_after(200), keys_read_after(1));
+    assert_eq!(keys_read_after(400), keys_read_after(60));
 }

@@ -147,3 +147,31 @@ async fn the_review_of_a_pause_shows_the_amount_that_is_dropped() {
     assert!(march["before"].to_string().contains(r#""amount":"40.00""#), "{march}");
     assert!(!march["after"].to_string().contains("40.00"), "{march}");
 }
+
+#[tokio::test]
+async fn a_running_booking_is_charged_from_the_hour_in_which_the_door_opens_again() {
+    let priced = PricedClub::new().await;
+    let club = &priced.club;
+    club.book("anna", &club.room, "03-09", (9, 17)).await;
+    priced.shut_out(Cause::Suspension).await;
+    club.go_to("03-09", 11).await;
+
+    priced.let_in(Cause::Suspension).await;
+
+    assert_eq!(priced.total().await, 12_000);
+}
+
+#[tokio::test]
+async fn lifting_a_suspension_days_later_spends_no_later_pass() {
+    let priced = PricedClub::new().await;
+    let club = &priced.club;
+    let earlier = club.book("anna", &club.room, "03-25", (9, 11)).await;
+    priced.give_three_hours().await;
+    club.book("anna", &club.room, "03-26", (9, 10)).await;
+    priced.shut_out(Cause::Suspension).await;
+    club.go_to("03-20", 9).await;
+
+    priced.let_in(Cause::Suspension).await;
+
+    assert_eq!(priced.amount(&earlier).await, "40.00");
+}

@@ -150,3 +150,43 @@ async fn an_upgrade_raises_no_amount_of_an_earlier_booking() {
 
     assert_eq!(club.owed("03").await, ["Karin 25.00", "anna 85.00"]);
 }
+
+#[tokio::test]
+async fn a_later_booking_shares_a_day_of_a_pass_and_leaves_the_plans_hours() {
+    let club = Club::with_price_list(&["anna"]).await;
+    club.plan("anna", &[room_hours(2, None)]).await;
+    club.pass("anna", json!({"unit": "days", "amount": 1, "kinds": ["room"]})).await;
+    club.book("anna", &club.room, "03-10", (9, 16)).await;
+    club.book("anna", &club.room, "03-10", (17, 18)).await;
+
+    let next_day = club.book("anna", &club.room, "03-11", (9, 11)).await;
+
+    assert_eq!(club.booking("anna", &next_day).await["amount"], "0.00");
+}
+
+#[tokio::test]
+async fn a_guest_with_a_desk_and_a_room_at_once_pays_one_day() {
+    let club = Club::with_front_desk(&["anna"]).await;
+    let desks = sell_desk_days(&club).await;
+    club.change("invoicing", json!({"rates": [{"unit": "days", "code": "DESK"}]})).await;
+
+    book_for_guest(&club, "Gil", &desks[0], WHOLE_DAY).await;
+    book_for_guest(&club, "Gil", &club.room, (10, 11)).await;
+
+    assert_eq!(club.owed("03").await, ["anna 25.00"]);
+}
+
+#[tokio::test]
+async fn the_extras_of_a_series_date_go_to_whoever_staff_say_has_used_it() {
+    let club = Club::with_price_list(&["anna", "boris"]).await;
+    club.price("LUNCH", "12").await;
+    let weekly = json!({"every": "week", "until": "2026-03-16"});
+    let series = succeeded(club.request("anna", "bookings/series", "03-09", weekly).await);
+    let first = id(&series["bookings"][0]);
+    club.sell(json!({"code": "LUNCH", "quantity": 4, "booking": first})).await;
+    club.go_to("03-10", 9).await;
+
+    succeeded(club.correct(first, json!({"user": email("boris")})).await);
+
+    assert_eq!(club.owed("03").await, ["anna 40.00", "boris 88.00"]);
+}

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::{SignedDuration, Timestamp};
+use mesto_booking::query;
 use mesto_service::shared::Clock;
 use serde_json::{Value, json};
 
@@ -229,10 +230,15 @@ impl Owner {
         !self.members.iter().any(|it| line["payer"] == *it)
     }
 
-    /// The local date of each hour of the rooms or desks in a month that is not waived.
+    fn is_shut_out(&self, id: &str) -> bool {
+        let booking = self.app.look(|store| query::booking(store, id.parse().ok()?));
+        booking.is_some_and(|booking| booking.is_shut_out.is_some())
+    }
+
+    /// The local date of each hour of the rooms or desks in a month that is neither waived nor shut out.
     fn charged_hours(&self, month: &str, is_room: bool) -> Vec<(&String, &Sale, String)> {
         let sales = self.sales.iter().filter(|(_, it)| !it.is_waived && it.is_room == is_room);
-        let hours = sales.flat_map(|(id, sale)| {
+        let hours = sales.filter(|(id, _)| !self.is_shut_out(id)).flat_map(|(id, sale)| {
             (0..sale.hours).map(move |hour| {
                 let at = (sale.starts + SignedDuration::from_hours(hour)).in_tz(sale.zone);
                 (id, sale, at.expect("a zone").date().to_string())

@@ -103,13 +103,18 @@ impl Year {
         self.check_none_rises(|_| true).await;
     }
 
-    /// A desk's day is paid for by its first booking, so the member's own next one may rise.
+    /// A desk's day is paid for by its first booking, so the member's own next one may rise. The
+    /// month's total does not.
     async fn cancel(&mut self, member: &'static str) {
         let Some(booking) = self.coming_booking(member) else { return };
         self.note("cancel", (member, &booking));
 
-        self.club.cancel(member, &booking).await;
         let date = self.bookings.remove(&booking).expect("it is known").date;
+        let total = self.month_total(date).await;
+        self.club.cancel(member, &booking).await;
+
+        let added = self.month_total(date).await - total;
+        self.require(added <= 0, "a cancellation raises no total", added);
         self.check_none_rises(|other| (other.member, other.date) != (member, date)).await;
     }
 

@@ -415,8 +415,18 @@ impl Pair {
     fn check_bookings(&self, bookings: &[Booking]) {
         for booking in bookings {
             let stored = query::booking(&self.world.store, booking.id).unwrap();
+            let is_coming = model::is_active(booking)
+                && booking.interval.starts() > self.world.now
+                && booking.checked_in_at.is_none();
+            if is_coming {
+                let mut users = self.model.users.iter();
+                let is_suspended =
+                    users.any(|(id, _, suspended)| *id == booking.user && *suspended);
+                assert_eq!(stored.is_shut_out.is_some(), is_suspended, "{stored:?}");
+            }
+
             let expected = Booking { hall: self.halls[&booking.desk], ..booking.clone() };
-            assert_eq!(stored, expected);
+            assert_eq!(without_charge(stored), expected);
         }
     }
 
@@ -520,10 +530,17 @@ fn sorted(active: &[&Booking], wanted: impl Fn(&Booking) -> bool) -> Vec<(Interv
     row
 }
 
+/// The model knows no charges. `check_bookings` compares what it can tell of a shut door.
+fn without_charge(booking: Booking) -> Booking {
+    Booking { is_shut_out: Default::default(), waived_minutes: Default::default(), ..booking }
+}
+
 fn bookings_of(result: Result<Outcome, Refusal>) -> Result<Vec<Booking>, Refusal> {
     result.map(|outcome| match outcome {
-        Outcome::Booking(booking) => vec![booking],
-        Outcome::Group { bookings, .. } | Outcome::Series { bookings, .. } => bookings,
+        Outcome::Booking(booking) => vec![without_charge(booking)],
+        Outcome::Group { bookings, .. } | Outcome::Series { bookings, .. } => {
+            bookings.into_iter().map(without_charge).collect()
+        }
         other => panic!("a command about a booking answered {other:?}"),
     })
 }
