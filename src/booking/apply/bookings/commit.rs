@@ -57,6 +57,9 @@ impl Applier<'_> {
             None => keys::BOOKING.save_new(self.store, new),
         }
         self.mark_unsettled(old, new, cause);
+        if let Some(old) = old {
+            self.note_lapse_of_extras(old, new);
+        }
     }
 
     /// The cause of a booking or a change that the rules have allowed in this entry.
@@ -224,7 +227,7 @@ impl Applier<'_> {
 
     /// Stores anew whether a booking [is shut out](Booking::is_shut_out). It keeps its version too.
     pub(in crate::apply) fn commit_entry(&mut self, old: &Booking) {
-        self.write_booking(Some(old), &mut old.clone(), booked_at_first(old));
+        self.write_booking(Some(old), &mut old.clone(), SettlementCause::Reopened);
         self.update_statements(old);
     }
 

@@ -27,13 +27,14 @@ impl Applier<'_> {
             around.starts(),
             MAX_COMPARED,
         );
-        let mut of_date = stays
-            .iter()
-            .filter(|stay| {
-                stay.interval.overlaps(around) && !stay.interval.overlaps(booking.interval)
-            })
-            .filter_map(|stay| keys::BOOKING.get(self.store, stay.booking))
-            .filter(|other| other.local.date == booking.local.date);
+        let after = Some((around.starts(), BookingId::from_number(u64::MAX)));
+        let no_shows = keys::CHARGED_NO_SHOW.list_of(self.store, booking.user, after, MAX_COMPARED);
+
+        let charged = stays.iter().map(|stay| (stay.booking, stay.interval)).chain(no_shows);
+        let mut of_date = charged
+            .filter(|(_, interval)| interval.overlaps(around))
+            .filter_map(|(id, _)| keys::BOOKING.get(self.store, id))
+            .filter(|other| other.is_guest() && other.local.date == booking.local.date);
 
         match guest.and_then(|guest| of_date.find(|other| self.is_for_guest(other, guest))) {
             Some(earlier) => earlier.same_guest_as.get(),

@@ -114,6 +114,10 @@ impl Applier<'_> {
         let admission = Admission::new(self.view(), Origin::Undo, place.user)
             .for_guest(place.is_guest())
             .with_moving(Some(place.clone()));
+
+        // An amount was agreed for the local time, which stays.
+        let admission =
+            if place.agreed_amount.is_some() { admission.returning_to(place) } else { admission };
         let case = admission.case(place.desk, to);
         case.is_ok_and(|case| case.admit_by(Rule::OF_SHIFTS).is_ok())
             && self.check_fits_user(&shifted(place, to)).is_ok()

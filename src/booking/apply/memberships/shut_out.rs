@@ -1,8 +1,8 @@
 //! Keeps [`Booking::is_shut_out`] in step with the door.
 //!
 //! A booking is judged whenever it is written. A change of its holder's account, dates or terms
-//! notes the holder, whose bookings are judged before the months are settled. Once a booking has
-//! begun, it stays as it was, so time that was used stays charged.
+//! notes the holder, whose bookings are judged before the months are settled. A booking that has
+//! begun is never shut out, so time that was used stays charged.
 
 use std::collections::BTreeSet;
 
@@ -14,7 +14,7 @@ use crate::rules::memberships::month;
 use crate::rules::memberships::settlement::{self, SettlementCause};
 use crate::store::keys;
 use crate::store::keys::pending_work::PendingWork;
-use crate::values::{Added, BookingId, DAY_MS, Month, Since, UserId, gate};
+use crate::values::{Added, BookingId, DAY_MS, Instant, MINUTE_MS, Month, Since, UserId, gate};
 
 /// How many of a member's bookings one log entry judges.
 const MAX_JUDGED: usize = 2_000;
@@ -27,12 +27,25 @@ impl Applier<'_> {
             return;
         }
 
-        // One that began behind a shut door must not grow for free once the door is open again.
+        if new.first_start() > self.now() {
+            new.is_shut_out = Added(is_shut_out(self.view(), new).then_some(()));
+            return;
+        }
+        if new.is_shut_out.is_none() {
+            return;
+        }
+
+        // One that began behind a shut door is charged for what can be used once the door is open.
+        let is_running = new.is_running(self.now());
         let grows = old.is_some_and(|old| {
             old.user != new.user || !old.is_active() || !only_shrinks(old, new.desk, new.interval)
         });
-        if new.first_start() > self.now() || (new.is_shut_out.is_some() && grows) {
-            new.is_shut_out = Added(is_shut_out(self.view(), new).then_some(()));
+        if (is_running || grows) && !is_shut_out(self.view(), new) {
+            new.is_shut_out = Added(None);
+            if is_running && new.agreed_amount.is_none() {
+                let missed = passed_slots_minutes(new, self.now());
+                new.waived_minutes = Added(missed.max(new.waived_minutes.get()));
+            }
         }
     }
 
@@ -67,7 +80,7 @@ impl Applier<'_> {
             return;
         }
 
-        let mut ids = self.not_begun(user);
+        let mut ids = self.not_over(user);
         ids.retain(|id| Some(*id) > after);
         if ids.len() > MAX_JUDGED {
             ids.truncate(MAX_JUDGED);
@@ -81,7 +94,8 @@ impl Applier<'_> {
         for id in ids {
             let booking = self.stored_booking(id);
             let was_shut_out = booking.is_shut_out.is_some();
-            let can_change = booking.is_active() && booking.first_start() > self.now();
+            let can_change =
+                booking.is_active() && (booking.first_start() > self.now() || was_shut_out);
             if !can_change || is_shut_out(self.view(), &booking) == was_shut_out {
                 continue;
             }
@@ -101,12 +115,12 @@ impl Applier<'_> {
         }
     }
 
-    /// The ids of a user's and their guests' bookings whose time is still to come, in order.
-    fn not_begun(&self, user: UserId) -> Vec<BookingId> {
+    /// The ids of a user's and their guests' bookings that are not over, in order.
+    fn not_over(&self, user: UserId) -> Vec<BookingId> {
         // Every time zone has reached the month that UTC had a day ago.
         let first = Month::in_utc_at(self.now().minus_ms(DAY_MS));
         let mut found = month::near_or_after(self.store, user, first, self.stamp.format);
-        found.retain(|(_, interval)| interval.starts() > self.now());
+        found.retain(|(_, interval)| interval.ends() > self.now());
 
         let ids: BTreeSet<BookingId> = found.into_iter().map(|(id, _)| id).collect();
         ids.into_iter().collect()
@@ -124,4 +138,12 @@ impl Applier<'_> {
             change.index < index && change.action == SavedAction::NewTerms && change.terms == terms
         });
     }
+}
+
+/// The length of a running booking's slots that are over, if any are.
+fn passed_slots_minutes(booking: &Booking, now: Instant) -> Option<u16> {
+    let slots = booking.charged();
+    let slot_ms = slots.length_ms().checked_div(booking.slots.into())?;
+    let passed_ms = now.ms_since(slots.starts()).checked_div(slot_ms)? * slot_ms;
+    u16::try_from(passed_ms / MINUTE_MS).ok().filter(|minutes| *minutes > 0)
 }

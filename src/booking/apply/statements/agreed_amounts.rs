@@ -40,6 +40,11 @@ impl Applier<'_> {
         };
         self.booking_to_waive(old.id)?;
 
+        // The amount would not be invoiced.
+        if amount.is_some() && old.is_shut_out.is_some() {
+            return Err(Refusal::NoMembership(Since));
+        }
+
         let mut new =
             Booking { agreed_amount: Added(amount), has_one_price: Added(Some(())), ..old.clone() };
         if new == old {

@@ -2,12 +2,15 @@
 
 use crate::apply::bookings::Draft;
 use crate::apply::{Applier, check_version};
-use crate::model::{Amendment, Booking, EventKind, Exception, Invalid, Refusal};
+use crate::model::{
+    Amendment, Booking, EventKind, Exception, Extra, ExtraDates, Invalid, Payer, Refusal,
+};
 use crate::rules::authorization::{own_booking, user_booked_for};
 use crate::rules::bookings::admission::{Admission, check_amount_is_named};
 use crate::rules::bookings::judge::{Admitted, Rule, check_coherent};
 use crate::rules::bookings::origin::Origin;
 use crate::rules::memberships::settlement::SettlementCause;
+use crate::rules::statements::extras;
 use crate::values::ids::index_of;
 use crate::values::{Added, Since};
 
@@ -30,8 +33,7 @@ impl Applier<'_> {
         // A series and a group list their bookings, and must not show another person's.
         let is_listed = old.series.is_some() || old.group.is_some();
         let new = if user != old.user && is_listed {
-            self.commit_withdrawal(&old);
-            self.create(&admitted, Draft::default())
+            self.book_in_place_of(&old, &admitted)
         } else {
             self.replace_with(&old, &admitted)
         };
@@ -40,6 +42,26 @@ impl Applier<'_> {
         self.record(new.space, EventKind::Exception { booking: new.id, what });
         self.record_overrides(&new, &admitted);
         Ok(new)
+    }
+
+    /// Withdraws a booking, and gives a new one the extras that would lapse with it.
+    fn book_in_place_of(&mut self, old: &Booking, admitted: &Admitted) -> Booking {
+        let mut sold = extras::owed_with(self.store, old.id);
+        sold.retain(|extra| extras::can_lapse(self.view(), extra));
+        self.commit_withdrawal(old);
+        let new = self.create(admitted, Draft::default());
+
+        for extra in sold {
+            self.unlist_extra(&extra);
+            self.list_extra(&Extra {
+                booking: Added(Some(new.id)),
+                payer: Payer::Member(new.user),
+                dates: ExtraDates::Once(new.local.date),
+                follows_booking: Added(Some(())),
+                ..extra
+            });
+        }
+        new
     }
 
     fn booking_to_amend(&self, amendment: &Amendment) -> Result<Booking, Refusal> {

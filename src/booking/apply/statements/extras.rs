@@ -122,8 +122,6 @@ impl Applier<'_> {
 
     /// Lets the extras of a booking follow it to another date, or to the user whom staff give it.
     pub(in crate::apply) fn move_extras(&mut self, old: &Booking, new: &Booking) {
-        self.note_lapse_of_extras(old, new);
-
         let has_moved = (old.local.date, old.user) != (new.local.date, new.user);
         if !has_moved || !self.is_enabled(gate::PRICES_BOOKINGS) {
             return;
@@ -147,7 +145,7 @@ impl Applier<'_> {
     }
 
     /// Lets the extras of a booking lapse when it is lost, or return with it.
-    fn note_lapse_of_extras(&mut self, old: &Booking, new: &Booking) {
+    pub(in crate::apply) fn note_lapse_of_extras(&mut self, old: &Booking, new: &Booking) {
         if takes_place(old) == takes_place(new) {
             return;
         }

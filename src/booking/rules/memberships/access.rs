@@ -122,6 +122,10 @@ pub(crate) fn is_refused_on(
 /// Whether the door would refuse a booking's holder on each of its dates. With a change that waits,
 /// that must hold for both places.
 pub(crate) fn is_shut_out(view: View<'_>, booking: &Booking) -> bool {
+    // Staff can check in somebody whom the door refuses.
+    if booking.checked_in_at.is_some() {
+        return false;
+    }
     let Some(holder) = keys::USER.get(view.store, booking.user) else {
         return false;
     };

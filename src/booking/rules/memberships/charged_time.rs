@@ -86,8 +86,12 @@ pub fn parts(mut bookings: Vec<CountedBooking>, month: Month, format: u32) -> Ve
             let others = earlier
                 .chain(later)
                 .filter(|other| other.kind == booking.kind && other.id != booking.id);
-            for other in others.filter_map(CountedBooking::unwaived) {
-                charged = without(&charged, other);
+
+            // An agreed amount is not for time, so none of it is shared.
+            if booking.agreed_amount.is_none() {
+                for other in others.filter_map(CountedBooking::unwaived) {
+                    charged = without(&charged, other);
+                }
             }
             previous.push(booking);
         }

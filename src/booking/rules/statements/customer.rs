@@ -115,6 +115,8 @@ fn price_parts(
 
     // The oldest booking of a person's date pays for the day.
     let mut parts: Vec<_> = parts.into_iter().map(|part| (guests.person(&part), part)).collect();
+    let older = parts.iter().rev().filter(|(_, part)| part.booking.has_one_price.is_none());
+    let first_of_older: BTreeMap<_, _> = older.map(|(person, part)| (part.date, *person)).collect();
     parts.sort_by_key(|(_, part)| part.booking.id);
     for (person, mut part) in parts {
         let Listed { code, mut unit, mut price, is_own } =
@@ -135,7 +137,8 @@ fn price_parts(
 
         // Before format 13, all of a customer's people shared one day.
         let has_one_price = part.booking.has_one_price.is_some();
-        let day = (part.date, if has_one_price { person } else { 1 }, code.clone());
+        let shared = first_of_older.get(&part.date).filter(|_| !has_one_price);
+        let day = (part.date, shared.copied().unwrap_or(person), code.clone());
         let counted = match unit {
             Unit::Hours => part.charged_minutes().into(),
             Unit::Days => (!part.is_free() && paid_days.insert(day)).into(),

@@ -1,12 +1,12 @@
-//! Finds the bookings from before format 13 that have kept an amount which today's rules would not
-//! give, so that the owner can check them.
+//! Finds the bookings from before format 13 whose amount today's rules would not give.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::amounts::{MemberPrices, prices_in};
 use super::customer::{self, SoldTime};
 use super::price_book::PriceBook;
 use crate::model::{Booking, ClosedMonths, CountedBooking, Payer};
+use crate::rules::memberships::access::is_shut_out;
 use crate::rules::memberships::settlement::{self, Occasion, SettlementCause};
 use crate::store::scratch_store::ScratchStore;
 use crate::store::{Store, View, keys};
@@ -51,7 +51,9 @@ fn of_member(view: View<'_>, prices: &PriceBook<'_>, user: UserId) -> Vec<KeptPr
     let occasion = Occasion { stamp, cause: SettlementCause::Other, saved: &[] };
     let mut scratch = ScratchStore::over(view.store);
     let settled = settlement::settle(&mut scratch, (user, prices.month), occasion, &|bookings| {
-        bookings.iter_mut().for_each(bring_under_present_rules);
+        for booking in bookings.iter_mut().filter(|booking| booking.has_one_price.is_none()) {
+            bring_under_present_rules(view, booking);
+        }
     });
     if !settled.has_new_records {
         return Vec::new();
@@ -61,10 +63,17 @@ fn of_member(view: View<'_>, prices: &PriceBook<'_>, user: UserId) -> Vec<KeptPr
     differences(view.store, Payer::Member(user), &kept, &member_amounts(&scratch, prices, user))
 }
 
-/// Guests were not told apart then, so each counts as one more.
-fn bring_under_present_rules(booking: &mut CountedBooking) {
-    if booking.has_one_price.replace(()).is_none() && booking.is_guest {
-        booking.same_guest_as = Added(Some(booking.id));
+fn bring_under_present_rules(view: View<'_>, booking: &mut CountedBooking) {
+    booking.has_one_price = Added(Some(()));
+
+    // Guests were not told apart then, so each counts as one more.
+    booking.same_guest_as = Added(booking.is_guest.then_some(booking.id));
+    if booking.interval.starts() > view.now
+        && keys::BOOKING
+            .get(view.store, booking.id)
+            .is_some_and(|stored| is_shut_out(view, &stored))
+    {
+        booking.is_shut_out = Added(Some(()));
     }
 }
 
@@ -106,13 +115,15 @@ fn by_booking(amounts: impl Iterator<Item = (BookingId, Amount)>) -> Amounts {
 
 fn differences(store: &dyn Store, payer: Payer, kept: &Amounts, usual: &Amounts) -> Vec<KeptPrice> {
     let mut all = Vec::new();
-    for (id, usual_amount) in usual {
+    let ids: BTreeSet<&BookingId> = kept.keys().chain(usual.keys()).collect();
+    for id in ids {
         let amount = kept.get(id).copied().unwrap_or_default();
-        if amount != *usual_amount
+        let usual_amount = usual.get(id).copied().unwrap_or_default();
+        if amount != usual_amount
             && let Some(booking) = keys::BOOKING.get(store, id)
             && booking.has_one_price.is_none()
         {
-            all.push(KeptPrice { booking, payer, amount, usual_amount: *usual_amount });
+            all.push(KeptPrice { booking, payer, amount, usual_amount });
         }
     }
     all

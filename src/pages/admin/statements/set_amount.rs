@@ -60,7 +60,7 @@ async fn form_page(
         form.stack method="post" action={ "/admin/bookings/" (id) "/amount" } data-send {
             (ctx.hidden_fields())
             input type="hidden" name="back" value=(confirmation.back);
-            (agreed_amount::field(ctx, value, "agreed-amount-today-hint", confirmation.problem()))
+            (agreed_amount::field(ctx, value, "agreed-amount-hint", confirmation.problem()))
             button.main { (ctx.locale.t("save")) }
         }
     };

@@ -61,7 +61,7 @@ pub(crate) fn settle(
 
     let mut recorder = Recorder::after(summary.record_counts, &of_date);
     let new = recorder.records(&budget, &parts, &prices);
-    if new.iter().any(|record| spends_day_for_others(record, &of_date)) {
+    if new.iter().any(|record| concerns_older(record, &of_date)) {
         return None;
     }
     if new.is_empty() {
@@ -132,11 +132,18 @@ fn included_days(record: &DayCharges) -> impl Iterator<Item = AllowanceKey> {
     included.map(|charge| charge.allowance).filter(|key| key.unit == Unit::Days)
 }
 
-/// Whether a record spends a day that also pays for an older booking of its date.
-fn spends_day_for_others(record: &DayCharges, of_date: &[DayCharges]) -> bool {
+/// Whether a record spends a day that also pays for an older booking of its date, or leaves a day
+/// that one has spent. The bookings of a day take it, and give it back, only together.
+fn concerns_older(record: &DayCharges, of_date: &[DayCharges]) -> bool {
+    let Some(day) = included_days(record).next() else {
+        let mut spent = of_date.iter().flat_map(included_days);
+        return spent.any(|day| is_for_any(day, record));
+    };
+
     let is_first = record.booking.as_ref().is_some_and(|booking| !booking.shares_day);
-    let older = of_date.iter().flat_map(|older| &older.charges);
-    is_first
-        && included_days(record)
-            .any(|key| older.clone().any(|charge| key.kinds.includes(charge.kind)))
+    is_first && of_date.iter().any(|older| is_for_any(day, older))
+}
+
+fn is_for_any(day: AllowanceKey, record: &DayCharges) -> bool {
+    record.charges.iter().any(|charge| day.kinds.includes(charge.kind))
 }

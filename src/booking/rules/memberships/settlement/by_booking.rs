@@ -183,7 +183,9 @@ pub(super) fn charge(
             SettlementCause::NewTerms if !part.is_over && former.has_new_terms(part, terms) => {
                 stamp.index
             }
-            SettlementCause::NewTerms if has_grown => index_of(part.booking.number()),
+            SettlementCause::NewTerms | SettlementCause::Reopened if has_grown => {
+                index_of(part.booking.number())
+            }
             _ => former.booked_index(part),
         };
         part.may_take_from_team = match cause {

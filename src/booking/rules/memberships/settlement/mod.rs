@@ -38,6 +38,8 @@ pub(crate) enum SettlementCause {
     Booked(u64),
     /// Bookings were imported, given back or moved to another time zone.
     Other,
+    /// The door lets a member in again. Each booking may spend the passes of its own time.
+    Reopened,
     /// The plan, the team or their allowances changed.
     NewTerms,
     /// The team has more to give.

@@ -14,7 +14,6 @@ tariff-with-cap = { $price }, höchstens { $amount } pro Tag
 agreed-amount = Vereinbarter Betrag, netto
 agreed-amount-hint = Er ersetzt den Preis und verbraucht keine enthaltene Zeit. Leer gilt der übliche Preis.
 agreed-amount-of-dates-hint = Für jeden Termin, anstelle des Preises. Leer gilt der übliche Preis.
-agreed-amount-today-hint = Er ersetzt den Preis und verbraucht keine enthaltene Zeit. Leer gespeichert gilt der Preis nach den heutigen Regeln.
 agreed-amount-set = Betrag festlegen
 notice-amount-set = Betrag festgelegt: { $name }, { $desk }, { $when }.
 field-month-without-prices = In diesem Monat haben Buchungen keine Beträge.

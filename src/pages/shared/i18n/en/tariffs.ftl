@@ -14,7 +14,6 @@ tariff-with-cap = { $price }, at most { $amount } a day
 agreed-amount = Agreed amount, net
 agreed-amount-hint = It replaces the price, and uses no included time. Leave it empty for the usual price.
 agreed-amount-of-dates-hint = For each date, in place of the price. Leave it empty for the usual price.
-agreed-amount-today-hint = It replaces the price, and uses no included time. Save it empty for the price by today’s rules.
 agreed-amount-set = Set the amount
 notice-amount-set = The amount is set: { $name }, { $desk }, { $when }.
 field-month-without-prices = Bookings have no amounts in this month.

@@ -14,7 +14,6 @@ tariff-with-cap = { $price }, como máximo { $amount } por día
 agreed-amount = Importe acordado, sin impuestos
 agreed-amount-hint = Sustituye al precio y no gasta tiempo incluido. Si queda vacío, se aplica el precio habitual.
 agreed-amount-of-dates-hint = Por cada fecha, en lugar del precio. Si queda vacío, se aplica el precio habitual.
-agreed-amount-today-hint = Sustituye al precio y no gasta tiempo incluido. Si se guarda vacío, se aplica el precio según las reglas actuales.
 agreed-amount-set = Fijar el importe
 notice-amount-set = Importe fijado: { $name }, { $desk }, { $when }.
 field-month-without-prices = En este mes las reservas no tienen importes.

@@ -14,7 +14,6 @@ tariff-with-cap = { $price }, au plus { $amount } par jour
 agreed-amount = Montant convenu, HT
 agreed-amount-hint = Il remplace le prix et n’utilise pas de temps inclus. Laissez vide pour le prix habituel.
 agreed-amount-of-dates-hint = Pour chaque date, à la place du prix. Laissez vide pour le prix habituel.
-agreed-amount-today-hint = Il remplace le prix et n’utilise pas de temps inclus. Enregistrez-le vide pour le prix selon les règles actuelles.
 agreed-amount-set = Fixer le montant
 notice-amount-set = Montant fixé : { $name }, { $desk }, { $when }.
 field-month-without-prices = Ce mois-là, les réservations n’ont pas de montant.
