@@ -186,7 +186,7 @@ async fn the_extras_of_a_series_date_go_to_whoever_staff_say_has_used_it() {
     club.sell(json!({"code": "LUNCH", "quantity": 4, "booking": first})).await;
     club.go_to("03-10", 9).await;
 
-    succeeded(club.correct(first, json!({"user": email("boris")})).await);
+    succeeded(club.correct(first, json!({"user": club.id_of("boris").await})).await);
 
     assert_eq!(club.owed("03").await, ["anna 40.00", "boris 88.00"]);
 }

@@ -23,7 +23,7 @@ use crate::{
     world::{World, desk_draft, hour, import_row, moment},
 };
 
-pub(super) fn worlds() -> [(String, World); 28] {
+pub(super) fn worlds() -> [(String, World); 29] {
     [
         ("keys", keys()),
         ("guests and titles", guests()),
@@ -53,6 +53,7 @@ pub(super) fn worlds() -> [(String, World); 28] {
         ("set, keep and clear", super::edits::world()),
         ("timelines and exceptions by staff", super::timelines::world()),
         ("letters of Unicode 18", super::new_letters::world()),
+        ("room prices", super::room_prices::world()),
     ]
     .map(|(name, world)| (name.to_owned(), world))
 }

@@ -21,6 +21,7 @@ mod meetings;
 mod new_letters;
 pub(crate) mod rates;
 mod record;
+mod room_prices;
 mod series;
 pub(crate) mod statements;
 mod timelines;
