@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use mesto_booking::model::{Booking, Group, Series};
-use mesto_booking::values::{BookingId, GroupId, SeriesId};
+use mesto_booking::model::{Booking, Group, MAX_SERIES_BOOKINGS, Series};
+use mesto_booking::values::{BookingId, GroupId, Instant, SeriesId};
 
 #[derive(Default)]
 pub(crate) struct GroupsAndSeries {
@@ -14,7 +14,11 @@ pub(crate) struct GroupsAndSeries {
 impl GroupsAndSeries {
     /// Each has as many bookings as it says, which follow it, made at its moment and no other; and
     /// no booking says that it belongs to one that is not there.
-    pub(crate) fn check(&self, bookings: &BTreeMap<BookingId, Booking>) -> Result<(), String> {
+    pub(crate) fn check(
+        &self,
+        bookings: &BTreeMap<BookingId, Booking>,
+        now: Instant,
+    ) -> Result<(), String> {
         let mut told: BTreeMap<String, Vec<&Booking>> = BTreeMap::new();
         for booking in bookings.values() {
             let name = match (booking.group, booking.series) {
@@ -30,7 +34,7 @@ impl GroupsAndSeries {
             (group.id.to_string(), number, group.size, group.created_at, Vec::new())
         });
         for series in self.series.values().filter(|series| series.intent.is_some()) {
-            check_intent(series, &told.remove(&series.id.to_string()).unwrap_or_default())?;
+            check_intent(series, &told.remove(&series.id.to_string()).unwrap_or_default(), now)?;
         }
         let series = self.series.values().filter(|series| series.intent.is_none()).map(|series| {
             let number = series.id.number();
@@ -65,12 +69,20 @@ impl GroupsAndSeries {
 
 /// A series lists exactly its bookings, has made no date twice, and is looked at again while it has
 /// undecided dates.
-fn check_intent(series: &Series, bookings: &[&Booking]) -> Result<(), String> {
+fn check_intent(series: &Series, bookings: &[&Booking], now: Instant) -> Result<(), String> {
     let name = series.id;
     let intent = series.intent.as_ref().ok_or("it has no intent")?;
-    if !BTreeSet::from_iter(series.bookings()).iter().eq(bookings.iter().map(|booking| &booking.id))
-    {
-        return Err(format!("{name} lists other bookings than name it"));
+
+    // Only a full series forgets dates, and only those that are over.
+    let listed: BTreeSet<BookingId> = series.bookings().collect();
+    let is_full = listed.len() >= MAX_SERIES_BOOKINGS - 1;
+    let is_forgotten = |booking: &Booking| {
+        is_full && !listed.contains(&booking.id) && booking.interval.ends() <= now
+    };
+    let due = bookings.iter().filter(|booking| !is_forgotten(booking));
+    if !listed.iter().eq(due.map(|booking| &booking.id)) {
+        let counts = (listed.len(), bookings.len());
+        return Err(format!("{name} lists other bookings than name it: {counts:?}"));
     }
 
     let on_rule = intent.dates.iter().filter(|date| date.part.is_some());

@@ -32,7 +32,7 @@ impl Stored {
         self.check_timetables()?;
         self.blocks.check(&active, stamp.now)?;
         self.guests.check(self, stamp.now)?;
-        self.groups_and_series.check(&self.bookings)?;
+        self.groups_and_series.check(&self.bookings, stamp.now)?;
         self.wait_details.check(self)?;
         self.ledger.check(&self.bookings)?;
         self.charges.check(&self.users)?;
