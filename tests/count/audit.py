@@ -8,7 +8,7 @@ from itertools import count
 from book import month_after
 from office import Office
 from programs import PROGRAMS, Program, Row, added_by_hledger, faults, rows_of
-from rules import Line, charges_in, due_by, still_owed
+from rules import Line, charges_in, due_by, fee_codes, still_owed
 
 # The account and the tax of the codes that do not take the defaults.
 OWN_ACCOUNTS = {"scanning": ("8300", "7% VAT"), "printing": ("8500", "19% VAT")}
@@ -70,6 +70,8 @@ class Audit:
         office.note(None, f"closes {month:%B}")
         self.closed.append(month)
         self.invoiced = due
+        if self.book.in_advance.on(month):
+            self.book.prepaid.update((month_after(month), code) for code in fee_codes(self.book, month_after(month)))
 
         invoices = self.read(month)
         self.compare(f"{month:%B}", invoices, lines)

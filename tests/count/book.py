@@ -157,6 +157,8 @@ class Book:
 
     prorate: bool
     in_advance: Timeline[bool] = field(default_factory=Timeline)
+    # The month and the code of each fee that a closed invoice has in advance.
+    prepaid: set[tuple[date, str]] = field(default_factory=set)
     rates_since: int | None = None
     people: dict[str, Person] = field(default_factory=dict)
     teams: list[Terms] = field(default_factory=list)

@@ -17,6 +17,7 @@ from book import (
     Price,
     Sale,
     Terms,
+    month_after,
     month_of,
 )
 from rules import Line, charge_now
@@ -100,7 +101,11 @@ class Office:
 
         # A code's first price does not replace the rate that a booking was confirmed with.
         is_correction = month is not None and month <= self.today
-        self.book.prices.append(Price(code, Fraction(amount), month or month_of(self.today), self.book.moment, is_correction))
+
+        # A fee that is invoiced stays as it is, unless the owner names its month.
+        current = month_of(self.today)
+        usual_month = month_after(current) if (current, code) in self.book.prepaid else current
+        self.book.prices.append(Price(code, Fraction(amount), month or usual_month, self.book.moment, is_correction))
         self.note(None, f"{code} costs {amount}" + (f" from {month:%B}" if month else ""))
 
     def add_terms(self, path: str, terms: Terms, more: dict[str, object]) -> None:

@@ -229,6 +229,19 @@ def fees(book: Book, month: date) -> Iterator[Line]:
             yield from monthly_extra(book, sale, month)
 
 
+def fee_codes(book: Book, month: date) -> Iterator[str]:
+    """The codes of the price list that some fee of a month has."""
+    yield from (team.name for team in book.teams if days_here(book, team, month))
+
+    for person in book.people.values():
+        yield from (plan.name for _, plan in plan_days(person, month))
+        yield from (desk.code for day in days_here(book, person, month) if (desk := person.desks.on(day)) and desk.code)
+
+    for sale in book.sales:
+        if sale.is_monthly and sale.code and any(monthly_extra(book, sale, month)):
+            yield sale.code
+
+
 def items(book: Book, month: date) -> Iterator[Line]:
     """Passes and single extras. An extra on a booking is owed on the booking's date, wherever that has moved, unless that is cancelled."""
     for each in book.passes:
