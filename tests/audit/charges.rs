@@ -11,6 +11,7 @@ use mesto_booking::model::{
     AllowanceKey, AllowanceSource, Cover, DayCharges, Desk, Pass, Quantities, Team, TeamInvitation,
     Unit, User,
 };
+use mesto_booking::rules::memberships::settlement::audit::charges_of_sums;
 use mesto_booking::values::{Month, TeamId, UserId, codec};
 
 /// The kinds of keys, as their first byte says.
@@ -20,6 +21,7 @@ const TEAM_INVITATION: u8 = 0xb5;
 const PASS: u8 = 0xb8;
 const CHARGED_DAY: u8 = 0xba;
 const TEAM_MONTH: u8 = 0xbb;
+const ANONYMOUS_SUMS: u8 = 0xdd;
 
 /// The kinds of timers, as their keys say.
 const NEXT_PLAN: u8 = 40;
@@ -41,6 +43,8 @@ pub(crate) struct Charges {
     passes: Vec<Pass>,
     /// Each with its member.
     days: Vec<(UserId, DayCharges)>,
+    /// The charges of the months whose bookings are all anonymous.
+    reduced: BTreeMap<(Month, AllowanceKey, Cover), u32>,
     team_sums: BTreeMap<(Month, AllowanceKey, Cover), u32>,
 }
 
@@ -57,11 +61,13 @@ impl Charges {
             PASS => self.passes.push(codec::decode(value)?),
             CHARGED_DAY => self.days.push((UserId::from_number(number(5)), codec::decode(value)?)),
             TEAM_MONTH => {
-                let month = Month::from_number(u32::from_be_bytes(
-                    key[1..5].try_into().unwrap_or_default(),
-                ));
                 for ((allowance, cover), quantity) in codec::decode::<Quantities>(value)? {
-                    self.team_sums.insert((month, allowance, cover), quantity);
+                    self.team_sums.insert((month_of(key), allowance, cover), quantity);
+                }
+            }
+            ANONYMOUS_SUMS => {
+                for ((allowance, cover), quantity) in charges_of_sums(value)? {
+                    *self.reduced.entry((month_of(key), allowance, cover)).or_default() += quantity;
                 }
             }
             _ => {}
@@ -111,7 +117,7 @@ impl Charges {
     }
 
     fn recount(&self) -> BTreeMap<(Month, AllowanceKey, Cover), u32> {
-        let mut sums = BTreeMap::new();
+        let mut sums = self.reduced.clone();
         // A day pays for all bookings of one person on one date.
         let mut paid = BTreeSet::new();
         for (user, day) in &self.days {
@@ -181,4 +187,9 @@ impl Charges {
 fn next_step<Id>(steps: &[Step<Id>], now: Instant) -> Option<u64> {
     let all = steps.iter().map(|step| step.day.at);
     all.filter(|due| *due > now).min().map(Instant::as_ms)
+}
+
+/// The month with which a key begins, after its kind.
+fn month_of(key: &[u8]) -> Month {
+    Month::from_number(u32::from_be_bytes(key[1..5].try_into().unwrap_or_default()))
 }

@@ -281,7 +281,7 @@ impl<'a> Draw<'a> {
         let choices: &[&str] = match name {
             "accent_color" => &["#b4367a"],
             "allowed_origins" => &["https://example.com"],
-            "amount" | "unit_amount" | "max_amount" | "agreed_amount" => {
+            "amount" | "unit_amount" | "max_amount" | "agreed_amount" | "day_amount" => {
                 &["0", "7.50", "12", "40", "310", "999999999"]
             }
             "currency" => &["EUR", "JPY"],
