@@ -432,3 +432,7 @@ pub const CHARGES_ABSENT_CUSTOMERS: Gate = Gate(13);
 pub const DROPS_EXTRAS_OF_LOST_BOOKINGS: Gate = Gate(13);
 /// Whether a display and another member's group add no amount and spend no allowance.
 pub const NEEDS_CONSENT_OF_PAYER: Gate = Gate(13);
+/// Whether a team's former codes are kept before its members are charged by new terms.
+pub const KEEPS_CODES_OF_TEAMS_FIRST: Gate = Gate(13);
+/// Whether time that a pass gets back covers older overage only in the month that gives it back.
+pub const KEEPS_SPARE_PASS_TIME: Gate = Gate(13);

@@ -91,6 +91,12 @@ impl Applier<'_> {
             return Ok(team);
         }
 
+        // What is booked keeps its price and its percentage, also where it is charged anew.
+        let keeps_codes_first = self.is_enabled(gate::KEEPS_CODES_OF_TEAMS_FIRST);
+        if keeps_codes_first {
+            self.keep_codes(team.id.number(), old.codes.as_ref(), team.codes.as_ref());
+        }
+
         let has_new_charges =
             self.keep_grant(&keys::FORMER_TEAM, team.id, &old.clone().into(), &team.clone().into());
         let of_dates = first_new_date.map(|date| Month::of(date).min(self.month()));
@@ -100,7 +106,9 @@ impl Applier<'_> {
         }
 
         self.follow_payments(&old, &team);
-        self.keep_codes(team.id.number(), old.codes.as_ref(), team.codes.as_ref());
+        if !keeps_codes_first {
+            self.keep_codes(team.id.number(), old.codes.as_ref(), team.codes.as_ref());
+        }
 
         // A change of zones can free desks for anybody, and not only for the team's members.
         self.retry_waits_later((team.zones == old.zones).then_some(team.id));

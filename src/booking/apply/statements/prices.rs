@@ -5,7 +5,7 @@ use crate::model::memberships::allowance;
 use crate::model::statements::rates::{PriceChange, PriceHistory, UnitPrice};
 use crate::model::{
     AccountEvent, ClosedMonths, Invalid, Invoicing, InvoicingChange, InvoicingHistory,
-    MAX_DUE_DAYS, MAX_PRICES, Outcome, Price, PriceList, Pricing, RecordKind, Refusal,
+    MAX_DUE_DAYS, MAX_PRICES, Outcome, Price, PriceList, PricePeriod, Pricing, RecordKind, Refusal,
 };
 use crate::rules::statements::pricing::key_of;
 use crate::store::keys;
@@ -72,6 +72,13 @@ impl Applier<'_> {
 
         self.store_price(price.from, key_of(&price.code), Some(price));
         self.record_price(key_of(&price.code), price.from, Some(price), is_correction);
+
+        // A room's price that turns out to be a month's rent is none for the hours that are booked.
+        let becomes_rent =
+            price.per == Some(PricePeriod::Month) && old.is_some_and(|old| old.per != price.per);
+        if is_correction && becomes_rent && self.is_enabled(gate::HAS_ONE_PRICE) {
+            self.resettle_priced_months(AffectedUsers::Everybody(Since), price.from);
+        }
         Ok(())
     }
 

@@ -48,7 +48,11 @@ pub(super) fn settle(
     own.add_charges(&old);
     let passes = passes::of_month(store, user, month, format);
     let mut allowances = budget(store, month, &terms, &passes, &own.charges).0;
+    let mut spare = BTreeMap::new();
     for available in &mut allowances {
+        if available.key.source.pass().is_some() && gate::KEEPS_SPARE_PASS_TIME.is_enabled(format) {
+            spare.insert(available.key, available.left.max(0));
+        }
         let included = before.get(&(available.key, Cover::Included));
         available.left += i64::from(included.copied().unwrap_or(0));
     }
@@ -61,6 +65,7 @@ pub(super) fn settle(
     let prices = PriceBook::new(store, month, pricing);
     let mut parts = parts_to_charge(&prices, user, &terms, bookings, occasion);
     let mut budget = Budget::new(month, allowances);
+    budget.spare = spare;
     let former_terms = stored.as_ref().map_or(&terms, |stored| &stored.terms);
     let former = FormerCharges::new((&old, former_terms), occasion.saved, &terms, &passes);
     charge(&mut budget, &mut parts, former, (&prices, &terms), occasion);
@@ -152,6 +157,7 @@ pub(super) fn parts_to_charge(
             booked_index: 0,
             may_take_from_team: false,
             may_take_undated_pass: true,
+            may_take_spare_pass: true,
             covers: Vec::new(),
             overage: None,
         });
@@ -197,6 +203,8 @@ pub(super) fn charge(
         // New terms in another month may have freed a pass, which their Undo must find again.
         part.may_take_undated_pass =
             cause != SettlementCause::NewTerms || former.has_new_terms(part, terms);
+        part.may_take_spare_pass =
+            has_grown || matches!(cause, SettlementCause::NewTerms | SettlementCause::Refund);
     }
 
     // A booking that has stayed in its place keeps its charges before one that moves or returns.
@@ -214,6 +222,7 @@ pub(super) fn charge(
             part.booked_index = stamp.index;
             part.may_take_from_team = true;
             part.may_take_undated_pass = true;
+            part.may_take_spare_pass = true;
         }
     }
 

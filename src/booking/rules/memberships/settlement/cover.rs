@@ -3,7 +3,7 @@
 //! A booking keeps what covers it, for as long as that allowance holds on its date. What is free
 //! goes to the oldest booking that needs it. So no booking takes anything from another one.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::model::memberships::charges::Available;
 use crate::model::{AllowanceKey, AllowanceSource, Charge, Cover, DeskKind, Unit};
@@ -42,6 +42,8 @@ pub(super) struct Part {
     pub(super) may_take_from_team: bool,
     /// Whether it may take more of a pass that has no first date.
     pub(super) may_take_undated_pass: bool,
+    /// Whether it may take time that a pass had left before this settlement.
+    pub(super) may_take_spare_pass: bool,
     /// The charges that are included.
     pub(super) covers: Vec<Charge>,
     pub(super) overage: Option<OverageTerms>,
@@ -85,12 +87,15 @@ pub(super) struct Budget {
     allowances: Vec<Available>,
     /// The days that are spent. Each pays for all bookings of one person on one date.
     spent_days: BTreeSet<(LocalDate, u16, AllowanceKey)>,
+    /// What each pass had left before this settlement. Another month may have given it back, and
+    /// its Undo must find it again.
+    pub(super) spare: BTreeMap<AllowanceKey, i64>,
 }
 
 impl Budget {
     /// `allowances` must have got back all charges of the month's bookings.
     pub(super) fn new(month: Month, allowances: Vec<Available>) -> Self {
-        Self { month, allowances, spent_days: BTreeSet::new() }
+        Self { month, allowances, spent_days: BTreeSet::new(), spare: BTreeMap::new() }
     }
 
     /// Notes a day that a booking outside this settlement has spent.
@@ -136,6 +141,11 @@ impl Budget {
     fn left(&self, key: AllowanceKey) -> i64 {
         let available = self.allowances.iter().find(|available| available.key == key);
         available.map_or(0, |available| available.left.max(0))
+    }
+
+    fn left_for(&self, part: &Part, key: AllowanceKey) -> i64 {
+        let withheld = self.spare.get(&key).filter(|_| !part.may_take_spare_pass);
+        (self.left(key) - withheld.copied().unwrap_or(0)).max(0)
     }
 
     fn spend(&mut self, key: AllowanceKey, quantity: i64) {
@@ -221,7 +231,7 @@ impl Budget {
         let order = if part.uncovered_minutes() > 0 { self.order_for(part) } else { Vec::new() };
         for key in order {
             let wanted = part.uncovered_minutes();
-            let left = self.left(key);
+            let left = self.left_for(part, key);
             if wanted == 0 || left == 0 {
                 continue;
             }

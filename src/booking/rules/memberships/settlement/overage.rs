@@ -31,7 +31,9 @@ pub(super) fn terms_for(
     let unpriced = OverageTerms { allowance, cover, code: None, weight: None, percent_off: 0 };
 
     // A booking keeps its price for as long as it stays at its desk, under the same allowance.
-    if let Some((code, weight)) = former_code(former, terms, allowance, part) {
+    if let Some((code, weight)) = former_code(former, terms, allowance, part)
+        && (weight.is_none() || pricer.has_own_price_still())
+    {
         let is_listed = weight.is_some() || prices.is_code_of_rate(&code);
         let percent_off = if is_listed { pricer.best_percent() } else { 0 };
         return Some(OverageTerms { code: Some(code), weight, percent_off, ..unpriced });
@@ -155,6 +157,11 @@ impl Pricer<'_> {
         };
         let allowance = self.hours_of_kind();
         OverageTerms { allowance, cover: Cover::Overage, code, weight: None, percent_off: 0 }
+    }
+
+    /// A correction can take a room's price for an hour away. An anonymous booking has no room.
+    fn has_own_price_still(&self) -> bool {
+        !self.part.has_one_price || self.part.desk.is_none() || self.own_code().is_some()
     }
 
     fn own_code(&self) -> Option<Code> {
