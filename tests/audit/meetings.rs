@@ -26,6 +26,7 @@ const VISITOR_OF_HOST: u8 = 0xca;
 const DEVICE: u8 = 0xcb;
 const DEVICE_BY_SECRET: u8 = 0xcc;
 pub(super) const OUTSIDER: u8 = 0xcd;
+pub(super) const OLDER_INVITATION: u8 = 0xa7;
 
 /// The kinds of timers, as their keys say.
 pub(crate) const INDEX_STAFF: u8 = 49;
@@ -43,6 +44,8 @@ pub(crate) struct Meetings {
     devices: Vec<Device>,
     staff: Vec<UserId>,
     is_staff_indexed: bool,
+    /// The invitations that the list of their address has no room for.
+    older_invitations: BTreeSet<(BookingId, u16)>,
     /// The rows of the other indexes, each a key followed by its value.
     rows: BTreeSet<Vec<u8>>,
 }
@@ -60,6 +63,9 @@ impl Meetings {
                 for listed in codec::decode::<Vec<(BookingId, u16)>>(value)? {
                     self.rows.insert([key, &codec::encode(&listed)].concat());
                 }
+            }
+            OLDER_INVITATION => {
+                self.older_invitations.extend([codec::decode::<(BookingId, u16)>(value)?])
             }
             ANNOUNCED_REQUESTS => {}
             _ => self.rows.extend([[key, value].concat()]),
@@ -94,7 +100,9 @@ impl Meetings {
         for (booking, attendee) in &self.attendees {
             if let Some(user) = attendee.user {
                 add(BOOKING_OF_ATTENDEE, &[&bytes(user.number()), &bytes(booking.number())]);
-            } else if let Some(address) = &attendee.person.email {
+            } else if let Some(address) = &attendee.person.email
+                && !self.older_invitations.contains(&(*booking, attendee.number))
+            {
                 add(
                     OUTSIDER,
                     &[address.as_str().as_bytes(), &codec::encode(&(*booking, attendee.number))],

@@ -12,11 +12,13 @@ use std::sync::Arc;
 
 use futures_util::FutureExt;
 use jiff::Timestamp;
+use jiff::tz::TimeZone;
 use mesto_booking::values::format::NEWEST;
 use mesto_booking::values::{DAY_MS, HOUR_MS, MINUTE_MS};
 use mesto_booking::{Instant, MemoryStore, Order, Stamp, StoreMut};
 use mesto_service::shared::{Limits, Replica};
 use mesto_testing::generator::{Answer, Generator, Request, Server};
+use serde_json::json;
 
 use self::any_state::stored::Stored;
 use super::coverage::{Coverage, RecordingReplica};
@@ -224,7 +226,6 @@ async fn years_of_the_longest_texts_and_the_most_changes_stop_no_node() {
     let mut rng = Rng::new(seed, "time");
     let mut node = Node::new(&Coverage::default());
 
-    let mut largest_value = 0;
     for _month in 0..36 {
         generator.open_office(&mut node).await;
         for _day in 0..30 {
@@ -236,8 +237,32 @@ async fn years_of_the_longest_texts_and_the_most_changes_stop_no_node() {
             node.pass(DAY_MS).await;
         }
 
-        let store = audit(&node.0).await.expect("the audits pass");
-        largest_value = store.iter().map(|(_, value)| value.len()).fold(largest_value, usize::max);
+        audit(&node.0).await.expect("the audits pass");
     }
-    assert!(largest_value > 7 * 1024, "the largest value has only {largest_value} bytes");
+
+    // Few seeds draw a value that is stored in parts.
+    add_large_space(&node).await;
+    node.pass(31 * DAY_MS).await;
+    let store = audit(&node.0).await.expect("the audits pass");
+    let largest_value = store.iter().map(|(_, value)| value.len()).max();
+    assert!(largest_value > Some(7 * 1024), "the largest value has only {largest_value:?} bytes");
+}
+
+/// Adds a space with a hundred closed days, each with the longest reason.
+async fn add_large_space(node: &Node) {
+    let year = TimeZone::UTC.to_datetime(node.now()).year() + 1;
+    let closure = json!({
+        "date": format!("{year}-01-01"),
+        "until": format!("{year}-04-10"),
+        "reason": "\u{20000}".repeat(40),
+    });
+    let space = json!({
+        "slug": "closed",
+        "name": "Closed",
+        "time_zone": "Europe/Berlin",
+        "opening_hours": {"mon": [["09:00", "17:00"]]},
+        "closures": [closure],
+        "halls": [],
+    });
+    node.0.succeeds(other("POST", "/api/v1/admin/spaces").token(OPERATOR).json(&space)).await;
 }

@@ -79,7 +79,9 @@ impl Generator {
 
     async fn enter_prices(&mut self, server: &mut impl Server) {
         for (code, amount) in PRICES {
-            self.set_up(server, "PUT", &format!("/prices/{code}"), json!({"amount": amount})).await;
+            // A drawn cap may be below this amount.
+            let price = json!({"amount": amount, "day_amount": null});
+            self.set_up(server, "PUT", &format!("/prices/{code}"), price).await;
             self.memory.codes.push(code.to_owned());
         }
 
