@@ -65,7 +65,7 @@ impl Meetings {
                 }
             }
             OLDER_INVITATION => {
-                self.older_invitations.extend([codec::decode::<(BookingId, u16)>(value)?])
+                self.older_invitations.extend([codec::decode::<(BookingId, u16)>(value)?]);
             }
             ANNOUNCED_REQUESTS => {}
             _ => self.rows.extend([[key, value].concat()]),

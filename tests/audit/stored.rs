@@ -221,7 +221,7 @@ impl Stored {
             }
             wait_details::TEXT..=wait_details::OF_ADDRESS => self.wait_details.take(key, value)?,
             meetings::PENDING..=meetings::OUTSIDER | meetings::OLDER_INVITATION => {
-                self.meetings.take(key, value)?
+                self.meetings.take(key, value)?;
             }
             _ => self.charges.take(key, value)?,
         }
