@@ -294,7 +294,7 @@ impl Applier<'_> {
     }
 }
 
-/// Who is charged for a booking, and for what. A no-show may be charged, so only a cancellation
+/// The charged parts of a booking, with their user. A no-show may be charged, so only a cancellation
 /// leaves nothing.
 fn charged_as(booking: &Booking) -> Vec<(UserId, CountedBooking)> {
     if booking.cancelled_at.is_some() {

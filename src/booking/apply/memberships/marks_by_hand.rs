@@ -65,7 +65,7 @@ impl Applier<'_> {
     }
 }
 
-/// What those formats compare of a booking. It lacks the desk, so another room keeps the old price.
+/// The fields that those formats compare. They lack the desk, so another room keeps the old price.
 fn place(booking: &Booking) -> impl PartialEq + use<> {
     let weight = (booking.charge_percent, booking.is_at_own_desk);
     (booking.kind(), booking.paid_for(), booking.local, booking.is_active(), weight)

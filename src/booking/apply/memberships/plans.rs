@@ -83,7 +83,7 @@ impl Applier<'_> {
         Ok(Outcome::MembershipPlan(plan))
     }
 
-    /// What was booked before an Undo keeps the percentages that the Undo takes back.
+    /// Stores the percentages that an Undo takes back, so that earlier bookings keep them.
     pub(super) fn keep_undone_percents(
         &mut self,
         owner: u64,

@@ -60,7 +60,7 @@ pub struct Wait {
     pub knows_of_most_time: AddedFlag<11>,
     /// The most that its booking may cost. `None` if there were no amounts when it was made.
     pub max_amount: Added<12, Amount>,
-    /// What its booking would have taken from passes when it was made, if anything. A booking that
+    /// The pass time that its booking would have used when it was made, if any. A booking that
     /// takes more is only offered.
     pub pass_use: Added<13, PassUse>,
 }

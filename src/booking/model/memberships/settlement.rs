@@ -37,7 +37,7 @@ pub(crate) struct SettledMonth {
     pub(crate) summary: Added<13, MonthSummary>,
 }
 
-/// What a new booking must know of the rest of its member's month.
+/// The sums of a member's month, from which a new booking is charged.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct MonthSummary {
     /// The sum of the month's records. It has no amounts, because a correction changes those.

@@ -132,7 +132,7 @@ impl Applier<'_> {
         Ok(Outcome::Waiting(wait))
     }
 
-    /// What a user's new booking of a desk, or the move of one to it, would take from their passes.
+    /// The pass time that a user would spend by booking a desk, or by moving a booking to it.
     fn pass_use_at(
         &self,
         user: UserId,
