@@ -4,16 +4,19 @@
 //! `MESTO_PRICES_YEARS` how many there are.
 
 mod checks;
+mod others;
 mod steps;
 mod taking_back;
 mod year;
 
 use jiff::ToSpan;
+use mesto_booking::values::format::NEWEST;
 
+use self::steps::Step;
 use self::year::{FIRST_DAY, Year};
 
 async fn check_year(seed: u64) {
-    let mut year = Year::begin(seed).await;
+    let mut year = Year::begin(seed, NEWEST).await;
     for day in FIRST_DAY.series(1.day()).skip(1).take(365) {
         year.go_to(day).await;
         for _ in 0..year.rng.between(1, 2) {
@@ -31,5 +34,39 @@ async fn the_laws_of_prices_hold_for_a_year() {
     let years = super::setting("MESTO_PRICES_YEARS").unwrap_or(1);
     for seed in first..first + years {
         check_year(seed).await;
+    }
+}
+
+/// Whether a law is broken within a year of format 12 that has only bookings, prices and one step.
+async fn is_broken_in_format_12(law: &str, step: Step) -> bool {
+    let mut year = Year::begin(1, 12).await;
+    for day in FIRST_DAY.series(1.day()).skip(1).take(365) {
+        year.go_to(day).await;
+        for step in [Step::Book, Step::Book, Step::Book, Step::ChangePrice, step] {
+            year.take(step).await;
+        }
+        if year.broken.as_ref().is_some_and(|broken| broken.borrow().contains(law)) {
+            return true;
+        }
+    }
+    false
+}
+
+/// Format 12 still decides as it did, so it has the faults that the laws are about.
+#[tokio::test]
+async fn the_laws_of_prices_find_the_faults_of_format_12() {
+    for (law, step) in [
+        ("a change adds at most what was shown", Step::ChangeRoom),
+        ("a change adds at most what was shown", Step::RequestChange),
+        ("a cancellation raises no total", Step::Cancel),
+        ("an Undo restores every amount", Step::CancelAndRestore),
+        ("an Undo restores every amount", Step::PauseAndUndo),
+        ("nobody pays behind a shut door", Step::PauseAndUndo),
+        ("another member spends nothing", Step::GiveSeat),
+        ("a cancellation takes its extras along", Step::CancelWithExtra),
+        ("each person pays a day", Step::HostTwoGuests),
+        ("each person pays a day", Step::SellTwoDesks),
+    ] {
+        assert!(is_broken_in_format_12(law, step).await, "{step:?} never broke: {law}");
     }
 }

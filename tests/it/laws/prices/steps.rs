@@ -10,7 +10,7 @@ use crate::api::memberships::id;
 use crate::api::statements::price_list::hundredths;
 
 /// What every year must have done.
-pub(super) const NAMES: [&str; 15] = [
+pub(super) const NAMES: [&str; 20] = [
     "book for free",
     "book for money",
     "cancel",
@@ -26,24 +26,74 @@ pub(super) const NAMES: [&str; 15] = [
     "declined change",
     "restored booking",
     "undone pause",
+    "other room",
+    "seat",
+    "extra",
+    "two guests",
+    "customer",
 ];
+
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Step {
+    Book,
+    Cancel,
+    Move,
+    ChangePrice,
+    GivePass,
+    ChangePlan,
+    ChangeTeam,
+    RequestChange,
+    CancelAndRestore,
+    PauseAndUndo,
+    ChangeRoom,
+    GiveSeat,
+    CancelWithExtra,
+    HostTwoGuests,
+    SellTwoDesks,
+}
 
 impl Year {
     pub(super) async fn step(&mut self) {
-        let member = *self.rng.pick(&MEMBERS);
-        match self.rng.below(25) {
-            0..9 => self.book(member).await,
-            9 | 10 => self.cancel(member).await,
-            11 | 12 => self.move_booking(member).await,
-            13 => self.change_price().await,
-            14 => self.give_pass(member).await,
-            15 | 16 => self.change_plan(member).await,
-            17..20 => self.change_team(member).await,
-            20..23 => self.request_change(member).await,
-            23 => self.cancel_and_restore(member).await,
-            _ => self.pause_and_undo(member).await,
-        }
+        let step = match self.rng.below(30) {
+            0..9 => Step::Book,
+            9 | 10 => Step::Cancel,
+            11 | 12 => Step::Move,
+            13 => Step::ChangePrice,
+            14 => Step::GivePass,
+            15 | 16 => Step::ChangePlan,
+            17..20 => Step::ChangeTeam,
+            20..23 => Step::RequestChange,
+            23 => Step::CancelAndRestore,
+            24 => Step::PauseAndUndo,
+            25 => Step::ChangeRoom,
+            26 => Step::GiveSeat,
+            27 => Step::CancelWithExtra,
+            28 => Step::HostTwoGuests,
+            _ => Step::SellTwoDesks,
+        };
+        self.take(step).await;
         self.check_unused_allowances().await;
+    }
+
+    pub(super) async fn take(&mut self, step: Step) {
+        let member = *self.rng.pick(&MEMBERS);
+        match step {
+            Step::Book => self.book(member).await,
+            Step::Cancel => self.cancel(member).await,
+            Step::Move => self.move_booking(member).await,
+            Step::ChangePrice => self.change_price().await,
+            Step::GivePass => self.give_pass(member).await,
+            Step::ChangePlan => self.change_plan(member).await,
+            Step::ChangeTeam => self.change_team(member).await,
+            Step::RequestChange => self.request_change(member).await,
+            Step::CancelAndRestore => self.cancel_and_restore(member).await,
+            Step::PauseAndUndo => self.pause_and_undo(member).await,
+            Step::ChangeRoom => self.change_room(member).await,
+            Step::GiveSeat => self.give_seat(member).await,
+            Step::CancelWithExtra => self.cancel_with_extra(member).await,
+            Step::HostTwoGuests => self.host_two_guests(member).await,
+            Step::SellTwoDesks => self.sell_two_desks().await,
+        }
     }
 
     pub(super) fn note(&mut self, name: &'static str, detail: impl std::fmt::Debug) {
@@ -62,7 +112,7 @@ impl Year {
         (!ids.is_empty()).then(|| self.rng.pick(&ids).clone())
     }
 
-    async fn month_total(&self, date: Date) -> i64 {
+    pub(super) async fn month_total(&self, date: Date) -> i64 {
         self.club.totals(&month_text(date)).await.values().sum()
     }
 
@@ -142,6 +192,9 @@ impl Year {
         self.note("new price", (code, &amount));
 
         self.club.price(code, &amount).await;
+        if code == "DESK" {
+            self.desk_cents = hundredths(&amount);
+        }
         self.check_none_rises(|_| true).await;
     }
 

@@ -13,12 +13,12 @@ use crate::api::statements::price_list::hundredths;
 
 impl Year {
     /// What each booking costs now, in cents.
-    async fn cents(&mut self) -> BTreeMap<String, i64> {
+    pub(super) async fn cents(&mut self) -> BTreeMap<String, i64> {
         self.read_amounts().await;
         self.bookings.iter().map(|(id, booked)| (id.clone(), booked.cents)).collect()
     }
 
-    async fn act(&self, name: &str, booking: &str, action: &str) {
+    pub(super) async fn act(&self, name: &str, booking: &str, action: &str) {
         succeeded(
             self.club.call(name, post(&format!("/api/v1/bookings/{booking}/{action}"))).await,
         );
@@ -61,6 +61,25 @@ impl Year {
         self.bookings.get_mut(&booking).expect("it is known").date = date;
 
         // Time that goes back to a team may cover more than the check shows.
+        let added = self.cents().await.values().sum::<i64>() - before.values().sum::<i64>();
+        self.require(added <= shown, "a change adds at most what was shown", (added, shown));
+    }
+
+    /// Law 2 for a booking that changes only its room.
+    pub(super) async fn change_room(&mut self, member: &'static str) {
+        let Some(booking) = self.coming_booking(member) else { return };
+        let old = self.club.booking(member, &booking).await;
+        let desk = if old["desk"] == self.club.room { &self.boardroom } else { &self.club.room };
+        let time = json!({"starts_at": old["starts_at"], "ends_at": old["ends_at"]});
+        let question = json!({"booking": booking, "desk": desk, "intervals": [time]});
+        let change = json!({"desk": desk});
+
+        let before = self.cents().await;
+        let Some((shown, _)) = self.request(member, &booking, &question, &change).await else {
+            return;
+        };
+        self.note("other room", (member, &question));
+
         let added = self.cents().await.values().sum::<i64>() - before.values().sum::<i64>();
         self.require(added <= shown, "a change adds at most what was shown", (added, shown));
     }

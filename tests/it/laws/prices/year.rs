@@ -1,12 +1,14 @@
 //! A year at a club with prices, and the test's own record of who had which terms on each day.
 
+use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::{ToSpan, civil::Date, civil::date};
 
+use mesto_booking::values::format::NEWEST;
 use serde_json::{Value, json};
 
-use crate::api::club::{Club, succeeded};
+use crate::api::club::{Club, email, succeeded};
 use crate::api::fixture::{OPERATOR, get, post};
 use crate::api::statements::price_list::{hundredths, room_hours};
 use crate::rng::Rng;
@@ -39,6 +41,9 @@ pub(super) struct Booked {
 pub(super) struct Year {
     pub(super) club: Club,
     pub(super) boardroom: String,
+    pub(super) spare_desk: String,
+    /// The present price of a desk's day.
+    pub(super) desk_cents: i64,
     pub(super) rng: Rng,
     pub(super) today: Date,
     /// Oldest first.
@@ -49,6 +54,8 @@ pub(super) struct Year {
     pub(super) done: BTreeSet<&'static str>,
     /// The seed, and each step so far.
     pub(super) log: Vec<String>,
+    /// The laws that an earlier format has broken. In the newest one, a broken law ends the test.
+    pub(super) broken: Option<RefCell<BTreeSet<String>>>,
 }
 
 pub(super) fn instant(date: Date, hour: u64) -> String {
@@ -61,10 +68,16 @@ pub(super) fn month_text(date: Date) -> String {
 }
 
 impl Year {
-    pub(super) async fn begin(seed: u64) -> Self {
-        let club = Club::with_price_list(&[&MEMBERS[..], &["boss", "chair"]].concat()).await;
+    pub(super) async fn begin(seed: u64, format: u32) -> Self {
+        let people = [&MEMBERS[..], &["boss", "chair", "loner"]].concat();
+        let club = Club::in_format(format, &people).await;
+        club.app.front_desk(&email("desk"), "berlin").await;
+        club.enter_price_list().await;
+        club.rules(json!({"guests_per_member": 2})).await;
         let boardroom = club.add_boardroom().await;
+        let spare_desk = club.add_desks(1).await.remove(0);
 
+        club.price("LUNCH", "12").await;
         club.price("DESK", "25").await;
         let rates = json!([
             {"kinds": ["room"], "unit": "hours", "code": "ROOM"},
@@ -90,12 +103,15 @@ impl Year {
         Self {
             club,
             boardroom,
+            spare_desk,
+            desk_cents: 2_500,
             rng,
             today: FIRST_DAY,
             terms,
             bookings: BTreeMap::new(),
             done: BTreeSet::new(),
             log: vec![format!("MESTO_PRICES_SEED={seed}")],
+            broken: (format < NEWEST).then(RefCell::default),
         }
     }
 
@@ -140,6 +156,11 @@ impl Year {
     /// Fails with the last steps, unless a law holds.
     #[track_caller]
     pub(super) fn require(&self, holds: bool, law: &str, detail: impl std::fmt::Debug) {
+        if let Some(broken) = &self.broken {
+            broken.borrow_mut().extend((!holds).then(|| law.to_owned()));
+            return;
+        }
+
         let recent = &self.log[self.log.len().saturating_sub(40)..];
         assert!(holds, "{law}: {detail:#?}\n{}\n{}", self.log[0], recent.join("\n"));
     }
