@@ -15,11 +15,8 @@ use crate::commands;
 use crate::counted::Counted;
 use crate::world::{World, hour, local_of, moment};
 
-/// A place costs 30 an hour and at most 180 a day, and the member's team has 20 % off.
-pub(crate) fn discounted() -> (World, UserId, DeskId) {
-    let mut world = World::new();
-    let (_, _, desk) = world.make_one_desk();
-    let anna = world.register("anna");
+/// From now on a place costs 30 an hour, and at most 180 a day.
+pub(crate) fn set_capped_rate(world: &mut World) {
     let from = Month::of(local_of(moment(1, 0)).date);
     let kinds = DeskKinds::default();
 
@@ -38,13 +35,18 @@ pub(crate) fn discounted() -> (World, UserId, DeskId) {
     let rates = vec![Rate { kinds, unit: Unit::Hours, code: price.code.clone() }];
     world.must(Actor::Operator, StatementCommand::SetPrice { price }.into());
     world.must(Actor::Operator, StatementCommand::SetRates { since: Since, from, rates }.into());
+}
 
-    let codes = CodesChange { percents_off: Added(Some(vec![(kinds, 20)])), ..Default::default() };
+/// Puts a user into a new team with some included hours, and a percentage off the rest.
+pub(crate) fn join_team(world: &mut World, user: UserId, hours: u32, percent_off: u8) {
+    let kinds = DeskKinds::default();
+    let codes =
+        CodesChange { percents_off: Added(Some(vec![(kinds, percent_off)])), ..Default::default() };
     let change = TeamChange {
         name: "Acme".parse().ok(),
         allowances: Some(vec![Allowance {
             unit: Unit::Hours,
-            amount: Some(0),
+            amount: Some(hours),
             kinds,
             overage: true,
         }]),
@@ -61,7 +63,7 @@ pub(crate) fn discounted() -> (World, UserId, DeskId) {
 
     let membership = MembershipChange { team: Change::Set(team.id), ..MembershipChange::default() };
     let joining = Command::ChangeUser {
-        user: anna,
+        user,
         role: None,
         disabled: None,
         plan: AddedChange(Change::Keep),
@@ -69,6 +71,15 @@ pub(crate) fn discounted() -> (World, UserId, DeskId) {
         expected_version: None,
     };
     world.must(Actor::Operator, joining);
+}
+
+/// A place has the capped rate, and the member's team 20 % off.
+pub(crate) fn discounted() -> (World, UserId, DeskId) {
+    let mut world = World::new();
+    let (_, _, desk) = world.make_one_desk();
+    let anna = world.register("anna");
+    set_capped_rate(&mut world);
+    join_team(&mut world, anna, 0, 20);
     (world, anna, desk)
 }
 

@@ -280,3 +280,20 @@ async fn the_waitlist_passes_over_a_member_who_must_verify_first() {
     let own = app.succeeds(get("/api/v1/bookings").token(&carl)).await;
     assert_eq!(own["items"], json!([]));
 }
+
+#[tokio::test]
+async fn a_member_cannot_tell_an_unverified_address_from_an_unknown_one_by_a_seat() {
+    let app = Fixture::with_space().await;
+    let desks = app.desks().await;
+    let anna = app.member("anna@example.com").await;
+    verify(&app, &anna).await;
+    app.member(CARL).await;
+    require_verification(&app).await;
+
+    for address in [CARL, "nobody@example.com"] {
+        let seats = [json!({"desk": desks[0], "email": address})];
+        let group = json!({"seats": seats, "starts_at": at("15:00")});
+        let refused = app.send(post("/api/v1/bookings/group").token(&anna).json(&group)).await;
+        assert_eq!(refused.body["conflicts"][0]["code"], "not_found", "{refused:?}");
+    }
+}

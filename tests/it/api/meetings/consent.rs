@@ -64,6 +64,16 @@ async fn of_others_only_staff_and_her_manager_spend_a_members_hours() {
     }
 }
 
+#[tokio::test]
+async fn a_teammate_may_give_a_seat_that_only_their_team_pays_for() {
+    let club = Club::with_price_list(&["ada", "mate"]).await;
+    for name in ["ada", "mate"] {
+        club.set(name, json!({"team": "Acme"})).await;
+    }
+
+    succeeded(seat(&club, "mate", "ada").await);
+}
+
 /// Karin asks for the room for two hours. Returns the club and her link's token.
 async fn public_request() -> (Club, String) {
     let club = Club::with_price_list(&[]).await;

@@ -4,6 +4,7 @@ mod advance;
 mod agreed;
 mod amounts;
 mod billing;
+mod booked_prices;
 mod closed_invoices;
 mod closing;
 mod credits;

@@ -228,3 +228,18 @@ async fn a_cluster_from_before_amounts_keeps_its_warning() {
     says(&page, "1 h in Mar 2026 would be over the allowance");
     assert_eq!(anna.submit(&page.form(BOOK)).await.status, 303);
 }
+
+#[tokio::test]
+async fn the_sheet_says_what_depends_on_a_waiting_change() {
+    let club = priced_club().await;
+    let morning = club.book("boris", &club.desk, "03-03", (9, 12)).await;
+    club.rules(json!({"approval": true})).await;
+    club.try_move("boris", &morning, "03-04", (9, 12)).await;
+    club.rules(json!({"approval": false})).await;
+
+    let afternoon = format!("/spaces/berlin/book?{}", on_tuesday(&club.desk, 13, 17));
+    let sheet = browser(&club, "boris").await.open(&afternoon).await;
+
+    says(&sheet, "Up to €25.00 more, once staff have decided on the change that waits.");
+    says(&sheet, "for up to €25.00");
+}

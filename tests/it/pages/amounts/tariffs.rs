@@ -5,10 +5,10 @@
 
 use serde_json::json;
 
-use super::{priced_club, room_sheet, says};
+use super::{does_not_say, priced_club, room_sheet, says};
 use crate::api::club::{Club, hours, local, succeeded, with_overage};
 use crate::api::statements::cells;
-use crate::pages::calendar::browser;
+use crate::pages::{admin::admin, calendar::browser, statements::page_of};
 
 async fn club_with_tariffs() -> Club {
     let club = priced_club().await;
@@ -27,7 +27,7 @@ async fn the_sheet_names_the_cap_and_the_percentage() {
     let mut boris = browser(&club, "boris").await;
 
     let short = boris.open(&room_sheet(&club, 9, 12)).await;
-    says(&short, "€24.00 an hour, at most €144.00 a day");
+    says(&short, "€24.00 an hour, at most €144.00 a day for one booking");
     says(&short, "3 h × €24.00 (20% off)");
 
     let long = boris.open(&room_sheet(&club, 9, 17)).await;
@@ -76,4 +76,28 @@ async fn files_count_capped_days_as_days_also_in_a_correction() {
     corrected.retain(|row| row.starts_with("boris"));
     corrected.sort();
     assert_eq!(corrected, ["boris BIG -1 144.00", "boris BIG 2 24.00"]);
+}
+
+#[tokio::test]
+async fn a_statement_counts_discounted_time_without_an_empty_allowance() {
+    let club = club_with_tariffs().await;
+    club.book("boris", &club.room, "03-03", (9, 12)).await;
+    admin(&club.app).await;
+
+    let page = browser(&club, "root").await.open(&page_of(&club, "boris").await).await;
+
+    does_not_say(&page, "0 h / 0 h");
+    says(&page, "3 h (20% off)");
+}
+
+#[tokio::test]
+async fn a_room_is_not_sold_as_an_extra() {
+    let club = club_with_tariffs().await;
+    club.price("LUNCH", "12").await;
+    admin(&club.app).await;
+
+    let page = browser(&club, "root").await.open("/admin/extras?user=boris@example.com").await;
+
+    says(&page, "LUNCH");
+    does_not_say(&page, "BIG");
 }

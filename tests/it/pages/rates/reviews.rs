@@ -264,3 +264,30 @@ async fn set_a_price_also_works_beside_a_teams_percentage() {
     assert_eq!(owner.save(&form.fill("allowances/0/price", "15")).await.status, 303);
     assert!(!owner.open("/admin/statement").await.words().contains("Not in the total."));
 }
+
+#[tokio::test]
+async fn a_dry_run_lists_the_prices_that_would_change() {
+    let club = in_euros().await;
+    set_rate(&club, "room", "20").await;
+
+    let dearer = json!({"amount": "30", "day_amount": "180"});
+    let review = succeeded(club.try_price("ROOM-HOUR?dry_run=true", dearer).await);
+
+    let expected = json!([{
+        "plan": null, "team": null, "kind": "room", "place": null, "from": "2026-03",
+        "before": {"unit": "hours", "amount": "20.00", "day_amount": null},
+        "after": {"unit": "hours", "amount": "30.00", "day_amount": "180.00"},
+    }]);
+    assert_eq!(review["prices"], expected);
+}
+
+#[tokio::test]
+async fn a_planned_rate_is_a_sentence_of_its_own() {
+    let club = in_euros().await;
+    let mut owner = set_rate(&club, "room", "20").await;
+
+    succeeded(club.try_price("ROOM-HOUR", json!({"amount": "30", "from": "2026-05"})).await);
+
+    let words = owner.open(PLANS).await.words();
+    assert_says(&words, "Rooms cost €20 an hour. Planned: €30.00 from May 2026.");
+}

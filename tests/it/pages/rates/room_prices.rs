@@ -56,9 +56,9 @@ async fn a_cap_and_a_percentage_read_as_sentences() {
     save_plan(&club, &[("allowances/1/percent_off", "20")]).await;
 
     let words = words_of(&club, PLANS).await;
-    assert_says(&words, "Rooms cost €30 an hour, at most €180 a day.");
-    assert_says(&words, "20 % off each room");
-    assert_says(&words_of(&club, &page_of_plan(&club, "anna").await).await, "20 % off each room.");
+    assert_says(&words, "Rooms cost €30 an hour, at most €180 a day for one booking.");
+    assert_says(&words, "20% off each room");
+    assert_says(&words_of(&club, &page_of_plan(&club, "anna").await).await, "20% off each room.");
 }
 
 #[tokio::test]
@@ -126,7 +126,10 @@ async fn a_rooms_cap_outlasts_edits_that_do_not_name_it() {
     let room = page_of_room(&club);
     let form = (room.as_str(), &*format!("{room}/price"));
     save(&club, form, &[("price", "30"), ("day_amount", "180")]).await;
-    assert_says(&words_of(&club, PLANS).await, "R costs €30 an hour, at most €180 a day.");
+    assert_says(
+        &words_of(&club, PLANS).await,
+        "R costs €30 an hour, at most €180 a day for one booking.",
+    );
 
     save(&club, ("/admin/prices", "/admin/prices"), &[("listed", "yes"), ("amount", "32")]).await;
     save(&club, form, &[("price", "34")]).await;
@@ -227,8 +230,8 @@ async fn a_team_has_a_percentage_without_a_rate() {
     let details = format!("{team}?tab=details");
     save(&club, (&details, &team), &[("allowances/1/percent_off", "25")]).await;
 
-    assert_says(&words_of(&club, &team).await, "25 % off each room");
-    assert_says(&words_of(&club, PLANS).await, "Acme: 25 % off each room.");
+    assert_says(&words_of(&club, &team).await, "25% off each room");
+    assert_says(&words_of(&club, PLANS).await, "Acme: 25% off each room.");
     let booking = club.book("anna", &club.room, "03-10", (9, 11)).await;
     assert_eq!(amount_of(&club, &booking).await, "30.00");
 }
