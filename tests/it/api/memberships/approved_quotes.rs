@@ -8,13 +8,13 @@ use crate::api::fixture::post;
 
 impl PricedClub {
     /// Anna books the room from 9 to 11 on the 10th. After that, bookings need approval.
-    async fn book_before_approvals(&self) -> String {
+    pub(super) async fn book_before_approvals(&self) -> String {
         let booking = self.club.book("anna", &self.club.room, "03-10", (9, 11)).await;
         self.club.rules(json!({"approval": true})).await;
         booking
     }
 
-    async fn quote(&self, booking: &str, to: &Value) -> Value {
+    pub(super) async fn quote(&self, booking: &str, to: &Value) -> Value {
         let time = json!({"starts_at": to["starts_at"], "ends_at": to["ends_at"]});
         let question = json!({"booking": booking, "desk": to["desk"], "intervals": [time]});
         let check = post("/api/v1/bookings/check").json(&question);
@@ -81,77 +81,4 @@ async fn a_later_booking_does_not_take_the_hours_that_a_waiting_change_was_quote
         priced.act("desk", &booking, "approve").await;
         assert_eq!(priced.amount(&booking).await, "0.00");
     }
-}
-
-/// A desk costs 25 a day. Anna has the morning of the 10th, and has asked to move it to `date`.
-async fn with_waiting_desk(date: &str) -> (PricedClub, String) {
-    let priced = PricedClub::new().await;
-    let club = &priced.club;
-    club.price("DESK", "25").await;
-    let rates = json!([{"kinds": ["desk"], "unit": "days", "code": "DESK"}]);
-    club.change("invoicing", json!({"rates": rates})).await;
-
-    let morning = club.book("anna", &club.desk, "03-10", (9, 12)).await;
-    club.rules(json!({"approval": true})).await;
-    let moved = succeeded(club.try_move("anna", &morning, date, (9, 12)).await);
-    assert_eq!(moved["approval"], "pending");
-    club.rules(json!({"approval": false})).await;
-    (priced, morning)
-}
-
-#[tokio::test]
-async fn a_day_that_only_a_waiting_change_pays_for_is_quoted_again() {
-    for (moved_to, afternoon, decision) in [
-        ("03-11", "03-10", "approve"),
-        ("04-02", "03-10", "approve"),
-        ("04-02", "04-02", "decline"),
-    ] {
-        let (priced, morning) = with_waiting_desk(moved_to).await;
-        let club = &priced.club;
-        let mut wanted = place(&club.desk, afternoon, (13, 17));
-
-        let time = json!({"starts_at": wanted["starts_at"], "ends_at": wanted["ends_at"]});
-        let question = json!({"desk": club.desk, "intervals": [time]});
-        let check = club.call("anna", post("/api/v1/bookings/check").json(&question)).await;
-        assert_eq!(succeeded(check)["amount"], "25.00", "{moved_to} {decision}");
-
-        wanted["max_amount"] = "24.99".into();
-        let refused = club.call("anna", post("/api/v1/bookings").json(&wanted)).await;
-        refused.is_problem(409, "amount_exceeded");
-        wanted["max_amount"] = "25.00".into();
-        succeeded(club.call("anna", post("/api/v1/bookings").json(&wanted)).await);
-
-        priced.act("desk", &morning, decision).await;
-        let april: i64 = club.totals("2026-04").await.values().sum();
-        assert_eq!(priced.total().await + april, 5_000, "{moved_to} {decision}");
-    }
-}
-
-#[tokio::test]
-async fn a_waiting_change_leaves_the_quote_of_another_day_as_it_is() {
-    let (priced, _) = with_waiting_desk("03-11").await;
-    let mut wanted = place(&priced.club.desk, "03-12", (13, 17));
-    wanted["max_amount"] = "25.00".into();
-
-    succeeded(priced.club.call("anna", post("/api/v1/bookings").json(&wanted)).await);
-}
-
-#[tokio::test]
-async fn hours_that_a_waiting_change_needs_on_its_new_date_are_quoted() {
-    // Lite includes nothing, and Flex 4 hours from the 16th on.
-    let priced = PricedClub::new().await;
-    let club = &priced.club;
-    club.set("anna", json!({"plan": "Lite", "plan_from": "2026-03-01"})).await;
-    club.set("anna", json!({"plan": "Flex", "plan_from": "2026-03-16"})).await;
-    let booking = priced.book_before_approvals().await;
-    let to = place(&club.room, "03-20", (9, 11));
-    assert_eq!(priced.quote(&booking, &to).await, "-40.00");
-    succeeded(priced.change(&booking, &to).await);
-
-    let mut later = place(&club.room, "03-23", (9, 13));
-    later["max_amount"] = "0.00".into();
-    let refused = club.call("anna", post("/api/v1/bookings").json(&later)).await;
-
-    refused.is_problem(409, "amount_exceeded");
-    assert_eq!(refused.body["amount"], "40.00");
 }

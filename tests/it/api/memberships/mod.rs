@@ -13,6 +13,7 @@ mod statement;
 mod teams;
 mod terms;
 mod usage;
+mod waiting_changes;
 
 use super::club;
 use serde_json::{Value, json};

@@ -61,20 +61,28 @@ impl Club {
         succeeded(self.admin_post("teams", &company).await);
     }
 
-    /// Adds a room that counts twice, and has its own price of 50 an hour.
-    pub(crate) async fn add_boardroom(&self) -> String {
-        let room = json!({"label": "Board", "x": 700, "y": 700, "kind": "room"});
+    /// Adds a room with its own price for an hour. Its code is its label in capitals.
+    pub(crate) async fn add_room(&self, label: &str, amount: &str) -> String {
+        let room = json!({"label": label, "x": 700, "y": 700, "kind": "room"});
         let space = self
             .edit_space(|space| {
                 space["halls"][0]["desks"].as_array_mut().expect("desks").push(room);
             })
             .await;
         let mut desks = space["halls"][0]["desks"].as_array().expect("desks").iter();
-        let room = id(desks.find(|desk| desk["label"] == "Board").expect("it was added"));
+        let room = id(desks.find(|desk| desk["label"] == label).expect("it was added"));
 
-        self.set_desk(room, json!({"charge_percent": 200, "code": "BOARD"})).await;
-        self.price("BOARD", "50").await;
+        let code = label.to_uppercase();
+        self.set_desk(room, json!({"code": code})).await;
+        self.price(&code, amount).await;
         room.to_owned()
+    }
+
+    /// Adds a room that counts twice, and has its own price of 50 an hour.
+    pub(crate) async fn add_boardroom(&self) -> String {
+        let room = self.add_room("Board", "50").await;
+        self.set_desk(&room, json!({"charge_percent": 200})).await;
+        room
     }
 
     /// The total of each invoice in cents, by the recipient's name. `month` is such as `2026-03`.

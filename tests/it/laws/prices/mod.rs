@@ -15,6 +15,8 @@ use mesto_booking::values::format::NEWEST;
 use self::steps::Step;
 use self::year::{FIRST_DAY, Year};
 
+const MAX_DAYS_TO_FIND_A_FAULT: usize = 60;
+
 async fn check_year(seed: u64) {
     let mut year = Year::begin(seed, NEWEST).await;
     for day in FIRST_DAY.series(1.day()).skip(1).take(365) {
@@ -37,15 +39,16 @@ async fn the_laws_of_prices_hold_for_a_year() {
     }
 }
 
-/// Whether a law is broken within a year of format 12 that has only bookings, prices and one step.
+/// Whether one member breaks a law in format 12, with only bookings, new prices and one other step.
 async fn is_broken_in_format_12(law: &str, step: Step) -> bool {
     let mut year = Year::begin(1, 12).await;
-    for day in FIRST_DAY.series(1.day()).skip(1).take(365) {
+    for day in FIRST_DAY.series(1.day()).skip(1).take(MAX_DAYS_TO_FIND_A_FAULT) {
         year.go_to(day).await;
-        for step in [Step::Book, Step::Book, Step::Book, Step::ChangePrice, step] {
-            year.take(step).await;
+        for step in [Step::Book, Step::Book, Step::ChangePrice, step] {
+            year.take(step, "anna").await;
         }
         if year.broken.as_ref().is_some_and(|broken| broken.borrow().contains(law)) {
+            eprintln!("FOUND {law} {step:?} {day}");
             return true;
         }
     }
@@ -55,6 +58,7 @@ async fn is_broken_in_format_12(law: &str, step: Step) -> bool {
 /// Format 12 still decides as it did, so it has the faults that the laws are about.
 #[tokio::test]
 async fn the_laws_of_prices_find_the_faults_of_format_12() {
+    let mut missed = Vec::new();
     for (law, step) in [
         ("a change adds at most what was shown", Step::ChangeRoom),
         ("a change adds at most what was shown", Step::RequestChange),
@@ -67,6 +71,9 @@ async fn the_laws_of_prices_find_the_faults_of_format_12() {
         ("each person pays a day", Step::HostTwoGuests),
         ("each person pays a day", Step::SellTwoDesks),
     ] {
-        assert!(is_broken_in_format_12(law, step).await, "{step:?} never broke: {law}");
+        if !is_broken_in_format_12(law, step).await {
+            missed.push((law, step));
+        }
     }
+    assert!(missed.is_empty(), "never broken: {missed:?}");
 }

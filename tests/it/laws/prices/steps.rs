@@ -71,12 +71,12 @@ impl Year {
             28 => Step::HostTwoGuests,
             _ => Step::SellTwoDesks,
         };
-        self.take(step).await;
+        let member = *self.rng.pick(&MEMBERS);
+        self.take(step, member).await;
         self.check_unused_allowances().await;
     }
 
-    pub(super) async fn take(&mut self, step: Step) {
-        let member = *self.rng.pick(&MEMBERS);
+    pub(super) async fn take(&mut self, step: Step, member: &'static str) {
         match step {
             Step::Book => self.book(member).await,
             Step::Cancel => self.cancel(member).await,

@@ -69,7 +69,7 @@ impl Year {
     pub(super) async fn change_room(&mut self, member: &'static str) {
         let Some(booking) = self.coming_booking(member) else { return };
         let old = self.club.booking(member, &booking).await;
-        let desk = if old["desk"] == self.club.room { &self.boardroom } else { &self.club.room };
+        let desk = if old["desk"] == self.club.room { &self.small_room } else { &self.club.room };
         let time = json!({"starts_at": old["starts_at"], "ends_at": old["ends_at"]});
         let question = json!({"booking": booking, "desk": desk, "intervals": [time]});
         let change = json!({"desk": desk});

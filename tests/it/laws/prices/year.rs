@@ -41,6 +41,8 @@ pub(super) struct Booked {
 pub(super) struct Year {
     pub(super) club: Club,
     pub(super) boardroom: String,
+    /// It costs 9 an hour, and its hours count as those of the club's room do.
+    pub(super) small_room: String,
     pub(super) spare_desk: String,
     /// The present price of a desk's day.
     pub(super) desk_cents: i64,
@@ -76,6 +78,7 @@ impl Year {
         club.rules(json!({"guests_per_member": 2})).await;
         let boardroom = club.add_boardroom().await;
         let spare_desk = club.add_desks(1).await.remove(0);
+        let small_room = club.add_room("Small", "9").await;
 
         club.price("LUNCH", "12").await;
         club.price("DESK", "25").await;
@@ -91,11 +94,9 @@ impl Year {
             club.set(manager, json!({"team": team, "manages_team": true})).await;
         }
 
-        let mut rng = Rng::new(seed, "prices");
         let mut terms = BTreeMap::new();
-        for member in MEMBERS {
+        for (member, (plan, ..)) in MEMBERS.into_iter().zip(PLANS.into_iter().cycle()) {
             let from = FIRST_DAY.first_of_month();
-            let (plan, ..) = *rng.pick(&PLANS);
             club.set(member, json!({"plan": plan, "plan_from": from.to_string()})).await;
             terms.insert(member, vec![Terms { from, plan, team: None }]);
         }
@@ -103,9 +104,10 @@ impl Year {
         Self {
             club,
             boardroom,
+            small_room,
             spare_desk,
             desk_cents: 2_500,
-            rng,
+            rng: Rng::new(seed, "prices"),
             today: FIRST_DAY,
             terms,
             bookings: BTreeMap::new(),
