@@ -5,9 +5,8 @@
 use serde_json::json;
 
 use super::customer_links::{club, new_token, pass_check_in_window, press};
-use super::path;
-use crate::api::club::{Club, email, succeeded};
-use crate::api::fixture::post;
+use crate::api::club::{Club, email, local, succeeded};
+use crate::api::memberships::id;
 
 /// Karin has the room from 9:00 to 12:00, and has not checked in. Returns her link's token.
 async fn miss_check_in(club: &Club) -> String {
@@ -44,13 +43,15 @@ async fn a_late_check_in_across_the_end_of_a_month_keeps_each_days_cap() {
     succeeded(club.try_price("ROOM", json!({"amount": "30", "day_amount": "180"})).await);
     let karin = json!({"without_host": true, "guest": {"name": "Karin", "email": email("karin")}});
     let booking = club.meeting("desk", ("03-31", 9, 26), karin).await;
+    let token = new_token(&club, "karin").await;
     club.go_to("03-31", 9).await;
     club.app.clock.advance_ms(15 * 60_000);
     club.fire_all_timers().await;
     club.go_to("03-31", 14).await;
 
-    succeeded(club.call("desk", post(&path(&booking, "/check-in"))).await);
+    press(&club, &token, "/requests/check-in").await;
 
     let totals = [club.totals("2026-03").await["Karin"], club.totals("2026-04").await["Karin"]];
     assert_eq!(totals, [18_000, 6_000]);
+    assert_eq!(club.booking("desk", id(&booking)).await["starts_at"], local("03-31", 14));
 }

@@ -49,7 +49,7 @@ impl Twins {
         self.check_closed_files(query).await;
     }
 
-    /// Law 5: a payer is ahead only by the fees that the last invoice has for the next month.
+    /// Law 1: a payer is ahead only by the fees that the last invoice has for the next month.
     fn check_totals(&mut self, in_advance: &[Row], afterwards: &[Row]) {
         for (sign, file) in [(1, in_advance), (-1, afterwards)] {
             for (payer, cents) in totals(file) {
@@ -65,7 +65,7 @@ impl Twins {
         self.require(self.paid_ahead == ahead, law, (&self.paid_ahead, &ahead));
     }
 
-    /// Law 6: each invoice has a number of its own, and the numbers have no gaps.
+    /// Law 2: each invoice has a number of its own, and the numbers have no gaps.
     fn check_numbers(&mut self, file: &[Row]) {
         let mut payers = BTreeMap::new();
         for row in file {
@@ -82,7 +82,7 @@ impl Twins {
         );
     }
 
-    /// Law 6: a closed invoice never changes.
+    /// Law 2: a closed invoice never changes.
     async fn check_closed_files(&mut self, newest: String) {
         for (query, then) in &self.closed_files {
             let now = self.in_advance.file(query).await;

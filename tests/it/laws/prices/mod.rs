@@ -4,7 +4,7 @@
 //! `MESTO_PRICES_YEARS` how many there are.
 
 mod checks;
-mod others;
+mod evenings;
 mod steps;
 mod taking_back;
 mod year;
@@ -40,15 +40,14 @@ async fn the_laws_of_prices_hold_for_a_year() {
 }
 
 /// Whether one member breaks a law in format 12, with only bookings, new prices and one other step.
-async fn is_broken_in_format_12(law: &str, step: Step) -> bool {
+async fn is_broken_in_format_12(law: &str, step: Step, member: &'static str) -> bool {
     let mut year = Year::begin(1, 12).await;
     for day in FIRST_DAY.series(1.day()).skip(1).take(MAX_DAYS_TO_FIND_A_FAULT) {
         year.go_to(day).await;
         for step in [Step::Book, Step::Book, Step::ChangePrice, step] {
-            year.take(step, "anna").await;
+            year.take(step, member).await;
         }
         if year.broken.as_ref().is_some_and(|broken| broken.borrow().contains(law)) {
-            eprintln!("FOUND {law} {step:?} {day}");
             return true;
         }
     }
@@ -62,7 +61,7 @@ async fn the_laws_of_prices_find_the_faults_of_format_12() {
     for (law, step) in [
         ("a change adds at most what was shown", Step::ChangeRoom),
         ("a change adds at most what was shown", Step::RequestChange),
-        ("a cancellation raises no total", Step::Cancel),
+        ("a cancellation raises no total", Step::CancelFirstOfDay),
         ("an Undo restores every amount", Step::CancelAndRestore),
         ("an Undo restores every amount", Step::PauseAndUndo),
         ("nobody pays behind a shut door", Step::PauseAndUndo),
@@ -71,7 +70,9 @@ async fn the_laws_of_prices_find_the_faults_of_format_12() {
         ("each person pays a day", Step::HostTwoGuests),
         ("each person pays a day", Step::SellTwoDesks),
     ] {
-        if !is_broken_in_format_12(law, step).await {
+        // A restored booking lost its charges only if its member had no allowances.
+        let member = if matches!(step, Step::CancelAndRestore) { "loner" } else { "anna" };
+        if !is_broken_in_format_12(law, step, member).await {
             missed.push((law, step));
         }
     }

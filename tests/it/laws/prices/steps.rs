@@ -10,7 +10,7 @@ use crate::api::memberships::id;
 use crate::api::statements::price_list::hundredths;
 
 /// What every year must have done.
-pub(super) const NAMES: [&str; 20] = [
+pub(super) const NAMES: [&str; 21] = [
     "book for free",
     "book for money",
     "cancel",
@@ -31,6 +31,7 @@ pub(super) const NAMES: [&str; 20] = [
     "extra",
     "two guests",
     "customer",
+    "first of a day",
 ];
 
 #[derive(Clone, Copy, Debug)]
@@ -50,11 +51,12 @@ pub(super) enum Step {
     CancelWithExtra,
     HostTwoGuests,
     SellTwoDesks,
+    CancelFirstOfDay,
 }
 
 impl Year {
     pub(super) async fn step(&mut self) {
-        let step = match self.rng.below(30) {
+        let step = match self.rng.below(31) {
             0..9 => Step::Book,
             9 | 10 => Step::Cancel,
             11 | 12 => Step::Move,
@@ -69,7 +71,8 @@ impl Year {
             26 => Step::GiveSeat,
             27 => Step::CancelWithExtra,
             28 => Step::HostTwoGuests,
-            _ => Step::SellTwoDesks,
+            29 => Step::SellTwoDesks,
+            _ => Step::CancelFirstOfDay,
         };
         let member = *self.rng.pick(&MEMBERS);
         self.take(step, member).await;
@@ -93,6 +96,7 @@ impl Year {
             Step::CancelWithExtra => self.cancel_with_extra(member).await,
             Step::HostTwoGuests => self.host_two_guests(member).await,
             Step::SellTwoDesks => self.sell_two_desks().await,
+            Step::CancelFirstOfDay => self.cancel_first_of_day(member).await,
         }
     }
 

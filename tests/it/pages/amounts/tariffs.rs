@@ -8,7 +8,7 @@ use serde_json::json;
 use super::{does_not_say, priced_club, room_sheet, says};
 use crate::api::club::{Club, hours, local, succeeded, with_overage};
 use crate::api::statements::cells;
-use crate::pages::{admin::admin, calendar::browser, statements::page_of};
+use crate::pages::{admin::admin, calendar::browser};
 
 async fn club_with_tariffs() -> Club {
     let club = priced_club().await;
@@ -84,7 +84,8 @@ async fn a_statement_counts_discounted_time_without_an_empty_allowance() {
     club.book("boris", &club.room, "03-03", (9, 12)).await;
     admin(&club.app).await;
 
-    let page = browser(&club, "root").await.open(&page_of(&club, "boris").await).await;
+    let path = format!("/admin/statement/{}", club.id_of("boris").await.as_str().expect("an id"));
+    let page = browser(&club, "root").await.open(&path).await;
 
     does_not_say(&page, "0 h / 0 h");
     says(&page, "3 h (20% off)");

@@ -1,4 +1,4 @@
-//! The steps of a year in which somebody books for others, or adds an extra.
+//! The steps of a year that make bookings of their own: for others, with an extra, or two on a day.
 //!
 //! They use the evening, which is free in all other steps, and cancel what they have booked.
 
@@ -59,6 +59,25 @@ impl Year {
 
         let added = self.month_total(date).await - before;
         self.require(added == 0, "a cancellation takes its extras along", added);
+    }
+
+    /// Law 2: the desk's price rises between two bookings of a day, and the first is cancelled.
+    pub(super) async fn cancel_first_of_day(&mut self, member: &'static str) {
+        let date = self.day_within(20);
+        self.note("first of a day", (member, date));
+
+        let [first, second] =
+            [21, 22].map(|hour| in_the_evening(&self.club.desk, date, hour, json!({})));
+        let first = self.book_as(member, &first).await;
+        self.club.price("DESK", "99").await;
+        self.desk_cents = 9_900;
+        let second = self.book_as(member, &second).await;
+
+        let before = self.month_total(date).await;
+        self.club.cancel(member, &first).await;
+        let added = self.month_total(date).await - before;
+        self.require(added <= 0, "a cancellation raises no total", added);
+        self.club.cancel(member, &second).await;
     }
 
     /// Law 8: two guests come one after the other.
