@@ -2,7 +2,7 @@
 //!
 //! Their [fallback](crate::query::Fallback) keeps the waitlist from doing so.
 
-use super::promotion::PromotionCache;
+use super::search::PromotionCache;
 use crate::apply::Applier;
 use crate::model::{Desk, EventKind, Wait, WaitNews};
 use crate::query::fallback::{fallback_of, fulfils};

@@ -11,6 +11,8 @@ mod details;
 mod fallback;
 mod most_of_time;
 pub(in crate::apply) mod promotion;
+mod search;
+mod seat;
 mod timers;
 
 use crate::apply::Applier;
@@ -34,7 +36,7 @@ use crate::values::{
     Added, BookingId, Interval, LocalStart, SpaceId, UserId, WaitId, ZoneId, gate,
 };
 use details::{DueInvitations, keep_desks_for};
-use promotion::{DeskSearchResult, PromotionCache, Seeker};
+use search::{DeskSearchResult, PromotionCache, Seeker};
 use timers::{ends, expires};
 
 /// How a new entry wants its desk, and what its booking is to have.

@@ -2,7 +2,7 @@
 //!
 //! The waitlist gives only whole times, so they would otherwise wait beside a free desk.
 
-use super::promotion::PromotionCache;
+use super::search::PromotionCache;
 use crate::apply::Applier;
 use crate::model::{Desk, EventKind, Wait, WaitNews};
 use crate::rules::bookings::judge::Rule;

@@ -21,29 +21,20 @@
 //! timer that is due at once. No command is decided while a timer is due, so nobody can jump the
 //! queue.
 
-use super::details::DueInvitations;
-use super::timers::{check_in_after_hold, expires, gives_begun_time};
+use super::search::PromotionCache;
+use super::seat::Offer;
+use super::timers::gives_begun_time;
 use crate::apply::Applier;
-use crate::apply::bookings::Draft;
-use crate::model::{
-    Actor, Booking, Desk, EventKind, Held, Hold, MAX_WAITS_PER_SPACE, NewInfo, Refusal, Rules,
-    User, Wait, ZonePlacements,
-};
+use crate::model::{Actor, Desk, MAX_WAITS_PER_SPACE, Wait};
 use crate::query::fallback::fallback_to_move;
-use crate::rules::authorization::Authority;
-use crate::rules::bookings::admission::Admission;
-use crate::rules::bookings::judge::{Admitted, Rule, ZoneContext, is_too_late_to_cancel};
-use crate::rules::bookings::origin::Origin;
+use crate::rules::bookings::judge::ZoneContext;
 use crate::rules::memberships::terms::default_plan;
+use crate::store::keys;
 use crate::store::keys::pending_work::PendingWork;
 use crate::store::keys::timer::{Timer, TimerKind};
-use crate::store::lookups::is_stranger;
 use crate::store::read_cache::ReadCache;
-use crate::store::{View, keys};
-use crate::values::ids::index_of;
 use crate::values::{
-    Added, Amount, DeskId, HallId, Interval, Limit, MINUTE_MS, MembershipPlanId, SpaceId, TeamId,
-    UserId, WaitId, ZoneId, gate,
+    DeskId, Interval, Limit, MINUTE_MS, MembershipPlanId, SpaceId, TeamId, UserId, WaitId, gate,
 };
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -54,8 +45,6 @@ const MAX_CHECKS_PER_ENTRY: usize = 512;
 /// How many keys one check may read. A check that reads more, because its user has many bookings,
 /// counts as several.
 const KEYS_PER_CHECK: usize = 16;
-/// How many bytes of a description count as one check, when a booking gets it.
-const TEXT_PER_CHECK_BYTES: usize = 512;
 /// How many freed desks are offered together.
 const FREED_PER_RECORD: Limit = Limit::removed(64);
 /// The number of ledger events after which a log entry leaves long work to later ones.
@@ -122,56 +111,6 @@ impl Promotion {
     }
 }
 
-/// Spaces, zones and desks that were read. Promotion changes none of them, so each is read once.
-#[derive(Default)]
-pub(in crate::apply) struct PromotionCache {
-    /// A room may have rules of its own, so it shares no context.
-    contexts: BTreeMap<(SpaceId, Option<ZoneId>, Option<DeskId>), Rc<ZoneContext>>,
-    halls: BTreeMap<HallId, Rc<[Desk]>>,
-}
-
-impl PromotionCache {
-    /// The space and zone rules of a desk.
-    pub(in crate::apply) fn context(&mut self, view: View<'_>, desk: &Desk) -> Rc<ZoneContext> {
-        let has_own =
-            desk.room().is_some() && gate::PROMOTES_BY_RULES_OF_ROOMS.is_enabled(view.format);
-        let context = self.contexts.entry((desk.space, desk.zone, has_own.then_some(desk.id)));
-        Rc::clone(context.or_insert_with(|| Rc::new(ZoneContext::of_desk(view.store, desk))))
-    }
-
-    pub(in crate::apply) fn limits(&mut self, view: View<'_>, desk: &Desk) -> Rules {
-        self.context(view, desk).limits()
-    }
-}
-
-/// The user for whom desks are judged.
-pub(in crate::apply) struct Seeker {
-    pub(in crate::apply) user: UserId,
-    pub(in crate::apply) origin: Origin,
-    /// Their booking that would move to the desk.
-    pub(in crate::apply) moving: Option<Booking>,
-}
-
-impl Seeker {
-    pub(in crate::apply) fn admission<'a>(&self, view: View<'a>) -> Admission<'a> {
-        Admission::new(view, self.origin, self.user).with_moving(self.moving.clone())
-    }
-}
-
-/// The result of a search through all matching desks.
-pub(in crate::apply) struct DeskSearchResult {
-    /// A desk that could be booked.
-    pub(in crate::apply) free: Option<DeskId>,
-    /// Whether some desk could be booked if it were not taken.
-    pub(in crate::apply) may_wait: bool,
-    /// Whether only the user's own bookings prevented booking some desk.
-    pub(in crate::apply) passed_over: bool,
-    /// The reason why no desk is available.
-    pub(in crate::apply) refusal: Option<Refusal>,
-    /// How many desks were looked at.
-    checks: usize,
-}
-
 /// A freed desk that is being offered to a waitlist.
 struct FreedDesk {
     desk: Desk,
@@ -180,142 +119,7 @@ struct FreedDesk {
     context: Rc<ZoneContext>,
 }
 
-/// The result of offering a desk to an entry.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Offer {
-    /// The entry has got the desk, as a booking or a hold.
-    Done,
-    /// Only the user's own bookings prevent it.
-    PassedOver,
-    Unavailable,
-}
-
 impl Applier<'_> {
-    fn desks_of_hall(
-        &self,
-        layout: &mut PromotionCache,
-        space: SpaceId,
-        hall: HallId,
-    ) -> Rc<[Desk]> {
-        let read = |id| keys::DESK.get(self.store, id).expect("the index of desks names them");
-        let all = || keys::DESK_OF_SPACE.all_of(self.store, (space, hall));
-        let desks = layout.halls.entry(hall);
-        Rc::clone(desks.or_insert_with(|| all().into_iter().map(read).collect()))
-    }
-
-    /// The desks that match an entry.
-    fn desks_for(&self, layout: &mut PromotionCache, wait: &Wait) -> Vec<Desk> {
-        let wanted = &wait.wanted;
-        let is_wanted = |desk: &&Desk| wanted.takes(desk);
-        match wanted.desk {
-            Some(desk) => {
-                let desk = keys::DESK.get(self.store, desk);
-                desk.iter().filter(is_wanted).cloned().collect()
-            }
-            None => {
-                let desks = self.desks_of_hall(layout, wait.space, wanted.hall);
-                desks.iter().filter(is_wanted).cloned().collect()
-            }
-        }
-    }
-
-    /// Looks for a desk that a user could book now.
-    pub(in crate::apply) fn search(
-        &self,
-        seeker: &Seeker,
-        placements: &ZonePlacements,
-        desks: &[Desk],
-        layout: &mut PromotionCache,
-    ) -> DeskSearchResult {
-        self.search_cached(&ReadCache::default(), seeker, placements, desks, layout)
-    }
-
-    /// As [`Self::search`], with a read cache. Rules about the user and the interval are judged
-    /// once per zone, and their keys are read once.
-    fn search_cached(
-        &self,
-        reads: &ReadCache,
-        seeker: &Seeker,
-        placements: &ZonePlacements,
-        desks: &[Desk],
-        layout: &mut PromotionCache,
-    ) -> DeskSearchResult {
-        let store = reads.reader(self.store);
-        let admission = seeker.admission(View { store: &store, ..self.view() });
-        let mut search = DeskSearchResult {
-            free: None,
-            may_wait: false,
-            passed_over: false,
-            refusal: None,
-            checks: 0,
-        };
-
-        // Look for a free desk. Desks of one zone, kind and owner share the verdict of the rules
-        // that must hold even for waiting, unless a room has limits of its own.
-        let mut verdicts: BTreeMap<_, Option<Refusal>> = BTreeMap::new();
-        let mut refused_for_user = Vec::new();
-        for desk in desks {
-            let context = layout.context(self.view(), desk);
-            let case = admission.case_at(desk, &context, placements.of(desk.zone));
-            let has_limits = desk.room().is_some_and(|room| room.limits.is_some());
-            let own_limits = has_limits.then_some(desk.id);
-            let broken = verdicts
-                .entry((desk.zone, own_limits, desk.kind(), desk.owner() == Some(seeker.user)))
-                .or_insert_with(|| case.broken(Rule::OF_WAITING));
-            if let Some(refusal) = broken {
-                search.refusal.get_or_insert_with(|| refusal.clone());
-                if refusal.is_about_the_user() {
-                    refused_for_user.push(desk);
-                }
-                continue;
-            }
-
-            search.may_wait = true;
-            search.checks += 1;
-            if case.broken(Rule::WAITED_FOR).is_none() {
-                search.free = Some(desk.id);
-                return search;
-            }
-        }
-
-        // There is none. Find out whether one would be free, were it not for the user's own
-        // bookings.
-        for desk in refused_for_user {
-            // If the user's bookings prevent every zone, no desk was checked, and a later retry
-            // costs nothing extra.
-            if !search.may_wait {
-                search.passed_over = true;
-                break;
-            }
-
-            let context = layout.context(self.view(), desk);
-            search.checks += 1;
-            let case = admission.case_at(desk, &context, placements.of(desk.zone));
-            if case.broken(Rule::WAITED_FOR).is_none() {
-                search.passed_over = true;
-                break;
-            }
-        }
-        search
-    }
-
-    pub(in crate::apply) fn origin_of_wait(&self, by_staff: bool) -> Origin {
-        if self.is_enabled(gate::WAITS_FOR_THE_REST) {
-            Origin::Promotion { by_staff }
-        } else {
-            Origin::Waitlist { by_staff }
-        }
-    }
-
-    pub(in crate::apply) fn seeker_of(
-        &self,
-        wait: &Wait,
-        by_staff: bool,
-        moving: Option<Booking>,
-    ) -> Seeker {
-        Seeker { user: wait.user, origin: self.origin_of_wait(by_staff), moving }
-    }
-
     /// Offers the desks that this log entry has freed to the waitlists.
     pub(in crate::apply) fn promote_waitlist(&mut self) {
         if !self.promotion.has_offers() && !self.promotion.has_news() {
@@ -644,164 +448,5 @@ impl Applier<'_> {
         {
             keys::WAIT_OF_USER.put(self.store, (wait.user, wait.id), &passed_over);
         }
-    }
-
-    /// Gives a desk to an entry, if all rules allow it. `reads` must be current, which it no longer
-    /// is once a desk was given.
-    fn seat(
-        &mut self,
-        wait: &Wait,
-        desk: &Desk,
-        context: &ZoneContext,
-        reads: &ReadCache,
-    ) -> Offer {
-        let user = keys::USER.get(self.store, wait.user);
-        let is_withheld = |user: &User| {
-            self.is_enabled(gate::WITHHOLDS_FROM_UNPROVEN) && is_stranger(self.store, user)
-        };
-        let Some(user) = user.filter(|user| user.is_active() && !is_withheld(user)) else {
-            return Offer::Unavailable;
-        };
-
-        let store = reads.reader(self.store);
-        if self.party_of(&store, wait).check(desk).is_err() {
-            return Offer::Unavailable;
-        }
-
-        let mut placement = *wait.placements.of(desk.zone);
-        let has_begun = placement.interval.starts() <= self.now();
-        if has_begun && self.is_enabled(gate::WAITS_FOR_THE_REST) {
-            if !gives_begun_time(&context.limits(), wait) {
-                return Offer::Unavailable;
-            }
-            placement = placement.rest(self.now());
-        }
-
-        let by_staff = wait.by_staff.is_some() || Authority::of(&user).manages(desk.space);
-        let seeker =
-            self.seeker_of(wait, by_staff, fallback_to_move(self.view(), wait, desk.kind()));
-        let admission = seeker.admission(View { store: &store, ..self.view() });
-        let case = admission.case_at(desk, context, &placement);
-        let admitted = match case.admit() {
-            Ok(admitted) => admitted,
-            Err(refusal)
-                if refusal.is_about_the_user() && case.broken(Rule::WAITED_FOR).is_none() =>
-            {
-                return Offer::PassedOver;
-            }
-            Err(_) => return Offer::Unavailable,
-        };
-
-        // If a price has risen, a new booking has the one that its user has agreed to. An entry
-        // from before the first price has agreed to none.
-        let asks_consent = self.is_enabled(gate::NEEDS_CONSENT_OF_PAYER);
-        let agreed = self.agreed_amount(wait).or(asks_consent.then_some(Amount::ZERO));
-        let is_dearer = |index| agreed.is_some_and(|agreed| case.costs_more_than(agreed, index));
-        let price_index = is_dearer(None).then(|| index_of(wait.id.number()));
-        if price_index.is_some() && (seeker.moving.is_some() || is_dearer(price_index)) {
-            return Offer::PassedOver;
-        }
-
-        // A pass that was not shown needs the user's confirmation, which neither a move nor a
-        // request asks for.
-        let moving = seeker.moving.as_ref().map(|fallback| fallback.id);
-        let pass_use = self.pass_use_at(wait.user, desk, &placement, moving);
-        let must_ask = pass_use.is_some_and(|used| used.exceeds(wait.pass_use.unwrap_or_default()));
-        if must_ask && (moving.is_some() || admitted.needs_approval) {
-            return Offer::PassedOver;
-        }
-
-        let Some(fallback) = &seeker.moving else {
-            self.book_for_wait(wait, admitted, &context.limits(), price_index, must_ask);
-            return Offer::Done;
-        };
-
-        // A certain booking does not become a request, and its attendees must fit.
-        if admitted.needs_approval || admission.check_people(desk.id, &placement).is_err() {
-            return Offer::PassedOver;
-        }
-        // An amount was agreed for its present place.
-        if fallback.agreed_amount.is_some() {
-            return Offer::PassedOver;
-        }
-        // This desk may have an earlier cancellation deadline than the fallback's.
-        let notice_minutes = context.limits().cancel_notice_minutes;
-        if placement.interval != fallback.interval
-            && is_too_late_to_cancel(notice_minutes, placement.interval.starts(), self.now())
-        {
-            return Offer::PassedOver;
-        }
-        if self.move_admitted(fallback, &admitted).is_err() {
-            return Offer::Unavailable;
-        }
-        self.settle_marked();
-        self.forget_wait(wait);
-        let promoted = EventKind::Promoted { wait: wait.id, booking: fallback.id, user: wait.user };
-        self.record(desk.space, promoted);
-        Offer::Done
-    }
-
-    /// Makes the booking of an entry, or its hold.
-    fn book_for_wait(
-        &mut self,
-        wait: &Wait,
-        mut admitted: Admitted,
-        limits: &Rules,
-        earlier_price_index: Option<u64>,
-        must_ask: bool,
-    ) {
-        // A request can be withdrawn at any time, and a hold would expire even after its approval.
-        let has_begun = admitted.placement.interval.starts() <= self.now();
-        let is_hold = (wait.hold || has_begun || must_ask) && !admitted.needs_approval;
-        let until = self.hold_until(admitted.occupied);
-        if is_hold && self.is_enabled(gate::WAITS_FOR_THE_REST) {
-            admitted.check_in =
-                check_in_after_hold(limits, admitted.check_in, admitted.occupied, until);
-        }
-
-        let draft = Draft {
-            hold: is_hold.then_some(Hold { wait: wait.id, until }),
-            info: self.texts_of(wait),
-            earlier_price_index,
-            ..Draft::with_shared_answers(keys::WAIT_ANSWERS.get(self.store, wait.id))
-        };
-        let booking = self.create(&admitted, draft);
-        self.settle_marked();
-
-        if is_hold {
-            self.hold_for(wait.clone(), Held { booking: booking.id, until });
-        } else {
-            let invitations = DueInvitations::of(self.store, wait);
-            self.forget_wait(wait);
-            let promoted =
-                EventKind::Promoted { wait: wait.id, booking: booking.id, user: wait.user };
-            self.record(wait.space, promoted);
-
-            if invitations.count() > 0 {
-                self.promotion.spend_checks(invitations.count(), 0);
-            }
-            self.send_invitations(&booking, invitations);
-        }
-    }
-
-    /// The title and description of an entry's booking. Writing them counts as work.
-    fn texts_of(&mut self, wait: &Wait) -> Option<NewInfo> {
-        let text = keys::wait_details::text(self.store, wait)?;
-        let bytes = text.description.as_ref().map_or(0, |description| description.as_str().len());
-        self.promotion.spend_checks(bytes / TEXT_PER_CHECK_BYTES, 0);
-
-        let description = Added(text.description);
-        Some(NewInfo { title: text.title, description, ..NewInfo::default() })
-    }
-
-    /// Stores a hold and records its event.
-    pub(in crate::apply) fn hold_for(&mut self, mut wait: Wait, held: Held) {
-        wait.held = Some(held);
-        self.save_wait(&wait);
-        self.arm(expires(wait.id, held));
-
-        let Held { booking, until } = held;
-        let event = EventKind::HeldFor { wait: wait.id, booking, user: wait.user, until };
-        self.record(wait.space, event);
     }
 }

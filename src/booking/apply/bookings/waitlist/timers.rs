@@ -3,7 +3,7 @@
 //! The passing of time frees desks without any event: a booking ends, or a block does. So an entry
 //! whose time has begun is tried again with each new slot, and at least once an hour.
 
-use super::promotion::PromotionCache;
+use super::search::PromotionCache;
 use crate::apply::Applier;
 use crate::model::{EndOfWait, EventKind, HOLD_MS, Held, Hold, Rules, Wait};
 use crate::query::fallback::has_wanted_desk;
