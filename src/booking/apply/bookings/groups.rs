@@ -191,16 +191,22 @@ impl Applier<'_> {
         if !is_vouched_for && !guest.privacy().bookable_by_others {
             return Err(Refusal::NotFound(RecordKind::User));
         }
+        let hides_account = !is_vouched_for && self.is_enabled(gate::NEEDS_CONSENT_OF_PAYER);
+        let unverified = if hides_account {
+            Refusal::NotFound(RecordKind::User)
+        } else {
+            Refusal::EmailUnverified
+        };
         if !is_vouched_for
             && guest.email_verified_at.is_none()
             && keys::SETTINGS.get_or_default(self.store).verify_email
         {
-            return Err(Refusal::EmailUnverified);
+            return Err(unverified);
         }
 
         // A seat names an address, so even staff cannot know who has registered it.
         if self.is_enabled(gate::WITHHOLDS_FROM_UNPROVEN) && is_stranger(self.store, &guest) {
-            return Err(Refusal::EmailUnverified);
+            return Err(unverified);
         }
         Ok(guest.id)
     }
