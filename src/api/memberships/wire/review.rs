@@ -3,11 +3,14 @@
 use mesto_booking::model::Period;
 use mesto_booking::query::terms::MemberTimeline;
 use mesto_booking::values::{DeskId, Month};
-use mesto_service::use_cases::{AffectedBooking, AffectedSeries, PayerChange, Review, Warning};
+use mesto_service::use_cases::{
+    AffectedBooking, AffectedSeries, GroupPrices, PayerChange, Review, TimePrice, Warning,
+};
 use serde::Serialize;
 use std::collections::BTreeMap;
 use utoipa::ToSchema;
 
+use super::allowance::UnitBody;
 use crate::bookings::wire::booking::BookingBody;
 use crate::statements::wire::statement::StatementLineBody;
 
@@ -23,6 +26,8 @@ pub struct ReviewBody {
     pub continues: bool,
     /// Whether later months are left out, because the listed ones have 50,000 lines.
     pub is_truncated: bool,
+    /// The prices that would change for new bookings, where their time is not included.
+    pub prices: Vec<ReviewPriceBody>,
     /// The affected bookings as they would be, in order of start.
     pub bookings: Vec<ReviewBookingBody>,
     /// The affected series.
@@ -43,6 +48,39 @@ pub struct ReviewMonthBody {
     pub before: Vec<StatementLineBody>,
     /// Their lines after the change.
     pub after: Vec<StatementLineBody>,
+}
+
+/// A price that would change for everybody with one plan and one team.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct ReviewPriceBody {
+    /// The name of the plan; `null` for people without one.
+    pub plan: Option<String>,
+    /// The name of the team; `null` for people without one that has allowances.
+    pub team: Option<String>,
+    /// `desk`, `room` or `parking`.
+    pub kind: String,
+    /// The label of a place whose price is not that of its kind.
+    pub place: Option<String>,
+    /// The first month with the new price.
+    #[schema(example = "2027-03")]
+    pub from: String,
+    /// The price now; `null` if there is nothing to pay.
+    pub before: Option<TimePriceBody>,
+    /// The price after the change; `null` if there is nothing to pay.
+    pub after: Option<TimePriceBody>,
+}
+
+/// The net price of an hour or a day, less any percentage off.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct TimePriceBody {
+    /// What `amount` is for.
+    pub unit: UnitBody,
+    /// The price of one unit.
+    #[schema(example = "24.00")]
+    pub amount: String,
+    /// The most that the hours of one booking cost on one date.
+    #[schema(example = "144.00")]
+    pub day_amount: Option<String>,
 }
 
 /// A booking that a change would affect.
@@ -137,6 +175,7 @@ impl ReviewBody {
             months,
             continues: !is_truncated && changes.any(|change| change.last.is_none()),
             is_truncated,
+            prices: review.prices.iter().flat_map(ReviewPriceBody::all_of).collect(),
             bookings: review.bookings.iter().map(ReviewBookingBody::show).collect(),
             series: review.series.iter().map(ReviewSeriesBody::show).collect(),
             desks: review.payers.iter().flat_map(ReviewDeskBody::all_of).collect(),
@@ -159,6 +198,30 @@ impl ReviewMonthBody {
 
         let has_lines = !before.is_empty() || !after.is_empty();
         has_lines.then(|| Self { month: month.to_string(), before, after })
+    }
+}
+
+impl ReviewPriceBody {
+    fn all_of(group: &GroupPrices) -> impl Iterator<Item = Self> {
+        group.changes.iter().map(|change| Self {
+            plan: group.plan.clone(),
+            team: group.team.clone(),
+            kind: change.kind.name().to_owned(),
+            place: change.place.clone(),
+            from: change.from.to_string(),
+            before: change.before.map(TimePriceBody::show),
+            after: change.after.map(TimePriceBody::show),
+        })
+    }
+}
+
+impl TimePriceBody {
+    fn show(TimePrice { unit, amount, day_amount, currency }: TimePrice) -> Self {
+        Self {
+            unit: unit.into(),
+            amount: currency.text(amount),
+            day_amount: day_amount.map(|amount| currency.text(amount)),
+        }
     }
 }
 
