@@ -47,6 +47,13 @@ document.addEventListener("submit", ({ target }) => {
   remember([`${form} :not([type=hidden], button)${like(document.activeElement, "name")}`, `${form} button`]);
 });
 
+// A row that is opened to type one value puts the cursor there. It opens only after its click.
+document.addEventListener("click", ({ target }) => {
+  const row = target instanceof Element ? target.closest("details:not([open]) > summary")?.parentElement : null;
+  const field = row?.querySelector("[data-first]");
+  if (field instanceof HTMLElement) setTimeout(() => field.focus());
+});
+
 const selectors = takeChoice()?.selectors ?? [];
 const chosen = selectors.map((selector) => document.querySelector(`#main ${selector}`)).find(Boolean);
 

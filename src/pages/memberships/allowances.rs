@@ -57,7 +57,7 @@ pub(crate) fn with_discount(
     }
 }
 
-/// Such as "20 % off each room", if time beyond the allowance has a percentage off.
+/// Such as "20% off each room", if time beyond the allowance has a percentage off.
 pub(crate) fn discount(
     locale: &Locale,
     allowance: &Allowance,

@@ -139,9 +139,10 @@ pub(crate) fn in_words(locale: &Locale, line: &Line) -> Html {
 /// Such as "8 days / 10 days" for an allowance, and "8 days" for any other line.
 pub(crate) fn use_in_words(locale: &Locale, line: &Line) -> String {
     let used = amount(locale, line, line.used);
+    let is_only_discount = line.tariff().percent_off > 0 && line.included == Some(0);
     match line.item {
         // Such a line has none of an allowance's included time.
-        _ if line.tariff().flat.is_some() => {
+        _ if line.tariff().flat.is_some() || is_only_discount => {
             let time = amount(locale, line, line.used + line.overage);
             amounts::with_tariff(locale, time, line.tariff())
         }

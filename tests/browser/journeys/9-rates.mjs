@@ -38,7 +38,7 @@ async function withPlan(name, walk) {
  */
 async function saveRoomRate(page, click) {
   await click("#rate-room > summary");
-  await click("#rate-room [name=amount]");
+  await page.locator("#rate-room [name=amount]:focus").waitFor();
   await page.keyboard.type("20");
   if (await page.locator("#rate-room [name=currency]").count()) {
     await click("#rate-room [name=currency]");

@@ -164,12 +164,17 @@ impl<'a> RatesCard<'a> {
         };
         let present = ctx.locale.t_with(message, &[("price", price.into())]);
         match rate.and_then(|rate| price_fields::next_in_words(ctx, prices, &rate.code)) {
-            Some(next) => format!("{present} {next}"),
+            Some(next) => {
+                format!(
+                    "{present} {}",
+                    ctx.locale.t_with("rate-planned", &[("price", next.into())])
+                )
+            }
             None => present,
         }
     }
 
-    /// Such as "Acme: 20 % off each room."
+    /// Such as "Acme: 20% off each room."
     fn team_discounts(&self) -> Html {
         let locale = &self.ctx.locale;
         let today = self.ctx.service().latest_date();
@@ -224,6 +229,7 @@ impl<'a> RatesCard<'a> {
         let amount_field = price_fields::amount_field("amount", locale.t("price-net"))
             .attribute("id", format!("{}-amount", fold_id(kind)))
             .attribute("placeholder", currency.code().unwrap_or_default())
+            .attribute("data-first", "")
             .hint(rate.and_then(|rate| price_fields::next_in_words(ctx, prices, &rate.code)));
 
         let unit = rate.map_or(usual_unit(kind), |rate| rate.unit);

@@ -151,13 +151,13 @@ pub(in crate::admin) fn day_amount_field(
     html! { div.day-amount { (draft.field(field, &present)) } }
 }
 
-/// The words for a price, followed by its cap if it has one: "€30 an hour, at most €180 a day".
+/// The words for a price, followed by its cap if it has one.
 fn with_day_amount(ctx: &PageContext, prices: &Prices, price: &Price, words: String) -> String {
     let Some(day_amount) = price.day_amount.get() else {
         return words;
     };
     let amount = ("amount", plain_amount(ctx, prices, day_amount).into());
-    ctx.locale.t_with("price-with-day-amount", &[("price", words.into()), amount])
+    ctx.locale.t_with("tariff-with-cap", &[("price", words.into()), amount])
 }
 
 pub(in crate::admin) fn amount_field(name: &str, label: String) -> Field {

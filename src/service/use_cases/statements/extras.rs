@@ -1,7 +1,9 @@
 //! Extras, charges and credits: staff record, list, end and remove them.
 
+use std::collections::BTreeSet;
+
 use mesto_booking::model::{
-    Actor, Buyer, Extra, ExtraDates, Invalid, NewExtra, OwnPrice, Payer, Period, Role,
+    Actor, Buyer, DeskKind, Extra, ExtraDates, Invalid, NewExtra, OwnPrice, Payer, Period, Role,
     StatementCommand, Team, User,
 };
 use mesto_booking::query;
@@ -15,6 +17,7 @@ use mesto_booking::values::{
 use super::prices::{Prices, codes_of_plans_and_teams};
 use crate::shared::{Consistency, Failure, Indexed, ReadView, Staff, Write, boxed, money};
 use crate::use_cases::accounts::directory::{member_named, require_directory};
+use crate::use_cases::memberships::all_spaces;
 use crate::use_cases::memberships::balances::today_for;
 use crate::use_cases::memberships::teams::team_named;
 use crate::use_cases::write::outcome;
@@ -74,6 +77,21 @@ pub struct Extras {
     pub shows_amounts: bool,
 }
 
+/// The codes that price a plan, a team, a pass, a rate or a room. None is offered as an extra.
+fn codes_of_other_things(view: &ReadView<'_>, prices: &Prices) -> BTreeSet<Code> {
+    let mut all = codes_of_plans_and_teams(view.store);
+    all.extend(prices.passes().map(|(price, _)| price.code.clone()));
+    let rates = prices.list.rates.0.iter().flat_map(|change| &change.rates);
+    all.extend(rates.map(|rate| rate.code.clone()));
+
+    for space in all_spaces(view) {
+        let places = query::desks_of_space(view.store, space.id).into_iter();
+        let rooms = places.filter(|place| place.kind() == DeskKind::Room);
+        all.extend(rooms.filter_map(|room| room.code.0));
+    }
+    all
+}
+
 impl Service {
     /// A buyer's monthly extras, and the others of the last year that have not lapsed. The front
     /// desk gets no charges or credits.
@@ -102,10 +120,7 @@ impl Service {
             let lapsing = lapsing.map(|extra| extra.id).collect();
 
             let mut prices = Prices::read(view);
-            let mut unsold = codes_of_plans_and_teams(view.store);
-            unsold.extend(prices.passes().map(|(price, _)| price.code.clone()));
-            let rates = prices.list.rates.0.iter().flat_map(|change| &change.rates);
-            unsold.extend(rates.map(|rate| rate.code.clone()));
+            let unsold = codes_of_other_things(view, &prices);
             prices.list.prices.retain(|code, _| !unsold.contains(code));
 
             let sold = all.into_iter().map(|extra| {

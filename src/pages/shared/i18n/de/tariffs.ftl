@@ -7,7 +7,7 @@ tariff-bookings = { $count ->
     [one] { $count } Buchung
    *[other] { $count } Buchungen
 }
-tariff-with-cap = { $price }, höchstens { $amount } pro Tag
+tariff-with-cap = { $price }, höchstens { $amount } pro Tag und Buchung
 
 ## An amount that staff agree for a booking
 

@@ -7,7 +7,7 @@ tariff-bookings = { $count ->
     [one] { $count } booking
    *[other] { $count } bookings
 }
-tariff-with-cap = { $price }, at most { $amount } a day
+tariff-with-cap = { $price }, at most { $amount } a day for one booking
 
 ## An amount that staff agree for a booking
 

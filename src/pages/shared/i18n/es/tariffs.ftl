@@ -7,7 +7,7 @@ tariff-bookings = { $count ->
     [one] { $count } reserva
    *[other] { $count } reservas
 }
-tariff-with-cap = { $price }, como máximo { $amount } por día
+tariff-with-cap = { $price }, como máximo { $amount } por día y reserva
 
 ## An amount that staff agree for a booking
 

@@ -7,7 +7,7 @@ tariff-bookings = { $count ->
     [one] { $count } réservation
    *[other] { $count } réservations
 }
-tariff-with-cap = { $price }, au plus { $amount } par jour
+tariff-with-cap = { $price }, au plus { $amount } par jour et réservation
 
 ## An amount that staff agree for a booking
 

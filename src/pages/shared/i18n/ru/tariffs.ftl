@@ -9,7 +9,7 @@ tariff-bookings = { $count ->
     [many] { $count } бронирований
    *[other] { $count } бронирования
 }
-tariff-with-cap = { $price }, не больше { $amount } в день
+tariff-with-cap = { $price }, не больше { $amount } в день за одно бронирование
 
 ## An amount that staff agree for a booking
 
