@@ -6,7 +6,7 @@ use std::convert::Infallible;
 use super::Applier;
 use crate::model::{Actor, Booking, Command, Outcome, Pricing, Refusal, Wait};
 use crate::rules::bookings::dry_run::{self, DryRun};
-use crate::rules::statements::amounts::{self, Quote};
+use crate::rules::statements::quotes::{self, Quote};
 use crate::store::{Store, View, keys};
 use crate::values::{Added, Amount, Since, gate};
 
@@ -28,7 +28,7 @@ impl Applier<'_> {
             let added =
                 applier.read_approved(before, bookings_of(&outcome), |applier, bookings| {
                     let after = applier.view();
-                    amounts::added_amount(View { store: before, ..after }, after, bookings)
+                    quotes::added_amount(View { store: before, ..after }, after, bookings)
                 });
             match added {
                 Some((amount, currency)) if amount > max_amount => {

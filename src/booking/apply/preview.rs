@@ -6,7 +6,7 @@ use crate::model::{Actor, AllowanceSource, Booking, Command, CountedBooking, Out
 use crate::rules::authorization::managed_team;
 use crate::rules::bookings::dry_run::{self, DryRun};
 use crate::rules::memberships::balance::{self, AllowanceUse};
-use crate::rules::statements::amounts::{self, Quote};
+use crate::rules::statements::quotes::{self, Quote};
 use crate::store::scratch_store::ScratchStore;
 use crate::store::{Store, View, keys};
 use crate::values::Stamp;
@@ -94,7 +94,7 @@ impl Applier<'_> {
             Preview {
                 makes_booking,
                 uses: applier.uses_since(before, bookings),
-                quote: amounts::quote(View { store: before, ..after }, after, bookings),
+                quote: quotes::quote(View { store: before, ..after }, after, bookings),
             }
         })
     }

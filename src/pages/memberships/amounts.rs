@@ -2,7 +2,8 @@
 
 use maud::{Html, html};
 use mesto_booking::model::{Cover, Desk, Flat, Payer, Tariff, Unit};
-use mesto_booking::rules::statements::amounts::{BookingCost, PaidTime, Quote};
+use mesto_booking::rules::statements::amounts::{BookingCost, PaidTime};
+use mesto_booking::rules::statements::quotes::Quote;
 use mesto_booking::values::{Amount, Currency, LocalDate, Month, UserId};
 use mesto_service::shared::Costs;
 use mesto_service::use_cases::TimePrice;
@@ -94,8 +95,9 @@ pub(super) fn with_tariff(locale: &Locale, words: String, tariff: Tariff) -> Str
 }
 
 /// The sentence with the net amount and, for a change, how it differs from the present one.
-pub(crate) fn total(locale: &Locale, Quote { cost, added }: &Quote) -> String {
-    let id = match *added {
+pub(crate) fn total(locale: &Locale, Quote { cost, added, undecided }: &Quote) -> String {
+    let added = added.minus(*undecided);
+    let id = match added {
         added if added == cost.amount => "amount-total",
         Amount::ZERO => "amount-total-same",
         Amount(..0) => "amount-total-less",
@@ -105,7 +107,11 @@ pub(crate) fn total(locale: &Locale, Quote { cost, added }: &Quote) -> String {
         ("amount", locale.money(cost.amount, cost.currency).into()),
         ("difference", locale.money(Amount(added.0.abs()), cost.currency).into()),
     ];
-    locale.t_with(id, &values)
+    let certain = locale.t_with(id, &values);
+    if *undecided == Amount::ZERO {
+        return certain;
+    }
+    format!("{certain} {}", with_amount(locale, "amount-undecided", *undecided, cost.currency))
 }
 
 /// The sentence that says on whose invoice an amount goes. Without `reader` it names nobody, since
@@ -123,6 +129,9 @@ pub(crate) fn payer_note(locale: &Locale, cost: &BookingCost, reader: Option<Use
 /// A button's words with what it adds, such as "Book for €20.00". They stay if it adds nothing.
 pub(crate) fn label(locale: &Locale, action: String, quote: Option<&Quote>) -> String {
     match quote.filter(|quote| quote.added > Amount::ZERO) {
+        Some(quote) if quote.undecided > Amount::ZERO => {
+            button(locale, "amount-for-up-to", action, quote)
+        }
         Some(quote) if quote.added == quote.cost.amount => {
             button(locale, "amount-for", action, quote)
         }
@@ -146,7 +155,7 @@ fn button(locale: &Locale, id: &str, action: String, quote: &Quote) -> String {
     locale.t_with(id, &[("action", action.into()), ("amount", amount.into())])
 }
 
-/// Such as "€20.00 an hour", or "€20.00 an hour, at most €120.00 a day".
+/// Such as "€20.00 an hour", or "€20.00 an hour, at most €120.00 a day for one booking".
 pub(crate) fn time_price(locale: &Locale, price: TimePrice) -> String {
     let id = match price.unit {
         Unit::Hours => "amount-an-hour",

@@ -6,7 +6,7 @@
 
 use axum::{body::Body, http::Response};
 use maud::{Html, html};
-use mesto_booking::rules::statements::amounts::Quote;
+use mesto_booking::rules::statements::quotes::Quote;
 use mesto_service::shared::Costs;
 
 use super::amounts;

@@ -3,7 +3,7 @@
 use mesto_booking::Store;
 use mesto_booking::model::{Cover, Pricing};
 use mesto_booking::rules::memberships::balance::AllowanceUse;
-use mesto_booking::rules::statements::amounts::Quote;
+use mesto_booking::rules::statements::quotes::Quote;
 use mesto_booking::values::Amount;
 
 /// What some new or changed bookings would use, and what they would add to an invoice.

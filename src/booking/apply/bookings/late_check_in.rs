@@ -12,7 +12,7 @@ use crate::rules::bookings::admission::Admission;
 use crate::rules::bookings::judge::{check_coherent, used_before};
 use crate::rules::bookings::origin::Origin;
 use crate::rules::memberships::settlement::SettlementCause;
-use crate::rules::statements::amounts::{self, BookingCost};
+use crate::rules::statements::amounts;
 use crate::store::keys;
 use crate::values::{Added, Amount, BookingId, gate};
 
@@ -106,7 +106,7 @@ impl Applier<'_> {
         let admitted = admission.admit(old.desk, placement)?;
 
         let missed = used_before(&old.clone().with_whole_first_slot(), placement.interval);
-        let whole = self.cost_of_parts(std::slice::from_ref(old));
+        let owed = amounts::owed_around(self.view(), old);
         let was_charged = self.stop_charging_no_show(old);
         self.mark_before_format_13(old, SettlementCause::Other);
 
@@ -126,36 +126,31 @@ impl Applier<'_> {
         {
             let no_show = self.split_off(&booking, first_part(old, missed));
             self.charge_no_show(&no_show);
-            self.keep_within(&whole, &booking, no_show);
+            self.keep_within(owed, old, no_show);
         }
         Ok(self.mark_checked_in(booking))
     }
 
-    /// Lowers the amount of the missed time if both parts cost more than the `whole`, as they do
-    /// where each has a day's cap of its own.
-    fn keep_within(&mut self, whole: &BookingCost, rest: &Booking, mut missed: Booking) {
-        // Included time may pass to another booking, which then costs that much less.
-        let has_included = whole.included_minutes + whole.included_days > 0;
-        if has_included || !self.is_enabled(gate::CHARGES_ABSENT_CUSTOMERS) {
+    /// Lowers the amount of the missed time if the months of the `whole` booking would cost more
+    /// than was `owed` for them, as they do where each part has a day's cap of its own.
+    fn keep_within(&mut self, owed: Amount, whole: &Booking, mut missed: Booking) {
+        if !self.is_enabled(gate::CHARGES_ABSENT_CUSTOMERS) {
             return;
         }
 
         self.settle_marked();
-        if self.cost_of_parts(&[rest.clone(), missed.clone()]).amount <= whole.amount {
+        let excess = amounts::owed_around(self.view(), whole).minus(owed);
+        let cost = amounts::cost_of(self.view(), std::slice::from_ref(&missed)).unwrap_or_default();
+        if excess <= Amount::ZERO || cost.amount == Amount::ZERO {
             return;
         }
 
-        let left = whole.amount.minus(self.cost_of_parts(std::slice::from_ref(rest)).amount);
-        if left > Amount::ZERO {
-            missed.agreed_amount = Added(Some(left));
+        if cost.amount > excess {
+            missed.agreed_amount = Added(Some(cost.amount.minus(excess)));
             self.commit(&mut missed);
         } else {
             self.stop_charging_no_show(&missed);
             self.mark_given_back(&missed);
         }
-    }
-
-    fn cost_of_parts(&self, parts: &[Booking]) -> BookingCost {
-        amounts::cost_of(self.view(), parts).unwrap_or_default()
     }
 }

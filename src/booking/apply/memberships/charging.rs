@@ -300,5 +300,5 @@ fn charged_as(booking: &Booking) -> Vec<(UserId, CountedBooking)> {
     if booking.cancelled_at.is_some() {
         return Vec::new();
     }
-    booking.clone().as_charged().map(|part| (part.user, CountedBooking::from(&part))).collect()
+    booking.as_counted().map(|part| (booking.user, part)).collect()
 }

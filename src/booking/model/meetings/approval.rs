@@ -152,6 +152,13 @@ impl Booking {
         });
         [own, is_approved_charged.then_some(approved)].into_iter().flatten()
     }
+
+    /// As [`Self::as_charged`], in the form that settlement reads.
+    pub(crate) fn as_counted(&self) -> impl Iterator<Item = CountedBooking> + use<> {
+        let has_waiting_change = self.approved_as.is_some();
+        let parts = self.clone().as_charged();
+        parts.map(move |part| CountedBooking { has_waiting_change, ..CountedBooking::from(&part) })
+    }
 }
 
 /// The part of a waiting change that is charged, and whether its approved place is.

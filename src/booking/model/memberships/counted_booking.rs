@@ -38,6 +38,9 @@ pub struct CountedBooking {
     /// Whether it is charged for time in which its member can book again. It is not stored.
     #[serde(skip)]
     pub has_vacated_time: bool,
+    /// Whether staff have yet to decide on a change of it. It is not stored.
+    #[serde(skip)]
+    pub has_waiting_change: bool,
     /// `None` once it is anonymous, since it is not stored.
     #[serde(skip)]
     pub desk: Option<DeskId>,
@@ -62,6 +65,7 @@ impl From<&Booking> for CountedBooking {
             same_guest_as: booking.same_guest_as,
             has_vacated_time: booking.released_at.is_some()
                 || booking.paid_for() != booking.interval,
+            has_waiting_change: false,
             desk: Some(booking.desk),
         }
     }

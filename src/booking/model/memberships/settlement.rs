@@ -4,8 +4,9 @@ use super::charges::{DayCharges, Quantities, quantities};
 use super::terms::{DaysOfMonth, Terms};
 use crate::model::statements::uses::PaidUses;
 use crate::model::{DeskKind, Used};
-use crate::values::Added;
+use crate::values::{Added, BookingId};
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
 
 /// The figures of a member's month.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -46,6 +47,8 @@ pub(crate) struct MonthSummary {
     pub(crate) record_counts: [u16; 31],
     /// The days on which a new booking may overlap time that is charged already.
     pub(crate) vacated_days: DaysOfMonth,
+    /// The bookings with a change that waits for staff.
+    pub(crate) waiting_changes: BTreeSet<BookingId>,
     /// Whether any booking lacks [`has_one_price`](crate::model::Booking::has_one_price).
     pub(crate) has_older_bookings: bool,
     /// The last log index at which the records changed, other than by those of a new booking.

@@ -232,7 +232,9 @@ impl<'a> Admission<'a> {
         if (placement.overrides_rules.is_some() || names_amount) && !candidate.policy.may_override {
             return Err(Refusal::Forbidden);
         }
-        if let Some(old) = self.moving.as_ref().filter(|_| !self.is_returning) {
+        if let Some(old) = &self.moving
+            && !self.is_returning
+        {
             check_amount_is_named(old, desk.id, placement)?;
         }
 

@@ -13,7 +13,7 @@ use crate::model::{
 };
 use crate::rules::authorization::{self, authority, own_booking};
 use crate::rules::memberships::balance::{AllowanceUse, Proposal};
-use crate::rules::statements::amounts::Quote;
+use crate::rules::statements::quotes::Quote;
 use crate::store::scratch_store::ScratchStore;
 use crate::store::{Store, View, keys};
 use crate::values::{
@@ -269,19 +269,21 @@ impl Proposed {
     }
 
     fn quote(&self, view: View<'_>) -> Option<Quote> {
+        let whole = self.proposal(view, self.replaced, &self.added);
         let Some((approved, charged)) = &self.waiting else {
-            return self.proposal(view, self.replaced, &self.added).quote(view.store);
+            return whole.quote(view.store);
         };
 
         // What covers a booking depends on its history, so this takes the steps that `apply` takes.
         let request = self.proposal(view, self.replaced, charged);
         let mut requested = ScratchStore::over(view.store);
         request.settle(&mut requested);
-        let mut quote = self.proposal(view, Some(*approved), &self.added).quote(&requested)?;
+        let mut quote =
+            self.proposal(view, Some(*approved), &self.added).quote_at_once(&requested)?;
 
-        if let Some(first_step) = request.quote(view.store) {
+        if let Some(first_step) = request.quote_at_once(view.store) {
             quote.added = quote.added.plus(first_step.added);
         }
-        Some(quote)
+        Some(quote.with_undecided(whole.added_by_decisions(view.store)))
     }
 }

@@ -184,13 +184,14 @@ pub struct Proposal<'a> {
 pub const PROPOSED: BookingId = BookingId::from_number(u64::MAX);
 
 impl Proposal<'_> {
+    /// Puts it into the list of a month's stored bookings.
+    pub(crate) fn edit(&self, bookings: &mut Vec<CountedBooking>) {
+        bookings.retain(|booking| self.replaced.is_none_or(|old| old.id != booking.id));
+        bookings.extend(self.added);
+    }
+
     /// Settles the months that it touches, first those that lose time.
     pub(crate) fn settle(&self, scratch: &mut ScratchStore<'_>) -> Vec<(Month, Settlement)> {
-        let edit = |bookings: &mut Vec<CountedBooking>| {
-            bookings.retain(|booking| self.replaced.is_none_or(|old| old.id != booking.id));
-            bookings.extend(self.added);
-        };
-
         // The booking has no log index yet, and will come after every stored one.
         let index = u64::MAX;
         let occasion = Occasion {
@@ -210,7 +211,10 @@ impl Proposal<'_> {
         let mut settled: Vec<(Month, Settlement)> = Vec::new();
         for month in self.replaced.iter().chain(self.added).flat_map(CountedBooking::months) {
             if settled.iter().all(|(done, _)| *done != month) {
-                let settlement = settlement::settle(scratch, (self.user, month), occasion, &edit);
+                let settlement =
+                    settlement::settle(scratch, (self.user, month), occasion, &|all| {
+                        self.edit(all)
+                    });
                 settled.push((month, settlement));
             }
         }

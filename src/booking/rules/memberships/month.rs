@@ -57,7 +57,7 @@ fn add_charged(all: &mut Vec<CountedBooking>, booking: &Booking) {
     if booking.approved_as.is_none() {
         all.push(CountedBooking::from(booking));
     } else if all.iter().all(|listed| listed.id != booking.id) {
-        all.extend(booking.clone().as_charged().map(|charged| CountedBooking::from(&charged)));
+        all.extend(booking.as_counted());
     }
 }
 

@@ -1,6 +1,6 @@
 //! The amounts of bookings, in a month that is [priced by booking](crate::model::Pricing).
 //!
-//! Statements, the amount on a booking and the check of `max_amount` all come from here.
+//! Statements, the amount on a booking and its [quotes](super::quotes) all come from here.
 
 use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -12,13 +12,10 @@ use crate::model::statements::uses::{PaidUses, UseKey, UseSum};
 use crate::model::{
     Booking, CountedBooking, Cover, DayCharges, Item, Line, Payer, Pricing, Tariff, Terms, Unit,
 };
-use crate::rules::memberships::balance::{PROPOSED, Proposal};
 use crate::rules::memberships::by_day::PayersByDay;
-use crate::rules::memberships::settlement::added::has_only_grown;
 use crate::rules::memberships::settlement::{self, overage};
-use crate::store::scratch_store::ScratchStore;
 use crate::store::{Order, Store, View, keys};
-use crate::values::{Added, Amount, BookingId, Currency, LocalDate, Month, Since, TeamId, UserId};
+use crate::values::{Amount, BookingId, Currency, LocalDate, Month, Since, TeamId, UserId};
 
 /// Prices the records of one member's month.
 pub(crate) struct MemberPrices<'a> {
@@ -36,8 +33,10 @@ impl<'a> MemberPrices<'a> {
     /// The team that is invoiced for a record's date in the member's place.
     fn paying_team(&self, record: &DayCharges) -> Option<TeamId> {
         let PriceBook { store, month, .. } = *self.prices;
-        let read = || keys::USER.get(store, self.user).map(|it| PayersByDay::of(store, &it, month));
-        self.payers.get_or_init(read).as_ref()?.on(record.date)
+        let payers = self.payers.get_or_init(|| {
+            keys::USER.get(store, self.user).map(|user| PayersByDay::of(store, &user, month))
+        });
+        payers.as_ref()?.on(record.date)
     }
 
     /// What a record's overage adds to a line; `None` if it has none.
@@ -166,6 +165,20 @@ impl BookingCost {
         self.add_time(PaidTime { unit, quantity: sum.invoiced, tariff, unit_amount });
     }
 
+    /// Adds the cost of other bookings.
+    pub(super) fn absorb(&mut self, other: BookingCost) {
+        if self.paid.is_empty() {
+            self.paid_by = other.paid_by;
+        }
+        self.amount = self.amount.plus(other.amount);
+        self.included_minutes += other.included_minutes;
+        self.included_days += other.included_days;
+        self.uses_pass |= other.uses_pass;
+        for paid in other.paid {
+            self.add_time(paid);
+        }
+    }
+
     fn add_time(&mut self, time: PaidTime) {
         let price = (time.unit, time.tariff, time.unit_amount);
         match self.paid.iter_mut().find(|paid| (paid.unit, paid.tariff, paid.unit_amount) == price)
@@ -175,7 +188,7 @@ impl BookingCost {
         }
     }
 
-    fn add_record(&mut self, member: &MemberPrices<'_>, record: &DayCharges) {
+    pub(super) fn add_record(&mut self, member: &MemberPrices<'_>, record: &DayCharges) {
         for ((allowance, cover), quantity) in record.quantities() {
             self.uses_pass |= cover == Cover::Included && allowance.source.pass().is_some();
             match (cover, allowance.unit) {
@@ -196,7 +209,7 @@ impl BookingCost {
 }
 
 /// The payers and the months of some bookings. A booking that is anonymous has no payer.
-fn payer_months(view: View<'_>, bookings: &[Booking]) -> BTreeSet<(Payer, Month)> {
+pub(super) fn payer_months(view: View<'_>, bookings: &[Booking]) -> BTreeSet<(Payer, Month)> {
     let mut all = BTreeSet::new();
     for booking in bookings {
         let payer = if booking.has_no_host() {
@@ -260,7 +273,7 @@ pub fn cost_of(view: View<'_>, bookings: &[Booking]) -> Option<BookingCost> {
 }
 
 /// A member's records in a month, or just those of the `only` booking that is asked for.
-fn records_near(
+pub(super) fn records_near(
     store: &dyn Store,
     key: (Month, UserId),
     only: Option<&CountedBooking>,
@@ -295,138 +308,12 @@ fn record_on(
     }
 }
 
-/// What a new or changed booking would cost.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Quote {
-    /// The whole of the bookings afterwards.
-    pub cost: BookingCost,
-    /// How much more is invoiced than before. It is negative if a change makes them cheaper.
-    pub added: Amount,
-}
-
-impl Quote {
-    /// The quote for the bookings of both, if no allowance covers any of them.
-    #[must_use]
-    pub fn plus(mut self, other: Quote) -> Quote {
-        self.added = self.added.plus(other.added);
-        self.cost.amount = self.cost.amount.plus(other.cost.amount);
-        for paid in other.cost.paid {
-            self.cost.add_time(paid);
-        }
-        self
-    }
-}
-
-/// The quote for the bookings that a command has made or changed between two states.
-pub(crate) fn quote(before: View<'_>, after: View<'_>, bookings: &[Booking]) -> Option<Quote> {
-    let (added, _) = added_amount(before, after, bookings)?;
-    Some(Quote { cost: cost_of(after, bookings)?, added })
-}
-
-impl Proposal<'_> {
-    /// `None` as in [`cost_of`].
-    pub(crate) fn quote(&self, store: &dyn Store) -> Option<Quote> {
-        Pricing::get(store).filter(|pricing| pricing.has_prices)?;
-        let mut scratch = ScratchStore::over(store);
-        let months = self.settle(&mut scratch);
-        let before = View { store, now: self.now, format: self.format };
-        let after = View { store: &scratch, ..before };
-
-        let payer = Payer::Member(self.user);
-        let only = self.added.first().filter(|_| self.added.len() == 1);
-        let mut quote = None;
-        for (month, _) in months {
-            let Some(prices) = prices_in(after, month) else {
-                continue;
-            };
-            let Quote { cost, added } =
-                quote.get_or_insert(Quote { cost: BookingCost::default(), added: Amount::ZERO });
-            cost.currency = prices.currency();
-
-            let member = MemberPrices::new(&prices, self.user);
-            let earlier_amount = cost.amount;
-            for record in records_near(after.store, (month, self.user), only) {
-                let id = record.booking.as_ref().map(|booking| booking.id);
-                if self.added.iter().any(|booking| Some(booking.id) == id) {
-                    cost.add_record(&member, &record);
-                }
-            }
-            cost.paid_by.get_or_insert(payer);
-
-            let amount = |view| month_amount(view, payer, month).unwrap_or_default().0;
-            let is_new = self.replaced.is_none()
-                && only.is_some_and(|new| has_only_grown(after.store, (month, self.user), new.id));
-            *added = if is_new {
-                added.plus(cost.amount).minus(earlier_amount)
-            } else {
-                added.plus(amount(after)).minus(amount(before))
-            };
-        }
-        quote
-    }
-}
-
-/// Whether a booking costs more than it would with the prices, the codes and the weight of an earlier
-/// log index.
-pub(crate) fn costs_more_than_at(view: View<'_>, booking: &Booking, index: u64) -> bool {
-    let amount = cost_of(view, std::slice::from_ref(booking)).map(|cost| cost.amount);
-    let Some(amount) = amount.filter(|amount| *amount > Amount::ZERO) else {
-        return false;
-    };
-
-    // Under another id, it keeps nothing of how it is priced now.
-    let present = CountedBooking::from(booking);
-    let mut former =
-        CountedBooking { id: PROPOSED, earlier_price_index: Added(Some(index)), ..present };
-    let replaced = keys::REPLACED_CODES.list_of(view.store, booking.desk.number(), Some(index), 1);
-    if let Some(replaced) = replaced.first() {
-        former.charge_percent = Added(replaced.charge_percent);
-    }
-
-    let View { store, now, format } = view;
-    let proposal =
-        Proposal { user: booking.user, replaced: Some(present), added: &[former], now, format };
-    proposal.quote(store).is_some_and(|quote| quote.cost.amount < amount)
-}
-
-/// How much more the payers of these bookings owe in `after` than in `before`. It is negative if a
-/// change makes them cheaper. `None` as in [`cost_of`].
-pub(crate) fn added_amount(
-    before: View<'_>,
-    after: View<'_>,
-    bookings: &[Booking],
-) -> Option<(Amount, Currency)> {
-    // A booking that has moved also leaves a month.
-    let ids = bookings.iter().map(|booking| booking.id);
-    let former: Vec<Booking> = ids.filter_map(|id| keys::BOOKING.get(before.store, id)).collect();
-    let mut months = payer_months(after, bookings);
-
-    // New bookings that have changed no other charge add just what they cost.
-    let has_only_grown = |(payer, month): &(Payer, Month)| match (payer, bookings.first()) {
-        (Payer::Member(user), Some(new)) => has_only_grown(after.store, (*month, *user), new.id),
-        _ => false,
-    };
-    if former.is_empty() && months.iter().all(has_only_grown) {
-        return cost_of(after, bookings).map(|cost| (cost.amount, cost.currency));
-    }
-
-    let payers: BTreeSet<Payer> = months.iter().map(|(payer, _)| *payer).collect();
-    months.extend(payer_months(before, &former).into_iter().filter(|(it, _)| payers.contains(it)));
-
-    let mut added = None;
-    for (payer, month) in months {
-        let Some((new, currency)) = month_amount(after, payer, month) else {
-            continue;
-        };
-        let old = month_amount(before, payer, month).map_or(Amount::ZERO, |(amount, _)| amount);
-        let (sum, _) = added.get_or_insert((Amount::ZERO, currency));
-        *sum = sum.plus(new).minus(old);
-    }
-    added
-}
-
 /// What all bookings of a member or a customer cost in a month, whoever is invoiced for them.
-fn month_amount(view: View<'_>, payer: Payer, month: Month) -> Option<(Amount, Currency)> {
+pub(super) fn month_amount(
+    view: View<'_>,
+    payer: Payer,
+    month: Month,
+) -> Option<(Amount, Currency)> {
     let prices = prices_in(view, month)?;
     let amount = match payer {
         Payer::Member(user) => {
@@ -440,4 +327,11 @@ fn month_amount(view: View<'_>, payer: Payer, month: Month) -> Option<(Amount, C
         Payer::Team(_) => Amount::ZERO,
     };
     Some((amount, prices.currency()))
+}
+
+/// What the payer of a booking owes for all bookings in its months.
+pub(crate) fn owed_around(view: View<'_>, booking: &Booking) -> Amount {
+    let months = payer_months(view, std::slice::from_ref(booking)).into_iter();
+    let amounts = months.filter_map(|(payer, month)| month_amount(view, payer, month));
+    amounts.map(|(amount, _)| amount).sum()
 }

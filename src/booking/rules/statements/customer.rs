@@ -137,7 +137,7 @@ fn price_parts(
 
         // Before format 13, all of a customer's people shared one day.
         let has_one_price = part.booking.has_one_price.is_some();
-        let shared = first_of_older.get(&part.date).filter(|_| !has_one_price);
+        let shared = if has_one_price { None } else { first_of_older.get(&part.date) };
         let day = (part.date, shared.copied().unwrap_or(person), code.clone());
         let counted = match unit {
             Unit::Hours => part.charged_minutes().into(),
@@ -181,7 +181,9 @@ fn listed(prices: &PriceBook<'_>, places: &mut Rows<'_>, booking: &CountedBookin
         None => Some(prices.desk_price(&keys::DESK.get(prices.store, desk)?, index)?.0),
     });
 
-    if let Some(Rate { code, unit, .. }) = rate.filter(|_| priced_code.is_none()) {
+    if let Some(Rate { code, unit, .. }) = rate
+        && priced_code.is_none()
+    {
         let price = prices.price(code, index);
         return Listed { code: Some(code.clone()), unit: *unit, price, is_own: false };
     }

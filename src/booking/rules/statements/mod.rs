@@ -14,6 +14,8 @@ pub mod member;
 pub mod names;
 pub mod price_book;
 pub mod pricing;
+pub mod quotes;
 pub mod sales;
 pub mod team;
 mod time_price;
+mod undecided;

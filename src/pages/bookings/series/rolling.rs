@@ -6,7 +6,7 @@
 use maud::{Html, html};
 use mesto_api::problem::{Code, Problem};
 use mesto_booking::model::{Booking, Gap, Intent, Interruption, Series, SkipReason, StopReason};
-use mesto_booking::rules::statements::amounts::Quote;
+use mesto_booking::rules::statements::quotes::Quote;
 use mesto_booking::values::{Amount, LocalDate, SeriesId, UserId, gate};
 use mesto_service::shared::Costs;
 use mesto_service::{Caller, Failure};
@@ -213,7 +213,7 @@ pub(in crate::bookings) fn gaps(
         let caller = ctx.caller().filter(|_| gap.reason.is_some_and(SkipReason::is_for_costs));
         let quote = caller.and_then(|it| ctx.service().quote_for_date(it, series, gap.date));
         match quote.filter(|quote| quote.added > Amount::ZERO) {
-            Some(Quote { cost, added }) => {
+            Some(Quote { cost, added, .. }) => {
                 amounts::with_amount(locale, "series-would-cost", added, cost.currency)
             }
             None => reason(locale, gap.reason),

@@ -8,7 +8,7 @@ use mesto_booking::model::{Booking, Overrides, Pricing, RecordKind, Recurrence, 
 use mesto_booking::rules::bookings::dry_run::{DryRun, RuleResult, check, quote, uses};
 use mesto_booking::rules::bookings::judge::{Rule, Verdict};
 use mesto_booking::rules::bookings::series::rivals;
-use mesto_booking::rules::statements::amounts::Quote;
+use mesto_booking::rules::statements::quotes::Quote;
 use mesto_booking::values::{Amount, BookingId, Change, DeskId, SeriesId, TimeZoneName, UserId};
 use mesto_booking::{Actor, Instant, Interval, Refusal, query};
 

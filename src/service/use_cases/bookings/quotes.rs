@@ -2,8 +2,8 @@
 
 use mesto_booking::model::{Booking, Guest, NewInfo, Series};
 use mesto_booking::rules::bookings::dry_run::{self, DryRun};
-use mesto_booking::rules::statements::amounts::Quote;
 use mesto_booking::rules::statements::price_book;
+use mesto_booking::rules::statements::quotes::Quote;
 use mesto_booking::values::ids::index_of;
 use mesto_booking::values::{AddedChange, Change, DeskId, LocalDate, MINUTE_MS, Since, UserId};
 use mesto_booking::{Actor, Command, Instant, Placement, query};

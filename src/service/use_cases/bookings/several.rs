@@ -3,7 +3,7 @@
 //! Unlike in [`Service::check`], each has its own desk and counts against the limits of the next.
 
 use mesto_booking::rules::bookings::dry_run::{DryRun, check, quote, uses};
-use mesto_booking::rules::statements::amounts::Quote;
+use mesto_booking::rules::statements::quotes::Quote;
 use mesto_booking::values::DeskId;
 use mesto_booking::{Actor, Command, Interval, Placement, Refusal, View, read_after};
 
@@ -80,7 +80,8 @@ fn judge_in_order(
     if refusal.is_none()
         && let Ok(Some(quote)) = quote(view, &request, &[placement])
     {
-        add_quote(&mut judged.costs.quote, quote);
+        let total = &mut judged.costs.quote;
+        *total = total.take().into_iter().chain([quote]).reduce(Quote::plus);
     }
     judged.refusals.push(refusal);
 
@@ -90,33 +91,5 @@ fn judge_in_order(
     });
     if after.is_none() {
         judge_in_order(view, index, actor, rest, judged);
-    }
-}
-
-fn add_quote(total: &mut Option<Quote>, Quote { cost, added }: Quote) {
-    let Some(total) = total else {
-        *total = Some(Quote { cost, added });
-        return;
-    };
-
-    total.added = total.added.plus(added);
-    let sum = &mut total.cost;
-    sum.amount = sum.amount.plus(cost.amount);
-    sum.included_minutes += cost.included_minutes;
-    sum.included_days += cost.included_days;
-    if sum.paid.is_empty() {
-        sum.paid_by = cost.paid_by;
-    }
-
-    for paid in cost.paid {
-        let price = (paid.unit, paid.tariff, paid.unit_amount);
-        match sum
-            .paid
-            .iter_mut()
-            .find(|other| (other.unit, other.tariff, other.unit_amount) == price)
-        {
-            Some(same) => same.quantity += paid.quantity,
-            None => sum.paid.push(paid),
-        }
     }
 }

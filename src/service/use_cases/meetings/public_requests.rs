@@ -9,7 +9,7 @@ use std::net::IpAddr;
 use mesto_booking::model::{Desk, Guest, Language, MeetingCommand, Question, Rules, Space};
 use mesto_booking::query::DetailsReader;
 use mesto_booking::rules::bookings::origin::Origin;
-use mesto_booking::rules::statements::amounts::Quote;
+use mesto_booking::rules::statements::quotes::Quote;
 use mesto_booking::values::{
     Added, Amount, DeskId, DisplayName, Email, HOUR_MS, LocalDate, MINUTE_MS, Name, Since,
     TimeZoneName, TokenHash, gate,
@@ -372,7 +372,7 @@ fn check_amount(
     max_amount: Option<Amount>,
 ) -> Result<(), Failure> {
     if let Some(max_amount) = max_amount
-        && let Some(Quote { cost, added }) = quote(view, confirmation.clone())
+        && let Some(Quote { cost, added, .. }) = quote(view, confirmation.clone())
         && added > max_amount
     {
         let refusal = Refusal::AmountExceeded(Since, added, cost.currency);

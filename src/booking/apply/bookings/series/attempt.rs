@@ -11,10 +11,11 @@ use crate::model::{
 use crate::rules::authorization::{Authority, account_booked_for};
 use crate::rules::bookings::series::rivals::has_earlier_claim;
 use crate::rules::memberships::balance;
-use crate::rules::statements::amounts;
+use crate::rules::statements::quotes;
 use crate::store::keys::{self, series_details};
+use crate::store::{Store, View};
 use crate::values::ids::index_of;
-use crate::values::{DeskId, Month, Since, gate};
+use crate::values::{Amount, DeskId, Month, Since, gate};
 
 /// Why a date was not booked.
 pub(super) enum Obstacle {
@@ -93,7 +94,7 @@ impl Applier<'_> {
 
         let authority = Authority::of(&user);
         let booker = Booker { series, authority, attendees, before: None };
-        let attempt = |applier: &mut Applier<'_>, allowed_costs: u64| {
+        let attempt = |applier: &mut Applier<'_>, before: &dyn Store, allowed_costs: u64| {
             let booking = applier.book_or_restore(booker, intent, new, cancelled.as_ref());
             let booking = booking.map_err(obstacle)?;
 
@@ -105,13 +106,16 @@ impl Applier<'_> {
             if booking.agreed_amount.is_some() {
                 return Ok(booking);
             }
-            if intent.accepts_costs.is_none() && applier.costs_around(series, new) > allowed_costs {
+            if intent.accepts_costs.is_none()
+                && (applier.costs_around(series, new) > allowed_costs
+                    || applier.may_cost_once_decided(before, &booking))
+            {
                 return Err(Obstacle::OfDate(SkipReason::OVERAGE));
             }
 
             let agreed_index = intent.agreed_index.unwrap_or(index_of(series.id.number()));
             if applier.is_enabled(gate::PRICES_BOOKINGS)
-                && amounts::costs_more_than_at(applier.view(), &booking, agreed_index)
+                && quotes::costs_more_than_at(applier.view(), &booking, agreed_index)
             {
                 return Err(Obstacle::OfDate(SkipReason::HIGHER_PRICE));
             }
@@ -119,13 +123,21 @@ impl Applier<'_> {
         };
 
         // Few months have any costs, so those from before are read only if there are some.
-        let result = self.atomically(|applier| attempt(applier, 0));
+        let result = self.atomically_beside(|applier, before| attempt(applier, before, 0));
         if let Err(Obstacle::OfDate(SkipReason::OVERAGE)) = result
             && let costs_before @ 1.. = self.costs_around(series, new)
         {
-            return self.atomically(|applier| attempt(applier, costs_before));
+            return self
+                .atomically_beside(|applier, before| attempt(applier, before, costs_before));
         }
         result
+    }
+
+    /// Whether a new booking makes the decision on one of its user's waiting changes dearer.
+    fn may_cost_once_decided(&self, before: &dyn Store, booking: &Booking) -> bool {
+        let after = self.view();
+        let before = View { store: before, ..after };
+        quotes::added_by_decisions(before, after, std::slice::from_ref(booking)) > Amount::ZERO
     }
 
     /// As [`Self::attempt_date`]. An outside customer has no account, and is booked for as by staff.

@@ -344,6 +344,7 @@ impl Case<'_> {
             has_one_price: Added(has_one_price.then_some(())),
             same_guest_as: old.map_or(Added(new_guest), |old| old.same_guest_as),
             has_vacated_time: has_one_price && self.occupied() != self.interval(),
+            has_waiting_change: false,
             desk: Some(self.desk.id),
         };
         let used = old.zip(used_time).map(|(old, interval)| CountedBooking {

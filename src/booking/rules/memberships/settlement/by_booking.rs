@@ -60,6 +60,8 @@ pub(super) fn settle(
     let mut bookings = anonymous::bookings(store, user, month, format);
     edit(&mut bookings);
     let vacated_days = vacated_days(&bookings, month);
+    let waiting = bookings.iter().filter(|booking| booking.has_waiting_change);
+    let waiting_changes = waiting.map(|booking| booking.id).collect();
     let has_older_bookings = bookings.iter().any(|booking| booking.has_one_price.is_none());
 
     let prices = PriceBook::new(store, month, pricing);
@@ -85,14 +87,16 @@ pub(super) fn settle(
         charges: after.clone(),
         record_counts: recorder.counts,
         vacated_days,
+        waiting_changes,
         has_older_bookings,
         rewritten_index,
     });
 
     // An erased account's month does not follow later edits of its plan, so its terms stay even
-    // without charges.
+    // without charges. Quotes need the summary of a month whose changes wait.
     let keeps_terms = has_sums
         || !after.is_empty()
+        || summary.as_ref().is_some_and(|summary| !summary.waiting_changes.is_empty())
         || (stored.is_some() && terms != terms_by_history(store, user, month));
     store_terms(store, (user, month), stored.as_ref(), keeps_terms.then_some(terms), summary);
 

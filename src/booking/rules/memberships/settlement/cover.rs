@@ -144,7 +144,7 @@ impl Budget {
     }
 
     fn left_for(&self, part: &Part, key: AllowanceKey) -> i64 {
-        let withheld = self.spare.get(&key).filter(|_| !part.may_take_spare_pass);
+        let withheld = if part.may_take_spare_pass { None } else { self.spare.get(&key) };
         (self.left(key) - withheld.copied().unwrap_or(0)).max(0)
     }
 

@@ -8,6 +8,7 @@ amount-total = { $amount } netto.
 amount-total-same = Insgesamt { $amount } netto, wie bisher.
 amount-total-more = Insgesamt { $amount } netto, { $difference } mehr als bisher.
 amount-total-less = Insgesamt { $amount } netto, { $difference } weniger als bisher.
+amount-undecided = Bis zu { $amount } mehr, sobald über die angefragte Änderung entschieden ist.
 amount-at-most = Ein Platz von der Warteliste kostet höchstens { $amount } netto.
 amount-only-if-free = Ein Platz von der Warteliste wird nur gebucht, wenn er Sie nichts kostet.
 amount-invoiced = Der Betrag kommt auf die Monatsrechnung.

@@ -8,6 +8,7 @@ amount-total = { $amount } net.
 amount-total-same = { $amount } net in all, the same as now.
 amount-total-more = { $amount } net in all, { $difference } more than now.
 amount-total-less = { $amount } net in all, { $difference } less than now.
+amount-undecided = Up to { $amount } more, once staff have decided on the change that waits.
 amount-at-most = A place from the waitlist will cost at most { $amount } net.
 amount-only-if-free = A place from the waitlist is booked only if it costs you nothing.
 amount-invoiced = It goes on the month's invoice.

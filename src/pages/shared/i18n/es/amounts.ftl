@@ -8,6 +8,7 @@ amount-total = { $amount } sin impuestos.
 amount-total-same = { $amount } en total sin impuestos, igual que ahora.
 amount-total-more = { $amount } en total sin impuestos, { $difference } más que ahora.
 amount-total-less = { $amount } en total sin impuestos, { $difference } menos que ahora.
+amount-undecided = Hasta { $amount } más, cuando se decida sobre el cambio pendiente.
 amount-at-most = Un lugar de la lista de espera costará como máximo { $amount } sin impuestos.
 amount-only-if-free = Un puesto de la lista de espera solo se reserva si no tiene coste.
 amount-invoiced = Se añade a la factura del mes.

@@ -8,6 +8,7 @@ amount-total = { $amount } HT.
 amount-total-same = { $amount } HT en tout, comme maintenant.
 amount-total-more = { $amount } HT en tout, soit { $difference } de plus.
 amount-total-less = { $amount } HT en tout, soit { $difference } de moins.
+amount-undecided = Jusqu’à { $amount } de plus, une fois la modification en attente tranchée.
 amount-at-most = Une place de la liste d’attente coûtera au plus { $amount } HT.
 amount-only-if-free = Une place de la liste d’attente n’est réservée que si elle ne vous coûte rien.
 amount-invoiced = Ce montant ira sur la facture du mois.

@@ -8,6 +8,7 @@ amount-total = { $amount } без налогов.
 amount-total-same = Всего { $amount } без налогов, как и сейчас.
 amount-total-more = Всего { $amount } без налогов, на { $difference } больше, чем сейчас.
 amount-total-less = Всего { $amount } без налогов, на { $difference } меньше, чем сейчас.
+amount-undecided = Возможна доплата до { $amount } после решения по запрошенному изменению.
 amount-at-most = Место из листа ожидания обойдётся не дороже { $amount } без налогов.
 amount-only-if-free = Место из листа ожидания бронируется, только если оно для вас бесплатно.
 amount-invoiced = Сумма войдёт в счёт за месяц.
