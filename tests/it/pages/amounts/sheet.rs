@@ -243,3 +243,29 @@ async fn the_sheet_says_what_depends_on_a_waiting_change() {
     says(&sheet, "Up to €25.00 more, once staff have decided on the change that waits.");
     says(&sheet, "for up to €25.00");
 }
+
+#[tokio::test]
+async fn a_change_lists_no_price_that_its_booking_would_not_pay() {
+    let club = priced_club().await;
+    let booking = club.book("boris", &club.room, "03-03", (9, 11)).await;
+    club.price("ROOM", "35").await;
+
+    let sheet = browser(&club, "boris").await.open(&format!("/bookings/{booking}/edit")).await;
+
+    says(&sheet, "Save");
+    does_not_say(&sheet, "€35.00");
+}
+
+#[tokio::test]
+async fn declining_a_change_names_the_booking_that_stays() {
+    let club = priced_club().await;
+    let booking = club.book("boris", &club.room, "03-03", (9, 11)).await;
+    club.rules(json!({"approval": true})).await;
+    club.try_move("boris", &booking, "03-04", (9, 12)).await;
+    let mut desk = browser(&club, "desk").await;
+
+    let queue = desk.open("/admin/requests").await;
+    let sent = desk.submit(&queue.form(&format!("/admin/bookings/{booking}/decline"))).await;
+
+    says(&desk.follow(&sent).await, "The change is declined. boris@example.com keeps R");
+}

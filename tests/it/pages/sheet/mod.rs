@@ -296,3 +296,15 @@ async fn book_is_the_main_button_only_while_it_would_succeed() {
     let later = taken.form(BOOK).fill("starts_at", "10:00").fill("ends_at", "11:00");
     assert!(anna.submit(&later.fill("apply", "yes")).await.text.contains(MAIN));
 }
+
+#[tokio::test]
+async fn a_date_that_is_too_far_ahead_keeps_the_times() {
+    let club = Club::new(&["anna"]).await;
+    club.edit_space(|space| space["rules"]["days_ahead"] = 10.into()).await;
+    let mut anna = browser(&club, "anna").await;
+    let form = new_sheet(&club, &mut anna).await.fill("date", "2026-05-05");
+
+    let shown = anna.submit(&form.fill("apply", "yes")).await.form(BOOK);
+
+    assert_eq!([shown.value("starts_at"), shown.value("ends_at")], ["09:00", "10:00"]);
+}
