@@ -412,7 +412,11 @@ pub(crate) async fn decline(
         staff_ctx.ctx.service().decline(&staff_ctx.staff, write, booking, version, reason.clone())
     })
     .await;
-    back_to_queue(&staff_ctx, &form, "notice-declined", declined)
+
+    // A booking whose change is declined stays, and the message names its place.
+    let stays = declined.as_ref().is_ok_and(|shown| shown.value.details.booking.is_active());
+    let message = if stays { "notice-change-declined" } else { "notice-declined" };
+    back_to_queue(&staff_ctx, &form, message, declined)
 }
 
 /// Redirects to the queue with a message, even if the request was withdrawn, changed or decided

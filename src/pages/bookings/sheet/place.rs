@@ -222,7 +222,8 @@ impl Sheet<'_> {
     /// A booking that is not moved keeps its time, which may lie on an earlier grid.
     fn fitted(&self, day: &Day, desk: &Desk, time: TimeRange, is_exact: bool) -> TimeRange {
         let mut fitted = time;
-        if !is_exact && !self.stays(desk.id, time) {
+        // A day that cannot be booked yet has only its opening hours, and no slots to fit.
+        if !is_exact && day.opens.is_none() && !self.stays(desk.id, time) {
             let slots = || open_slots(day, desk).map(|slot| slot.interval);
             let slot_at = |at| slots().find(|slot| slot.contains(at));
             fitted.from = slot_at(time.from).map_or(time.from, Interval::starts);

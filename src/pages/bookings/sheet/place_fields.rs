@@ -135,17 +135,17 @@ impl Sheet<'_> {
         }
     }
 
-    /// The prices to show in the choice of rooms: those of whoever the sheet books for.
+    /// The prices to show in the choice of rooms: those of whoever the sheet books for. A booking
+    /// that changes keeps the prices of its own time, so only its quote names one.
     fn room_prices(&self, shown: &Shown, chosen: &Desk) -> Option<TimePrices> {
-        if chosen.kind() != DeskKind::Room {
+        if chosen.kind() != DeskKind::Room || self.old.is_some() {
             return None;
         }
 
-        let user = match (self.old_booking(), self.whom()) {
-            (Some(old), _) => (!old.is_guest() || old.has_no_host()).then_some(old.user),
-            (None, Whom::Me) => self.ctx.caller().map(|caller| caller.user),
-            (None, Whom::Guest) => None,
-            (None, Whom::Member | Whom::Customer) => shown.user,
+        let user = match self.whom() {
+            Whom::Me => self.ctx.caller().map(|caller| caller.user),
+            Whom::Guest => None,
+            Whom::Member | Whom::Customer => shown.user,
         };
         self.ctx.service().time_prices(user, Month::of(shown.place.day().date))
     }

@@ -87,6 +87,7 @@ approve = Annehmen
 decline-reason = Grund (optional)
 notice-approved = { $desk } für { $name } bestätigt: { $when }.
 notice-declined = { $desk } für { $name } abgelehnt: { $when }.
+notice-change-declined = Die Änderung ist abgelehnt. { $name } behält { $desk }: { $when }.
 rule-approval = Das Personal bestätigt Buchungen der Mitglieder
 rule-public-requests = Auch ohne Konto kann man Räume anfragen
 questions = Fragen

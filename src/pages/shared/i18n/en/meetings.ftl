@@ -91,6 +91,7 @@ approve = Approve
 decline-reason = Reason (optional)
 notice-approved = { $desk } approved for { $name }: { $when }.
 notice-declined = { $desk } declined for { $name }: { $when }.
+notice-change-declined = The change is declined. { $name } keeps { $desk }: { $when }.
 rule-approval = Staff approve members' bookings
 rule-public-requests = The public can ask for the rooms
 questions = Questions

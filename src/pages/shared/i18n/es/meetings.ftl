@@ -87,6 +87,7 @@ approve = Aprobar
 decline-reason = Motivo (opcional)
 notice-approved = { $desk } aprobada para { $name }: { $when }.
 notice-declined = { $desk } rechazada para { $name }: { $when }.
+notice-change-declined = Cambio rechazado. { $name } conserva { $desk }: { $when }.
 rule-approval = El personal aprueba las reservas de los miembros
 rule-public-requests = El público puede solicitar las salas
 questions = Preguntas

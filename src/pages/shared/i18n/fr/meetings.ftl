@@ -88,6 +88,7 @@ approve = Approuver
 decline-reason = Motif (facultatif)
 notice-approved = { $desk } approuvée pour { $name } : { $when }.
 notice-declined = { $desk } refusée pour { $name } : { $when }.
+notice-change-declined = Modification refusée. { $name } garde { $desk } : { $when }.
 rule-approval = L’équipe approuve les réservations des membres
 rule-public-requests = Le public peut demander les salles
 questions = Questions

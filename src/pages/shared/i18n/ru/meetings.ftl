@@ -87,6 +87,7 @@ approve = Одобрить
 decline-reason = Причина (необязательно)
 notice-approved = { $name }: заявка одобрена, { $desk }, { $when }.
 notice-declined = { $name }: заявка отклонена, { $desk }, { $when }.
+notice-change-declined = { $name }: изменение отклонено, остаётся { $desk }, { $when }.
 rule-approval = Сотрудники одобряют брони участников
 rule-public-requests = Переговорные можно запросить без учётной записи
 questions = Вопросы
