@@ -239,7 +239,7 @@ impl Applier<'_> {
         } else if admitted.is_charged || admitted.policy.exceeds_allowances || self.may_be_priced()
         {
             // At once, so that the next booking of a group or series is judged by what is left.
-            self.charge_added(booking, is_alone);
+            self.charge_added(booking, &admitted.desk, is_alone);
         } else if is_alone {
             // The judge has found that its month has no charges.
             self.unsettled.clear();

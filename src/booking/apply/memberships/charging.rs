@@ -5,7 +5,7 @@
 
 use crate::apply::Applier;
 use crate::model::{
-    AllowanceSource, Booking, CountedBooking, Cover, MembershipDates, Payer, SavedDay, User,
+    AllowanceSource, Booking, CountedBooking, Cover, Desk, MembershipDates, Payer, SavedDay, User,
     UserStatus,
 };
 use crate::rules::memberships::settlement::{
@@ -106,7 +106,12 @@ impl Applier<'_> {
 
     /// Charges a new booking at once, if possible without reading the rest of its months.
     /// `is_alone` says that no month was unsettled before it was written.
-    pub(in crate::apply) fn charge_added(&mut self, booking: &Booking, is_alone: bool) {
+    pub(in crate::apply) fn charge_added(
+        &mut self,
+        booking: &Booking,
+        desk: &Desk,
+        is_alone: bool,
+    ) {
         if booking.is_anonymous() || !self.is_enabled(gate::HAS_ALLOWANCES) {
             return self.charge_marked();
         }
@@ -116,7 +121,9 @@ impl Applier<'_> {
         let key = (booking.user, Month::of(booking.local.date));
         let occasion = Occasion { stamp: self.stamp, cause, saved: &[] };
 
-        if is_alone && let Some(settlement) = added::settle(self.store, key, occasion, &counted) {
+        if is_alone
+            && let Some(settlement) = added::settle(self.store, key, occasion, &counted, Some(desk))
+        {
             self.unsettled.clear();
             return self.mark_changed_payers(key, &settlement);
         }

@@ -202,7 +202,8 @@ impl Proposal<'_> {
 
         if let ([booking], None) = (self.added, self.replaced) {
             let month = Month::of(booking.local.date);
-            if let Some(settlement) = added::settle(scratch, (self.user, month), occasion, booking)
+            if let Some(settlement) =
+                added::settle(scratch, (self.user, month), occasion, booking, None)
             {
                 return vec![(month, settlement)];
             }

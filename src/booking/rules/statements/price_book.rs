@@ -32,13 +32,15 @@ pub(crate) struct PriceBook<'a> {
     pub(crate) store: &'a dyn Store,
     pub(crate) month: Month,
     pricing: Pricing,
-    rates: RateHistory,
+    rates: OnceCell<RateHistory>,
     histories: RefCell<BTreeMap<Code, PriceHistory>>,
     /// By the plan or the team, and the log index.
     codes: RefCell<BTreeMap<(u64, u64), Codes>>,
     currency: OnceCell<Currency>,
     /// No codes have been replaced at this log index or later.
     present_index: u64,
+    /// A desk that the caller has read already.
+    desk: Option<&'a Desk>,
 }
 
 impl<'a> PriceBook<'a> {
@@ -48,23 +50,22 @@ impl<'a> PriceBook<'a> {
     }
 
     pub(crate) fn new(store: &'a dyn Store, month: Month, pricing: Pricing) -> Self {
-        let rates =
-            if pricing.has_rates { RateHistory::get(store) } else { RateHistory::default() };
         Self {
             store,
             month,
             pricing,
-            rates,
+            rates: OnceCell::new(),
             histories: RefCell::default(),
             codes: RefCell::default(),
             currency: OnceCell::new(),
             present_index: u64::MAX,
+            desk: None,
         }
     }
 
     /// For a booking that is being made at this log index, whose codes are the present ones.
-    pub(crate) fn at_present(self, present_index: u64) -> Self {
-        Self { present_index, ..self }
+    pub(crate) fn at_present(self, present_index: u64, desk: Option<&'a Desk>) -> Self {
+        Self { present_index, desk, ..self }
     }
 
     pub(crate) fn currency(&self) -> Currency {
@@ -72,13 +73,23 @@ impl<'a> PriceBook<'a> {
         *self.currency.get_or_init(read)
     }
 
+    fn rates(&self) -> &RateHistory {
+        self.rates.get_or_init(|| {
+            if self.pricing.has_rates {
+                RateHistory::get(self.store)
+            } else {
+                RateHistory::default()
+            }
+        })
+    }
+
     /// The rate of a booking that was made at a log index.
     pub(crate) fn rate(&self, kind: DeskKind, index: u64) -> Option<&Rate> {
-        self.rates.for_kind(kind, index, self.month)
+        self.rates().for_kind(kind, index, self.month)
     }
 
     pub(crate) fn is_code_of_rate(&self, code: &Code) -> bool {
-        self.rates.0.iter().flat_map(|change| &change.rates).any(|rate| rate.code == *code)
+        self.rates().0.iter().flat_map(|change| &change.rates).any(|rate| rate.code == *code)
     }
 
     /// Whether a code had a price at a log index.
@@ -124,9 +135,12 @@ impl<'a> PriceBook<'a> {
     }
 
     /// The code of a desk at a log index, if that had a price for an hour.
-    pub(crate) fn own_code(&self, desk: DeskId, index: u64) -> Option<Code> {
-        let desk = keys::DESK.get(self.store, desk)?;
-        let (code, price) = self.desk_price(&desk, index)?;
+    pub(crate) fn own_code(&self, id: DeskId, index: u64) -> Option<Code> {
+        let desk = match self.desk {
+            Some(known) if known.id == id => known,
+            _ => &keys::DESK.get(self.store, id)?,
+        };
+        let (code, price) = self.desk_price(desk, index)?;
 
         // Where the owner has not said, a desk's price is the rent of an assigned one.
         let is_hourly = match price.per {

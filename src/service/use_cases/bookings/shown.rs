@@ -86,6 +86,7 @@ impl Service {
 
         // A text or an amount is not in the reply, so this node must have the entry itself.
         if bookings.iter().all(|booking| booking.info.is_none())
+            && !self.has_amounts()
             && let Some(all) = read()?.value
             && all.iter().all(|shown| shown.cost.is_none())
         {

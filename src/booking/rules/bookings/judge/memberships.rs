@@ -214,6 +214,11 @@ impl Case<'_> {
         if self.membership().is_none() && !self.has_rates() {
             return Verdict::Satisfied;
         }
+        // A rate limits nothing, so there is no need for a trial settlement.
+        if self.membership().is_none() && gate::KEEPS_MONTH_SUMS.is_enabled(self.format) {
+            self.is_charged.set(true);
+            return Verdict::Satisfied;
+        }
 
         let verdict = self.fits_allowances(payer, &Vec::from_iter(self.as_booked()));
 

@@ -11,7 +11,7 @@ use super::records::{Recorder, position_of, store_records};
 use super::{Occasion, Settlement, budget, terms_by_history, update_sums};
 use crate::model::memberships::charges::quantities;
 use crate::model::{
-    AllowanceKey, CountedBooking, Cover, DayCharges, MonthSummary, Pricing, RateHistory, Unit,
+    AllowanceKey, CountedBooking, Cover, DayCharges, Desk, MonthSummary, Pricing, RateHistory, Unit,
 };
 use crate::rules::memberships::passes;
 use crate::rules::statements::price_book::PriceBook;
@@ -20,12 +20,13 @@ use crate::values::ids::index_of;
 use crate::values::{BookingId, LocalDate, Month, UserId, gate};
 
 /// Charges the newest booking of a settled month. `None` if the whole month must be settled for it;
-/// nothing is written then.
+/// nothing is written then. `desk` spares reading the booking's desk again.
 pub(crate) fn settle(
     store: &mut dyn StoreMut,
     (user, month): (UserId, Month),
     occasion: Occasion<'_>,
     booking: &CountedBooking,
+    desk: Option<&Desk>,
 ) -> Option<Settlement> {
     let format = occasion.stamp.format;
     let date = booking.local.date;
@@ -54,7 +55,8 @@ pub(crate) fn settle(
         budget.note_spent_day(date, 0, key);
     }
 
-    let prices = PriceBook::new(store, month, pricing).at_present(index_of(booking.id.number()));
+    let prices =
+        PriceBook::new(store, month, pricing).at_present(index_of(booking.id.number()), desk);
     let mut parts = parts_to_charge(&prices, user, terms, vec![*booking], occasion);
     let former = FormerCharges::new((&[], terms), &[], terms, &passes);
     charge(&mut budget, &mut parts, former, (&prices, terms), occasion);
