@@ -214,7 +214,7 @@ impl Proposal<'_> {
             if settled.iter().all(|(done, _)| *done != month) {
                 let settlement =
                     settlement::settle(scratch, (self.user, month), occasion, &|all| {
-                        self.edit(all)
+                        self.edit(all);
                     });
                 settled.push((month, settlement));
             }

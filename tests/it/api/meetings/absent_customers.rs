@@ -5,7 +5,7 @@
 use serde_json::json;
 
 use super::customer_links::{club, new_token, pass_check_in_window, press};
-use crate::api::club::{Club, email, local, succeeded};
+use crate::api::club::{Club, email, succeeded};
 use crate::api::memberships::id;
 
 /// Karin has the room from 9:00 to 12:00, and has not checked in. Returns her link's token.
@@ -53,5 +53,5 @@ async fn a_late_check_in_across_the_end_of_a_month_keeps_each_days_cap() {
 
     let totals = [club.totals("2026-03").await["Karin"], club.totals("2026-04").await["Karin"]];
     assert_eq!(totals, [18_000, 6_000]);
-    assert_eq!(club.booking("desk", id(&booking)).await["starts_at"], local("03-31", 14));
+    assert_eq!(club.booking("desk", id(&booking)).await["starts_at"], "2026-03-31T14:00:00+02:00");
 }
