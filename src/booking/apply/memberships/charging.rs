@@ -44,11 +44,18 @@ impl Applier<'_> {
 
         // Time is given back first, since the same team may be asked for it again.
         for (user, counted) in &before {
-            self.mark_months(*user, counted, SettlementCause::Other);
+            if self.has_charges_around(*user, counted) {
+                self.mark_months(*user, counted, SettlementCause::Other);
+            }
         }
         for (user, counted) in &after {
             self.mark_months(*user, counted, cause);
         }
+    }
+
+    /// Whether a booking has anything to give back. A month without charges is not stored.
+    fn has_charges_around(&self, user: UserId, booking: &CountedBooking) -> bool {
+        booking.months().any(|month| keys::SETTLED_MONTH.get(self.store, (month, user)).is_some())
     }
 
     /// Notes the months of a booking that is taken off its timetables before it is stored again.
@@ -306,6 +313,9 @@ impl Applier<'_> {
 fn charged_as(booking: &Booking) -> Vec<(UserId, CountedBooking)> {
     if booking.cancelled_at.is_some() {
         return Vec::new();
+    }
+    if booking.approved_as.is_none() {
+        return vec![(booking.user, CountedBooking::from(booking))];
     }
     booking.as_counted().map(|part| (booking.user, part)).collect()
 }
