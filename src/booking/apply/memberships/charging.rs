@@ -43,8 +43,9 @@ impl Applier<'_> {
         }
 
         // Time is given back first, since the same team may be asked for it again.
+        let is_cancelled = after.is_empty();
         for (user, counted) in &before {
-            if self.has_charges_around(*user, counted) {
+            if !is_cancelled || self.has_charges_around(*user, counted) {
                 self.mark_months(*user, counted, SettlementCause::Other);
             }
         }
