@@ -52,13 +52,15 @@ function makeRoom() {
 }
 
 /**
- * Takes apart the sentence that names a desk: "A-1: State: note · Zone · feature, feature".
+ * Takes apart the sentence that names a desk: "A-1 Person: State: note · Zone · feature, feature".
  * @param {SVGElement} desk
  */
 function describe(desk) {
   const said = desk.getAttribute("aria-label") ?? "";
   const label = desk.querySelector(".label")?.textContent ?? "";
-  const [status, ...facts] = said.slice(label.length + 2).split(" · ");
+  const person = desk.querySelector(".person")?.textContent;
+  const drawn = person ? `${label} ${person}` : label;
+  const [status, ...facts] = said.slice(drawn.length + 2).split(" · ");
   const [state, ...note] = status.split(": ");
   const isFree = desk.classList.contains("free");
   const { kind, uses, times, refusal } = desk.dataset;

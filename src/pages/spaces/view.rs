@@ -147,7 +147,8 @@ impl<'a> DayView<'a> {
         Some(locale.t_with("not-yet", &[("count", days.into()), ("date", date.into())]))
     }
 
-    /// A desk in a sentence, for those who do not see the plan.
+    /// A desk in a sentence, for those who do not see the plan. It begins with the words that are
+    /// drawn on the desk, because voice control finds a link by them.
     pub(crate) fn describe(&self, desk: &Desk, cells: &[Cell]) -> String {
         let state = self.state(desk, cells);
         let why = self.note(desk, cells, state);
@@ -156,8 +157,9 @@ impl<'a> DayView<'a> {
         let zone = self.zone_name(desk.zone).map(|name| format!(" · {name}"));
         let features = traits(self.ctx, desk).join(", ").replace(" · ", " ");
         let features = if features.is_empty() { features } else { format!(" · {features}") };
+        let person = self.name_on_plan(desk).map_or_default(|name| format!(" {name}"));
         format!(
-            "{}: {state}{}{}{features}",
+            "{}{person}: {state}{}{}{features}",
             desk.label,
             // The script that shows a desk takes the sentence apart at its dots.
             why.map_or_default(|why| format!(": {}", why.replace(" · ", ", "))),
