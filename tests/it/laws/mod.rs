@@ -26,6 +26,7 @@ mod forms;
 mod front_desk;
 mod invitations;
 mod invoices;
+mod issuing;
 mod managers;
 mod meetings;
 mod memberships;

@@ -66,3 +66,32 @@ async fn an_imported_month_of_format_8_keeps_the_line_of_a_team_that_paid_nothin
     succeeded(club.close("02").await);
     assert_eq!(club.lines_with("02", "allowance").await, lines);
 }
+
+#[tokio::test]
+async fn closed_invoices_of_format_12_are_stored_as_they_were_and_add_nothing_to_the_next() {
+    let club = Club::in_format(12, &["anna", "boris"]).await;
+    club.app.front_desk(&email("desk"), "berlin").await;
+    club.enter_price_list().await;
+    club.change("invoicing", json!({"fees_in_advance": true, "next_number": 7})).await;
+    club.set("anna", json!({"plan": "Resident", "plan_from": "2026-03-17"})).await;
+    club.set("boris", json!({"plan": "Lite", "team": "Acme"})).await;
+    club.walk_in("gil", "03-10", (9, 11)).await;
+    club.close_after(3).await;
+    club.set("anna", json!({"plan": "Lite", "plan_from": "2026-04-16"})).await;
+    club.close_after(4).await;
+
+    let files = async || {
+        let mut all = Vec::new();
+        for month in ["03", "04", "05"] {
+            all.push(club.file(&format!("invoices?month=2026-{month}")).await);
+            all.push(club.file(&format!("invoices?month=2026-{month}&program=xero")).await);
+        }
+        all
+    };
+    let before = files().await;
+
+    club.app.replica.set_format(NEWEST);
+    club.app.service.continue_statements().await;
+    assert_eq!(files().await, before);
+    assert_eq!(club.numbered("03").await, ["0007 61.00", "0008 460.00", "0009 40.00"]);
+}
