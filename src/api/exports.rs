@@ -1,6 +1,6 @@
 //! The endpoints that export lists as CSV or XLSX.
 //!
-//! The lists are members, desks, bookings, usage, the statement, charges and draft invoices.
+//! The lists are members, desks, bookings, usage, the statement, charges and invoices.
 
 use std::sync::Arc;
 
@@ -42,6 +42,9 @@ impl Parameters for ExportQuery {
         ("fees", false),
         ("part", false),
         ("program", false),
+        ("invoice", false),
+        ("early", false),
+        ("incomplete", false),
     ];
 
     fn take(query: &mut RawQuery) -> Result<Self, Problem> {
@@ -59,11 +62,6 @@ impl Parameters for ExportQuery {
             return Err(bad_query("until", "it must not be before from"));
         }
 
-        let without_fees = match query.one("fees").as_deref() {
-            None | Some("true") => false,
-            Some("false") => true,
-            Some(_) => return Err(bad_query("fees", "it must be true or false")),
-        };
         let part = query.number("part", 1..=MAX_PARTS)?.and_then(|it| usize::try_from(it).ok());
 
         let unknown_program =
@@ -77,7 +75,10 @@ impl Parameters for ExportQuery {
             until,
             month: crate::memberships::month(query)?,
             payer,
-            without_fees,
+            without_fees: take_flag(query, "fees")? == Some(false),
+            invoice: query.id("invoice")?,
+            without_early: take_flag(query, "early")? == Some(false),
+            allows_incomplete: take_flag(query, "incomplete")? == Some(true),
             part,
         };
         Ok(Self { format, selection })
@@ -112,6 +113,11 @@ fn take_format(query: &mut RawQuery) -> Result<ExportFormat, Problem> {
     }
 }
 
+fn take_flag(query: &mut RawQuery, name: &str) -> Result<Option<bool>, Problem> {
+    let flag = query.one(name).map(|text| text.parse()).transpose();
+    flag.map_err(|_| bad_query(name, "it must be true or false"))
+}
+
 fn take_date(query: &mut RawQuery, name: &str) -> Result<Option<Date>, Problem> {
     let Some(text) = query.one(name) else {
         return Ok(None);
@@ -132,7 +138,7 @@ fn take_date(query: &mut RawQuery, name: &str) -> Result<Option<Date>, Problem> 
 /// Times are each space's local time. Cancelled bookings and no-shows are left out. The statement is for invoicing: it has one line
 /// for each plan, allowance and pass, in hours and days. `charges` is the statement itemised by booking, and its rows add up to it.
 /// `invoices` has a row for each line that is owed, with its price. With `program`, it fits that accounting program, and is
-/// refused while a code has no price. A filter that a list cannot heed is refused with `invalid_query`.
+/// refused while a code has no price, or if it would lack an invoice. A filter that a list cannot heed is refused with `invalid_query`.
 #[utoipa::path(
     get,
     path = "/api/v1/admin/exports/{list}",
@@ -198,6 +204,23 @@ fn take_date(query: &mut RawQuery, name: &str) -> Result<Option<Date>, Problem> 
             pattern = "^(xero|quickbooks|invoice_ninja)$",
         ),
         (
+            "invoice" = Option<String>,
+            Query,
+            description = "Only this issued invoice, by id, in place of a month",
+        ),
+        (
+            "early" = Option<bool>,
+            Query,
+            description = "With `false`, the invoices leave out those that were issued before the \
+                closing",
+        ),
+        (
+            "incomplete" = Option<bool>,
+            Query,
+            description = "With `true`, the file may lack the invoices that its program cannot \
+                import, such as the credit notes for QuickBooks",
+        ),
+        (
             "month" = Option<String>,
             Query,
             description = "Only this month, `YYYY-MM`. Usage, the statement, the charges and the \
@@ -214,7 +237,7 @@ fn take_date(query: &mut RawQuery, name: &str) -> Result<Option<Date>, Problem> 
                 (String = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"),
             ),
         ),
-        (status = 422, description = "`validation_failed`: a code has no price, or there are too many rows"),
+        (status = 422, description = "`validation_failed`: a code has no price, the file would lack an invoice, or there are too many rows"),
     ),
 )]
 pub(crate) async fn download(

@@ -117,12 +117,12 @@ fn table() -> Vec<Operation> {
         accounts::admin { add, list, show, change, erase }
         memberships::plans { create, list, show, change, delete }
         memberships::teams { create, list, show, change, delete, end }
-        memberships::leaving { preview, end, undo }
+        memberships::leaving { preview, end, undo, give_notice }
         memberships::pauses { pause, resume }
         memberships::passes { give, list, remove, take_back }
         statements::usage { show }
         statements::months { show, close }
-        statements::invoices { list }
+        statements::invoices { list, issue, show }
         statements::prices { list, set, remove, show_invoicing, change_invoicing }
         statements::extras { record, list, show, change, remove }
         statements::customers { list, show, change, merge, erase }

@@ -123,6 +123,8 @@ pub(crate) fn routes(app: &Arc<App>, secure_cookies: SecureCookies) -> Router<Ar
         .post("/desks/{desk}/check-in", bookings::check_in::by_code)
         // The membership plan, the team and assigned desks.
         .get("/membership", memberships::show)
+        .post("/membership/end", memberships::notice::submit)
+        .get("/invoices/{id}", memberships::documents::show)
         .get("/membership/charges", admin::imports::exports::own_charges)
         .get("/team", memberships::team::show)
         .post("/team/invitations", memberships::team::invite)

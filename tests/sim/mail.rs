@@ -178,6 +178,7 @@ pub(crate) fn check(
                         AccountEvent::Invited { .. }
                             | AccountEvent::TeamInvitationMade { .. }
                             | AccountEvent::PassGiven { .. }
+                            | AccountEvent::NoticeEmailDue { .. }
                     ) | EventKind::StaffEmailDue { .. }
                         | EventKind::AttendeeArrived { .. }
                         | EventKind::VisitorArrived { .. }

@@ -107,6 +107,7 @@ parameters! {
     Invite("id", text(), "The invitation's id") => ids::InviteId, "invitation";
     Message("message", matching(MESSAGE_ID), "The `webhook-id` of the message")
         => ids::MessageId, "message";
+    Invoice("id", text(), "The id of the invoice") => ids::InvoiceId, "invoice";
     Month("month", matching(MONTH), "`YYYY-MM`") => month::Month, "month";
     Node("id", u64::schema(), "The node's id") => u64, "node";
     Pass("pass", text(), "The id of the pass") => ids::PassId, "pass";

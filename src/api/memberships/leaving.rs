@@ -6,13 +6,14 @@ use axum::extract::State;
 use axum::response::Response;
 use mesto_booking::values::LocalDate;
 
-use super::wire::leaving::{LeavingBody, MembershipEndRequest, MembershipUndoBody};
+use super::wire::leaving::{LeavingBody, MembershipEndRequest, MembershipUndoBody, NoticeRequest};
 use crate::memberships::review::ReviewQuery;
 use crate::{
     App,
     accounts::wire::account::UserBody,
     extract::{
-        Administrator, IfMatch, InPath, Json, NoBody, Parameters, Query, RawQuery, bad_query, path,
+        Administrator, IfMatch, InPath, Json, NoBody, Parameters, Query, RawQuery, SignedIn,
+        bad_query, path,
     },
     problem::Problem,
     response::JsonResponse,
@@ -125,4 +126,28 @@ pub(crate) async fn undo(
         target.service().undo_membership_change(&admin, &request.write, &user, version).await?;
     let response = JsonResponse::ok(result, |undone| MembershipUndoBody::show(&undone));
     target.respond(response).await
+}
+
+/// Give notice
+///
+/// The caller's membership ends with the day `until`: at the end of this month at the earliest, and never before a plan's
+/// `plan_until`. Their later bookings are cancelled, and the administrators get an email. Only staff can move or withdraw it.
+#[utoipa::path(
+    post,
+    path = "/api/v1/me/membership/end",
+    tag = "me",
+    operation_id = "give_notice",
+    request_body = NoticeRequest,
+    responses(
+        (status = 200, description = "The account as it is now", body = UserBody),
+        (status = 409, description = "`notice_too_early`, `already_leaving`, `upgrade_pending`"),
+    ),
+)]
+pub(crate) async fn give_notice(
+    State(app): State<Arc<App>>,
+    SignedIn(caller): SignedIn,
+    request: Json<NoticeRequest>,
+) -> Result<JsonResponse<UserBody>, Problem> {
+    let result = app.service.give_notice(&caller, &request.write, request.value.parse()?).await?;
+    Ok(JsonResponse::ok(result, |user| UserBody::show(&user)))
 }

@@ -166,6 +166,11 @@ codes! {
     AmountExceeded = "amount_exceeded", CONFLICT, false, "It costs more than was agreed";
     CostsAnotherMember = "costs_another_member", CONFLICT, false, "Another member would have to pay";
     HasAgreedAmount = "has_agreed_amount", CONFLICT, false, "An amount was agreed for this time and place";
+    NothingToInvoice = "nothing_to_invoice", CONFLICT, false, "There is nothing to invoice";
+    AlreadyInvoiced = "already_invoiced", CONFLICT, false, "An invoice has been issued for this month";
+    NoticeTooEarly = "notice_too_early", CONFLICT, false, "The membership cannot end so early";
+    AlreadyLeaving = "already_leaving", CONFLICT, false, "The membership has a last day already";
+    FixedTerm = "fixed_term", CONFLICT, false, "The plan has a fixed term";
     MonthClosed = "month_closed", CONFLICT, false, "The month is closed";
     MonthNotEnded = "month_not_ended", CONFLICT, false, "The month has not ended in every space";
     TooLateToUndo = "too_late_to_undo", CONFLICT, false, "This can no longer be undone";

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use axum::extract::State;
 use axum::response::Response;
+use mesto_booking::Instant;
 use mesto_booking::model::RoomChange;
 use mesto_booking::values::{Change, SpaceId};
 use mesto_service::use_cases::Channel;
@@ -270,7 +271,8 @@ pub(crate) async fn show_desk(
     let desk = desk?;
     let result = app.service.desk(&admin, query.consistency, desk).await?;
     let slot_minutes = app.service.slot_minutes_at(&result.value)?;
-    let response = JsonResponse::ok(result, |desk| DeskBody::for_admin(&desk, slot_minutes));
+    let now = Instant::from_ms(app.service.now_ms());
+    let response = JsonResponse::ok(result, |desk| DeskBody::for_admin(&desk, slot_minutes, now));
     Ok(response.version(|desk| desk.version))
 }
 
@@ -327,7 +329,8 @@ pub(crate) async fn switch_desk(
     };
 
     let slot_minutes = service.slot_minutes_at(&result.value).map_err(Failure::after)?;
-    let response = JsonResponse::ok(result, |desk| DeskBody::for_admin(&desk, slot_minutes));
+    let now = Instant::from_ms(app.service.now_ms());
+    let response = JsonResponse::ok(result, |desk| DeskBody::for_admin(&desk, slot_minutes, now));
     target.respond(response.version(|desk| desk.version)).await
 }
 

@@ -162,7 +162,7 @@ pub(crate) async fn show_invoicing(
     params(ReviewQuery),
     responses(
         (status = 200, description = "The settings of the change's first month", body = InvoicingBody),
-        (status = 409, description = "`month_closed`, `upgrade_pending`"),
+        (status = 409, description = "`month_closed`, `already_invoiced`, `upgrade_pending`"),
     ),
 )]
 pub(crate) async fn change_invoicing(

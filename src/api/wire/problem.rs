@@ -132,6 +132,8 @@ pub struct RefusalMembersBody {
     /// `not_in_plan`: set if the membership is paused or has ended on that date.
     #[schema(nullable = false)]
     pub no_membership: Option<bool>,
+    /// With `not_in_plan`: the room has only a rent for a month, and no price for its time.
+    pub rented_by_month: Option<bool>,
     /// `version_mismatch`: the version that the resource has now.
     #[schema(nullable = false)]
     pub current_version: Option<u32>,

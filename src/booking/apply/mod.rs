@@ -58,7 +58,7 @@ pub use preview::{Preview, preview, read_after};
 pub use reset_time::reset_time;
 
 use crate::model::{
-    Actor, Command, Envelope, LedgerHead, Limited, ProposerCalendar, Refusal, Reply, User,
+    Actor, Command, Envelope, LedgerHead, Limited, Payer, ProposerCalendar, Refusal, Reply, User,
 };
 use crate::rules::authorization::{self, Authority};
 use crate::rules::memberships::settlement::SettlementCause;
@@ -144,6 +144,8 @@ struct Applier<'a> {
     unsettled: Vec<((UserId, Month), SettlementCause)>,
     /// The users whom the door may have begun or ceased to refuse.
     new_entries: BTreeSet<UserId>,
+    /// The members and teams whose fees or offices may have changed.
+    changed_payers: BTreeSet<Payer>,
     /// The teams that have got some of a month's allowance back, which their other members may use.
     refunded: Vec<Refund>,
     /// The bookings that have become pending, and that staff are still to be told of.
@@ -168,6 +170,7 @@ impl<'a> Applier<'a> {
             promotion: Promotion::default(),
             unsettled: Vec::new(),
             new_entries: BTreeSet::new(),
+            changed_payers: BTreeSet::new(),
             refunded: Vec::new(),
             requests: Vec::new(),
             new_answers: Vec::new(),
@@ -205,6 +208,7 @@ impl<'a> Applier<'a> {
 
         // Finish the work that the handler has noted. The waitlist comes before the emails, since a
         // booking that it makes may be a request that staff must be told of.
+        self.follow_changed_payers();
         self.settle_marked();
         self.promote_waitlist();
         self.announce_requests();
@@ -247,6 +251,7 @@ impl<'a> Applier<'a> {
             promotion: self.promotion.clone(),
             unsettled: self.unsettled.clone(),
             new_entries: self.new_entries.clone(),
+            changed_payers: self.changed_payers.clone(),
             refunded: self.refunded.clone(),
             requests: self.requests.clone(),
             new_answers: self.new_answers.clone(),
@@ -269,6 +274,7 @@ impl<'a> Applier<'a> {
             promotion: self.promotion,
             unsettled: self.unsettled,
             new_entries: self.new_entries,
+            changed_payers: self.changed_payers,
             refunded: self.refunded,
             requests: self.requests,
             new_answers: self.new_answers,

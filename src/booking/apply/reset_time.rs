@@ -209,6 +209,8 @@ fn resume_pending_work(store: &mut dyn StoreMut, now: Instant) {
                 | TimerKind::EraseAddress
                 | TimerKind::InvoiceNamesExpire
                 | TimerKind::CustomerExpires
+                | TimerKind::RecipientExpires
+                | TimerKind::NoticeGiven
                 | TimerKind::WaiverReasonExpires
         ) && timer.due > now
     };

@@ -87,6 +87,8 @@ impl Applier<'_> {
             }
             TimerKind::FormerTermsExpire => self.expire_former_terms(timer.id),
             TimerKind::InvoiceNamesExpire => self.expire_names(UserId::from_number(timer.id)),
+            TimerKind::RecipientExpires => self.expire_recipient(timer.id),
+            TimerKind::NoticeGiven => self.tell_of_notice(UserId::from_number(timer.id)),
             TimerKind::CustomerExpires => self.expire_customer(CustomerId::from_number(timer.id)),
             TimerKind::RequestExpires => self.expire_request(timer),
             TimerKind::IndexStaff => self.index_some_staff(timer),

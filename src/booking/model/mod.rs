@@ -196,13 +196,17 @@ pub use statements::codes::{Codes, CodesChange};
 pub use statements::extras::{
     Buyer, Extra, ExtraDates, MAX_EXTRAS, MAX_QUANTITY, NewExtra, OwnPrice,
 };
+pub use statements::invoice::{
+    InvoiceBasis, InvoiceEntry, InvoiceHead, InvoiceLine, InvoiceNames, IssuedInvoice, Issuing,
+    NamedLine, NewInvoice, Recipient,
+};
 pub use statements::itemised::{Place, Row};
 pub use statements::line::{
     Advance, Contact, FeeDays, Item, Line, Overage, Payer, PayerMonth, Priced,
 };
 pub use statements::prices::{
     Cost, Invoicing, InvoicingChange, InvoicingHistory, MAX_DUE_DAYS, MAX_PRICES, MAX_VALID_DAYS,
-    Owed, PartOfMonth, PassOffer, Price, PriceList, PricePeriod,
+    MovedIn, Owed, PartOfMonth, PassOffer, Price, PriceList, PricePeriod,
 };
 pub use statements::rates::{Pricing, Rate, RateChange, RateHistory};
 pub use statements::sales::SoldPass;
@@ -235,5 +239,6 @@ pub use statements::customer::{
     PersonChange, SeriesGuest,
 };
 pub(crate) use statements::extras::EVERY_MONTH;
+pub(crate) use statements::invoice::EarlyLine;
 pub(crate) use statements::itemised::ROWS_PER_VALUE;
 pub(crate) use statements::sales::{AssignmentPeriod, PlanChanged, PlanDates, SalesPeriod};

@@ -10,7 +10,8 @@ use super::spaces::block::InTheWay;
 use super::spaces::desk_kind::DeskKind;
 pub use crate::values::invalid::Invalid;
 use crate::values::{
-    Added, Amount, BookingId, Currency, DeskId, Instant, Interval, Month, Reason, Since, WaitId,
+    Added, Amount, BookingId, Currency, DeskId, Instant, Interval, LocalDate, Month, Reason, Since,
+    WaitId,
 };
 
 /// The reason why a command was refused. Variants are in order of precedence: if several apply, the
@@ -323,6 +324,25 @@ pub enum Refusal {
         "an amount was agreed for this time and place; staff send `agreed_amount` with the change, or null for the usual price, and anybody else asks them"
     )]
     HasAgreedAmount(Since<13>),
+    #[error("nothing is due that is not on an invoice")]
+    NothingToInvoice(Since<13>),
+    #[error("another invoice was issued meanwhile, or a month is being closed")]
+    InvoiceOutdated(Since<13>),
+    #[error(
+        "an issued invoice has lines of {1}, so that month keeps its currency and stays in Mesto"
+    )]
+    AlreadyInvoiced(Since<13>, Month),
+    #[error("the membership can end on {1} at the earliest")]
+    NoticeTooEarly(Since<13>, LocalDate),
+    #[error("the membership has a last day already, which only staff can change")]
+    AlreadyLeaving(Since<13>),
+    #[error("the plan has a fixed term until {1}; ask staff to end it, or to delete the account")]
+    FixedTerm(Since<13>, LocalDate),
+    /// Has the code of [`Self::NotInPlan`].
+    #[error(
+        "this room is rented by the month, and has no price for an hour; staff can agree an amount"
+    )]
+    RentedByMonth(Since<13>),
 }
 
 impl Refusal {
@@ -331,7 +351,10 @@ impl Refusal {
     pub fn is_transient(&self) -> bool {
         matches!(
             self,
-            Refusal::StaleSchedule { .. } | Refusal::CatchingUp | Refusal::DataKeyChanged
+            Refusal::StaleSchedule { .. }
+                | Refusal::CatchingUp
+                | Refusal::DataKeyChanged
+                | Refusal::InvoiceOutdated(_)
         )
     }
 
@@ -342,6 +365,7 @@ impl Refusal {
             self,
             Refusal::NotInPlan
                 | Refusal::NoMembership(_)
+                | Refusal::RentedByMonth(_)
                 | Refusal::TeamsOnly
                 | Refusal::QuotaExceeded(_)
                 | Refusal::UserAlreadyBooked { .. }
@@ -378,7 +402,9 @@ impl Refusal {
             Refusal::TooFarAhead => "too_far_ahead",
             Refusal::TooLong => "too_long",
             Refusal::QuotaExceeded(_) => "quota_exceeded",
-            Refusal::NotInPlan | Refusal::NoMembership(_) => "not_in_plan",
+            Refusal::NotInPlan | Refusal::NoMembership(_) | Refusal::RentedByMonth(_) => {
+                "not_in_plan"
+            }
             Refusal::DeskAssigned => "desk_assigned",
             Refusal::DeskNotAssigned => "desk_not_assigned",
             Refusal::PlanNameTaken => "plan_name_taken",
@@ -393,6 +419,11 @@ impl Refusal {
             Refusal::AmountExceeded(..) => "amount_exceeded",
             Refusal::CostsAnotherMember(_) => "costs_another_member",
             Refusal::HasAgreedAmount(_) => "has_agreed_amount",
+            Refusal::NothingToInvoice(_) => "nothing_to_invoice",
+            Refusal::AlreadyInvoiced(..) => "already_invoiced",
+            Refusal::NoticeTooEarly(..) => "notice_too_early",
+            Refusal::AlreadyLeaving(_) => "already_leaving",
+            Refusal::FixedTerm(..) => "fixed_term",
             Refusal::MonthNotEnded => "month_not_ended",
             Refusal::TeamNameTaken => "team_name_taken",
             Refusal::TeamInUse { .. } => "team_in_use",
@@ -421,7 +452,7 @@ impl Refusal {
             Refusal::TokenInvalid => "token_invalid",
             Refusal::EmailAlreadyVerified => "email_already_verified",
             Refusal::CatchingUp => "catching_up",
-            Refusal::DataKeyChanged => "unavailable",
+            Refusal::DataKeyChanged | Refusal::InvoiceOutdated(_) => "unavailable",
             Refusal::CheckInOff => "check_in_off",
             Refusal::CheckInTooEarly { .. } => "check_in_too_early",
             Refusal::CheckInTooLate { .. } => "check_in_too_late",

@@ -11,8 +11,8 @@ use crate::model::{
     RemovalState, Series, Settings, Team, TeamInvitation, User, Wait, Webhook,
 };
 use crate::values::{
-    DeskId, DeviceId, HallId, Instant, KeyId, MessageId, SessionId, Since, SpaceId, UserId,
-    VisitorId, ZoneId, codec,
+    DeskId, DeviceId, HallId, Instant, InvoiceId, KeyId, MessageId, SessionId, Since, SpaceId,
+    UserId, VisitorId, ZoneId, codec,
 };
 use serde::{Deserialize, Serialize};
 
@@ -166,4 +166,5 @@ pub enum Outcome {
     Device(DeviceId),
     Extra(Box<Extra>),
     Price(Since<12>, Box<Price>),
+    Invoice(Since<13>, InvoiceId),
 }

@@ -24,6 +24,9 @@ pub const ANONYMIZE_AFTER_DAYS: RangeInclusive<u16> = 32..=3_650;
 pub const INVOICE_NAMES_DAYS: RangeInclusive<u16> = 0..=3_650;
 /// The value of a new cluster.
 pub const USUAL_INVOICE_NAMES_DAYS: u16 = 60;
+/// How long an invoice keeps its names, unless the owner has chosen a time. Bookkeeping laws ask for
+/// up to ten years.
+const USUAL_RECIPIENT_DAYS: u16 = 3_653;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Settings {
@@ -121,6 +124,12 @@ impl RetentionChange {
 }
 
 impl Settings {
+    /// How many days after its month's end an invoice keeps the names of erased people.
+    pub fn recipient_days(&self) -> u16 {
+        let chosen = self.invoice_names_days.filter(|days| *days != USUAL_INVOICE_NAMES_DAYS);
+        chosen.unwrap_or(USUAL_RECIPIENT_DAYS)
+    }
+
     /// The default plan in the current month or a later one.
     pub fn default_plan_in(&self, month: Month) -> Option<MembershipPlanId> {
         match self.former_default_plan.get() {

@@ -38,7 +38,7 @@ pub const MAX_URL_BYTES: usize = 512;
 
 /// The event kinds that a webhook can subscribe to. New ones go to the end: their positions are
 /// stored.
-const KINDS: [&str; 80] = [
+const KINDS: [&str; 82] = [
     "booked",
     "moved",
     "cancelled",
@@ -119,6 +119,8 @@ const KINDS: [&str; 80] = [
     "customer_erased",
     "handed_over",
     "membership_updated",
+    "invoice_issued",
+    "office_changed",
 ];
 
 /// A non-empty set of event kinds that a webhook can subscribe to. Bit `n` stands for `KINDS[n]`.
@@ -127,12 +129,13 @@ const KINDS: [&str; 80] = [
 pub struct EventKinds(u128);
 
 /// Each format that added kinds, and how many of [`KINDS`] it has.
-const KINDS_OF_FORMAT: [(u32, usize); 5] = [
+const KINDS_OF_FORMAT: [(u32, usize); 6] = [
     (format::OLDEST, 19),
     (gate::HAS_ALLOWANCES.format(), 29),
     (gate::REPORTS_EVERY_CHANGE.format(), 63),
     (gate::NAMES_DATES_IN_EVENTS.format(), 69),
-    (gate::REPORTS_SALES.format(), KINDS.len()),
+    (gate::REPORTS_SALES.format(), 80),
+    (gate::STORES_INVOICES.format(), KINDS.len()),
 ];
 
 impl Serialize for EventKinds {

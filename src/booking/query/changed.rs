@@ -60,6 +60,11 @@ pub(crate) fn by_writes(written: &Writes, before: &dyn Store, after: &dyn Store)
         let on_lines = |store| keys::DESK.get(store, id).map(shown_on_lines);
         changed.affects_everybody |=
             on_lines(before).is_some() && on_lines(before) != on_lines(after);
+
+        for desk in [before, after].into_iter().filter_map(|store| keys::DESK.get(store, id)) {
+            let tenants = desk.rentals().filter_map(|span| span.status.id());
+            changed.payers.extend(tenants.map(Payer::Team));
+        }
     }
     changed.affects_everybody |=
         default_plan(before, Month::LAST) != default_plan(after, Month::LAST);

@@ -3,8 +3,9 @@
 //! A change of terms cancels none by itself, so a review lists those that it leaves without cover.
 
 use crate::model::{Booking, Desk, User};
-use crate::rules::memberships::access::{PlanAccess, is_own_desk};
+use crate::rules::memberships::access::{PlanAccess, is_own_place};
 use crate::rules::memberships::month;
+use crate::rules::memberships::offices;
 use crate::rules::memberships::team::is_reserved_for_other_teams;
 use crate::store::{View, keys};
 use crate::values::{BookingId, Instant, Interval, Month, UserId};
@@ -46,7 +47,12 @@ pub fn is_covered(view: View<'_>, booking: &Booking) -> bool {
     let Some(desk) = keys::DESK.get(view.store, booking.desk) else {
         return true;
     };
-    if desk.is_reserved_from(view.now, Some(booking.user), booking.interval) {
+    let user = Some(booking.user);
+    if offices::as_seen_by(view.store, &desk, user).is_reserved_from(
+        view.now,
+        user,
+        booking.interval,
+    ) {
         return false;
     }
 
@@ -55,7 +61,7 @@ pub fn is_covered(view: View<'_>, booking: &Booking) -> bool {
 }
 
 fn has_access(view: View<'_>, user: &User, desk: &Desk, booking: &Booking) -> bool {
-    if is_own_desk(view.store, user.id, desk.id, booking.local, booking.interval) {
+    if is_own_place(view, user.id, desk.id, booking.local, booking.interval) {
         return true;
     }
 

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use super::Entry;
 use crate::model::{Attendee, Booking, Desk, Device, EARLY_ENTRY_MS};
 use crate::rules::bookings::undo;
+use crate::rules::memberships::offices;
 use crate::store::lookups::is_stranger;
 use crate::store::{View, keys};
 use crate::values::{BookingId, Email, Interval, Limit, SpaceId, UserId, gate};
@@ -19,7 +20,7 @@ pub struct DoorRights {
     pub bookings: Vec<Booking>,
     /// The meetings that they are invited to.
     pub attended: Vec<(Booking, Attendee)>,
-    /// Their assigned desks, which count while the space is open.
+    /// Their assigned desks and the offices of their team, which count while the space is open.
     pub assigned: Vec<Desk>,
 }
 
@@ -101,6 +102,7 @@ pub fn door_rights(view: View<'_>, door: &Device, email: &Email) -> DoorRights {
 
     if let Some(user) = user {
         rights.assigned = super::desks_of_owner(store, user);
+        rights.assigned.extend(offices::of_member(store, user, now));
         rights
             .assigned
             .retain(|desk| desk.space == space && door.covers(desk.id) && !desk.is_archived());

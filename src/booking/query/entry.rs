@@ -3,7 +3,7 @@
 //! The answer is about the booking's holder, or the host of its guest. Attendees follow their host.
 
 use crate::model::{Booking, Registration, Role, User};
-use crate::rules::memberships::access::{is_own_desk, is_refused_on};
+use crate::rules::memberships::access::{is_own_place, is_refused_on};
 use crate::store::lookups::is_unproven;
 use crate::store::{View, keys};
 use crate::values::{DAY_MS, LocalDate, MINUTE_MS};
@@ -51,7 +51,7 @@ pub fn entry(view: View<'_>, booking: &Booking) -> Entry {
 }
 
 fn entry_of_member(view: View<'_>, member: &User, booking: &Booking) -> Entry {
-    if is_own_desk(view.store, member.id, booking.desk, booking.local, booking.interval) {
+    if is_own_place(view, member.id, booking.desk, booking.local, booking.interval) {
         return Entry::Allowed;
     }
 

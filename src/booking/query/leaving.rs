@@ -93,3 +93,15 @@ pub(crate) fn cut_off(store: &dyn Store, user: UserId, dates: &MembershipDates) 
 pub fn own_last_day(store: &dyn Store, user: &User) -> Option<LocalDate> {
     cut_off(store, user.id, user.dates.as_deref()?)?.own_last_day
 }
+
+/// The last day that is entered for a member's last plan, or for their membership.
+pub fn entered_last_day(user: &User) -> Option<LocalDate> {
+    let last_step = user.dates.as_deref()?.plans.steps().last()?;
+    last_step.status.is_end().then_some(last_step.day.date.previous()?)
+}
+
+/// The earliest last day for which a member can give notice in a month: its end, or that of a fixed
+/// term.
+pub fn earliest_last_day(user: &User, month: Month) -> LocalDate {
+    month.dates().last().max(entered_last_day(user)).unwrap_or(LocalDate::LAST)
+}

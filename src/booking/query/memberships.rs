@@ -4,7 +4,9 @@ use crate::model::{Desk, FormerMember, MembershipPlan, Pass, Team, TeamInvitatio
 use crate::rules::memberships::month;
 use crate::rules::memberships::terms::{default_plan, plan_in_force};
 use crate::store::{Store, keys};
-use crate::values::{Email, MembershipPlanId, Month, PassId, TeamId, TeamInvitationId, UserId};
+use crate::values::{
+    Email, MembershipPlanId, Month, Name, PassId, TeamId, TeamInvitationId, UserId,
+};
 use std::collections::BTreeSet;
 
 pub fn membership_plan(store: &dyn Store, id: MembershipPlanId) -> Option<MembershipPlan> {
@@ -45,6 +47,10 @@ pub fn plan_in_month(
 
 pub fn team(store: &dyn Store, id: TeamId) -> Option<Team> {
     keys::TEAM.get(store, id)
+}
+
+pub fn team_by_name(store: &dyn Store, name: &Name) -> Option<Team> {
+    team(store, keys::TEAM_BY_NAME.get(store, name)?)
 }
 
 /// All teams, oldest first.

@@ -81,7 +81,8 @@ pub use meetings::{
 pub use memberships::{
     booked_in_month_ms, desks_of_owner, former_members, future_members, has_charges,
     invitations_of_team, members_at_any_time, members_of_team, membership_plan, membership_plans,
-    pass, passes, plan_in_month, plan_of_user, team, team_invitation, team_invitations_to, teams,
+    pass, passes, plan_in_month, plan_of_user, team, team_by_name, team_invitation,
+    team_invitations_to, teams,
 };
 pub use messages::{arrival_instructions, instructions_for};
 pub use people::{Presence, people};

@@ -3,6 +3,7 @@
 use crate::model::{Actor, Payer, Period, Status, Timeline, User};
 use crate::rules::memberships::implied_dates::dates_of;
 use crate::rules::memberships::month::booked_months;
+use crate::rules::memberships::offices;
 use crate::rules::memberships::team::team_period;
 use crate::rules::memberships::terms::{plan_grant, team_grant};
 use crate::rules::statements::extras;
@@ -107,6 +108,9 @@ pub fn eventful_months(view: View<'_>, payer: Payer, current: Month) -> BTreeSet
         }
         Payer::Team(id) => {
             steps.extend(steps_of(team_period(store, id)));
+            for office in offices::ever_rented(store, id) {
+                steps.extend(office.rentals().flat_map(|span| steps_of(span.period())));
+            }
             months = keys::TEAM_MONTH.months_after(store, current);
         }
         Payer::Customer(_) => months = keys::BOOKING_OF_CUSTOMER.months_after(store, current),

@@ -27,7 +27,8 @@ pub struct Turn {
 /// A member's turns within some months.
 pub fn turns(view: View<'_>, user: &User, months: &RangeInclusive<Month>) -> Vec<Turn> {
     if user.status == UserStatus::Erased {
-        return Vec::new();
+        let leaving = last_day_of_erased(user).map(|date| Turn { date, kind: TurnKind::Leaves });
+        return leaving.into_iter().filter(|turn| months.contains(&Month::of(turn.date))).collect();
     }
 
     let joining = first_day(view.store, user).map(|date| Turn { date, kind: TurnKind::Joins });
@@ -46,6 +47,13 @@ pub fn turns(view: View<'_>, user: &User, months: &RangeInclusive<Month>) -> Vec
 
     all.retain(|turn| months.contains(&Month::of(turn.date)));
     all
+}
+
+/// The last day of an erased account, if it had a plan of its own until then.
+fn last_day_of_erased(user: &User) -> Option<LocalDate> {
+    let dates = user.dates.as_deref()?;
+    let last_day = dates.final_end()?.date.previous()?;
+    dates.plans.on(last_day).id().map(|_| last_day)
 }
 
 /// The name of a member's own plan on a date, or else that of their team.

@@ -436,3 +436,17 @@ pub const NEEDS_CONSENT_OF_PAYER: Gate = Gate(13);
 pub const KEEPS_CODES_OF_TEAMS_FIRST: Gate = Gate(13);
 /// Whether time that a pass gets back covers older overage only in the month that gives it back.
 pub const KEEPS_SPARE_PASS_TIME: Gate = Gate(13);
+/// Whether invoices are stored and numbered when they are issued, and keep their recipients.
+pub const STORES_INVOICES: Gate = Gate(13);
+/// Whether each run of days that is added to a fee in advance or given back has a line.
+pub const SUBTRACTS_FEES_BY_DAYS: Gate = Gate(13);
+/// Whether a team can rent a place, and an office without a rate cannot be booked for nothing.
+pub const HAS_OFFICES: Gate = Gate(13);
+/// Whether a member can give notice, and administrators are told when one ends their own contract.
+pub const TAKES_NOTICE: Gate = Gate(13);
+/// Whether the plan of a link for many people begins no earlier than their account.
+pub const BEGINS_LINKED_PLANS_TODAY: Gate = Gate(13);
+/// Whether a credit under an item's code goes to whoever has paid for that item.
+pub const RETURNS_DEPOSITS_TO_PAYERS: Gate = Gate(13);
+/// Whether an import of members can have billing details.
+pub const IMPORTS_BILLING_DETAILS: Gate = Gate(13);

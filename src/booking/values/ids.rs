@@ -164,6 +164,11 @@ id!(
     "sal_"
 );
 id!(
+    /// An issued invoice: `ivc_…`.
+    InvoiceId,
+    "ivc_"
+);
+id!(
     /// An outside customer, with the number of their first booking: `cus_…`.
     CustomerId,
     "cus_"

@@ -29,8 +29,8 @@ pub use codec::DecodeError;
 pub use format::{Added, AddedFlag, Since};
 pub use ids::{
     ApiTokenId, BlockId, BookingId, CustomerId, DeskId, DeviceId, EmailId, ExtraId, GroupId,
-    HallId, InviteId, KeyId, MembershipPlanId, MessageId, PassId, ProviderId, SeriesId, SessionId,
-    SpaceId, TeamId, TeamInvitationId, UserId, VisitorId, WaitId, WebhookId, ZoneId,
+    HallId, InviteId, InvoiceId, KeyId, MembershipPlanId, MessageId, PassId, ProviderId, SeriesId,
+    SessionId, SpaceId, TeamId, TeamInvitationId, UserId, VisitorId, WaitId, WebhookId, ZoneId,
 };
 pub use instant::{DAY_MS, HOUR_MS, Instant, Interval, MINUTE_MS, UtcDay};
 pub use limit::Limit;

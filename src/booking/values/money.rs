@@ -108,7 +108,7 @@ impl Currency {
 
     /// Whether an amount in one means the same in the other. Giving a currency its name changes no
     /// amount.
-    pub(crate) fn agrees_with(self, other: Currency) -> bool {
+    pub fn agrees_with(self, other: Currency) -> bool {
         let is_unnamed = self.0.is_none() || other.0.is_none();
         self == other || is_unnamed && self.decimals() == other.decimals()
     }

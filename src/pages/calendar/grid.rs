@@ -179,9 +179,12 @@ fn hours(shown: &RequestedCalendar<'_>) -> (u16, u16, u16) {
 fn backgrounds(shown: &RequestedCalendar<'_>, desk: Option<&Desk>) -> Vec<Value> {
     let calendar = shown.calendar();
     let viewer = shown.ctx.caller().map(|caller| caller.user);
+    let seen = desk.map(|desk| shown.ctx.service().as_seen_by(desk, viewer));
     let is_open = |slot: &&Slot| {
         slot.interval.ends() > calendar.now
-            && desk.is_none_or(|desk| !desk.is_reserved_from(calendar.now, viewer, slot.interval))
+            && seen
+                .as_ref()
+                .is_none_or(|desk| !desk.is_reserved_from(calendar.now, viewer, slot.interval))
     };
 
     let days = calendar.slots[&desk.and_then(|desk| desk.zone)].iter().enumerate();

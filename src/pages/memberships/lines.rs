@@ -2,7 +2,7 @@
 
 use maud::{Html, html};
 use mesto_booking::model::{Item, Line, Overage, Row, Unit};
-use mesto_booking::values::{LocalDate, Month};
+use mesto_booking::values::{LocalDate, Month, gate};
 use mesto_service::use_cases::{PayerStatement, Statement};
 
 use super::{
@@ -18,10 +18,30 @@ pub(crate) fn name_or_erased(locale: &Locale, name: &str) -> String {
     if name.is_empty() { locale.t("guest-erased") } else { name.to_owned() }
 }
 
-/// The sentence of a form that deletes an account, if the statement keeps names.
+/// The sentences of a form that deletes an account, if the statement or invoices keep names.
 pub(crate) fn names_kept(ctx: &PageContext) -> Html {
     let days = ctx.service().invoice_names_days();
-    html! { @if days > 0 { " " (ctx.locale.t_with("erase-names-kept", &[("days", days.into())])) } }
+    html! {
+        @if days > 0 { " " (ctx.locale.t_with("erase-names-kept", &[("days", days.into())])) }
+        (invoices_kept(ctx))
+    }
+}
+
+/// The sentence of a form that erases somebody, if invoices keep their recipients.
+pub(crate) fn invoices_kept(ctx: &PageContext) -> Html {
+    const DAYS_OF_YEAR: u16 = 365;
+
+    let service = ctx.service();
+    let days = service.recipient_days();
+    if days == 0 || !service.has_amounts() || !service.is_enabled(gate::STORES_INVOICES) {
+        return html! {};
+    }
+
+    let (message, count) = match days / DAYS_OF_YEAR {
+        0 | 1 => ("erase-invoices-kept-days", days),
+        years => ("erase-invoices-kept-years", years),
+    };
+    html! { " " (ctx.locale.t_with(message, &[("count", count.into())])) }
 }
 
 pub(crate) fn overage(locale: &Locale, overage: Overage) -> Html {

@@ -4,11 +4,13 @@ pub(crate) mod allowances;
 pub(crate) mod amounts;
 pub(crate) mod consent;
 pub(crate) mod desks;
+pub(crate) mod documents;
 mod invoice;
 pub(crate) mod invoice_lines;
 mod left;
 pub(crate) mod lines;
 pub(crate) mod new_terms;
+pub(crate) mod notice;
 pub(crate) mod team;
 
 use axum::extract::RawQuery;
@@ -70,6 +72,9 @@ async fn page(
         month_without_amounts(ctx, &caller, shown_month).await?
     };
 
+    let has_contract = allowance.plan.is_some() || !desks.is_empty();
+    let earliest_notice = service.earliest_notice(caller.user).filter(|_| has_contract);
+
     let main = html! {
         h1 { (locale.t("membership")) }
         @if let Some((plan, fee)) = allowance.plan.as_ref().zip(fee) {
@@ -102,6 +107,7 @@ async fn page(
                 @if let Some(team) = &allowance.team {
                     p { (locale.t("team")) ": " a.user-text href=(team::PATH) { (team) } }
                 }
+                @if let Some(earliest) = earliest_notice { (notice::form(ctx, earliest)) }
             }
             @for desk in &desks { (desks::card(ctx, desk, refused)) }
         }
@@ -141,12 +147,14 @@ async fn month_with_amounts(
     let locale = &ctx.locale;
     let own = ctx.service().own_invoice(caller, month).await?;
     let earlier = ctx.service().earlier_invoices(caller, current).await?;
+    let issued = ctx.service().invoices_of(caller, Payer::Member(caller.user))?;
 
     Ok(html! {
         div.own-statement.with-amounts {
             (invoice::card(locale, &own, current))
             (month_links(locale, PATH, month))
             @if !own.lines.is_empty() { (lines::own_file_links(locale, month)) }
+            (documents::own_card(locale, &issued))
             (invoice::earlier(locale, PATH, &earlier))
         }
     })

@@ -171,7 +171,12 @@ async fn statement_card(ctx: &PageContext, caller: &Caller, month: Month) -> Res
     }
 
     let current = service.allowance(caller, Consistency::LOCAL, None).await?.value.month;
-    Ok(invoice::card(&ctx.locale, &service.team_invoice(caller, month).await?, current))
+    let own = service.team_invoice(caller, month).await?;
+    let issued = service.invoices_of(caller, own.payer)?;
+    Ok(html! {
+        (invoice::card(&ctx.locale, &own, current))
+        (super::documents::own_card(&ctx.locale, &issued))
+    })
 }
 
 /// The team's open invitations, and the form that sends another.

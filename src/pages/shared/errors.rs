@@ -302,6 +302,7 @@ pub fn title(locale: &Locale, problem: &Problem) -> String {
 fn message_id(locale: &Locale, problem: &Problem, ending: &str) -> String {
     let code = match problem.member("no_membership") {
         Some(_) => "no-membership".to_owned(),
+        None if problem.member("rented_by_month").is_some() => "rented-by-month".to_owned(),
         None => id_part(problem.code().as_str()),
     };
     let is_own = problem.code() == Code::SlotTaken && problem.member("booking").is_some();

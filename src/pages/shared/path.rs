@@ -62,6 +62,10 @@ impl Id for ids::DeviceId {
     const NOUN: &str = "device";
 }
 
+impl Id for ids::InvoiceId {
+    const NOUN: &str = "invoice";
+}
+
 impl Id for ids::GroupId {
     const NOUN: &str = "group";
 }

@@ -157,6 +157,13 @@ fn show_account_event(event: &AccountEvent, zone: &TimeZoneName) -> Value {
         }
         AccountEvent::InvoicingChanged { from, .. } => json!({"from": from.to_string()}),
         AccountEvent::BillingChanged { payer, .. } => json!({"payer": payer.to_string()}),
+        AccountEvent::InvoiceIssued { invoice, payer, .. } => {
+            json!({"invoice": invoice.to_string(), "payer": payer.to_string()})
+        }
+        AccountEvent::OfficeChanged { desk, from, .. } => {
+            json!({"desk": desk.to_string(), "from": from.to_string()})
+        }
+        AccountEvent::NoticeEmailDue { admin, .. } => json!({"admin": admin.to_string()}),
         AccountEvent::CustomerChanged { customer, .. }
         | AccountEvent::CustomerErased { customer, .. } => {
             json!({"customer": customer.to_string()})

@@ -134,10 +134,12 @@ pub use spaces::people::{Colleague, People};
 pub use spaces::removal::{ArchivedParts, Located, RemovalOptions, Removed, TargetName};
 pub use spaces::rooms::ShownRoom;
 pub use statements::customers::ListedCustomer;
-pub use statements::drafts::{Draft, DraftRow, Drafts};
+pub use statements::documents::{Document, FileInvoice, FileRow, InvoiceFile};
 pub use statements::extras::{ExtraRequest, Extras, NamedBuyer};
 pub use statements::invoices::Invoice;
 pub use statements::invoicing::InvoicingRequest;
+pub use statements::issued::{ListedInvoice, MonthInvoices, ShownInvoice};
+pub use statements::issuing::{InvoicePreview, InvoiceRequest};
 pub use statements::itemised::ChargeRow;
 pub use statements::member::MemberBookings;
 pub use statements::own_invoice::{OwnInvoice, OwnLine};
@@ -245,6 +247,7 @@ pub struct Service {
     events: Events,
     export_turns: Arc<tokio::sync::Semaphore>,
     dry_run_turns: Arc<tokio::sync::Semaphore>,
+    issuing_turn: tokio::sync::Mutex<()>,
     imports: Imports,
     failed_items: FailedItems,
     last_forwarded: Mutex<Option<ForwardedRequest>>,
@@ -303,6 +306,7 @@ impl Service {
             images: Images::default(),
             events: Events::new(limits.event_streams),
             export_turns: Arc::new(tokio::sync::Semaphore::new(CONCURRENT_EXPORTS)),
+            issuing_turn: tokio::sync::Mutex::new(()),
             dry_run_turns: Arc::new(tokio::sync::Semaphore::new(review::MAX_DRY_RUNS)),
             imports: Imports::default(),
             failed_items: FailedItems::default(),

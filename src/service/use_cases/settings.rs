@@ -57,6 +57,11 @@ impl Service {
         read.ok().and_then(|indexed| indexed.value).unwrap_or(0)
     }
 
+    /// For how many days after its month's end an invoice keeps the name of a deleted account.
+    pub fn recipient_days(&self) -> u16 {
+        self.read_local(|view| self.settings_in(view).recipient_days()).map_or(0, |read| read.value)
+    }
+
     /// Whether only invited people can register, as this node knows.
     pub fn is_by_invitation(&self) -> bool {
         let read =

@@ -1,5 +1,6 @@
 //! Request and response bodies of the end of a membership or a team.
 
+use mesto_booking::values::LocalDate;
 use mesto_service::Failure;
 use mesto_service::use_cases::{Leaving, MembershipEnd, TeamEnd, Undone};
 use serde::{Deserialize, Serialize};
@@ -19,6 +20,22 @@ pub struct MembershipEndRequest {
     /// Also cancels the member's later bookings and series, and their guests'; `false` if left out. Bookings that stay are not charged.
     #[serde(default)]
     pub cancel_bookings: Option<bool>,
+}
+
+/// A member's own notice.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct NoticeRequest {
+    /// The last local day, which is included.
+    #[schema(format = Date, example = "2027-03-31")]
+    pub until: String,
+}
+
+impl NoticeRequest {
+    pub fn parse(self) -> Result<LocalDate, Failure> {
+        let request = MembershipEndRequest { until: self.until, cancel_bookings: None };
+        Ok(request.parse(None)?.until)
+    }
 }
 
 /// The end of a team.

@@ -125,6 +125,7 @@ pub struct ReviewWarningBody {
     /// `unlimited`: no plan or team limits the member; `over_limit`: bookings exceed an allowance without overage;
     /// `desk_without_plan`: a desk is still invoiced; `extra_without_plan`: a monthly extra is;
     /// `end_removed`: a membership that had a last day goes on.
+    /// `fee_not_paid_by_team`: the member joins a team that pays, but the whole fee of these days' month stays with its first payer.
     pub code: String,
     /// The id of the member.
     pub user: String,
@@ -284,6 +285,10 @@ impl ReviewWarningBody {
                 }
                 Warning::ExtraWithoutPlan(_, day) => {
                     ("extra_without_plan", Period { from: Some(*day), until: None })
+                }
+                Warning::FeeNotPaidByTeam(month) => {
+                    let days = Period { from: month.dates().next(), until: month.dates().last() };
+                    ("fee_not_paid_by_team", days)
                 }
                 Warning::EndRemoved(last) => {
                     ("end_removed", Period { from: Some(*last), until: Some(*last) })

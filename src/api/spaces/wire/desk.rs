@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use mesto_booking::Instant;
 use mesto_booking::model::{Desk, DeskDraft, DeskSpec, FloorDesk, Hall, Point, RoomChange, Size};
 use mesto_booking::values::{Added, AddedChange, Amenity, Change};
 use mesto_service::shared::text;
@@ -278,7 +279,7 @@ pub struct DeskBody {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     pub archived: bool,
-    /// The id of the member to whom it is assigned, or `null`. Only under `/admin/desks`.
+    /// The id of the member to whom it is assigned, or of the team that rents it; or `null`. Only under `/admin/desks`.
     #[serde(skip_serializing_if = "Change::is_keep")]
     #[schema(value_type = Option<String>)]
     pub assigned_to: Change<String>,
@@ -318,7 +319,7 @@ pub struct DeskBody {
 /// An assignment that begins on a later day.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct NextAssignmentBody {
-    /// The id of the member.
+    /// The id of the member or the team.
     pub assigned_to: String,
     /// Its first day.
     #[schema(format = Date)]
@@ -329,9 +330,9 @@ pub struct NextAssignmentBody {
 }
 
 impl DeskBody {
-    /// The desk with its owner.
-    pub fn for_admin(desk: &Desk, slot_minutes: u16) -> Self {
-        let mut assignments = desk.assignments().into_iter();
+    /// The desk with its owner, or the team that rents it.
+    pub fn for_admin(desk: &Desk, slot_minutes: u16, now: Instant) -> Self {
+        let mut assignments = desk.holders(now).into_iter();
         let (owner, dates) = assignments.next().unzip();
         let next_assignment = assignments.next().map(|(owner, dates)| NextAssignmentBody {
             assigned_to: owner.to_string(),

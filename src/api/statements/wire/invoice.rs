@@ -1,26 +1,69 @@
-//! The response bodies of invoices. They have the same rows as the export without a program.
+//! The bodies of invoices. A response has the same rows as the export without a program.
 
-use mesto_booking::values::{Amount, Currency};
-use mesto_service::use_cases::{Draft, DraftRow, Statement};
-use serde::Serialize;
+use mesto_booking::model::NamedLine;
+use mesto_booking::values::Currency;
+use mesto_service::Failure;
+use mesto_service::use_cases::statements::documents::description;
+use mesto_service::use_cases::{Document, InvoiceRequest};
+use serde::{Deserialize, Serialize};
 use serde_json::Number;
 use utoipa::ToSchema;
 
 use super::billing::BillingBody;
+use super::price::first_month;
 use crate::memberships::wire::{allowance::decimal, dates::text_of};
+use crate::wire::Fields;
 
-/// The invoice of one payer for one month. Amounts are net decimal strings.
+/// An invoice to issue now.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct NewInvoice {
+    /// The id of the member, the team or the outside customer.
+    pub payer: String,
+    /// Its date, in an open month; today if left out.
+    #[serde(default)]
+    #[schema(format = Date)]
+    pub date: Option<String>,
+    /// The last month that it covers, at most 12 after its date. If left out, it has the payer's drafts up to the month of its date.
+    #[serde(default)]
+    #[schema(example = "2027-04")]
+    pub until: Option<String>,
+}
+
+impl NewInvoice {
+    pub fn parse(&self) -> Result<InvoiceRequest, Failure> {
+        let mut fields = Fields::new();
+        let payer = self.payer.trim().parse().ok();
+        if payer.is_none() {
+            fields.refuse(
+                "/payer",
+                "malformed",
+                "must be the id of a member, a team or a customer",
+            );
+        }
+
+        let date = self.date.as_deref().and_then(|date| fields.parse("/date", date.trim()));
+        let until = first_month(&mut fields, "/until", self.until.as_deref());
+        fields.finish(payer.map(|payer| InvoiceRequest { payer, date, until, shown_total: None }))
+    }
+}
+
+/// An issued invoice, or the draft of what a payer still owes for a month. Amounts are net decimal strings.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct InvoiceBody {
-    /// Its number. With the owner's own sequence, it gets another one at the closing.
+    /// `null` for a draft.
+    pub id: Option<String>,
+    /// Whether it is issued, and so never changes. A draft of a closed month waits for a price, or has none.
+    pub issued: bool,
+    /// Its number. With the owner's own sequence, a draft gets another one when it is issued.
     #[schema(example = "INV-202703-5K2000")]
     pub number: String,
-    /// The month that it is for.
+    /// The month of its date.
     #[schema(example = "2027-03")]
     pub month: String,
-    /// Whether that month is closed. Until then, the invoice can change.
+    /// Whether that month is closed. Until then, a draft can change.
     pub closed: bool,
-    /// The month's last day.
+    /// The month's last day, unless it was issued earlier.
     #[schema(format = Date)]
     pub date: Option<String>,
     /// When it is due.
@@ -68,45 +111,52 @@ pub struct InvoiceLineBody {
     pub tax: Option<String>,
     /// The closed month that it corrects.
     pub corrects: Option<String>,
+    /// The first day that it covers. Booked time has the days of its month.
+    #[schema(format = Date)]
+    pub from: String,
+    /// The last day that it covers.
+    #[schema(format = Date)]
+    pub until: String,
 }
 
 impl InvoiceBody {
-    pub fn show(statement: &Statement, draft: &Draft<'_>) -> Self {
-        let invoice = &draft.invoice;
-        let currency = statement.prices.currency(statement.month);
-        let (date, due_date) = statement.invoice_dates().unzip();
-        let total: Amount = draft.rows.iter().map(DraftRow::amount).sum();
-
+    pub fn show(document: &Document, is_month_closed: bool) -> Self {
+        let Document { id, number, head, recipient, lines, .. } = document;
         Self {
-            number: draft.number.clone(),
-            month: statement.month.to_string(),
-            closed: statement.closed_at.is_some(),
-            date: text_of(date),
-            due_date: text_of(due_date),
-            payer: invoice.payer.to_string(),
-            name: unless_empty(invoice.name),
-            email: unless_empty(invoice.email),
-            customer_ref: text_of(invoice.customer_ref),
-            billing: invoice.billing.cloned().map(BillingBody::show),
-            currency: text_of(currency.code()),
-            total: currency.text(total),
-            complete: draft.rows.iter().all(|row| row.unit_amount.is_some()),
-            lines: draft.rows.iter().map(|row| InvoiceLineBody::show(row, currency)).collect(),
+            id: text_of(*id),
+            issued: id.is_some(),
+            number: number.clone(),
+            month: head.month().to_string(),
+            closed: is_month_closed,
+            date: Some(head.date.to_string()),
+            due_date: Some(head.due_date.to_string()),
+            payer: head.payer.to_string(),
+            name: unless_empty(&recipient.name),
+            email: unless_empty(&recipient.email),
+            customer_ref: text_of(recipient.customer_ref.as_ref()),
+            billing: recipient.billing.clone().map(BillingBody::show),
+            currency: text_of(head.currency.code()),
+            total: head.currency.text(document.total()),
+            complete: lines.iter().all(|named| named.line.unit_amount.is_some()),
+            lines: lines.iter().map(|named| InvoiceLineBody::show(named, head.currency)).collect(),
         }
     }
 }
 
 impl InvoiceLineBody {
-    fn show(row: &DraftRow<'_>, currency: Currency) -> Self {
+    fn show(named: &NamedLine, currency: Currency) -> Self {
+        let line = &named.line;
         Self {
-            description: row.description.clone(),
-            code: text_of(row.line.code.as_ref()),
-            quantity: decimal(row.quantity),
-            unit_amount: row.unit_amount.map(|amount| currency.text(amount)),
-            amount: row.unit_amount.map(|_| currency.text(row.amount())),
-            account: text_of(row.account),
-            tax: text_of(row.tax),
-            corrects: text_of(row.line.corrects),
+            description: description(named),
+            code: text_of(line.code.as_ref()),
+            quantity: decimal(line.quantity),
+            unit_amount: line.unit_amount.map(|amount| currency.text(amount)),
+            amount: line.unit_amount.map(|_| currency.text(line.amount())),
+            account: text_of(line.account.as_ref()),
+            tax: text_of(line.tax.as_ref()),
+            corrects: text_of(line.corrects),
+            from: line.from.to_string(),
+            until: line.until.to_string(),
         }
     }
 }

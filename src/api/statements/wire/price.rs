@@ -133,7 +133,7 @@ pub struct InvoicingPatch {
     #[serde(default)]
     #[schema(example = "EUR")]
     pub currency: Option<String>,
-    /// The days from the end of the month until its invoices are due.
+    /// The days from an invoice's date until it is due.
     #[serde(default)]
     #[schema(minimum = 0, maximum = 365)]
     pub due_days: Option<i64>,
@@ -149,6 +149,11 @@ pub struct InvoicingPatch {
     #[serde(default)]
     #[schema(example = "2027-03")]
     pub first_month: Option<String>,
+    /// The last day whose fees your former program has invoiced. It holds for the present members, for those whom you import
+    /// later, and for fees that begin before today. Unless `first_month` is given, the months that have ended by then get no amounts.
+    #[serde(default)]
+    #[schema(format = Date, example = "2027-03-31")]
+    pub invoiced_until: Option<String>,
     /// Your accounting program, for which *Month's end* checks and exports; `null` for none. This and
     /// the next four fields are for all open months.
     #[serde(default)]
@@ -162,11 +167,12 @@ pub struct InvoicingPatch {
     #[serde(default)]
     #[schema(value_type = Option<String>, max_length = 60)]
     pub tax: Change<String>,
-    /// The text in front of the numbers of invoices. A new one begins with 1, unless `next_number` is given.
+    /// The text in front of the numbers of invoices. A new one begins with 1, unless `next_number` is given. `{year}` stands for the
+    /// year of the invoice's date, and each year then begins with 1.
     #[serde(default)]
     #[schema(value_type = Option<String>, max_length = 12, example = "F-")]
     pub number_prefix: Change<String>,
-    /// Closing numbers the invoices in sequence from this one on, with at least four digits. It must
+    /// Invoices are numbered in sequence from this one on, with at least four digits. It must
     /// be above the last one with this prefix. `null` ends the sequence.
     #[serde(default)]
     #[schema(value_type = Option<i64>, minimum = 1, maximum = 99_999_999)]
@@ -187,7 +193,7 @@ pub struct InvoicingPatch {
 pub struct InvoicingBody {
     /// A code of ISO 4217; `null` until one is chosen.
     pub currency: Option<String>,
-    /// The days from the end of the month until its invoices are due.
+    /// The days from an invoice's date until it is due.
     pub due_days: u16,
     /// Whether monthly fees are owed only for their days.
     pub prorate: bool,
@@ -195,6 +201,9 @@ pub struct InvoicingBody {
     pub fees_in_advance: bool,
     /// The first month that Mesto invoices; `null` until one is named.
     pub first_month: Option<String>,
+    /// The last day whose fees the former program has invoiced; `null` until that or `first_month` is named.
+    #[schema(format = Date)]
+    pub invoiced_until: Option<String>,
     /// `null` until one is named.
     pub program: Option<ProgramBody>,
     /// The account of the lines whose price names none.
@@ -203,7 +212,7 @@ pub struct InvoicingBody {
     pub tax: Option<String>,
     /// The text in front of the numbers of invoices.
     pub number_prefix: Option<String>,
-    /// The number of the next invoice that is closed; `null` without a sequence.
+    /// The number of the next invoice; `null` without a sequence.
     pub next_number: Option<u32>,
     /// The standard rates of a booking that is made now.
     pub rates: Vec<RateBody>,
@@ -354,11 +363,16 @@ impl InvoicingPatch {
             prorate: self.prorate,
             fees_in_advance: Added(self.fees_in_advance),
             first_month: Added(first),
+            ..InvoicingChange::default()
         };
 
-        let settings = Some(settings).filter(|settings| *settings != InvoicingChange::default());
+        let typed_until = self.invoiced_until.as_deref();
+        let invoiced_until =
+            typed_until.and_then(|date| fields.parse("/invoiced_until", date.trim()));
+        let has_settings = settings != InvoicingChange::default() || invoiced_until.is_some();
+        let settings = has_settings.then_some(settings);
         let accounting = self.accounting(&mut fields);
-        fields.finish(Some(InvoicingRequest { from, settings, rates, accounting }))
+        fields.finish(Some(InvoicingRequest { from, settings, invoiced_until, rates, accounting }))
     }
 
     fn accounting(&self, fields: &mut Fields) -> Option<AccountingChange> {
@@ -425,6 +439,7 @@ impl InvoicingBody {
             prorate: settings.prorate,
             fees_in_advance: settings.fees_in_advance.is_some(),
             first_month: text_of(history.first_month()),
+            invoiced_until: text_of(history.invoiced_until()),
             program: prices.list.accounting.program.map(ProgramBody::from),
             account: text_of(account),
             tax: text_of(tax),

@@ -155,7 +155,12 @@ impl Applier<'_> {
             invite.used = Some(InviteUse { by, at: self.now() });
         }
         keys::INVITE.save(self.store, &invite);
-        if let Some(plan) = invite.plan.get() {
+        if let Some(mut plan) = invite.plan.get() {
+            // Nobody has agreed a first day with those who find a link later.
+            let is_for_many = invite.link.is_some_and(|link| link.max_uses > 1);
+            if is_for_many && self.is_enabled(gate::BEGINS_LINKED_PLANS_TODAY) {
+                plan.first_day.take_if(|day| day.date < self.today());
+            }
             self.give_invited_plan(by, plan);
         }
     }

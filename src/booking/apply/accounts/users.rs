@@ -244,11 +244,15 @@ impl Applier<'_> {
             return Err(Refusal::Forbidden);
         }
         let user = keys::USER.get(self.store, id).ok_or(Refusal::NotFound(RecordKind::User))?;
+        self.check_own_erasure(&user)?;
 
         // Invoices may still need the name, so take it before the record is erased.
         let contact =
             (user.status != UserStatus::Erased).then(|| present_contact(self.store, &user));
         let last_day = self.last_day_to_invoice(&user);
+        if self.actor == Actor::Member(id) && user.plan.is_some() {
+            self.announce_notice(id);
+        }
         self.erase(user);
 
         self.leave_all_lists(id);
@@ -405,6 +409,7 @@ impl Applier<'_> {
         self.compare_entry(user);
         keys::USER.save(self.store, user);
         self.index_staff(user);
+        self.note_changed_payer(Payer::Member(user.id));
         if user.is_active() && user.email_verified_at.is_some() {
             self.take_over_invitations(user, 0);
         }

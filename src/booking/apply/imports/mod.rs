@@ -3,15 +3,18 @@
 use super::{
     Applier,
     bookings::{Draft, Patch},
+    statements::OldFees,
 };
 use crate::model::{
-    AccountDetailsChange, AccountEvent, Batch, BatchOutcome, BookingRow, DatedChange, EventKind,
-    ImportRow, Invalid, MAX_IMPORT_REFUSALS, MAX_IMPORT_ROWS, MemberRow, MembershipChange, NewInfo,
-    Outcome, PeriodChange, ProfileChange, RecordKind, Refusal, RowOutcome,
+    AccountDetailsChange, AccountEvent, Batch, BatchOutcome, BillingChange, BookingRow,
+    DatedChange, EventKind, ImportRow, Invalid, MAX_IMPORT_REFUSALS, MAX_IMPORT_ROWS, MemberRow,
+    MembershipChange, NewInfo, Outcome, Payer, PeriodChange, ProfileChange, RecordKind, Refusal,
+    RowOutcome,
 };
 use crate::rules::bookings::origin::Origin;
 use crate::rules::imports::judge::{self, Importer, RowChange};
 use crate::store::keys;
+use crate::values::ids::index_of;
 use crate::values::{AddedChange, Change, SpaceId, UserId, gate};
 
 /// The message for a step that cannot fail, because the row was judged before anything was
@@ -89,6 +92,9 @@ impl Applier<'_> {
         let verdict = judge::member(self.view(), self.actor, &row, has_mail_server == Some(true))?;
         let outcome = verdict.change.outcome();
         let mut team = row.team.into_inner().map(|name| self.team_named(name)).transpose()?;
+        if let Some(new) = team.filter(|team| index_of(team.number()) == self.stamp.index) {
+            self.record_opening(Payer::Team(new), OldFees::All);
+        }
 
         // A plan or a team with dates is set together with them.
         let dates = row.dates.as_deref();
@@ -136,6 +142,14 @@ impl Applier<'_> {
             && outcome != RowOutcome::Unchanged
         {
             self.import_dates(user, dates, &dated)?;
+        }
+
+        if let Some(billing) = row.billing.into_inner() {
+            self.store_billing(Payer::Member(user), BillingChange::adding(*billing));
+        }
+        // A member who is imported has been with the former program.
+        if outcome == RowOutcome::Created {
+            self.record_opening(Payer::Member(user), OldFees::All);
         }
 
         let has_left = self.is_enabled(gate::IMPORTS_WHOLE_TIMELINES)

@@ -53,7 +53,7 @@ impl Applier<'_> {
     }
 
     pub(in crate::apply) fn email_staff_about(&mut self, booking: &Booking) {
-        for user in self.staff_of(booking.space) {
+        for user in self.staff_of(Some(booking.space)) {
             self.record(booking.space, EventKind::StaffEmailDue { booking: booking.id, user });
         }
     }
@@ -74,14 +74,14 @@ impl Applier<'_> {
         count < max
     }
 
-    /// The staff to email: the front desk of a space, and then the administrators. Removes from the
+    /// The staff to email: the front desk of a space, if one is named, and then the administrators. Removes from the
     /// index those who are no longer staff.
-    fn staff_of(&mut self, space: SpaceId) -> Vec<UserId> {
+    pub(in crate::apply) fn staff_of(&mut self, space: Option<SpaceId>) -> Vec<UserId> {
         let mut staff = Vec::new();
         let limit = MAX_STAFF_READ.at(self.stamp.format);
         for id in keys::STAFF.newest_of(self.store, (), None, limit) {
             match keys::USER.get(self.store, id).filter(User::is_active).map(|user| user.role) {
-                Some(Role::FrontDesk(own)) if own != space => {}
+                Some(Role::FrontDesk(own)) if Some(own) != space => {}
                 Some(role @ (Role::FrontDesk(_) | Role::Admin)) => {
                     staff.push((role == Role::Admin, id));
                 }

@@ -11,7 +11,7 @@ use crate::model::{
     Span, Status, Timeline, Vacated,
 };
 use crate::query;
-use crate::rules::memberships::access::is_own_desk;
+use crate::rules::memberships::access::is_own_place;
 use crate::rules::memberships::month;
 use crate::rules::memberships::settlement::SettlementCause;
 use crate::rules::statements::sales;
@@ -52,6 +52,12 @@ impl Applier<'_> {
                 self.assign_desk(id, owner.value(), None)?;
             }
             Some(assignment) => self.assign_by_date(&self.desk(id)?, &assignment, change.today)?,
+            None => {}
+        }
+
+        match change.rental.get() {
+            Some(rental) => self.let_office(id, &rental, change.today)?,
+            None if change.assignment.is_some() => self.yield_office(id)?,
             None => {}
         }
         Ok(Outcome::Desks(vec![id]))
@@ -410,7 +416,7 @@ impl Applier<'_> {
         begins_after && !has_left_since && self.is_enabled(gate::RESTORES_DESKS_OF_LEAVERS)
     }
 
-    fn check_and_store_owners(
+    pub(super) fn check_and_store_owners(
         &mut self,
         desk: Desk,
         old: &Owners,
@@ -454,21 +460,33 @@ impl Applier<'_> {
 
     /// Marks anew which of a member's bookings of a desk are at their own, from a date on.
     pub(super) fn follow_own_desk(&mut self, user: UserId, desk: DeskId, from: LocalDate) {
-        if !self.is_enabled(gate::INCLUDES_OWN_DESKS) {
-            return;
+        if self.is_enabled(gate::INCLUDES_OWN_DESKS) {
+            // A member's own desk opens the door, also to their guests.
+            self.note_new_entry(user);
+            self.follow_own_desks(user, |_, other| other == desk, from);
         }
+    }
 
-        // A member's own desk opens the door, also to their guests.
-        self.note_new_entry(user);
+    /// As [`Self::follow_own_desk`], for each desk that `is_concerned`.
+    pub(super) fn follow_own_desks(
+        &mut self,
+        user: UserId,
+        is_concerned: impl Fn(&Self, DeskId) -> bool,
+        from: LocalDate,
+    ) {
         for month in month::booked_months(self.view(), user, Month::of(from)) {
             for counted in month::bookings(self.store, user, month, self.stamp.format) {
                 let reaches_date = counted.days_in(month).any(|(date, _)| date >= from);
-                if counted.desk != Some(desk) || counted.is_guest || !reaches_date {
+                let is_own_booking = reaches_date && !counted.is_guest;
+                let Some(desk) =
+                    counted.desk.filter(|desk| is_own_booking && is_concerned(self, *desk))
+                else {
                     continue;
-                }
+                };
 
                 let booking = self.stored_booking(counted.id);
-                let is_own = is_own_desk(self.store, user, desk, booking.local, booking.charged());
+                let is_own =
+                    is_own_place(self.view(), user, desk, booking.local, booking.charged());
                 if booking.desk == desk && is_own != booking.is_at_own_desk.is_some() {
                     let cause = SettlementCause::Booked(index_of(booking.id.number()));
                     self.mark_before_format_13(&booking, cause);

@@ -15,6 +15,22 @@ use crate::values::{Added, Change, DeskId, Instant, Interval, Limit, UserId, gat
 const MAX_BOOKED_DAYS: Limit = Limit::removed(MAX_DAYS_AHEAD as usize + 10);
 
 impl Applier<'_> {
+    /// As [`Self::assign_desk`]. A team that rents the place loses it to the new owner.
+    pub(super) fn assign_place(
+        &mut self,
+        id: DeskId,
+        owner: Option<UserId>,
+        active: Option<bool>,
+    ) -> Result<Outcome, Refusal> {
+        if keys::OFFICE.get(self.store, id).is_none() {
+            return self.assign_desk(id, owner, active);
+        }
+        self.atomically(|applier| {
+            let outcome = applier.assign_desk(id, owner, active)?;
+            applier.yield_office(id).map(|()| outcome)
+        })
+    }
+
     pub(super) fn assign_desk(
         &mut self,
         id: DeskId,

@@ -107,7 +107,7 @@ impl Applier<'_> {
         Ok(())
     }
 
-    fn first_changeable_month(&self) -> Month {
+    pub(super) fn first_changeable_month(&self) -> Month {
         let oldest = self.now().minus_ms(u64::from(MAX_BACKDATE_DAYS) * DAY_MS);
         self.first_open_month().max(Month::in_utc_at(oldest))
     }

@@ -2,8 +2,8 @@
 
 use crate::apply::{Applier, check_version};
 use crate::model::{
-    AccountEvent, Booking, CountedBooking, DayStart, Invalid, LastChange, Limited, LostAssignment,
-    MembershipDates, Outcome, Pass, Refusal, SavedAction, Status, User,
+    AccountEvent, Actor, Booking, CountedBooking, DayStart, Invalid, LastChange, Limited,
+    LostAssignment, MembershipDates, Outcome, Pass, Refusal, SavedAction, Status, User,
 };
 use crate::query;
 use crate::store::keys;
@@ -26,7 +26,15 @@ impl Applier<'_> {
         cancels_bookings: bool,
         expected_version: Option<u32>,
     ) -> Result<Outcome, Refusal> {
-        self.require_admin()?;
+        let is_notice = self.require_admin().is_err()
+            && self.actor == Actor::Member(id)
+            && self.is_enabled(gate::TAKES_NOTICE);
+        if is_notice {
+            self.take_notice(id, end)?;
+        } else {
+            self.require_admin()?;
+        }
+
         let mut user = self.account(id)?;
         check_version(expected_version, user.version)?;
         if end.date <= first_day_of_membership(&user, &self.dates_of(&user)) {

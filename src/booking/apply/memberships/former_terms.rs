@@ -12,7 +12,7 @@ use crate::model::{
 use crate::rules::statements::pricing::key_of;
 use crate::store::keys;
 use crate::store::keys::timer::{Timer, TimerKind};
-use crate::values::{Added, MAX_VALUE_BYTES, UserId, codec};
+use crate::values::{Added, MAX_VALUE_BYTES, Since, UserId, codec};
 use std::collections::{BTreeMap, BTreeSet};
 
 impl Applier<'_> {
@@ -109,7 +109,9 @@ impl Applier<'_> {
             | MembershipCommand::Resume { user, .. }
             | MembershipCommand::UndoMembershipChange { user, .. } => self.member_with_desks(user),
             MembershipCommand::AssignDesk { desk, .. }
-            | MembershipCommand::ChangeDesk { desk, .. } => [Subject::Desk(desk)].into(),
+            | MembershipCommand::ChangeDesk { desk, .. } => {
+                [Subject::Desk(desk), Subject::Office(Since, desk)].into()
+            }
             MembershipCommand::SaveTeam { team: Some(team), .. } => [Subject::Team(team)].into(),
             MembershipCommand::SaveTeam { team: None, ref change, .. } => {
                 let team =
@@ -148,6 +150,7 @@ impl Applier<'_> {
                 SubjectTerms::LastChange(keys::LAST_MEMBERSHIP_CHANGE.get(self.store, id)?)
             }
             Subject::Desk(id) => SubjectTerms::Desk(self.owners_of(&self.desk(id).ok()?)),
+            Subject::Office(since, id) => SubjectTerms::Office(since, self.entered_tenants(id)),
 
             // `this_month` has the allowances that still apply while new ones wait for next month.
             Subject::Team(id) => SubjectTerms::Team {

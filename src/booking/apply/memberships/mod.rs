@@ -14,6 +14,7 @@ mod invited_plan;
 mod marks_by_hand;
 mod next_terms;
 mod notice;
+mod offices;
 mod passes;
 mod pauses;
 mod plans;
@@ -42,7 +43,7 @@ impl Applier<'_> {
             }
             MembershipCommand::DeletePlan { plan } => self.delete_plan(plan),
             MembershipCommand::AssignDesk { desk, owner, active } => {
-                self.assign_desk(desk, owner, active)
+                self.assign_place(desk, owner, active)
             }
             MembershipCommand::ReleaseDesk { desk, interval } => self.release_desk(desk, interval),
             MembershipCommand::TakeBackDesk { desk, interval } => {

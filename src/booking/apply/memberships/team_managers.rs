@@ -144,7 +144,7 @@ impl Applier<'_> {
         Ok(Outcome::Done)
     }
 
-    fn caller(&self) -> Result<User, Refusal> {
+    pub(super) fn caller(&self) -> Result<User, Refusal> {
         match self.actor {
             Actor::Member(id) => self.account(id),
             Actor::Operator | Actor::System => Err(Refusal::Forbidden),

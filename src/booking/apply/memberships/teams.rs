@@ -143,6 +143,10 @@ impl Applier<'_> {
 
         team.version += 1;
         keys::TEAM.save(self.store, team);
+        if team.dates != old.dates {
+            self.follow_offices_of(team.id);
+        }
+        self.note_changed_payer(Payer::Team(team.id));
         keys::TEAM_BY_NAME.delete(self.store, &old.name);
         keys::TEAM_BY_NAME.put(self.store, &team.name, &team.id);
         self.count_teams_of_zones(&old.zones, &team.zones);
@@ -196,6 +200,7 @@ impl Applier<'_> {
         }
 
         self.end_team_period(id);
+        self.follow_offices_of(id);
         self.end_extras_of(Payer::Team(id), None);
         for invitation in keys::INVITATION_OF_TEAM.all_of(self.store, id) {
             self.remove_team_invitation(invitation);

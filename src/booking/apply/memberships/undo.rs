@@ -102,6 +102,9 @@ impl Applier<'_> {
             (Subject::Desk(id), Some(SubjectTerms::Desk(owners))) => {
                 self.restore_owners(id, owners, index)?;
             }
+            (Subject::Office(_, id), Some(SubjectTerms::Office(_, tenants))) => {
+                self.store_tenants(id, &tenants)?;
+            }
             (_, Some(SubjectTerms::Team { team, this_month })) => {
                 self.restore_team(team, this_month)?;
             }

@@ -2,11 +2,12 @@
 
 use crate::apply::Applier;
 use crate::model::{
-    AccountDefaults, AccountEvent, Accounting, AccountingChange, ClosedMonths, Invalid,
+    AccountDefaults, AccountEvent, Accounting, AccountingChange, ClosedMonths, Invalid, Issuing,
     MAX_INVOICE_NUMBER, Payer, PayerMonth, PriceList, Refusal, Sequence,
 };
+use crate::rules::statements::invoices;
 use crate::store::keys;
-use crate::values::{Change, Month, Since};
+use crate::values::{Added, Change, LocalDate, Month, Since, gate};
 
 impl Applier<'_> {
     pub(super) fn change_accounting(&mut self, change: AccountingChange) -> Result<(), Refusal> {
@@ -74,16 +75,23 @@ impl Applier<'_> {
 
         let old_prefix = old.as_ref().and_then(|old| old.prefix.clone());
         let prefix = change.number_prefix.clone().applied_to(old_prefix);
-        let kept_number = old.filter(|old| old.prefix == prefix).map(|old| old.next);
-        let mut new = Sequence { prefix, next: 0 };
+        let kept = old.filter(|old| old.prefix == prefix);
+        let mut new = Sequence { prefix, next: 0, year: Added(None) };
 
-        let first_unused = keys::LAST_INVOICE_NUMBER.get(self.store, key_of(&new)).unwrap_or(0) + 1;
-        let named = change.next_number.value();
-        if named.is_some_and(|number| !(first_unused..=MAX_INVOICE_NUMBER).contains(&number)) {
-            return Err(Refusal::Invalid(Invalid::InvoiceNumber));
+        let has_year = new.has_year() && self.is_enabled(gate::STORES_INVOICES);
+        let year = kept.as_ref().and_then(|old| old.year.get()).unwrap_or(self.today().year());
+        let prefix = if has_year { new.prefix_in(year) } else { new.prefix().to_owned() };
+        let first_unused = invoices::last_number(self.store, &prefix) + 1;
+
+        match change.next_number.value() {
+            Some(named) if (first_unused..=MAX_INVOICE_NUMBER).contains(&named) => new.next = named,
+            Some(_) => return Err(Refusal::Invalid(Invalid::InvoiceNumber)),
+            None if kept.is_some() => return Ok(kept),
+            None => {
+                new.next = first_unused;
+                new.year = Added(has_year.then_some(year));
+            }
         }
-
-        new.next = named.or(kept_number).unwrap_or(first_unused);
         Ok(Some(new))
     }
 
@@ -104,19 +112,30 @@ impl Applier<'_> {
     }
 
     fn give_number(&mut self, month: Month, recipient: Payer) {
+        if Issuing::get(self.store).numbers(month) {
+            let year = month.dates().next().map_or(0, LocalDate::year);
+            if let Some(number) = self.take_next_number(year) {
+                keys::INVOICE_NUMBER.put(self.store, (month, recipient), &number);
+            }
+            return;
+        }
+
         let mut accounting = keys::ACCOUNTING.get_or_default(self.store);
         let Some(sequence) = &mut accounting.sequence else {
             return;
         };
 
-        keys::INVOICE_NUMBER.put(self.store, (month, recipient), &sequence.next_number());
-        keys::LAST_INVOICE_NUMBER.put(self.store, key_of(sequence), &sequence.next);
+        keys::INVOICE_NUMBER.put(
+            self.store,
+            (month, recipient),
+            &sequence.number_behind(sequence.prefix()),
+        );
+        keys::LAST_INVOICE_NUMBER.put(
+            self.store,
+            invoices::key_of(sequence.prefix()),
+            &sequence.next,
+        );
         sequence.next += 1;
         keys::ACCOUNTING.put(self.store, &accounting);
     }
-}
-
-/// A sequence's prefix as a key.
-fn key_of(sequence: &Sequence) -> [u8; 32] {
-    blake3::hash(sequence.prefix().as_bytes()).into()
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::apply::Applier;
 use crate::model::{
-    AccountEvent, Booking, ClosedMonths, Closing, CountedBooking, Line, Payer, PriceList,
+    AccountEvent, Booking, ClosedMonths, Closing, CountedBooking, Issuing, Line, Payer, PriceList,
     ROWS_PER_VALUE, Refusal, Row, UserStatus,
 };
 use crate::rules::memberships::month::in_utc;
@@ -12,7 +12,7 @@ use crate::rules::statements::closed::{
     correction_number, first_to_close, next_payer, with_corrections,
 };
 use crate::rules::statements::pricing::key_of;
-use crate::rules::statements::{names, sales};
+use crate::rules::statements::{names, opening, sales};
 use crate::store::keys;
 use crate::values::{BookingId, DAY_MS, Month, gate};
 
@@ -34,6 +34,12 @@ impl Applier<'_> {
                 keys::FIRST_CLOSED_BY_CODE.put(self.store, &known.min(months.first_open()));
             }
 
+            if months.closing.is_none() && self.is_enabled(gate::STORES_INVOICES) {
+                let mut issuing = Issuing::get(self.store);
+                issuing.first_numbered.get_or_insert(months.first_open());
+                keys::ISSUING.put(self.store, &issuing);
+            }
+
             let after = months.closing.and_then(|closing| closing.after);
             months.closing = Some(Closing { until: month, actor: self.actor, after });
             keys::CLOSED_MONTHS.put(self.store, &months);
@@ -49,7 +55,7 @@ impl Applier<'_> {
         let Some(mut closing) = months.closing else {
             return;
         };
-        if !sales::is_complete(self.store) {
+        if !sales::is_complete(self.store) || opening::is_being_recorded(self.store) {
             return;
         }
 
@@ -105,7 +111,9 @@ impl Applier<'_> {
         for recipient in recipients.collect::<BTreeSet<_>>() {
             self.keep_contact(recipient, month);
         }
-        if prices.accounting.sequence.is_some() {
+        // An invoice is numbered when it is issued, but without any prices none is.
+        let is_numbered_now = prices.is_empty() || !Issuing::get(self.store).numbers(month);
+        if prices.accounting.sequence.is_some() && is_numbered_now {
             self.number_invoices(prices, month, &found);
         }
         for line in &found.lines {

@@ -3,10 +3,11 @@
 use crate::apply::Applier;
 use crate::model::statements::extras::MAX_MONTHLY_EXTRAS;
 use crate::model::{
-    AccountEvent, Actor, Booking, Buyer, Extra, ExtraDates, Invalid, MAX_BACKDATE_DAYS, MAX_EXTRAS,
-    MAX_QUANTITY, NewExtra, Payer, PriceList, RecordKind, Refusal,
+    AccountEvent, Actor, Booking, Buyer, Extra, ExtraDates, Invalid, Item, MAX_BACKDATE_DAYS,
+    MAX_EXTRAS, MAX_QUANTITY, NewExtra, Payer, PriceList, RecordKind, Refusal,
 };
 use crate::rules::authorization::own_booking;
+use crate::rules::statements::closed::payer_month;
 use crate::rules::statements::extras;
 use crate::store::keys;
 use crate::values::{Added, Amount, ExtraId, LocalDate, Month, Since, gate};
@@ -59,7 +60,9 @@ impl Applier<'_> {
             own_price: Added(own_price),
             knows_booking: Added(knows_booking.then_some(())),
             follows_booking: Added(None),
+            returns_to: Added(None),
         };
+        extra.returns_to = Added(self.payer_of_returned(&extra, &prices));
         if extras::can_lapse(self.view(), &extra)
             && sold_with.is_some_and(|booking| extras::is_owed(self.store, &booking))
         {
@@ -71,6 +74,29 @@ impl Applier<'_> {
 
         self.list_extra(&extra);
         Ok(extra)
+    }
+
+    /// For a member's credit under the code of a listed item: whoever has paid for their last one.
+    fn payer_of_returned(&self, credit: &Extra, prices: &PriceList) -> Option<Payer> {
+        let is_return = self.is_enabled(gate::RETURNS_DEPOSITS_TO_PAYERS)
+            && credit.own_price.is_some_and(|price| price < Amount::ZERO)
+            && prices.prices.contains_key(&credit.code);
+        let (Payer::Member(user), ExtraDates::Once(date), true) =
+            (credit.payer, credit.dates, is_return)
+        else {
+            return None;
+        };
+
+        let first = keys::USER.get(self.store, user)?.first_month();
+        let mut sold = extras::of_payer(self.store, credit.payer, first.up_to(Month::of(date)));
+        sold.retain(|extra| {
+            extra.code == credit.code && extra.own_price.is_none_or(|it| it > Amount::ZERO)
+        });
+        let last = sold.pop()?;
+
+        let lines = payer_month(self.view(), credit.payer, last.first_month())?.lines;
+        let line = lines.iter().find(|line| line.item == Item::Extra(Since, last.id))?;
+        Some(line.paid_by.map_or(credit.payer, Payer::Team))
     }
 
     fn has_room_for(&self, new: &Extra) -> bool {
@@ -106,6 +132,7 @@ impl Applier<'_> {
 
         self.save_extra(extra);
         self.note_sale_in(month);
+        self.note_changed_payer(payer);
         self.mark_changed(payer, month);
         if let Payer::Customer(id) = payer {
             self.add_month_of_customer(id, month);

@@ -9,7 +9,9 @@ mod customer_changes;
 mod customers;
 mod exceptions;
 mod extras;
+mod invoices;
 mod names;
+mod opening;
 mod prices;
 mod rates;
 mod sales;
@@ -17,6 +19,9 @@ mod upgrade;
 
 use super::Applier;
 use crate::model::{Outcome, Refusal, StatementCommand};
+use crate::values::Since;
+
+pub(super) use self::opening::OldFees;
 
 impl Applier<'_> {
     pub(super) fn decide_statement(
@@ -87,6 +92,23 @@ impl Applier<'_> {
             }
             StatementCommand::RemoveExtra { extra, .. } => {
                 self.remove_extra(extra).map(|()| Outcome::Done)
+            }
+            StatementCommand::StageInvoice { entries, .. } => {
+                self.stage_invoice(&entries).map(|()| Outcome::Done)
+            }
+            StatementCommand::IssueEarly { invoice, basis, .. } => {
+                self.issue_early(*invoice, basis).map(|id| Outcome::Invoice(Since, id))
+            }
+            StatementCommand::IssueClosed { invoices, .. } => {
+                self.atomically(|applier| applier.issue_closed(invoices)).map(|()| Outcome::Done)
+            }
+            StatementCommand::FinishIssuing { month, revision, .. } => {
+                self.finish_issuing(month, revision).map(|()| Outcome::Done)
+            }
+            StatementCommand::ContinueMovingIn { .. } => {
+                self.require_system()?;
+                self.continue_moving_in();
+                Ok(Outcome::Done)
             }
             StatementCommand::RecordSales { after, passes } => {
                 self.require_system()?;

@@ -3,10 +3,13 @@
 //! A timer looks at the names daily, so a change of the setting reaches all of them within a day.
 
 use crate::apply::Applier;
-use crate::model::{Booking, ClosedMonths, Contact, Payer, UserStatus};
+use crate::model::{Booking, ClosedMonths, Contact, Payer, PriceList, UserStatus};
 use crate::rules::statements::closed::payer_month;
 use crate::rules::statements::extras;
-use crate::rules::statements::names::{are_kept, is_named};
+use crate::rules::statements::names::{
+    are_kept, are_kept_on_invoices, is_kept_for_invoices, is_named, is_on_invoice,
+    may_await_invoice,
+};
 use crate::store::keys;
 use crate::store::keys::timer::{Timer, TimerKind};
 use crate::values::{CustomerId, DAY_MS, Month, UserId, gate};
@@ -22,7 +25,37 @@ impl Applier<'_> {
             payer_month(self.view(), payer, *month)
                 .is_some_and(|found| found.invoiced().next().is_some())
         };
-        months.take_while(|month| are_kept(self.view(), *month)).filter(has_line).collect()
+        let mut kept: Vec<Month> =
+            months.take_while(|month| are_kept(self.view(), *month)).filter(has_line).collect();
+        kept.extend(self.months_awaiting_invoice(payer, last));
+        kept
+    }
+
+    /// The months up to `last` in which a payer owes an amount that no closing invoice has yet.
+    fn months_awaiting_invoice(&self, payer: Payer, last: Month) -> Vec<Month> {
+        let first = match payer {
+            Payer::Member(id) => keys::USER.get(self.store, id).map(|user| user.first_month()),
+            Payer::Customer(id) => keys::CUSTOMER.get(self.store, id).map(|it| it.first_month),
+            Payer::Team(_) => None,
+        };
+        let months = first.unwrap_or(last).up_to(last);
+        let mut months: Vec<Month> =
+            months.filter(|month| may_await_invoice(self.view(), payer, *month)).collect();
+        if months.is_empty() {
+            return months;
+        }
+
+        let prices = PriceList::get(self.store);
+        months.retain(|month| {
+            payer_month(self.view(), payer, *month).is_some_and(|mut figures| {
+                prices.apply_to(*month, &mut figures);
+                let mut own = figures.lines.iter().filter(|line| line.paid_by.is_none());
+                own.any(|line| {
+                    line.is_to_invoice() && line.owed.is_some_and(|it| it.cost.is_some())
+                })
+            })
+        });
+        months
     }
 
     /// Call this once an account is erased and its upcoming bookings are cancelled.
@@ -51,6 +84,7 @@ impl Applier<'_> {
         }
 
         self.expire_names(user);
+        self.expire_invoice_names(Payer::Member(user));
     }
 
     /// An extra may be dated ahead, as the return of a deposit is.
@@ -120,7 +154,10 @@ impl Applier<'_> {
             return;
         }
 
-        if !self.months_to_invoice(Payer::Customer(id), customer.last_month).is_empty() {
+        self.expire_invoice_names(Payer::Customer(id));
+        if is_kept_for_invoices(self.store, id)
+            || !self.months_to_invoice(Payer::Customer(id), customer.last_month).is_empty()
+        {
             return self.arm_at_midnight(TimerKind::CustomerExpires, id.number());
         }
         if !self.erase_billing(Payer::Customer(id), (customer.first_month, customer.last_month)) {
@@ -131,6 +168,40 @@ impl Applier<'_> {
         self.unindex_customer(id, &customer.person);
         self.take_merged(id);
         self.take_merged_addresses(id);
+    }
+
+    pub(in crate::apply) fn expire_recipient(&mut self, number: u64) {
+        self.expire_invoice_names(Payer::Member(UserId::from_number(number)));
+        self.expire_invoice_names(Payer::Customer(CustomerId::from_number(number)));
+    }
+
+    /// Erases a person who is gone from the invoices whose time has come, and looks at the rest again
+    /// the next day.
+    pub(super) fn expire_invoice_names(&mut self, person: Payer) {
+        if !is_on_invoice(self.store, person) {
+            return;
+        }
+        let (number, is_gone) = match person {
+            Payer::Member(id) => {
+                let user = keys::USER.get(self.store, id);
+                (id.number(), user.is_none_or(|user| user.status == UserStatus::Erased))
+            }
+            Payer::Customer(id) => (id.number(), !is_named(self.store, id)),
+            Payer::Team(_) => return,
+        };
+        if !is_gone {
+            return;
+        }
+
+        // Invoices are issued nearly in the order of their months, so the oldest one decides.
+        while let Some((id, names)) =
+            keys::INVOICE_NAMES.entries_of(self.store, person, None, 1).pop()
+        {
+            if are_kept_on_invoices(self.view(), names.month) {
+                return self.arm_at_midnight(TimerKind::RecipientExpires, number);
+            }
+            keys::INVOICE_NAMES.delete(self.store, (person, id));
+        }
     }
 
     fn arm_next_step(&mut self, kind: TimerKind, id: u64) {

@@ -14,6 +14,8 @@ use crate::values::{Added, Amount, Code, Limit, Month, Since, gate};
 
 /// A first month that is further ahead has a mistyped year.
 const MAX_MONTHS_AHEAD: u32 = 120;
+/// A former program may have invoiced a year of fees.
+const MAX_MONTHS_INVOICED_AHEAD: u32 = 12;
 /// Earlier formats store the settings of no more months.
 const MAX_INVOICING_CHANGES: Limit = Limit::removed(240);
 
@@ -72,6 +74,9 @@ impl Applier<'_> {
 
         self.store_price(price.from, key_of(&price.code), Some(price));
         self.record_price(key_of(&price.code), price.from, Some(price), is_correction);
+        if self.is_closed(price.from) && self.is_enabled(gate::STORES_INVOICES) {
+            self.issue_again_from(price.from);
+        }
 
         // A room's price that turns out to be a month's rent is none for the hours that are booked.
         let becomes_rent =
@@ -196,11 +201,25 @@ impl Applier<'_> {
             return Err(Refusal::Invalid(Invalid::DueDays));
         }
 
-        let new = keys::INVOICING.get_or_default(self.store).changed(from, change);
+        if let Some(moved_in) = change.moved_in.0.value() {
+            let months_ahead = self.month().number() + MAX_MONTHS_INVOICED_AHEAD;
+            if Month::of(moved_in.invoiced_until).number() > months_ahead {
+                return Err(Refusal::Invalid(Invalid::DateOutOfRange));
+            }
+        }
+
+        let old = keys::INVOICING.get_or_default(self.store);
+        let new = old.changed(from, change);
         if new.0.len() > MAX_INVOICING_CHANGES.at(self.stamp.format) {
             return Err(Refusal::Invalid(Invalid::DateOutOfRange));
         }
-        self.store_invoicing(&new)
+        self.store_invoicing(&new)?;
+
+        let start = |settings: &InvoicingHistory| (settings.first_month(), settings.moved_in());
+        if new.moved_in().is_some() && start(&new) != start(&old) {
+            self.begin_recording_opening();
+        }
+        Ok(())
     }
 
     /// Stores the settings of all months. A closed month that has prices keeps its own, but its
@@ -227,6 +246,7 @@ impl Applier<'_> {
         }
 
         self.check_currency_in_advance(&list, new)?;
+        self.check_early_invoices(old, new)?;
 
         keys::INVOICING.put(self.store, new);
         self.note(AccountEvent::InvoicingChanged { since: Since, from });
@@ -239,8 +259,8 @@ impl Applier<'_> {
         Ok(())
     }
 
-    /// The first open month keeps its currency if its fees are on a closed invoice. Nothing could
-    /// convert them.
+    /// The first open month keeps its currency if its fees are on a closed invoice, since nothing
+    /// could convert them. Nor can a former program have invoiced them.
     fn check_currency_in_advance(
         &self,
         list: &PriceList,
@@ -256,8 +276,32 @@ impl Applier<'_> {
             && closed.is_invoiced_elsewhere.is_none()
             && list.first_month().is_some_and(|first| first <= last_closed)
             && closed.currency.agrees_with(list.currency(first_open));
-        if was_invoiced && !closed.currency.agrees_with(new.of(first_open).currency) {
+        let settings = new.of(first_open);
+        let has_other_start = settings.moved_in != list.invoicing.of(first_open).moved_in;
+        if was_invoiced && (!closed.currency.agrees_with(settings.currency) || has_other_start) {
             return Err(Refusal::MonthClosed(Since, last_closed));
+        }
+        Ok(())
+    }
+
+    /// A month of which an early invoice has lines keeps its currency, and what Mesto invoices of it.
+    fn check_early_invoices(
+        &self,
+        old: &InvoicingHistory,
+        new: &InvoicingHistory,
+    ) -> Result<(), Refusal> {
+        let last_closed = self.first_open_month().previous().unwrap_or(Month::FIRST);
+        let invoiced_days = |settings: Invoicing, month: Month| {
+            let until = settings.moved_in.map(|moved_in| moved_in.invoiced_until);
+            (settings.is_invoiced_elsewhere, until.filter(|until| month <= Month::of(*until)))
+        };
+
+        for month in keys::EARLY_LINES.months_after(self.store, last_closed) {
+            let (old, new) = (old.of(month), new.of(month));
+            let keeps_currency = old.currency.agrees_with(new.currency);
+            if !keeps_currency || invoiced_days(old, month) != invoiced_days(new, month) {
+                return Err(Refusal::AlreadyInvoiced(Since, month));
+            }
         }
         Ok(())
     }

@@ -145,6 +145,7 @@ impl Applier<'_> {
             keys::OWNER_OF_DESK.insert(self.store, (record.desk, user));
         }
         keys::ASSIGNED_DESK.put(self.store, (user, (record.desk, record.recorded_on)), record);
+        self.note_changed_payer(Payer::Member(user));
     }
 
     /// Gives a recorded assignment a last day, or takes that away.
@@ -217,6 +218,7 @@ impl Applier<'_> {
             if let Some(user) = desk.owner() {
                 self.end_assignment(user, &desk, false);
             }
+            self.end_rental(&desk);
         } else if let Some(user) = desk.owner()
             && desk.owners.is_none()
         {

@@ -7,8 +7,8 @@ use crate::model::{Payer, Period};
 use crate::values::named::named;
 use crate::values::{
     Added, Amount, ApiTokenId, Code, Currency, CustomerId, DeskId, ExtraId, Interval, InviteId,
-    KeyId, LocalDate, MembershipPlanId, Month, PassId, ProviderId, SessionId, Since, TeamId,
-    TeamInvitationId, UserId,
+    InvoiceId, KeyId, LocalDate, MembershipPlanId, Month, PassId, ProviderId, SessionId, Since,
+    TeamId, TeamInvitationId, UserId,
 };
 use serde::{Deserialize, Serialize};
 
@@ -316,6 +316,24 @@ pub enum AccountEvent {
         since: Since<12>,
         user: UserId,
     },
+    /// An invoice was issued before its month was closed.
+    InvoiceIssued {
+        since: Since<13>,
+        invoice: InvoiceId,
+        payer: Payer,
+    },
+    /// A team gains or loses a place on this date or later ones.
+    OfficeChanged {
+        since: Since<13>,
+        desk: DeskId,
+        from: LocalDate,
+    },
+    /// An administrator is to be told that a member has ended their own contract.
+    NoticeEmailDue {
+        since: Since<13>,
+        user: UserId,
+        admin: UserId,
+    },
 }
 
 /// A member's plan or team, or the lack of one, with its last day.
@@ -343,6 +361,9 @@ named! { AccountEvent:
     AccountEvent::PriceChanged { .. } => "price_changed",
     AccountEvent::InvoicingChanged { .. } => "invoicing_changed",
     AccountEvent::BillingChanged { .. } => "billing_changed",
+    AccountEvent::InvoiceIssued { .. } => "invoice_issued",
+    AccountEvent::OfficeChanged { .. } => "office_changed",
+    AccountEvent::NoticeEmailDue { .. } => "notice_email_due",
     AccountEvent::CustomerChanged { .. } => "customer_changed",
     AccountEvent::CustomersMerged { .. } => "customers_merged",
     AccountEvent::CustomerErased { .. } => "customer_erased",
@@ -424,6 +445,8 @@ impl AccountEvent {
             | AccountEvent::PassGiven { user, .. }
             | AccountEvent::PassRemoved { user, .. }
             | AccountEvent::BillingChanged { payer: Payer::Member(user), .. }
+            | AccountEvent::InvoiceIssued { payer: Payer::Member(user), .. }
+            | AccountEvent::NoticeEmailDue { user, .. }
             | AccountEvent::ExtraSaved { payer: Payer::Member(user), .. }
             | AccountEvent::ExtraRemoved { payer: Payer::Member(user), .. }
             | AccountEvent::DeskAssigned { user, .. }
@@ -452,6 +475,8 @@ impl AccountEvent {
             | AccountEvent::PriceChanged { .. }
             | AccountEvent::InvoicingChanged { .. }
             | AccountEvent::BillingChanged { .. }
+            | AccountEvent::InvoiceIssued { .. }
+            | AccountEvent::OfficeChanged { .. }
             | AccountEvent::CustomerChanged { .. }
             | AccountEvent::CustomersMerged { .. }
             | AccountEvent::CustomerErased { .. }

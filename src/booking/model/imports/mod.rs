@@ -3,6 +3,7 @@
 //! Each row is judged by itself, and a row that is stored already changes nothing. So a batch can
 //! be sent any number of times.
 
+use crate::model::Billing;
 use crate::model::{DayStart, Guest, ImportRow, MAX_BACKDATE_DAYS, PeriodChange, Refusal, Role};
 use crate::values::{
     Added, Code, DisplayName, Email, Interval, LocalDate, MembershipPlanId, Name, Phone, SpaceId,
@@ -59,6 +60,8 @@ pub struct MemberRow {
     pub team: Added<8, Name>,
     pub dates: Added<10, Box<ImportedDates>>,
     pub customer_ref: Added<10, Code>,
+    /// The details that the row has. It clears none.
+    pub billing: Added<13, Box<Billing>>,
 }
 
 /// The dates of a member's row. The row itself names the plan and the team.

@@ -1,8 +1,8 @@
 //! Assigned desks: only the owner can book one, except while the owner has released it.
 
 use super::timeline::{Period, PeriodChange, Span, Status};
-use crate::model::Desk;
-use crate::values::{Change, Code, Instant, Interval, Limit, LocalDate, UserId};
+use crate::model::{Desk, Payer};
+use crate::values::{Added, Change, Code, Instant, Interval, Limit, LocalDate, TeamId, UserId};
 use serde::{Deserialize, Serialize};
 
 /// The most desks that are assigned to one user.
@@ -25,6 +25,8 @@ pub struct DeskChange {
     pub assignment: Option<PeriodChange<UserId>>,
     pub active: Option<bool>,
     pub code: Change<Code>,
+    /// In place of `assignment`, for a team.
+    pub rental: Added<13, PeriodChange<TeamId>>,
 }
 
 impl Assignment {
@@ -87,14 +89,40 @@ impl Desk {
         spans.filter_map(|span| Some((span.status.id()?, span.period()))).collect()
     }
 
+    /// As [`Self::assignments`], with the teams that rent it.
+    pub fn holders(&self, now: Instant) -> Vec<(Payer, Period)> {
+        let owners = self.assignments().into_iter();
+        let mut all: Vec<_> = owners.map(|(user, period)| (Payer::Member(user), period)).collect();
+        for span in self.rentals().filter(|span| !span.is_over(now)) {
+            all.extend(span.status.id().map(|team| (Payer::Team(team), span.period())));
+        }
+        all.sort_by_key(|(_, period)| period.from);
+        all
+    }
+
+    /// The periods in which a team rents it, past ones too.
+    pub fn rentals(&self) -> impl Iterator<Item = Span<TeamId>> {
+        let spans = self.tenants.iter().flat_map(|tenants| tenants.spans());
+        spans.filter(|span| span.status.id().is_some())
+    }
+
     /// When its owner lets others book it.
     pub fn releases(&self) -> &[Interval] {
         self.assignment.as_ref().map_or(&[], |assignment| &assignment.releases)
     }
 
     /// Whether the desk is reserved for anyone other than `user` during any part of an interval.
-    /// Time before `now` does not count.
+    /// Time before `now` does not count. An office is reserved from everybody, unless it is
+    /// [seen by](crate::rules::memberships::offices::as_seen_by) a member of its team.
     pub fn is_reserved_from(&self, now: Instant, user: Option<UserId>, interval: Interval) -> bool {
+        let is_rented = self.rentals().any(|Span { start, end, .. }| {
+            let starts = start.map_or(now, |day| day.at).max(interval.starts()).max(now);
+            starts < end.map_or(Instant::MAX, |day| day.at).min(interval.ends())
+        });
+        if is_rented {
+            return true;
+        }
+
         let is_kept_by = |owner: UserId, starts: Instant, ends: Instant| {
             let starts = starts.max(interval.starts()).max(now);
             let Ok(part) = Interval::new(starts, ends.min(interval.ends())) else {

@@ -37,6 +37,7 @@ pub(crate) enum Subject {
     Price(Month, [u8; 32]),
     Invoicing,
     Rates(Since<12>),
+    Office(Since<13>, DeskId),
 }
 
 /// The terms of a [`Subject`]. `this_month` is set while newer terms wait for the next month.
@@ -65,6 +66,7 @@ pub(crate) enum SubjectTerms {
     Invoicing(InvoicingHistory),
     /// The log index of the last change.
     Rates(Since<12>, Option<u64>),
+    Office(Since<13>, Timeline<TeamId>),
 }
 
 pub(crate) type DefaultOfMonth = (Month, Option<MembershipPlanId>);

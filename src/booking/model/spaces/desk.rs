@@ -16,7 +16,8 @@ use super::{
 };
 use crate::model::{Assignment, Invalid, Timeline};
 use crate::values::{
-    Added, AddedChange, Amenity, Change, Code, DeskId, HallId, Label, SpaceId, UserId, ZoneId,
+    Added, AddedChange, Amenity, Change, Code, DeskId, HallId, Label, SpaceId, TeamId, UserId,
+    ZoneId,
 };
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -56,6 +57,8 @@ pub struct Desk {
     pub owners: Added<10, Box<Timeline<UserId>>>,
     /// The owner's code for it on a statement.
     pub code: Added<10, Code>,
+    /// The teams that rent it by the month, at all times. No member owns it on their days.
+    pub tenants: Added<13, Box<Timeline<TeamId>>>,
 }
 
 /// The attributes of a desk that an admin sets. `Z` is the type that identifies its zone.
@@ -135,6 +138,7 @@ impl Desk {
             assignment: Added(old.and_then(|old| old.assignment.cloned())),
             room: Added(room_after(old, room.as_deref())),
             owners: Added(old.and_then(|old| old.owners.cloned())),
+            tenants: Added(old.and_then(|old| old.tenants.cloned())),
             code: Added(code.into_inner().or_else(|| old?.code.cloned())),
         }
     }

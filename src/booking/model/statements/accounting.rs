@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::model::Price;
 use crate::values::named::named;
-use crate::values::{Change, Code, Month, Name, NumberPrefix};
+use crate::values::{Added, Change, Code, Month, Name, NumberPrefix};
 
 /// The highest number that a sequence can be set to.
 pub const MAX_INVOICE_NUMBER: u32 = 99_999_999;
@@ -14,7 +14,7 @@ pub const MAX_INVOICE_NUMBER: u32 = 99_999_999;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Accounting {
     pub program: Option<Program>,
-    /// Set if closing gives the invoices numbers in sequence.
+    /// Set if invoices get numbers in sequence.
     pub sequence: Option<Sequence>,
 }
 
@@ -43,17 +43,34 @@ impl Program {
 pub struct Sequence {
     pub prefix: Option<NumberPrefix>,
     pub next: u32,
+    /// The year that `next` is for, if the prefix has one. Without it, `next` is for the next invoice
+    /// of any year.
+    pub year: Added<13, u16>,
 }
 
 impl Sequence {
+    /// In a prefix, it stands for the year of the invoice's date. Each year then begins with 1.
+    pub const YEAR: &str = "{year}";
+
     pub fn prefix(&self) -> &str {
         self.prefix.as_ref().map_or("", NumberPrefix::as_str)
     }
 
-    /// The number of the next invoice, such as `F-0212`.
-    pub fn next_number(&self) -> Code {
-        let number = format!("{}{:04}", self.prefix(), self.next);
-        number.parse().expect("a prefix and a number are a short line")
+    pub fn has_year(&self) -> bool {
+        self.prefix().contains(Self::YEAR)
+    }
+
+    pub(crate) fn prefix_in(&self, year: u16) -> String {
+        self.prefix().replace(Self::YEAR, &year.to_string())
+    }
+
+    /// Its next number on an invoice of a year, such as `2027-0212`.
+    pub(crate) fn number_in(&self, year: u16) -> Code {
+        self.number_behind(&self.prefix_in(year))
+    }
+
+    pub(crate) fn number_behind(&self, prefix: &str) -> Code {
+        format!("{prefix}{:04}", self.next).parse().expect("a prefix and a number are a short line")
     }
 }
 

@@ -23,6 +23,16 @@ pub struct BillingChange {
 }
 
 impl BillingChange {
+    /// The change that sets what `billing` has, and keeps the rest.
+    pub(crate) fn adding(billing: Billing) -> BillingChange {
+        BillingChange {
+            name: Change::set_or_keep(billing.name),
+            address: Change::set_or_keep(billing.address),
+            vat_number: Change::set_or_keep(billing.vat_number),
+            reference: Change::set_or_keep(billing.reference),
+        }
+    }
+
     pub(crate) fn applied_to(self, old: Billing) -> Billing {
         Billing {
             name: self.name.applied_to(old.name),

@@ -42,6 +42,8 @@ pub struct Extra {
     /// Set if it is owed only if its booking takes place. A charge or a credit is owed anyway, and so
     /// is what was sold for a booking that was lost by then, such as a fee for cancelling.
     pub follows_booking: AddedFlag<13>,
+    /// Set for a credit that gives an item back, such as a deposit: whoever has paid for that.
+    pub returns_to: Added<13, Payer>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -252,6 +252,8 @@ pub struct Line {
     pub advance: Added<12, Advance>,
     /// Set for a charge or a credit, whose price is not that of its code.
     pub own_price: Added<12, Amount>,
+    /// Set for a fee that an early invoice has: the price that it keeps.
+    pub invoiced_price: Added<13, Amount>,
     /// Set by [pricing](crate::rules::statements::pricing), unless the line only informs.
     #[serde(skip)]
     pub owed: Option<Owed>,
@@ -335,6 +337,7 @@ impl Line {
             fee_days: Added(None),
             advance: Added(None),
             own_price: Added(None),
+            invoiced_price: Added(None),
             owed: None,
         }
     }

@@ -11,6 +11,8 @@
 //! them. A later change only marks the payer's month, and its correction is the difference between
 //! the lines now and all that was invoiced for it. So whichever side of the closing a change falls
 //! on, it is counted once.
+//!
+//! An [invoice] has what is due on a statement, less what earlier invoices have of it.
 
 pub mod accounting;
 pub mod billing;
@@ -18,6 +20,7 @@ pub mod closed;
 pub mod codes;
 pub(crate) mod customer;
 pub mod extras;
+pub mod invoice;
 pub mod itemised;
 pub mod line;
 pub mod prices;
@@ -30,6 +33,7 @@ pub mod uses;
 use self::accounting::AccountingChange;
 use self::billing::BillingChange;
 use self::extras::NewExtra;
+use self::invoice::{InvoiceBasis, InvoiceEntry, NewInvoice};
 use self::line::Payer;
 use self::prices::{InvoicingChange, Price};
 use self::rates::Rate;
@@ -110,6 +114,17 @@ pub enum StatementCommand {
     MergeCustomers { since: Since<12>, customer: CustomerId, into: CustomerId },
     /// Cancels a customer's upcoming bookings, and erases their texts. Operator and admins.
     EraseCustomer { since: Since<12>, customer: CustomerId },
+    /// Keeps the first entries of an invoice that one command cannot hold. System only.
+    StageInvoice { since: Since<13>, entries: Vec<InvoiceEntry> },
+    /// Issues an invoice before its month is closed. Operator and admins.
+    IssueEarly { since: Since<13>, invoice: Box<NewInvoice>, basis: InvoiceBasis },
+    /// Issues the invoices that closed months have left, unless they are issued. System only.
+    IssueClosed { since: Since<13>, invoices: Vec<NewInvoice> },
+    /// Says that a closed month has no more invoices, at a
+    /// [revision](invoice::Issuing::revision) of its prices. System only.
+    FinishIssuing { since: Since<13>, month: Month, revision: u32 },
+    /// Records some more of the fees that a former program has invoiced. System only.
+    ContinueMovingIn { since: Since<13> },
 }
 
 /// How a booking that is over really was.

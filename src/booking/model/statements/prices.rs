@@ -12,7 +12,9 @@ use super::accounting::{Accounting, DefaultsHistory};
 use super::line::Item;
 use super::rates::{RateHistory, UnitPrice};
 use crate::model::Allowance;
-use crate::values::{Added, AddedFlag, Amount, Code, Currency, Month, Name, Since, Title};
+use crate::values::{
+    Added, AddedChange, AddedFlag, Amount, Code, Currency, LocalDate, Month, Name, Since, Title,
+};
 
 /// The most prices of this month and later ones, over all codes. Earlier formats count all months.
 pub const MAX_PRICES: usize = 2_000;
@@ -91,6 +93,16 @@ pub struct Invoicing {
     pub fees_in_advance: AddedFlag<12>,
     /// Set for the months before the first one that Mesto invoices. Nothing is owed in them.
     pub is_invoiced_elsewhere: AddedFlag<12>,
+    /// Set for the other months, once the owner has said what a former program has invoiced.
+    pub moved_in: Added<13, MovedIn>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct MovedIn {
+    /// The last day whose fees the former program has invoiced.
+    pub invoiced_until: LocalDate,
+    /// A fee that begins on this day or later is new, unless it is imported.
+    pub answered_on: LocalDate,
 }
 
 impl Default for Invoicing {
@@ -102,6 +114,7 @@ impl Default for Invoicing {
             prorate: false,
             fees_in_advance: Added(None),
             is_invoiced_elsewhere: Added(None),
+            moved_in: Added(None),
         }
     }
 }
@@ -115,6 +128,8 @@ pub struct InvoicingChange {
     pub fees_in_advance: Added<12, bool>,
     /// The first month that Mesto invoices. It does not depend on the month of the change.
     pub first_month: Added<12, Month>,
+    /// Nor does this. It needs a first month.
+    pub moved_in: AddedChange<13, MovedIn>,
 }
 
 impl InvoicingChange {
@@ -127,6 +142,7 @@ impl InvoicingChange {
             prorate: self.prorate.unwrap_or(old.prorate),
             fees_in_advance: Added(is_in_advance.then_some(())),
             is_invoiced_elsewhere: old.is_invoiced_elsewhere,
+            moved_in: old.moved_in,
         }
     }
 }
@@ -147,6 +163,22 @@ impl InvoicingHistory {
         first.map(|(month, _)| *month)
     }
 
+    pub fn moved_in(&self) -> Option<MovedIn> {
+        self.of(Month::LAST).moved_in.get()
+    }
+
+    /// The last day whose fees a former program has invoiced, if the owner has said so in any way.
+    pub fn invoiced_until(&self) -> Option<LocalDate> {
+        if let Some(moved_in) = self.moved_in() {
+            return Some(moved_in.invoiced_until);
+        }
+
+        let first = self.first_month()?;
+        let previous = first.previous()?;
+        let last_month = if self.has_fees_in_advance(previous) { first } else { previous };
+        last_month.dates().last()
+    }
+
     /// Whether a month's invoice has the next month's fees. A first choice holds for all time, and so
     /// says nothing of what another program has invoiced.
     pub fn has_fees_in_advance(&self, month: Month) -> bool {
@@ -156,15 +188,20 @@ impl InvoicingHistory {
         settings.fees_in_advance.is_some() && !is_unknown
     }
 
-    /// Whether the owner has chosen anything but the first month.
+    /// Whether the owner has chosen anything but where Mesto begins.
     pub fn has_choices(&self) -> bool {
         self.0.values().any(|settings| {
-            Invoicing { is_invoiced_elsewhere: Added(None), ..*settings } != Invoicing::default()
+            let chosen = Invoicing {
+                is_invoiced_elsewhere: Added(None),
+                moved_in: Added(None),
+                ..*settings
+            };
+            chosen != Invoicing::default()
         })
     }
 
     /// The history in which a change holds for a month and all later ones.
-    pub(crate) fn changed(&self, from: Month, change: InvoicingChange) -> InvoicingHistory {
+    pub fn changed(&self, from: Month, change: InvoicingChange) -> InvoicingHistory {
         let mut all = self.0.clone();
         all.insert(from, self.of(from));
         for (_, settings) in all.range_mut(from..) {
@@ -179,6 +216,12 @@ impl InvoicingHistory {
             for (month, settings) in &mut all {
                 settings.is_invoiced_elsewhere = Added((*month < first).then_some(()));
             }
+        }
+
+        let moved_in = change.moved_in.0.applied_to(self.moved_in());
+        for settings in all.values_mut() {
+            settings.moved_in =
+                Added(moved_in.filter(|_| settings.is_invoiced_elsewhere.is_none()));
         }
 
         let mut previous = Invoicing::default();

@@ -1,9 +1,9 @@
 //! The rules for imported rows, which `apply` and the dry run of bookings share.
 
 use crate::model::{
-    Actor, Batch, Booking, BookingRow, Desk, Grid, INVITATION_DAYS, ImportRow, Invalid, Limited,
-    MAX_BOOKING_ROWS, MAX_MEMBER_ROWS, MAX_TEAMS, MemberRow, Placement, Purpose, RecordKind,
-    Refusal, Role, RowOutcome, User,
+    Actor, Batch, BillingChange, Booking, BookingRow, Desk, Grid, INVITATION_DAYS, ImportRow,
+    Invalid, Limited, MAX_BOOKING_ROWS, MAX_MEMBER_ROWS, MAX_TEAMS, MemberRow, Payer, Placement,
+    Purpose, RecordKind, Refusal, Role, RowOutcome, User,
 };
 use crate::rules::authorization::{account_booked_for, check_role, host_booked_for, require_admin};
 use crate::rules::bookings::admission::Admission;
@@ -117,6 +117,7 @@ pub(crate) fn member(
             .unwrap_or(team.is_some_and(|team| team.is_none() || team != user.team()))
         || new_dates.has_others
         || (row.customer_ref.is_some() && row.customer_ref != user.customer_ref)
+        || has_new_billing(store, row, &user)
         || (row.phone.is_some() && row.phone != user.phone);
     if differs {
         check_proven(view, &user)?;
@@ -127,6 +128,13 @@ pub(crate) fn member(
     Ok(MemberVerdict {
         is_uninvited: needs_invitation(store, &user) && !is_invited,
         change: if differs { RowChange::Update(user) } else { RowChange::Nothing },
+    })
+}
+
+fn has_new_billing(store: &dyn Store, row: &MemberRow, user: &User) -> bool {
+    row.billing.as_deref().is_some_and(|billing| {
+        let old = keys::BILLING.get(store, Payer::Member(user.id)).unwrap_or_default();
+        BillingChange::adding(billing.clone()).applied_to(old.clone()) != old
     })
 }
 

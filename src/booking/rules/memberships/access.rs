@@ -1,5 +1,6 @@
 //! Which desks a member may book on a date: by their plan, their team or an assignment.
 
+use super::offices::is_in_office;
 use super::team::team_period;
 use super::terms::{default_plan, plan_in_force, team_grant};
 use crate::model::{
@@ -87,7 +88,7 @@ impl PlanAccess {
 }
 
 /// Whether a member is invoiced for a desk on every date of a booking.
-pub(crate) fn is_own_desk(
+fn is_own_desk(
     store: &dyn Store,
     user: UserId,
     desk: DeskId,
@@ -98,6 +99,25 @@ pub(crate) fn is_own_desk(
     records.retain(|record| record.desk == desk);
     let is_assigned = |date| records.iter().any(|record| record.period.dates().contains(date));
     local.days(interval).all(|(date, _)| is_assigned(date))
+}
+
+/// As [`is_own_desk`], also if the member's team rents the place.
+pub(crate) fn is_own_place(
+    view: View<'_>,
+    user: UserId,
+    desk: DeskId,
+    local: LocalStart,
+    interval: Interval,
+) -> bool {
+    if is_own_desk(view.store, user, desk, local, interval) {
+        return true;
+    }
+
+    // An older format must not read the desk, since waitlist promotion counts the keys that it reads.
+    gate::HAS_OFFICES.is_enabled(view.format)
+        && keys::DESK.get(view.store, desk).is_some_and(|desk| {
+            local.days(interval).all(|(date, _)| is_in_office(view.store, &desk, user, date))
+        })
 }
 
 /// Whether the door refuses a booking's holder on a date: they are suspended or erased, or have
@@ -116,7 +136,7 @@ pub(crate) fn is_refused_on(
     holder.role == Role::Member
         && holder.dates.is_some()
         && PlanAccess::of(view.store, holder, date, view.format) == PlanAccess::Nothing
-        && !is_own_desk(view.store, holder.id, booking.desk, booking.local, booking.interval)
+        && !is_own_place(view, holder.id, booking.desk, booking.local, booking.interval)
 }
 
 /// Whether the door would refuse a booking's holder on each of its dates. With a change that waits,

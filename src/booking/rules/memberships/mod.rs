@@ -7,6 +7,7 @@ pub(crate) mod by_day;
 pub mod charged_time;
 pub mod implied_dates;
 pub mod month;
+pub mod offices;
 pub(crate) mod passes;
 pub mod settlement;
 pub mod team;

@@ -34,7 +34,9 @@ pub fn is_reserved_for_other_teams(
     let Some(zone) = desk.zone else {
         return false;
     };
-    if TEAMS_OF_ZONE.get(store, zone).is_none() || desk.is_assigned_to(user, date) {
+    if TEAMS_OF_ZONE.get(store, zone).is_none()
+        || super::offices::is_theirs_on(store, desk, user, date)
+    {
         return false;
     }
 

@@ -14,34 +14,32 @@ use std::collections::BTreeSet;
 
 use super::closed::{lines_now, without_lines};
 use super::price_book::PriceBook;
-use super::pricing::{days_of, days_owed};
+use super::pricing::days_owed;
+use super::subtract::{
+    advance_of, amount_of, by_days, change, dates_of, is_same_fee, is_same_line, subtract,
+};
+use super::{early, opening};
 use crate::model::{
     Advance, ClosedMonths, InvoicingHistory, Line, Payer, PayerMonth, Priced, Pricing,
 };
 use crate::store::{Store, View, keys};
-use crate::values::{Added, Amount, Code, LocalDate, Month, TeamId, UserId};
+use crate::values::{Added, Amount, Code, LocalDate, Month, TeamId, UserId, gate};
 
 /// A payer's lines now, with each fee on the invoice that it belongs to.
 pub(super) fn lines_to_invoice(view: View<'_>, payer: Payer, month: Month) -> Option<PayerMonth> {
-    let own = lines_now(view, payer, month);
-    let has_fees = !matches!(payer, Payer::Customer(_)) && month < Month::LAST;
-    let Some(pricing) = Pricing::get(view.store).filter(|_| has_fees) else {
-        return own;
+    let Some(fees) = Fees::of(view, payer).filter(|_| month < Month::LAST) else {
+        return lines_now(view, payer, month);
     };
 
-    let settings = keys::INVOICING.get_or_default(view.store);
-    let fees = Fees { view, payer, pricing, settings };
+    let own = fees.lines_now(month);
     let is_listed = own.is_some();
     let mut figures = own.unwrap_or_else(|| PayerMonth::empty(payer));
 
     if let Some(previous) = month.previous() {
         fees.subtract_invoice_of(previous, &mut figures.lines);
     }
-    if fees.are_in_advance(month)
-        && let Some(next) = lines_now(view, payer, month.next())
-    {
-        let all = fees.with_amounts(month.next(), &next.lines).into_iter().flatten();
-        figures.lines.extend(all.filter(|fee| advance_of(fee).days > 0));
+    if fees.are_in_advance(month) {
+        figures.lines.extend(fees.in_advance(month.next()));
     }
 
     if is_listed {
@@ -49,6 +47,22 @@ pub(super) fn lines_to_invoice(view: View<'_>, payer: Payer, month: Month) -> Op
     }
     let lines = figures.lines;
     (!lines.is_empty()).then(|| PayerMonth { lines, ..without_lines(view.store, payer, month) })
+}
+
+/// Whether a payer's statement of a month has the next month's fees.
+pub(super) fn is_in_advance(view: View<'_>, payer: Payer, month: Month) -> bool {
+    Fees::of(view, payer).is_some_and(|fees| fees.are_in_advance(month))
+}
+
+/// The fees that a payer owes for a month, with their days. They have no amounts, and no text that
+/// may have to be erased.
+pub(crate) fn fees_of_month(view: View<'_>, payer: Payer, month: Month) -> Vec<Line> {
+    let mut all = Fees::of(view, payer).map_or_default(|fees| fees.owed_for(month));
+    for fee in &mut all {
+        fee.priced = Added(None);
+        fee.note.take_if(|_| fee.own_price.is_some());
+    }
+    all
 }
 
 /// One payer's fees.
@@ -59,28 +73,70 @@ struct Fees<'a> {
     settings: InvoicingHistory,
 }
 
-impl Fees<'_> {
+impl<'a> Fees<'a> {
+    /// `None` for an outside customer, and before fees can be in advance.
+    fn of(view: View<'a>, payer: Payer) -> Option<Self> {
+        let pricing = Pricing::get(view.store).filter(|_| !matches!(payer, Payer::Customer(_)))?;
+        Some(Fees { view, payer, pricing, settings: keys::INVOICING.get_or_default(view.store) })
+    }
+
+    fn prices(&self, month: Month) -> PriceBook<'a> {
+        PriceBook::new(self.view.store, month, self.pricing)
+    }
+
+    /// The payer's lines of a month, in which a fee keeps the price of an early invoice.
+    fn lines_now(&self, month: Month) -> Option<PayerMonth> {
+        let mut figures = lines_now(self.view, self.payer, month)?;
+        early::keep_prices(&self.prices(month), self.payer, &mut figures.lines);
+        Some(figures)
+    }
+
     /// Whether the payer's invoice of an open month has the next month's fees.
     fn are_in_advance(&self, month: Month) -> bool {
         let settings = self.settings.of(month);
-        let next_currency = self.settings.of(month.next()).currency;
+        let next = self.settings.of(month.next());
 
         // A newcomer's first fee is on the invoice of their first month, since there is no earlier one.
         self.settings.has_fees_in_advance(month)
+            && !self.precedes_moving_in(month)
             && self.pricing.first_month <= month.next()
-            && settings.currency.agrees_with(next_currency)
+            && settings.currency.agrees_with(next.currency)
             && (was_known(self.view.store, self.payer, month)
                 || lines_now(self.view, self.payer, month).is_some())
     }
 
+    /// Whether a month is another program's, whose fees in advance are the [opening] ones.
+    fn precedes_moving_in(&self, month: Month) -> bool {
+        self.settings.of(month).is_invoiced_elsewhere.is_some()
+            && self.settings.of(month.next()).moved_in.is_some()
+    }
+
+    fn owed_for(&self, month: Month) -> Vec<Line> {
+        let lines = self.lines_now(month).map_or_default(|figures| figures.lines);
+        let fees = self.with_amounts(month, &lines).into_iter().flatten();
+        fees.filter(|fee| advance_of(fee).days > 0).collect()
+    }
+
+    /// The fees of a month that the invoice of the month before has.
+    fn in_advance(&self, month: Month) -> Vec<Line> {
+        let mut fees = self.owed_for(month);
+        let comparable = fees.iter().cloned().map(Some).collect();
+        self.subtract_opening(month, &mut fees, comparable, None);
+        fees
+    }
+
     /// For each of a month's lines that is a fee, the same as a line of another month's invoice.
     fn with_amounts(&self, month: Month, lines: &[Line]) -> Vec<Option<Line>> {
-        let prices = PriceBook::new(self.view.store, month, self.pricing);
+        let prices = self.prices(month);
         let is_prorated = self.settings.of(month).prorate;
 
         let mut fees = Vec::new();
         for (position, line) in lines.iter().enumerate() {
             fees.push(line.item.is_fee().then(|| {
+                if line.advance.is_some() {
+                    return line.clone();
+                }
+
                 let owed = days_owed(month, is_prorated, line, &lines[position + 1..]);
                 let priced = unit_amount(&prices, line).map(|unit_amount| {
                     let amount = owed.amount(line, month, unit_amount, prices.currency());
@@ -99,36 +155,68 @@ impl Fees<'_> {
         fees
     }
 
-    /// Takes from a month's `lines` the fees that the invoice of the `previous` month has.
+    /// Takes from a month's `lines` the fees that were invoiced before: by a former program, and on
+    /// the invoice of the `previous` month.
     fn subtract_invoice_of(&self, previous: Month, lines: &mut Vec<Line>) {
-        let Some(mut invoiced) = self.stored_in_advance(previous) else {
-            // An open month follows every change by itself.
-            if self.are_in_advance(previous) {
-                lines.retain(|line| !line.item.is_fee());
-            }
+        let month = previous.next();
+        let invoiced = self.stored_in_advance(previous);
+
+        // An open month follows every change by itself.
+        if invoiced.is_none() && self.are_in_advance(previous) {
+            return lines.retain(|line| !line.item.is_fee());
+        }
+        if self.settings.of(month).moved_in.is_some() {
+            let comparable = self.with_amounts(month, lines);
+            self.subtract_opening(month, lines, comparable, Some(previous));
+        }
+        let Some(invoiced) = invoiced.filter(|fees| !fees.is_empty()) else {
             return;
         };
-        if invoiced.is_empty() {
-            return;
-        }
 
-        // A fee that was not invoiced stays as it is.
-        let mut owed = Vec::new();
-        let as_fees = self.with_amounts(previous.next(), lines);
-        for (line, fee) in std::mem::take(lines).into_iter().zip(as_fees) {
-            match fee.filter(|fee| invoiced.iter().any(|old| is_same_fee(old, fee))) {
-                Some(fee) => owed.push(fee),
-                None => lines.push(line),
+        let currency = self.settings.of(month).currency;
+        let comparable = self.with_amounts(month, lines);
+        subtract(lines, comparable, invoiced, is_same_line, |old, new| {
+            let mut differences = if gate::SUBTRACTS_FEES_BY_DAYS.is_enabled(self.view.format) {
+                by_days(old, new, currency)
+            } else {
+                in_one_line(old, new).into_iter().collect()
+            };
+            for line in &mut differences {
+                line.corrects = Some(previous);
             }
+            differences
+        });
+    }
+
+    /// Takes from the fees of a month those that a former program has invoiced, whoever paid them.
+    fn subtract_opening(
+        &self,
+        month: Month,
+        lines: &mut Vec<Line>,
+        comparable: Vec<Option<Line>>,
+        corrects: Option<Month>,
+    ) {
+        let moved_in = self.settings.of(month).moved_in;
+        let Some(moved_in) = moved_in.filter(|it| month <= Month::of(it.invoiced_until)) else {
+            return;
+        };
+
+        let prices = self.prices(month);
+        let currency = prices.currency();
+        let mut invoiced = Vec::new();
+        for mut fee in opening::fees(self.view.store, self.payer, month, lines) {
+            fill_in_price(&prices, &mut fee);
+            invoiced.extend(opening::invoiced_part(&fee, moved_in, currency));
         }
 
-        let mut differences = Vec::new();
-        while let Some(first) = invoiced.first().cloned() {
-            let old: Vec<Line> = invoiced.extract_if(.., |fee| is_same_fee(fee, &first)).collect();
-            let new: Vec<Line> = owed.extract_if(.., |fee| is_same_fee(fee, &first)).collect();
-            differences.extend(difference(previous, &old, &new));
-        }
-        lines.splice(0..0, differences);
+        subtract(lines, comparable, invoiced, is_same_fee, |old, new| {
+            let mut differences = by_days(old, new, currency);
+            differences.retain(|line| advance_of(line).days != 0);
+            for line in &mut differences {
+                line.corrects = corrects;
+            }
+            differences
+        });
     }
 
     /// The fees in advance on the payer's closed invoice of a month; `None` while that is open.
@@ -142,19 +230,27 @@ impl Fees<'_> {
             return None;
         }
 
+        if self.precedes_moving_in(month) {
+            return Some(Vec::new());
+        }
+
         let mut fees = keys::CLOSED_LINE.all_of(store, (month, self.payer));
         fees.retain(|line| line.advance.is_some() && line.corrects.is_none());
 
         // A price that was missing at the closing may have been filled in.
+        let prices = self.prices(month);
         for fee in fees.iter_mut().filter(|fee| fee.priced.is_none()) {
-            let prices = PriceBook::new(store, month, self.pricing);
-            fee.priced = Added(unit_amount(&prices, fee).map(|unit_amount| {
-                let amount = advance_of(fee).amount(fee, unit_amount, prices.currency());
-                Priced::listed(unit_amount, fee.used, amount)
-            }));
+            fill_in_price(&prices, fee);
         }
         Some(fees)
     }
+}
+
+fn fill_in_price(prices: &PriceBook<'_>, fee: &mut Line) {
+    fee.priced = Added(unit_amount(prices, fee).map(|unit_amount| {
+        let amount = advance_of(fee).amount(fee, unit_amount, prices.currency());
+        Priced::listed(unit_amount, fee.used, amount)
+    }));
 }
 
 /// Whether an account or a team had been made by the end of a month.
@@ -168,44 +264,25 @@ fn was_known(store: &dyn Store, payer: Payer, month: Month) -> bool {
 }
 
 fn unit_amount(prices: &PriceBook<'_>, fee: &Line) -> Option<Amount> {
-    let price = fee.own_price.or_else(|| {
+    let price = fee.own_price.or(fee.invoiced_price.get()).or_else(|| {
         let listed = prices.price(fee.code.as_ref()?, u64::MAX)?;
         listed.applies_to(fee.item).then_some(listed.amount)
     })?;
     Some(prices.currency().share(price, 1, 1))
 }
 
-fn advance_of(fee: &Line) -> Advance {
-    fee.advance.expect("a fee with an amount has its month")
-}
-
-/// Whether two fees differ only in their days.
-fn is_same_fee(one: &Line, other: &Line) -> bool {
-    let terms = |fee: &Line| {
-        let price = fee.priced.map(|priced| priced.unit_amount);
-        (fee.item, advance_of(fee).quantity, price, fee.paid_by)
-    };
-
-    // A plan may be renamed, so its name tells it apart only if it has no code.
-    terms(one) == terms(other)
-        && one.code == other.code
-        && (one.code.is_some() || one.note == other.note)
-}
-
-/// The line that corrects the `old` lines of one fee, from the invoice of a month, to the `new`.
-fn difference(invoiced_in: Month, old: &[Line], new: &[Line]) -> Option<Line> {
-    let change = |value: fn(&Line) -> i64| {
-        new.iter().map(value).sum::<i64>() - old.iter().map(value).sum::<i64>()
-    };
-    let used = change(|fee| fee.used);
-    let days = change(|fee| advance_of(fee).days.into());
+/// The difference between the `old` lines of one fee and the `new`, as formats up to 12 store it.
+fn in_one_line(old: &[Line], new: &[Line]) -> Option<Line> {
+    let used = change(old, new, |fee| fee.used);
+    let days = change(old, new, |fee| advance_of(fee).days.into());
     let amount = amount_of(new).minus(amount_of(old));
     if (used, days, amount) == (0, 0, Amount::ZERO) {
         return None;
     }
 
     // It has dates if the days that have changed follow each other.
-    let changed: Vec<LocalDate> = (&dates_of(old) ^ &dates_of(new)).into_iter().collect();
+    let dates = |fees: &[Line]| fees.iter().flat_map(dates_of).collect::<BTreeSet<_>>();
+    let changed: Vec<LocalDate> = (&dates(old) ^ &dates(new)).into_iter().collect();
     let is_one_run = changed.len() as u64 == days.unsigned_abs()
         && changed.windows(2).all(|pair| pair[0].day() + 1 == pair[1].day());
 
@@ -215,7 +292,6 @@ fn difference(invoiced_in: Month, old: &[Line], new: &[Line]) -> Option<Line> {
         used,
         from: changed.first().copied().filter(|_| is_one_run),
         until: changed.last().copied().filter(|_| is_one_run),
-        corrects: Some(invoiced_in),
         is_suspended: Added(None),
         advance: Added(Some(Advance { days, ..advance_of(first) })),
         priced: Added(first.priced.map(|priced| Priced { quantity: used, amount, ..priced })),
@@ -223,24 +299,12 @@ fn difference(invoiced_in: Month, old: &[Line], new: &[Line]) -> Option<Line> {
     })
 }
 
-fn amount_of(fees: &[Line]) -> Amount {
-    fees.iter().filter_map(|fee| fee.priced.get()).map(|priced| priced.amount).sum()
-}
-
-/// The dates for which some fees are owed.
-fn dates_of(fees: &[Line]) -> BTreeSet<LocalDate> {
-    let mut dates = BTreeSet::new();
-    for fee in fees {
-        let Advance { month, days, .. } = advance_of(fee);
-        let is_whole = days == i16::from(days_of(month));
-        let own = month.dates().filter(|date| is_whole || fee.from <= Some(*date));
-        dates.extend(own.take(days.unsigned_abs().into()));
-    }
-    dates
-}
-
-/// Whether a closed invoice has a fee with this code for a month.
+/// Whether a closed invoice or a former program has a fee with this code for a month.
 pub fn is_invoiced(store: &dyn Store, code: &Code, month: Month) -> bool {
+    if opening::has_code(store, code, month) {
+        return true;
+    }
+
     let settings = keys::INVOICING.get_or_default(store);
     let Some(previous) = month.previous().filter(|it| settings.has_fees_in_advance(*it)) else {
         return false;
@@ -254,7 +318,7 @@ pub fn is_invoiced(store: &dyn Store, code: &Code, month: Month) -> bool {
     })
 }
 
-/// The members whose fees a closed invoice of a team has in advance.
+/// The members whose lines a team's invoice has in advance or early.
 pub fn members_paid_by(store: &dyn Store, team: TeamId) -> Vec<UserId> {
     keys::PAID_IN_ADVANCE.all_of(store, team)
 }

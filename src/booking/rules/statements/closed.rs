@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use super::price_book::PriceBook;
-use super::{advance, corrections, customer, extras, fees, member, pricing, team};
-use crate::model::{ClosedMonths, Item, Line, Payer, PayerMonth, Pricing, Used};
+use super::{advance, corrections, customer, early, extras, fees, member, pricing, team};
+use crate::model::{ClosedMonths, Issuing, Item, Line, Payer, PayerMonth, Pricing, Used};
 use crate::rules::memberships::by_day::{PayersByDay, is_prorated};
 use crate::rules::memberships::team::present_or_deleted;
 use crate::store::{Store, StoreMut, View, keys};
@@ -51,8 +51,8 @@ pub fn next_payer(store: &dyn Store, month: Month, after: Option<Payer>) -> Opti
         keys::USER.entries(store, after, 1).pop().map(|(id, _)| Payer::Member(id))
     };
 
-    // A customer has lines by a booking or an extra in the month, by a correction that is due, or
-    // by stored lines.
+    // A customer has lines by a booking or an extra in the month, by a correction that is due, by
+    // stored lines, or by an early invoice.
     let customer = |after: Option<CustomerId>| {
         let last_booking = after.map(|id| (id, BookingId::from_number(u64::MAX)));
         let booked = keys::BOOKING_OF_CUSTOMER.list_of(store, month, last_booking, 1).pop();
@@ -68,6 +68,7 @@ pub fn next_payer(store: &dyn Store, month: Month, after: Option<Payer>) -> Opti
             changed.map(|(payer, _)| payer),
             closed.map(|stored| stored.payer),
             extras::next_buyer(store, month, last_payer),
+            early::next_payer(store, month, last_payer),
         ]
         .into_iter()
         .flatten()
@@ -128,7 +129,7 @@ pub(crate) fn with_corrections(view: View<'_>, payer: Payer, month: Month) -> Op
 }
 
 /// The part of a payer who has only extras, corrections or fees in advance in a month.
-pub(super) fn without_lines(store: &dyn Store, payer: Payer, month: Month) -> PayerMonth {
+pub fn without_lines(store: &dyn Store, payer: Payer, month: Month) -> PayerMonth {
     let mut figures = PayerMonth::empty(payer);
     if let Payer::Team(id) = payer {
         figures.team = team::allowances(store, id, month).and_then(|found| found.team);
@@ -166,6 +167,7 @@ pub fn lines_now(view: View<'_>, payer: Payer, month: Month) -> Option<PayerMont
                 }
                 let payers = PayersByDay::of(view.store, &user, month);
                 figures.lines = fees::assign_payers(month, &payers, figures.lines);
+                fees::return_deposits(view.store, &mut figures.lines);
             }
             Some(figures)
         }
@@ -302,6 +304,7 @@ pub(crate) fn reopen_from(store: &mut dyn StoreMut, first: Month) {
     }
 
     for month in (first.number()..=last.number()).map(Month::from_number) {
+        early::keep_closing_invoices(store, month, first);
         for PayerMonth { payer, .. } in keys::CLOSED_PAYER.all_of(store, month) {
             for (number, line) in keys::CLOSED_LINE.all_entries_of(store, (month, payer)) {
                 if let Some(corrected) = line.corrects {
@@ -318,7 +321,7 @@ pub(crate) fn reopen_from(store: &mut dyn StoreMut, first: Month) {
             }
         }
 
-        // The numbers stay, since their invoices may have been sent. Closing again keeps them.
+        // The numbers of invoices that are not stored stay, since those may have been sent.
         keys::CLOSED_PAYER.delete_all_of(store, month);
         keys::CLOSED_CONTACT.delete_all_of(store, month);
         keys::CLOSED_AT.delete(store, ((), month));
@@ -326,6 +329,10 @@ pub(crate) fn reopen_from(store: &mut dyn StoreMut, first: Month) {
 
     let last = first.previous().filter(|month| old.has(*month));
     keys::CLOSED_MONTHS.put(store, &ClosedMonths { last, closing: None });
+    if let Some(issuing) = keys::ISSUING.get(store) {
+        let last_done = issuing.last_done.min(last.unwrap_or(Month::FIRST));
+        keys::ISSUING.put(store, &Issuing { last_done, ..issuing });
+    }
 }
 
 /// The number of a correction among those of the month that it corrects, from its month and its

@@ -1,9 +1,10 @@
 //! Gives a member's fees and sales their payers, in a month that is priced by booking.
 
 use super::pricing::days_owed;
-use crate::model::{FeeDays, Item, Line};
+use crate::model::{FeeDays, Item, Line, Payer};
 use crate::rules::memberships::by_day::PayersByDay;
-use crate::values::{Added, LocalDate, Month, TeamId};
+use crate::store::{Store, keys};
+use crate::values::{Added, Amount, LocalDate, Month, TeamId};
 
 /// Notes on each fee for how many days it is owed. To be called if fees are prorated, and before
 /// lines are added that the days of the others do not depend on.
@@ -42,6 +43,17 @@ pub(super) fn assign_payers(month: Month, payers: &PayersByDay, lines: Vec<Line>
         }
     }
     all
+}
+
+/// Gives each credit that returns an item to whoever has paid for that.
+pub(super) fn return_deposits(store: &dyn Store, lines: &mut [Line]) {
+    for line in lines.iter_mut().filter(|line| line.own_price.is_some_and(|it| it < Amount::ZERO)) {
+        if let Item::Extra(_, id) = line.item
+            && let Some(payer) = keys::EXTRA.get(store, id).and_then(|extra| extra.returns_to.get())
+        {
+            line.paid_by = Added(if let Payer::Team(team) = payer { Some(team) } else { None });
+        }
+    }
 }
 
 /// One line for each run of days with the same payer.

@@ -406,10 +406,14 @@ fn assigned_desk_lines(view: View<'_>, user: &User, month: Month) -> Vec<Line> {
             });
         }
     }
+    in_succession(lines)
+}
+
+/// Sorts the lines of a payer's places. One that follows another within a month takes its place, so
+/// the earlier one counts no month.
+pub(super) fn in_succession(mut lines: Vec<Line>) -> Vec<Line> {
     lines.sort_by_key(|line| (line.from, line.until.is_none(), line.until));
 
-    // A desk that follows another within a month takes its place, so the earlier one counts no
-    // month.
     for at in 0..lines.len() {
         let kinds = lines[at].kinds;
         let from = lines[at].from;

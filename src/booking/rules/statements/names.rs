@@ -2,20 +2,43 @@
 //!
 //! They are stored apart from the lines, so that erasing one leaves the figures.
 
-use super::team;
-use crate::model::{Billing, ClosedMonths, Contact, Guest, Payer, PayerMonth, User, UserStatus};
+use super::{invoices, team};
+use crate::model::{
+    Billing, ClosedMonths, Contact, Guest, Payer, PayerMonth, Pricing, Settings, User, UserStatus,
+};
 use crate::rules::memberships::month::in_utc;
 use crate::rules::memberships::terms::team_grant;
 use crate::store::{Store, View, keys};
-use crate::values::{Added, Code, CustomerId, DAY_MS, Month, TeamId};
+use crate::values::{Added, Code, CustomerId, DAY_MS, Month, TeamId, gate};
 
 /// Whether the lines of a month still keep the names of erased payers.
 pub(crate) fn are_kept(view: View<'_>, month: Month) -> bool {
     let days = keys::settings::read(view.store, |settings| settings.invoice_names_days.get());
-    let Some(days) = days.filter(|days| *days > 0) else {
-        return false;
-    };
-    in_utc(month).is_some_and(|utc| view.now < utc.ends().plus_ms(u64::from(days) * DAY_MS))
+    is_within(view, month, days.unwrap_or(0))
+}
+
+/// Whether the invoices of a month still keep the names of erased people.
+pub(crate) fn are_kept_on_invoices(view: View<'_>, month: Month) -> bool {
+    is_within(view, month, keys::settings::read(view.store, Settings::recipient_days))
+}
+
+/// Whether a payer's month keeps their name because its invoice may still be issued.
+pub(crate) fn may_await_invoice(view: View<'_>, payer: Payer, month: Month) -> bool {
+    gate::STORES_INVOICES.is_enabled(view.format)
+        && !invoices::has_closing_invoice(view.store, month, payer)
+        && Pricing::get(view.store).is_some_and(|pricing| pricing.has_prices)
+        && are_kept_on_invoices(view, month)
+}
+
+/// Whether fewer than `days` have passed since the end of a month. With 0, nothing is kept at all.
+fn is_within(view: View<'_>, month: Month, days: u16) -> bool {
+    days > 0
+        && in_utc(month).is_some_and(|utc| view.now < utc.ends().plus_ms(u64::from(days) * DAY_MS))
+}
+
+/// Whether an invoice still names a person.
+pub(crate) fn is_on_invoice(store: &dyn Store, payer: Payer) -> bool {
+    !keys::INVOICE_NAMES.list_of(store, payer, None, 1).is_empty()
 }
 
 /// Whether one of a customer's bookings or series still names them.
@@ -24,9 +47,23 @@ pub(crate) fn is_named(store: &dyn Store, id: CustomerId) -> bool {
         || !keys::SERIES_OF_CUSTOMER.newest_of(store, id, None, 1).is_empty()
 }
 
+/// Whether a customer whom nobody has erased is remembered, with their billing details, because an
+/// invoice names them.
+pub(crate) fn is_kept_for_invoices(store: &dyn Store, id: CustomerId) -> bool {
+    is_on_invoice(store, Payer::Customer(id))
+        && keys::CUSTOMER.get(store, id).is_some_and(|customer| customer.is_retired.is_none())
+}
+
 /// An outside customer whom a booking or an invoice still names.
 pub fn customer(store: &dyn Store, id: CustomerId) -> Option<Guest> {
     keys::CUSTOMER.get(store, id).map(|customer| customer.person)
+}
+
+/// The name or the address that an erased account keeps for its invoices, if it keeps any.
+pub fn kept_name(store: &dyn Store, user: &User) -> Option<String> {
+    let names = keys::INVOICE_NAME.all_of(store, user.id);
+    let (_, contact) = names.into_iter().last().filter(|_| user.status == UserStatus::Erased)?;
+    contact.name.map(String::from).or(contact.email.map(String::from))
 }
 
 /// A payer's present billing details, if there are any.
@@ -93,8 +130,9 @@ pub(crate) fn customer_contact(store: &dyn Store, month: Month, id: CustomerId) 
 /// month that it corrects. A team has [none of a person](team_contact).
 pub fn contact(view: View<'_>, month: Month, payer_month: &PayerMonth) -> Contact {
     let corrected = payer_month.lines.iter().filter_map(|line| line.corrects);
-    let mut kept_months =
-        std::iter::once(month).chain(corrected).filter(|month| are_kept(view, *month));
+    let mut kept_months = std::iter::once(month).chain(corrected).filter(|month| {
+        are_kept(view, *month) || may_await_invoice(view, payer_month.payer, *month)
+    });
 
     match payer_month.payer {
         Payer::Team(_) => Contact::default(),
@@ -106,7 +144,11 @@ pub fn contact(view: View<'_>, month: Month, payer_month: &PayerMonth) -> Contac
                 None => kept_months.find_map(stored).unwrap_or_default(),
             }
         }
-        Payer::Customer(id) if is_named(view.store, id) || kept_months.next().is_some() => {
+        Payer::Customer(id)
+            if is_named(view.store, id)
+                || kept_months.next().is_some()
+                || is_kept_for_invoices(view.store, id) =>
+        {
             customer_contact(view.store, month, id).unwrap_or_default()
         }
         Payer::Customer(_) => Contact::default(),

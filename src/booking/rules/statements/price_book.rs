@@ -134,6 +134,14 @@ impl<'a> PriceBook<'a> {
         Some((code, price))
     }
 
+    /// Whether a place has a month's rent, and its kind has no rate for its time.
+    pub(crate) fn is_only_rent(&self, desk: &Desk) -> bool {
+        let price = desk.code.as_ref().and_then(|code| self.price(code, u64::MAX));
+        price.is_some_and(|price| {
+            price.per == Some(PricePeriod::Month) && price.amount > Amount::ZERO
+        }) && self.rate(desk.kind(), u64::MAX).is_none()
+    }
+
     /// The code of a desk at a log index, if that had a price for an hour.
     pub(crate) fn own_code(&self, id: DeskId, index: u64) -> Option<Code> {
         let desk = match self.desk {

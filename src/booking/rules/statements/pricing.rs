@@ -62,7 +62,7 @@ impl PriceList {
     }
 
     /// `later` are the payer's lines after this one.
-    fn owed(&self, month: Month, line: &Line, later: &[Line]) -> Option<Owed> {
+    pub(super) fn owed(&self, month: Month, line: &Line, later: &[Line]) -> Option<Owed> {
         if matches!(line.item, Item::TeamShare(_)) {
             return None;
         }
@@ -117,7 +117,7 @@ impl PriceList {
         line: &Line,
         amount_at: impl FnOnce(Amount, Currency) -> Amount,
     ) -> Option<Cost> {
-        let price = line.own_price.or_else(|| {
+        let price = line.own_price.or(line.invoiced_price.get()).or_else(|| {
             let listed = self.price(line.code.as_ref()?, line.corrects.unwrap_or(month))?;
             listed.applies_to(line.item).then_some(listed.amount)
         })?;

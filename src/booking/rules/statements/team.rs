@@ -2,14 +2,17 @@
 
 use super::amounts;
 use super::itemised::only_space;
+use super::member::in_succession;
 use super::price_book::{PriceBook, codes_of_team};
 use crate::model::{
-    AllowanceSource, Item, Line, Payer, PayerMonth, Period, SalesPeriod, Status, Team, User,
+    AllowanceSource, DeskKinds, Item, Line, Payer, PayerMonth, Period, Place, SalesPeriod, Status,
+    Team, User,
 };
+use crate::rules::memberships::offices;
 use crate::rules::memberships::team::present_or_deleted;
 use crate::rules::memberships::terms::team_grant;
 use crate::store::{Store, View, keys};
-use crate::values::{Month, TeamId, gate};
+use crate::values::{Added, Month, TeamId, gate};
 
 /// A team's lines; `None` if the team is not known to have existed then, and has no charges.
 pub fn lines_now(view: View<'_>, id: TeamId, month: Month) -> Option<PayerMonth> {
@@ -20,7 +23,8 @@ pub fn lines_now(view: View<'_>, id: TeamId, month: Month) -> Option<PayerMonth>
     let recorded = keys::TEAM_PERIOD.get(store, id).flatten();
     let own = recorded.and_then(|period| with_dates(period, dates)?.line(Item::Team, month));
     let own = own.filter(|_| keys::DELETED_ON_FIRST.get(store, id) != Some(month));
-    if own.is_none() && keys::TEAM_MONTH.get(store, (month, id)).is_none() {
+    let rents = rent_lines(store, id, month);
+    if own.is_none() && rents.is_empty() && keys::TEAM_MONTH.get(store, (month, id)).is_none() {
         return None;
     }
 
@@ -44,7 +48,34 @@ pub fn lines_now(view: View<'_>, id: TeamId, month: Month) -> Option<PayerMonth>
     if let Some(prices) = PriceBook::of(store, month) {
         amounts::of_team(&prices, id, &found.lines).put_on(&mut found.lines);
     }
+    found.lines.extend(rents);
     Some(found)
+}
+
+/// The lines of the places that a team rents in a month.
+fn rent_lines(store: &dyn Store, team: TeamId, month: Month) -> Vec<Line> {
+    let mut lines = Vec::new();
+    for desk in offices::ever_rented(store, team) {
+        let own = desk.rentals().filter(|span| span.status == Status::Has(team));
+        for period in own.map(|span| span.period()).filter(|period| period.touches(month)) {
+            let Period { from, until } = period.edges_in(month);
+            let place = Place::of(store, desk.id);
+            lines.push(Line {
+                from,
+                until,
+                note: Some(desk.label.to_string()),
+                space: Added(place.as_ref().map(|place| place.slug.clone())),
+                code: Added(place.and_then(|place| place.code)),
+                ..Line::new(
+                    Item::AssignedDesk(desk.id),
+                    DeskKinds::from_iter([desk.kind()]),
+                    None,
+                    1,
+                )
+            });
+        }
+    }
+    in_succession(lines)
 }
 
 /// The time from a team's creation to its deletion, with the dates that staff have entered. `None`

@@ -13,20 +13,21 @@ use crate::model::statements::uses::PaidUses;
 use crate::model::{
     AccountDefaults, Accounting, ActiveDataKey, AddressSearch, Answer, ApiToken, Assignment,
     AssignmentPeriod, Attendee, Billing, Block, Booking, Branding, ClosedMonths, Codes, Contact,
-    CountedBooking, Credential, Customer, CutOff, DayCharges, Desk, Device, Extra, FailedEmail,
-    Feed, FormerLayout, FormerMember, FormerTerms, Grant, Group, Hall, ImageId, ImageRecord,
-    Intent, Invite, InvoicingHistory, LastChange, LastMove, LedgerHead, Line, MailOutbox,
-    MembershipPlan, NextRoll, OneTimeToken, Pass, Payer, PayerMonth, PlanDates, Preferences, Price,
-    Pricing, PrivateKey, Provider, Purpose, Quantities, RateChange, RoomFeed, Row, SalesPeriod,
-    SavedChange, SavedDay, SecondFactor, Series, SeriesGuest, SeriesMove, Session, Settings,
-    SettledMonth, SigningKey, SoldPass, Space, SpaceMessages, StartCursor, Sums, Team,
-    TeamInvitation, Timeline, UndoableEntry, User, Visitor, Wait, Webhook, Wrappable,
+    CountedBooking, Credential, Customer, CutOff, DayCharges, Desk, Device, EarlyLine, Extra,
+    FailedEmail, Feed, FormerLayout, FormerMember, FormerTerms, Grant, Group, Hall, ImageId,
+    ImageRecord, Intent, Invite, InvoiceEntry, InvoiceNames, InvoicingHistory, IssuedInvoice,
+    Issuing, LastChange, LastMove, LedgerHead, Line, MailOutbox, MembershipPlan, NextRoll,
+    OneTimeToken, Pass, Payer, PayerMonth, PlanDates, Preferences, Price, Pricing, PrivateKey,
+    Provider, Purpose, Quantities, RateChange, RoomFeed, Row, SalesPeriod, SavedChange, SavedDay,
+    SecondFactor, Series, SeriesGuest, SeriesMove, Session, Settings, SettledMonth, SigningKey,
+    SoldPass, Space, SpaceMessages, StartCursor, Sums, Team, TeamInvitation, Timeline,
+    UndoableEntry, User, Visitor, Wait, Webhook, Wrappable,
 };
 use crate::values::{
     ApiTokenId, BlockId, BookingId, Code, CustomerId, DeskId, DeviceId, Email, EmailId, ExtraId,
-    GroupId, HallId, Instant, Interval, InviteId, KeyId, KeySecret, LocalDate, MembershipPlanId,
-    Month, Name, PassId, ProviderId, SeriesId, SessionId, Slug, SpaceId, TeamId, TeamInvitationId,
-    TokenHash, UserId, UtcDay, VisitorId, WaitId, WebhookId, ZoneId,
+    GroupId, HallId, Instant, Interval, InviteId, InvoiceId, KeyId, KeySecret, LocalDate,
+    MembershipPlanId, Month, Name, PassId, ProviderId, SeriesId, SessionId, Slug, SpaceId, TeamId,
+    TeamInvitationId, TokenHash, UserId, UtcDay, VisitorId, WaitId, WebhookId, ZoneId,
 };
 
 // Accounts.
@@ -82,12 +83,16 @@ pub(crate) const DESK_OF_SPACE: Index<((SpaceId, HallId), DeskId)> = Index::new(
 pub(crate) const BLOCK: Table<(SpaceId, BlockId), Block> = Table::new(0x24);
 /// The blocks that are parts of a closing, with their ends.
 pub(crate) const CLOSING: Table<(SpaceId, BlockId), Instant> = Table::new(0x35);
-/// The desks that a booking has moved away from. The statistics follow the booking, so only this
-/// shows that they had one.
+/// The desks that a booking has moved away from, or that a team has rented. The statistics follow
+/// the booking, so only this shows that they were used.
 pub(crate) const FORMER_DESK: Index<(SpaceId, DeskId)> = Index::new(0x82);
 pub(crate) const MEMBERSHIP_PLAN: Table<MembershipPlanId, MembershipPlan> = Table::new(0x7c);
 /// The desks that are assigned to a user.
 pub(crate) const DESK_OF_OWNER: Index<(UserId, DeskId)> = Index::new(0x7d);
+/// The teams that rent a place, with the dates that staff have entered.
+pub(crate) const OFFICE: Table<DeskId, Timeline<TeamId>> = Table::new(0xaa);
+/// The places that a team has rented at any time.
+pub(crate) const OFFICE_OF_TEAM: Index<(TeamId, DeskId)> = Index::new(0xab);
 /// By the time of the change, and the number of the changed record's id.
 pub(crate) const FORMER_LAYOUT: Table<(SpaceId, (Instant, u64)), FormerLayout> = Table::new(0xd1);
 /// The log index at which a desk with bookings last got another label or kind.
@@ -258,7 +263,7 @@ pub(crate) const PRICE_IN_ADVANCE: Table<(Month, [u8; 32]), (Month, Price)> = Ta
 /// The first closed month with a charge, a credit or a fee in advance. Those have amounts before any
 /// price begins.
 pub(crate) const FIRST_CLOSED_AMOUNT: Single<Month> = Single::new(0x6d);
-/// The members whose fees a team was invoiced for in advance. They may never join it.
+/// The members whom a team was invoiced for in advance or early. They may never join it.
 pub(crate) const PAID_IN_ADVANCE: Index<(TeamId, UserId)> = Index::new(0x6e);
 /// The erased accounts that were staff or had a verified address. Their texts may live on in
 /// another's series, and may still be emailed.
@@ -269,6 +274,28 @@ pub(crate) const DELETED_ON_FIRST: Table<TeamId, Month> = Table::new(0x4f);
 pub(crate) const UNDOABLE_ENTRY: Table<u64, UndoableEntry> = Table::new(0x4c);
 /// By log index, in the order in which they are restored.
 pub(crate) const FORMER_TERMS: Table<(u64, u64), FormerTerms> = Table::new(0x4d);
+
+// Invoices.
+pub(crate) const INVOICE: Table<InvoiceId, IssuedInvoice> = Table::new(0x98);
+/// By the month of its date.
+pub(crate) const INVOICE_OF_MONTH: Index<((Month, Payer), InvoiceId)> = Index::new(0x99);
+pub(crate) const INVOICE_OF_PAYER: Index<(Payer, InvoiceId)> = Index::new(0x9a);
+pub(crate) const LAST_INVOICE: Table<Payer, (Payer, InvoiceId)> = Table::new(0xa3);
+/// By the person or the team that they are about.
+pub(crate) const INVOICE_NAMES: Table<(Payer, InvoiceId), InvoiceNames> = Table::new(0x9b);
+/// The payers who have got the invoice that a month's closing leaves.
+pub(crate) const CLOSING_INVOICE: Index<(Month, Payer)> = Index::new(0x9c);
+/// By the hash of the whole number.
+pub(crate) const USED_INVOICE_NUMBER: Index<[u8; 32]> = Index::new(0x9d);
+/// By the month of their statement, or a fee's own, and by the payer whose statement has them.
+pub(crate) const EARLY_LINES: Table<(Month, Payer), Vec<EarlyLine>> = Table::new(0x9e);
+/// By log index.
+pub(crate) const STAGED_INVOICE: Table<u64, Vec<InvoiceEntry>> = Table::new(0x9f);
+pub(crate) const ISSUING: Single<Issuing> = Single::new(0xa0);
+/// The fees that a former program has invoiced, for whole months and without prices.
+pub(crate) const OPENING_FEES: Table<(Month, Payer), Vec<Line>> = Table::new(0xa1);
+/// Set while those are being recorded: the last payer whose fees are.
+pub(crate) const OPENING_PROGRESS: Single<Option<Payer>> = Single::new(0xa2);
 
 type ChangeKey = ((UserId, Month), u64);
 type DateAndPerson = (LocalDate, u16);
@@ -396,7 +423,7 @@ macro_rules! numbers {
 numbers! {
     ApiTokenId, BlockId, BookingId, DeskId, EmailId, GroupId, HallId, InviteId, KeyId,
     MembershipPlanId, PassId, ProviderId, SeriesId, SessionId, SpaceId, TeamId, TeamInvitationId,
-    UserId, WaitId, WebhookId, ZoneId, DeviceId, VisitorId, CustomerId, ExtraId
+    UserId, WaitId, WebhookId, ZoneId, DeviceId, VisitorId, CustomerId, ExtraId, InvoiceId
 }
 
 /// Implements [`KeyPart`] for each type, from an expression for its bytes.

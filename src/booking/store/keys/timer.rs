@@ -70,6 +70,11 @@ pub(crate) enum TimerKind {
     AssignmentStep = 56,
     /// Deletes the terms that were kept for an Undo. The id is the log index of the change.
     FormerTermsExpire = 57,
+    /// Erases a person's names from the invoices whose time has come. The id is the user's or the
+    /// customer's.
+    RecipientExpires = 58,
+    /// Tells the administrators that a member has ended their own contract. The id is the user's.
+    NoticeGiven = 59,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -146,6 +151,8 @@ fn read(key: &[u8]) -> Timer {
             55 => TimerKind::MembershipStep,
             56 => TimerKind::AssignmentStep,
             57 => TimerKind::FormerTermsExpire,
+            58 => TimerKind::RecipientExpires,
+            59 => TimerKind::NoticeGiven,
             other => panic!("the state holds a timer of unknown kind {other}"),
         },
         id: super::number_at(key, 10),

@@ -31,6 +31,7 @@ fn member(email: &str, name: &str) -> MemberRow {
         team: Default::default(),
         customer_ref: Added(None),
         dates: Added(None),
+        billing: Default::default(),
     }
 }
 

@@ -15,6 +15,7 @@ use super::{PATH, address_of, path};
 use crate::PageResult;
 use crate::admin::context::{AdminContext, StaffContext};
 use crate::admin::layout::{Section, page};
+use crate::admin::statements::invoice_now;
 use crate::admin::{done, inputs::edited, statements::billing};
 use crate::bookings::Status;
 use crate::shared::{
@@ -56,6 +57,7 @@ async fn customer_page(
                 p.hint { (ctx.email_text("customer-change-hint", &[])) }
                 button.main { (locale.t("save")) }
             }
+            (invoice_now::card(ctx, Payer::Customer(id))?)
             (billing::card(ctx, Payer::Customer(id))?)
             (bookings_card(ctx, bookings))
             @if ctx.admin().is_ok() { (rare_actions(ctx, customer)) }
@@ -102,7 +104,7 @@ fn rare_actions(ctx: &PageContext, customer: &ListedCustomer) -> Html {
             summary { (locale.t("customer-erase")) }
             form.stack method="post" action={ (path(customer.id)) "/delete" } data-send {
                 (ctx.hidden_fields())
-                p { (locale.t("customer-erase-why")) }
+                p { (locale.t("customer-erase-why")) (crate::memberships::lines::invoices_kept(ctx)) }
                 button.danger { (locale.t("customer-erase-confirm")) }
             }
         }

@@ -123,14 +123,19 @@ pub(crate) async fn download(
         without_fees: parse_parameter(&query, "fees")? == Some(false),
         part: part.map(|part| part.get().into()),
         program: parse_program(&query)?,
+        invoice: parse_parameter(&query, "invoice")?,
+        without_early: parse_parameter(&query, "early")? == Some(false),
+        allows_incomplete: parse_parameter(&query, "incomplete")? == Some(true),
     };
 
     match ctx.service().export_list(admin, subject, format, &selection).await {
         Ok(Indexed { value: export, .. }) => {
             Ok(attachment(&export.name, export.content_type, export.bytes))
         }
-        // The things to check say which price is missing.
-        Err(Failure::Fields(errors)) if errors.len() == 1 && errors[0].code == "no_price" => {
+        // The things to check say which price or invoice is missing.
+        Err(Failure::Fields(errors))
+            if errors.len() == 1 && ["no_price", "lacks_invoices"].contains(&errors[0].code) =>
+        {
             let month = selection.month.map_or_default(|month| month.to_string());
             let page = links::with_given("/admin/statement", [("month", month)]);
             Ok(Flash::refusal(field_errors::wording(&ctx.locale, &errors[0])).at(ctx, &page, ""))

@@ -121,6 +121,20 @@ impl PreviewPage<'_> {
         }
     }
 
+    /// Names the columns that are not imported, unless the owner has chosen that.
+    fn unread_columns(&self, ctx: &PageContext) -> Html {
+        let unread = self.table.columns().iter().filter(|column| chosen(column) == UNASSIGNED);
+        let headers: Vec<_> = unread.map(|column| shortened(&column.header)).collect();
+        html! {
+            @if !headers.is_empty() {
+                p.fine.user-text #unread-columns {
+                    (ctx.locale.t_with("import-unread-columns", &[("headers", headers.join(", ").into())])) " "
+                    a href="#import-columns" { (ctx.locale.t("import-columns")) }
+                }
+            }
+        }
+    }
+
     /// Renders the dry run's result, and the button that imports if there is anything to do.
     fn confirmation(&self, ctx: &PageContext, outcome: &ImportOutcome) -> Html {
         let locale = &ctx.locale;
@@ -135,6 +149,7 @@ impl PreviewPage<'_> {
             p { (locale.t(if has_work { "import-not-yet" } else { "import-nothing-new" })) }
             (super::plans::offer(ctx, &self.missing_plans))
             (outcome.numbers(locale))
+            (self.unread_columns(ctx))
             (stored::table(locale, self.target.kind, &report.preview))
 
             @if has_work {

@@ -1,12 +1,13 @@
-//! Assigned desks: their list, and the forms that assign a desk and end an assignment.
+//! Assigned desks and offices: their list, and the forms that assign a place and end an assignment.
 
 use std::sync::Arc;
 
 use axum::{extract::Path, response::Response};
 use maud::{Html, html};
 use mesto_api::{problem::Problem, wire::Fields};
-use mesto_booking::model::{Desk, Period, User};
-use mesto_booking::values::{Change, DeskId, Month};
+use mesto_booking::model::{Desk, Payer, Period};
+use mesto_booking::values::{Change, DeskId, Instant, Month, TeamId, gate};
+use mesto_service::shared::collation::sort_by_name;
 use mesto_service::use_cases::{AssignmentRequest, Reviewed, WholeSpace};
 use mesto_service::{Consistency, Failure, Service};
 
@@ -62,13 +63,14 @@ async fn list_page(
     let problem = sent.map(|(_, problem)| problem);
     let desk = Field::select("desk", locale.t("desk"), options, &chosen).show(ctx, problem);
 
+    let teams = team_options(admin_ctx).await?;
     let head = tabs::head(ctx, whole, Tab::Assignments, &html! {}).await?;
     let main = html! {
         (head)
         section.card.folds.space-part #assignments {
             details.add-fold name="assignment" open[sent.is_some()] {
                 summary { (icon("plus")) (locale.t("assignment-new")) }
-                div.fold-content { (new_form(ctx, whole, &desk, sent)) }
+                div.fold-content { (new_form(ctx, whole, &desk, teams, sent)) }
             }
             @if rows.is_empty() { p.fine { (locale.t("assignments-none")) } }
             (places::short_list(ctx, &rows))
@@ -81,41 +83,71 @@ async fn list_page(
         .show(ctx))
 }
 
-/// A present or later owner of a desk.
+/// A present or later owner of a desk, or a team that rents it.
 struct Assignment<'a> {
     desk: &'a Desk,
-    owner: User,
+    holder: Payer,
+    name: String,
+    link: Html,
     period: Period,
 }
 
 impl Assignment<'_> {
     /// Such as "Anna, from Mon, 1 Mar".
     fn in_words(&self, ctx: &PageContext) -> String {
-        dates::named(&ctx.locale, &people::name(ctx, &self.owner), self.period)
+        dates::named(&ctx.locale, &self.name, self.period)
     }
 }
 
+/// The read of the desks has brought this node up to date.
 async fn assignments_of<'a>(
     AdminContext { ctx, admin, .. }: &AdminContext,
     desks: &[&'a Desk],
 ) -> Result<Vec<Assignment<'a>>, Failure> {
-    let mut assigned = Vec::new();
-    for desk in desks {
-        assigned
-            .extend(desk.assignments().into_iter().map(|(owner, period)| (*desk, owner, period)));
+    let service = ctx.service();
+    let mut assignments = Vec::new();
+    for &desk in desks {
+        for (holder, period) in desk.holders(Instant::from_ms(service.now_ms())) {
+            let id = holder.to_string();
+            let (name, link) = if let Payer::Team(_) = holder {
+                let name = service.team(admin, Consistency::LOCAL, &id).await.ok();
+                let name = name.map_or_default(|team| team.value.name.to_string());
+                (name.clone(), html! { a.user-text href={ "/admin/teams/" (id) } { (name) } })
+            } else {
+                let owner = service.user(admin, Consistency::LOCAL, &id).await?.value;
+                (people::name(ctx, &owner), people::link(ctx, &owner))
+            };
+            assignments.push(Assignment { desk, holder, name, link, period });
+        }
     }
-    if assigned.is_empty() {
+    Ok(assignments)
+}
+
+/// The teams that can rent a place, as the options of a field.
+async fn team_options(
+    AdminContext { ctx, admin, .. }: &AdminContext,
+) -> Result<Vec<(String, String)>, Failure> {
+    if !ctx.service().is_enabled(gate::HAS_OFFICES) {
         return Ok(Vec::new());
     }
+    let mut teams = ctx.service().teams(admin, Consistency::LOCAL).await?.value;
+    sort_by_name(&mut teams, |team| team.name.as_str());
+    Ok(teams.into_iter().map(|team| (team.id.to_string(), team.name.into())).collect())
+}
 
-    // The read of the desks has brought this node up to date.
-    let ids: Vec<_> = assigned.iter().map(|(_, owner, _)| *owner).collect();
-    let owners = ctx.service().owners(admin, Consistency::LOCAL, &ids).await?.value;
-
-    let with_owners = assigned.into_iter().zip(owners);
-    Ok(with_owners
-        .filter_map(|((desk, _, period), owner)| Some(Assignment { desk, owner: owner?, period }))
-        .collect())
+/// The card on a team's page with the places that it rents; nothing if there are none.
+pub(super) fn offices_card(ctx: &PageContext, team: TeamId) -> Result<Html, Failure> {
+    let offices = ctx.service().offices_of(team)?;
+    Ok(html! {
+        @if !offices.is_empty() {
+            section.card #offices {
+                h2 { (ctx.locale.t("offices")) }
+                @for (desk, period) in &offices {
+                    p { a.user-text href=(places::price::path(desk)) { (dates::named(&ctx.locale, desk.label.as_str(), *period)) } }
+                }
+            }
+        }
+    })
 }
 
 /// The present and later owners of a desk, if it has any.
@@ -140,7 +172,7 @@ pub(in crate::admin) async fn forms_of(
 
     Ok(html! {
         @for assignment in &assignments { (end_form(ctx, whole, assignment)) }
-        @if can_be_assigned(ctx, desk) { (new_form(ctx, whole, &this_desk, None)) }
+        @if can_be_assigned(ctx, desk) { (new_form(ctx, whole, &this_desk, team_options(admin_ctx).await?, None)) }
     })
 }
 
@@ -184,14 +216,24 @@ fn new_form(
     ctx: &PageContext,
     whole: &WholeSpace,
     desk: &Html,
+    teams: Vec<(String, String)>,
     sent: Option<(&Form, &Problem)>,
 ) -> Html {
     let locale = &ctx.locale;
     let problem = sent.map(|(_, problem)| problem);
     let typed = |name| sent.map_or_default(|(form, _)| form.text(name));
     let owner = typed("assigned_to");
-    let owner =
-        Picker { name: "assigned_to", label: locale.t("who"), value: &owner, required: true };
+    let owner = Picker {
+        name: "assigned_to",
+        label: locale.t("who"),
+        value: &owner,
+        required: teams.is_empty(),
+    };
+    let team = (!teams.is_empty()).then(|| {
+        let options = std::iter::once((String::new(), "–".to_owned())).chain(teams);
+        Field::select("team", locale.t("office-team"), options, &typed("team"))
+            .hint(locale.t("office-team-hint"))
+    });
     let code = Field::text("code", locale.t("invoice-code")).value(typed("code"));
 
     html! {
@@ -199,6 +241,7 @@ fn new_form(
             (ctx.hidden_fields())
             (alert(ctx, problem))
             div.columns { (desk) (owner.show(ctx, problem)) }
+            @if let Some(team) = team { (team.show(ctx, problem)) }
             @if dates::are_offered(ctx) {
                 div.side-by-side {
                     (dates::fields(ctx, "assigned_", sent)) (code.show(ctx, problem))
@@ -212,7 +255,7 @@ fn new_form(
 
 /// Renders the form that ends an assignment on a date, or withdraws it before it begins.
 fn end_form(ctx: &PageContext, whole: &WholeSpace, assignment: &Assignment<'_>) -> Html {
-    let Assignment { desk, owner, period } = assignment;
+    let Assignment { desk, holder, link, period, .. } = assignment;
     let locale = &ctx.locale;
     let name = full_name(whole, desk);
 
@@ -224,12 +267,12 @@ fn end_form(ctx: &PageContext, whole: &WholeSpace, assignment: &Assignment<'_>) 
         .required(has_begun);
 
     html! {
-        p { (people::link(ctx, owner)) }
+        p { (link) }
         form.inline method="post" action=(action(whole)) data-send {
             (ctx.hidden_fields())
             input type="hidden" name="desk" value=(desk.id);
             @if dates::are_offered(ctx) {
-                input type="hidden" name="ending" value=(owner.id);
+                input type="hidden" name="ending" value=(holder);
                 @if let Some(from) = period.from {
                     input type="hidden" name="ending_from" value=(from);
                 }
@@ -308,7 +351,12 @@ async fn request_of(
             .optional_text_change("/code", Change::set_or_keep(form.optional("code").as_ref())),
     };
 
-    if let Some(typed) = form.all("assigned_to").first() {
+    if let Some(team) = form.optional("team") {
+        if form.optional("assigned_to").is_some() {
+            fields.refuse("/team", "conflict", "name a member or a team, not both");
+        }
+        request.owner = Change::Set(team);
+    } else if let Some(typed) = form.all("assigned_to").first() {
         request.owner = Change::Set(picker::resolve(ctx, "assigned_to", typed).await?);
     } else if let Some(owner) = form.optional("ending") {
         let last_day = Change::set_or_keep(form.optional("ending_until"));

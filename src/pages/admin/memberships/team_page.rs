@@ -16,6 +16,7 @@ use crate::PageResult;
 use crate::admin::context::AdminContext;
 use crate::admin::layout::{Section, page, sub_pages};
 use crate::admin::people::{self, terms::Action};
+use crate::admin::statements::invoice_now;
 use crate::admin::statements::{billing, extras};
 use crate::admin::timeline::{self, Bar, BarKind, Row, Window};
 use crate::shared::locale::Locale;
@@ -82,7 +83,14 @@ async fn team_page(
             let buyer = NamedBuyer::Team(team.id.to_string());
             let extras = extras::card(ctx, &(*admin).into(), &buyer).await?;
             let billing = billing::card(ctx, Payer::Team(team.id))?;
-            html! { (terms_card(ctx, people)) (members_card(ctx, people, sent)) (extras) (billing) }
+            html! {
+                (terms_card(ctx, people))
+                (members_card(ctx, people, sent))
+                (super::desks::offices_card(ctx, team.id)?)
+                (extras)
+                (invoice_now::card(ctx, Payer::Team(team.id))?)
+                (billing)
+            }
         }
         Tab::Details => details(admin_ctx, team, sent).await?,
     };

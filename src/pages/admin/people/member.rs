@@ -17,6 +17,7 @@ use crate::PageResult;
 use crate::admin::audit;
 use crate::admin::context::StaffContext;
 use crate::admin::layout::{Section, page, sub_pages};
+use crate::admin::statements::invoice_now;
 use crate::admin::statements::{billing, extras};
 use crate::shared::icons::initials;
 use crate::shared::{alert::alert, calls::read, context::PageContext, form::Form, links};
@@ -134,6 +135,7 @@ async fn content(
                     (membership::month_card(&ctx.locale, member, can_change))
                     @if !is_erased { (passes::card(ctx, member, sent)) }
                     (extras)
+                    (invoice_now::card(ctx, Payer::Member(user.id))?)
                     @if !is_erased { (billing::card(ctx, Payer::Member(user.id))?) }
                 }
                 (coming_up)

@@ -142,6 +142,10 @@ fn warning_in_words(locale: &Locale, warning: &Warning) -> String {
             "review-extra-without-plan",
             &[("extra", extra.clone().into()), ("date", locale.short_date(*day).into())],
         ),
+        Warning::FeeNotPaidByTeam(month) => {
+            let month = crate::memberships::month_name(locale, *month);
+            locale.t_with("review-fee-not-paid-by-team", &[("month", month.into())])
+        }
         Warning::EndRemoved(last) => {
             locale.t_with("review-end-removed", &[("date", locale.short_date(*last).into())])
         }

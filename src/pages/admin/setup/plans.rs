@@ -1,10 +1,12 @@
-//! The step of the setup guide that asks for the currency, the standard rates and the plans.
+//! The step of the setup guide that asks for the currency, the standard rates, what a former
+//! program has invoiced, and the plans.
 //!
 //! Its forms are those of "Invoicing" and "Plans and prices", which lead back here.
 
 use maud::{Html, html};
 use mesto_api::problem::Problem;
 use mesto_service::Consistency;
+use mesto_service::use_cases::Prices;
 
 use super::{SetupStep, first_booking::has_rate, page, space_in};
 use crate::{
@@ -12,7 +14,7 @@ use crate::{
     admin::{
         context::AdminContext,
         memberships::{plans, rates::RatesCard},
-        statements::{invoicing, price_fields},
+        statements::{invoicing, moving_in, price_fields},
     },
     shared::{
         alert::alert, calls::read, context::PageContext, draft::Draft, field::Field, form::Form,
@@ -28,7 +30,7 @@ pub(in crate::admin) fn has_sent_form(ctx: &PageContext) -> bool {
     ctx.back().starts_with(&SetupStep::Plans.link(""))
 }
 
-/// `refused` is the form of the currency, if it was refused.
+/// `refused` is the form of the currency or of the former program, if it was refused.
 pub(in crate::admin) async fn step_page(
     admin_ctx: &AdminContext,
     refused: Option<(&Form, &Problem)>,
@@ -49,6 +51,7 @@ pub(in crate::admin) async fn step_page(
         @if let Some(code) = currency.code() {
             p { (locale.t("currency")) ": " a href=(invoicing::PATH) { (code) } }
             (RatesCard::new(ctx, &prices, &places).show())
+            (former_program(ctx, &prices, Draft::new(ctx, refused)))
         } @else if asks_for_currency {
             (currency_form(ctx, Draft::new(ctx, refused)))
         }
@@ -90,6 +93,23 @@ fn currency_form(ctx: &PageContext, draft: Draft<'_>) -> Html {
             (alert(ctx, draft.problem()))
             (draft.field(field, ""))
             button { (ctx.locale.t("save")) }
+        }
+    }
+}
+
+/// Asks until when the former program has invoiced the fees, or repeats the answer.
+fn former_program(ctx: &PageContext, prices: &Prices, draft: Draft<'_>) -> Html {
+    let locale = &ctx.locale;
+    html! {
+        @if let Some(until) = prices.list.invoicing.invoiced_until() {
+            p { a href=(invoicing::PATH) { (invoicing::moving_in_in_words(locale, until)) } }
+        } @else if moving_in::is_open(ctx, prices) {
+            form.card.stack #moving-in method="post" action=(invoicing::PATH) data-send {
+                (ctx.hidden_fields())
+                (alert(ctx, draft.problem()))
+                (draft.field(moving_in::field(locale), ""))
+                button { (locale.t("save")) }
+            }
         }
     }
 }

@@ -40,8 +40,8 @@ pub(super) async fn form(
             form.popup method="post" action={ "/admin/statements/" (month) "/close" } data-send {
                 (ctx.hidden_fields())
                 p { (locale.t("statement-close-why")) }
-                @if let Some(sequence) = &statement.prices.accounting.sequence {
-                    p { (locale.t_with("close-numbers", &[("number", sequence.next_number().to_string().into())])) }
+                @if let Some(number) = ctx.service().next_invoice_number(earlier.first().copied().unwrap_or(month)) {
+                    p { (locale.t_with("close-numbers", &[("number", number.to_string().into())])) }
                 }
                 @if !earlier.is_empty() {
                     p.alert #earlier-open {

@@ -1,13 +1,14 @@
-//! A month's files: the one for the owner's accounting program, and the others in a menu.
+//! The downloads of invoices: one file for the owner's accounting program, and the others in a menu.
 
 use maud::{Html, html};
-use mesto_booking::model::{Payer, Program};
-use mesto_booking::values::Month;
-use mesto_service::use_cases::{Drafts, ExportKind, Statement};
+use mesto_booking::model::{Payer, PriceList, Program};
+use mesto_booking::values::{InvoiceId, Month};
+use mesto_service::use_cases::{Document, ExportKind, FileInvoice, InvoiceFile, MonthInvoices};
 
 use super::{has_amounts, invoicing, path_of, way_back};
 use crate::admin::rows;
-use crate::shared::{layout::icon, links, locale::Locale};
+use crate::memberships::lines::name_or_erased;
+use crate::shared::{links, locale::Locale};
 
 /// A query parameter of a file, other than its month, payer and format.
 type Parameter = (&'static str, String);
@@ -15,7 +16,7 @@ type Parameter = (&'static str, String);
 /// A file of invoices, with its label.
 struct File {
     label: String,
-    parameters: Vec<Parameter>,
+    link: String,
 }
 
 /// The files of a month, for one payer or for all.
@@ -28,148 +29,174 @@ pub(super) struct ExportMenu<'a> {
 impl ExportMenu<'_> {
     /// The menu without invoices.
     pub(super) fn of_statement(&self) -> Html {
-        self.plain(&self.statement_rows())
+        downloads(self.locale, None, &self.statement_rows())
     }
 
-    /// `drafts` are those for the owner's program.
+    /// `file` is that for the owner's program.
     pub(super) fn with_invoices(
         &self,
-        statement: &Statement,
-        drafts: &Drafts<'_>,
+        invoices: &MonthInvoices,
+        file: &InvoiceFile<'_>,
         offers_program: bool,
     ) -> Html {
+        let MonthInvoices { statement, all } = invoices;
         if !has_amounts(statement) {
             return self.of_statement();
         }
 
-        match drafts.program {
-            Some(program) => self.for_program(statement, drafts, program),
-            None => self.in_own_columns(drafts, offers_program),
-        }
-    }
-
-    fn for_program(&self, statement: &Statement, drafts: &Drafts<'_>, program: Program) -> Html {
         let locale = self.locale;
         let is_preview = statement.closed_at.is_none();
-        let name = [("program", invoicing::program_name(program).into())];
-        let label =
-            locale.t_with(if is_preview { "export-preview-for" } else { "export-for" }, &name);
-
-        let parameters = vec![("program", program.name().to_owned())];
-        let mut files = self.parts(drafts, &label, &parameters).into_iter();
+        let label = main_label(locale, file.program, is_preview);
+        let mut files = self.parts(file, &label, &[]).into_iter();
         let main = files.next();
 
-        let label = locale.t_with("export-without-fees", &name);
-        let parameters = [parameters, vec![without_fees()]].concat();
-        let without_fees = statement.drafts(Some(program), false);
-        let other_files = self.parts(&without_fees, &label, &parameters);
-        let left_out: Vec<_> =
-            without_fees.by_hand.iter().map(|draft| draft.invoice.name).collect();
-
-        let items = html! {
-            @if is_preview && main.is_some() { p.fine { (locale.t("export-preview-why")) } }
-            @for file in files.chain(other_files) { a href=(self.link_to(&file)) { (file.label) } }
-            @if !left_out.is_empty() {
-                p.fine.user-text #left-out {
-                    (locale.t_with("export-left-out", &[("names", left_out.join(", ").into())]))
-                }
-            }
-            @if main.is_some() || !drafts.by_hand.is_empty() {
-                (self.row(ExportKind::Invoices, &locale.t("invoices"), &[]))
-            }
-            (self.statement_rows())
-        };
-        let Some(main) = main else {
-            return self.plain(&items);
-        };
-
-        html! {
-            div.split-button #export {
-                a.button.small href=(self.link_to(&main)) { (main.label) }
-                details.link-menu data-popup {
-                    summary.button.small { (icon("down")) span.vh { (locale.t("export-other-files")) } }
-                    div.popup { (items) }
-                }
-            }
+        let without_fees = InvoiceFile::of(all, &statement.prices, file.program, false);
+        let mut others: Vec<File> = files.collect();
+        let label = locale.t("invoices-without-fees");
+        others.extend(self.parts(&without_fees, &label, &[("fees", "false".to_owned())]));
+        if all.iter().any(|document| document.head.is_early) {
+            let of_closing = all.iter().filter(|document| !document.head.is_early);
+            let rest = InvoiceFile::of(of_closing, &statement.prices, file.program, true);
+            let label = locale.t("invoices-without-early");
+            others.extend(self.parts(&rest, &label, &[("early", "false".to_owned())]));
         }
-    }
 
-    fn in_own_columns(&self, drafts: &Drafts<'_>, offers_program: bool) -> Html {
-        let locale = self.locale;
-        let label = locale.t("invoices");
-        let parts = self.parts(drafts, &label, &[]);
         let naming = way_back::via(&invoicing::program_path(), &path_of(self.month));
-
-        self.plain(&html! {
-            @if offers_program { a href=(naming) { (locale.t("export-name-program")) } }
-            @if !parts.is_empty() {
-                (self.row(ExportKind::Invoices, &label, &[]))
-                (self.row(ExportKind::Invoices, &locale.t("invoices-without-fees"), &[without_fees()]))
+        let items = html! {
+            @if is_preview && main.is_some() && file.program.is_some() {
+                p.fine { (locale.t("export-preview-why")) }
             }
-            @if parts.len() > 1 {
-                @for part in &parts { (self.row(ExportKind::Invoices, &part.label, &part.parameters)) }
+            @if offers_program && file.program.is_none() {
+                a href=(naming) { (locale.t("export-name-program")) }
             }
+            @for file in others { a.user-text href=(file.link) { (file.label) } }
+            @if !all.is_empty() { (self.row(ExportKind::Invoices, &locale.t("invoices"))) }
             (self.statement_rows())
-        })
+        };
+        downloads(locale, main, &items)
     }
 
-    /// A file for each part. One payer's invoice needs no parts.
-    fn parts(&self, drafts: &Drafts<'_>, label: &str, parameters: &[Parameter]) -> Vec<File> {
+    /// A download for each part of a file. One payer's invoices need no parts. The label of a file
+    /// that lacks invoices names them.
+    fn parts(&self, file: &InvoiceFile<'_>, label: &str, more: &[Parameter]) -> Vec<File> {
+        let is_wanted = |invoice: &&FileInvoice<'_>| {
+            self.payer.is_none_or(|payer| payer == invoice.document.head.payer)
+        };
+        let mut label = label.to_owned();
+        let mut parameters: Vec<Parameter> = program_parameter(file.program).into_iter().collect();
+        parameters.extend_from_slice(more);
+
+        let lacking: Vec<_> = file.by_hand.iter().filter(is_wanted).collect();
+        if let Some(first) = lacking.first() {
+            let name = name_or_erased(self.locale, &first.document.recipient.name);
+            let with = [
+                ("file", label.into()),
+                ("name", name.into()),
+                ("more", (lacking.len() - 1).into()),
+            ];
+            label = self.locale.t_with("export-lacking", &with);
+            parameters.push(("incomplete", "true".to_owned()));
+        }
+
         let count = match self.payer {
-            Some(payer) => drafts.all().any(|draft| draft.invoice.payer == payer).into(),
-            None => drafts.parts.len(),
+            Some(_) => file.all().filter(is_wanted).count().min(1),
+            None => file.parts.len(),
         };
         if count == 1 {
-            return vec![File { label: label.to_owned(), parameters: parameters.to_vec() }];
+            return vec![File { label, link: self.link(ExportKind::Invoices, &parameters, "csv") }];
         }
 
         let mut files = Vec::new();
         for part in 1..=count {
-            let with = [("file", label.into()), ("part", part.into()), ("parts", count.into())];
+            let with =
+                [("file", label.as_str().into()), ("part", part.into()), ("parts", count.into())];
+            let parameters = [&parameters[..], &[("part", part.to_string())]].concat();
             files.push(File {
                 label: self.locale.t_with("export-part", &with),
-                parameters: [parameters, &[("part", part.to_string())]].concat(),
+                link: self.link(ExportKind::Invoices, &parameters, "csv"),
             });
         }
         files
     }
 
-    fn plain(&self, items: &Html) -> Html {
-        let button = html! { (self.locale.t("statement-export")) };
-        html! { div #export { (rows::menu(&button, false, items)) } }
-    }
-
     fn statement_rows(&self) -> Html {
         html! {
-            (self.row(ExportKind::Statement, &self.locale.t("statement-own"), &[]))
-            (self.row(ExportKind::Charges, &self.locale.t("statement-itemised"), &[]))
+            (self.row(ExportKind::Statement, &self.locale.t("statement-own")))
+            (self.row(ExportKind::Charges, &self.locale.t("statement-itemised")))
         }
     }
 
-    fn row(&self, subject: ExportKind, label: &str, parameters: &[Parameter]) -> Html {
-        html! {
-            p.file-row {
-                span { (label) }
-                @for (format, name) in [("xlsx", "Excel"), ("csv", "CSV")] {
-                    a href=(self.link(subject, parameters, format)) aria-label={ (name) ": " (label) } { (name) }
-                }
-            }
-        }
-    }
-
-    fn link_to(&self, file: &File) -> String {
-        self.link(ExportKind::Invoices, &file.parameters, "csv")
+    fn row(&self, subject: ExportKind, label: &str) -> Html {
+        file_row(label, |format| self.link(subject, &[], format))
     }
 
     fn link(&self, subject: ExportKind, parameters: &[Parameter], format: &str) -> String {
         let payer = self.payer.map_or_default(|payer| payer.to_string());
-        let mut pairs = vec![("month", self.month.to_string()), ("payer", payer)];
-        pairs.extend(parameters.iter().cloned());
-        pairs.push(("format", format.to_owned()));
-        links::with_given(&format!("/admin/exports/{}", subject.name()), pairs)
+        let of_month = [("month", self.month.to_string()), ("payer", payer)];
+        link(subject, &[&of_month, parameters].concat(), format)
     }
 }
 
-fn without_fees() -> Parameter {
-    ("fees", "false".to_owned())
+/// The downloads of one issued invoice.
+pub(super) fn of_invoice(
+    locale: &Locale,
+    id: InvoiceId,
+    document: &Document,
+    prices: &PriceList,
+) -> Html {
+    let program = prices.accounting.program;
+    let own = [("invoice", id.to_string())];
+    let for_program: Vec<_> = own.iter().cloned().chain(program_parameter(program)).collect();
+
+    let is_importable = InvoiceFile::of([document], prices, program, true).by_hand.is_empty();
+    let main = is_importable.then(|| File {
+        label: main_label(locale, program, false),
+        link: link(ExportKind::Invoices, &for_program, "csv"),
+    });
+
+    let items = html! {
+        @if let Some(program) = program.filter(|_| !is_importable) {
+            p.fine { (locale.t_with("check-by-hand", &[("program", invoicing::program_name(program).into())])) }
+        }
+        (file_row(&locale.t("invoices"), |format| link(ExportKind::Invoices, &own, format)))
+    };
+    downloads(locale, main, &items)
+}
+
+fn downloads(locale: &Locale, main: Option<File>, items: &Html) -> Html {
+    let label = locale.t(if main.is_some() { "export-other-formats" } else { "statement-export" });
+    html! {
+        div.buttons #export {
+            @if let Some(main) = main { a.button.small.user-text href=(main.link) { (main.label) } }
+            (rows::menu(&html! { (label) }, false, items))
+        }
+    }
+}
+
+fn main_label(locale: &Locale, program: Option<Program>, is_preview: bool) -> String {
+    let Some(program) = program else {
+        return locale.t("export-invoices");
+    };
+    let name = [("program", invoicing::program_name(program).into())];
+    locale.t_with(if is_preview { "export-preview-for" } else { "export-for" }, &name)
+}
+
+fn program_parameter(program: Option<Program>) -> Option<Parameter> {
+    program.map(|program| ("program", program.name().to_owned()))
+}
+
+fn file_row(label: &str, link: impl Fn(&str) -> String) -> Html {
+    html! {
+        p.file-row {
+            span { (label) }
+            @for (format, name) in [("xlsx", "Excel"), ("csv", "CSV")] {
+                a href=(link(format)) aria-label={ (name) ": " (label) } { (name) }
+            }
+        }
+    }
+}
+
+fn link(subject: ExportKind, parameters: &[Parameter], format: &str) -> String {
+    let pairs = parameters.iter().cloned().chain([("format", format.to_owned())]);
+    links::with_given(&format!("/admin/exports/{}", subject.name()), pairs)
 }

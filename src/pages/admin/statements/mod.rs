@@ -7,11 +7,13 @@ pub(super) mod closing;
 pub(crate) mod correct;
 mod export_menu;
 pub(super) mod extras;
-mod first_month;
+pub(super) mod invoice_now;
 pub(super) mod invoicing;
+pub(super) mod issued;
 pub(super) mod listed_pass;
 pub(super) mod member;
 pub(super) mod month;
+pub(super) mod moving_in;
 mod payers;
 pub(super) mod price_fields;
 pub(super) mod prices;
@@ -52,12 +54,12 @@ fn has_amounts(statement: &Statement) -> bool {
     !statement.prices.is_empty() && !is_invoiced_elsewhere(statement)
 }
 
-/// The section and the path of a payer's own page. An outside customer has only their row.
+/// The section and the path of a payer's own page.
 fn own_page(payer: Payer) -> (Section, String) {
     match payer {
         Payer::Team(id) => (Section::Teams, format!("/admin/teams/{id}")),
         Payer::Member(id) => (Section::Users, format!("/admin/users/{id}")),
-        Payer::Customer(id) => (Section::Statement, format!("{PATH}?payer={id}")),
+        Payer::Customer(id) => (Section::Customers, format!("/admin/customers/{id}")),
     }
 }
 

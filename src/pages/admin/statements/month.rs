@@ -4,15 +4,15 @@ use axum::extract::RawQuery;
 use maud::{Html, html};
 use mesto_booking::model::{Payer, RetentionChange, USUAL_INVOICE_NAMES_DAYS};
 use mesto_booking::values::{Added, Month, gate};
-use mesto_service::use_cases::{SettingsChange, Statement};
+use mesto_service::use_cases::{InvoiceFile, MonthInvoices, SettingsChange, Statement};
 use mesto_service::{Consistency, Failure};
 
 use super::checks::{self, Check};
 use super::export_menu::ExportMenu;
 use super::payers::{self, Filter};
 use super::{
-    PATH, closing, first_month, has_amounts, has_billing, is_invoiced_elsewhere, path_of, totals,
-    turnover,
+    PATH, closing, has_amounts, has_billing, is_invoiced_elsewhere, issued, moving_in, path_of,
+    totals, turnover,
 };
 use crate::{
     PageResult,
@@ -30,14 +30,15 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
     let locale = &ctx.locale;
     let filter = Filter::parse(&query.unwrap_or_default());
 
-    let found = read(|consistency| service.statement(admin, consistency, filter.month)).await?;
-    let statement = &found.indexed.value;
+    let found =
+        read(|consistency| service.month_invoices(admin, consistency, filter.month)).await?;
+    let MonthInvoices { statement, all } = &found.indexed.value;
     let month = statement.month;
     let invoices = statement.invoices();
-    let drafts = statement.drafts(statement.prices.accounting.program, true);
+    let file = InvoiceFile::of(all, &statement.prices, statement.prices.accounting.program, true);
     let can_close = closing::is_possible(ctx, statement);
     let checks = if filter.is_everybody() || can_close {
-        checks::find(&admin_ctx, statement, &invoices, &drafts).await?
+        checks::find(&admin_ctx, statement, &invoices, &file).await?
     } else {
         Vec::new()
     };
@@ -53,7 +54,7 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
             (heading(ctx, statement, &filter))
             div.buttons {
                 @if can_close { (closing::form(&admin_ctx, statement, &checks).await?) }
-                (export.with_invoices(statement, &drafts, has_billing(ctx)))
+                (export.with_invoices(&found.indexed.value, &file, has_billing(ctx)))
             }
         }
 
@@ -63,10 +64,11 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
 
         // These are about everybody, so a filtered list and its further pages leave them out.
         @if filter.is_everybody() {
-            (first_month::question(&admin_ctx).await?)
+            (moving_in::question(&admin_ctx, statement).await?)
             (cards(&admin_ctx, statement, &checks).await?)
+            (issued::early_card(locale, all))
         }
-        (payers::card(ctx, statement, &invoices, &filter))
+        (payers::card(ctx, &found.indexed.value, &invoices, &filter))
     };
 
     Ok(page(ctx, Section::Statement, locale.t("statement"), &main).as_of(&found).show(ctx))
@@ -127,10 +129,14 @@ async fn cards(
 /// Says why a month cannot be closed. `waiting` is an earlier month that is still to be closed.
 fn status(ctx: &PageContext, statement: &Statement, waiting: Option<Month>) -> Html {
     let locale = &ctx.locale;
+    let remark = moving_in::remark(locale, statement);
+    if is_invoiced_elsewhere(statement) {
+        return remark;
+    }
+
     html! {
-        @if is_invoiced_elsewhere(statement) {
-            (first_month::remark(locale, statement))
-        } @else if statement.closed_at.is_some() {
+        (remark)
+        @if statement.closed_at.is_some() {
             p.hint { (locale.t("statement-closed-why")) }
         } @else if !statement.has_ended {
             p.hint {

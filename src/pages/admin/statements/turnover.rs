@@ -47,7 +47,7 @@ pub(super) fn card(ctx: &PageContext, month: Month, turnover: &Turnover) -> Html
 
 fn row(ctx: &PageContext, member: &MemberTurn) -> Html {
     let locale = &ctx.locale;
-    let MemberTurn { user, turn, plan_or_team, today } = member;
+    let MemberTurn { user, kept_name, turn, plan_or_team, today } = member;
 
     // On their last day, a member has not left yet.
     let is_ahead = turn.date > *today;
@@ -64,6 +64,7 @@ fn row(ctx: &PageContext, member: &MemberTurn) -> Html {
     html! {
         li {
             span {
+                @if let Some(name) = kept_name { span.user-text { (name) } " · " }
                 (people::link(ctx, user))
                 @if let Some(name) = plan_or_team { " " span.fine.user-text { (name) } }
             }

@@ -100,6 +100,7 @@ fn may_cause_email(kind: &EventKind) -> bool {
             AccountEvent::Invited { .. }
                 | AccountEvent::TeamInvitationMade { .. }
                 | AccountEvent::PassGiven { .. }
+                | AccountEvent::NoticeEmailDue { .. }
         ) | EventKind::StaffEmailDue { .. }
             | EventKind::AttendeeArrived { .. }
             | EventKind::VisitorArrived { .. }

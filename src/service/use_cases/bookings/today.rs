@@ -305,10 +305,14 @@ fn halls(
             .is_ok_and(|at| desk.is_reserved_from(at.starts(), None, at));
         let owner =
             if is_kept { desk.owner().and_then(|id| query::user(view.store, id)) } else { None };
+        let tenant = desk.tenants.as_ref().and_then(|tenants| tenants.present(at).status.id());
+        let tenant = tenant.and_then(|id| query::team(view.store, id));
 
         TodayDesk {
             desk: desk.clone(),
-            kept_for: owner.map(|user| user.name().to_owned()),
+            kept_for: owner
+                .map(|user| user.name().to_owned())
+                .or(tenant.map(|team| team.name.into())),
             is_blocked: !is_in_use || occupancy.obstacle_at(at) == Some(Obstacle::Block),
             free,
         }

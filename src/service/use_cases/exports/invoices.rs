@@ -1,14 +1,14 @@
-//! Draft invoices as a file. Each accounting program is one table of columns.
+//! Invoices as a file. Each accounting program is one table of columns.
 
-use mesto_booking::model::Program;
+use mesto_booking::model::{PriceList, Program};
 use mesto_booking::values::{Code, Name};
 
 use self::Value as V;
 use super::Selection;
 use super::spreadsheet::{ExportCell, Heading, SpreadsheetWriter};
 use crate::shared::Failure;
-use crate::use_cases::statements::drafts::percentage;
-use crate::use_cases::{Draft, DraftRow, Statement};
+use crate::use_cases::statements::documents::percentage;
+use crate::use_cases::{Document, FileInvoice, FileRow, InvoiceFile};
 
 /// What a column holds.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -133,12 +133,25 @@ const INVOICE_NINJA: &[(&str, Value)] = &[
     ("Item Tax Rate 1", V::TaxPercentage),
 ];
 
+/// The invoices that a file is made of.
+pub(super) struct Invoices {
+    pub(super) documents: Vec<Document>,
+    pub(super) prices: PriceList,
+    /// Whether the drafts among them can still change.
+    pub(super) is_preview: bool,
+}
+
 pub(super) fn write(
     writer: &mut SpreadsheetWriter,
-    statement: &Statement,
+    invoices: &Invoices,
     selection: &Selection,
 ) -> Result<(), Failure> {
-    let drafts = statement.drafts(selection.program, !selection.without_fees);
+    let wanted =
+        invoices.documents.iter().filter(|it| !(selection.without_early && it.head.is_early));
+    let file =
+        InvoiceFile::of(wanted, &invoices.prices, selection.program, !selection.without_fees);
+    check_is_complete(&file, selection)?;
+
     let mut columns = match selection.program {
         None => OWN,
         Some(Program::Xero) => XERO,
@@ -148,54 +161,79 @@ pub(super) fn write(
     .to_vec();
 
     // In the United States, QuickBooks has no tax codes.
-    if selection.program == Some(Program::QuickBooks) && !drafts.has_tax() {
+    if selection.program == Some(Program::QuickBooks) && !file.has_tax() {
         columns.retain(|(_, value)| *value != V::Tax);
-    }
-    // A program would import less than is owed, without saying so.
-    if selection.program.is_some()
-        && let Some((code, month)) = drafts.without_price.first_key_value()
-    {
-        let why = format!("the code {code} has no price in {month}; give it one, which may be 0");
-        return Err(Failure::field("/month", "no_price", why));
     }
 
     let headings: Vec<Heading<'_>> = columns.iter().map(|(name, it)| (*name, it.width())).collect();
     writer.header(&headings)?;
 
-    let parts = (1..).zip(&drafts.parts);
+    // Programs that read Mesto's own columns rely on one number for each month and payer.
+    let is_preview = invoices.is_preview && selection.program.is_some();
+    let parts = (1..).zip(&file.parts);
     let parts = parts.filter(|(number, _)| selection.part.is_none_or(|part| part == *number));
-    for draft in parts.flat_map(|(_, part)| part) {
-        if selection.payer.is_none_or(|payer| payer == draft.invoice.payer) {
-            write_draft(writer, statement, draft, &columns)?;
-        }
+    for invoice in parts.flat_map(|(_, part)| part).filter(|it| is_selected(it, selection)) {
+        write_invoice(writer, invoice, is_preview, &columns)?;
     }
     Ok(())
 }
 
-fn write_draft(
+fn is_selected(invoice: &FileInvoice<'_>, selection: &Selection) -> bool {
+    selection.payer.is_none_or(|payer| payer == invoice.document.head.payer)
+}
+
+/// Refuses a file with which a program would import less than is owed, without saying so.
+fn check_is_complete(file: &InvoiceFile<'_>, selection: &Selection) -> Result<(), Failure> {
+    if file.program.is_some()
+        && let Some((code, month)) = file.without_price.first_key_value()
+    {
+        let why = format!("the code {code} has no price in {month}; give it one, which may be 0");
+        return Err(Failure::field("/month", "no_price", why));
+    }
+
+    let lacking = file.by_hand.iter().filter(|invoice| is_selected(invoice, selection));
+    let names: Vec<String> = lacking.map(|invoice| name_of(invoice.document)).collect();
+    if names.is_empty() || selection.allows_incomplete {
+        return Ok(());
+    }
+    let why = format!(
+        "the program cannot import the credits of {}; enter those invoices by hand, and get the others with incomplete=true",
+        names.join(", ")
+    );
+    Err(Failure::field("/program", "lacks_invoices", why))
+}
+
+/// An erased payer has only an id.
+fn name_of(document: &Document) -> String {
+    let name = &document.recipient.name;
+    if name.is_empty() { document.head.payer.to_string() } else { name.clone() }
+}
+
+fn write_invoice(
     writer: &mut SpreadsheetWriter,
-    statement: &Statement,
-    draft: &Draft<'_>,
+    invoice: &FileInvoice<'_>,
+    is_preview: bool,
     columns: &[(&str, Value)],
 ) -> Result<(), Failure> {
-    let currency = statement.prices.invoicing.of(statement.month).currency;
-    let (date, due_date) = statement.invoice_dates().ok_or(Failure::NotFound("month"))?;
+    let document = invoice.document;
+    let currency = document.head.currency;
 
-    for row in &draft.rows {
+    for row in &invoice.rows {
         let text = |value: Value| match value {
-            V::Date => date.to_string(),
-            V::DueDate => due_date.to_string(),
-            V::Currency => currency.code().unwrap_or_default().to_owned(),
-            _ => value.text(draft, row),
+            V::Number if is_preview && document.id.is_none() => document.head.preview_number(),
+            _ => value.text(document, row),
         };
         let texts: Vec<String> = columns.iter().map(|(_, value)| text(*value)).collect();
 
+        let line = &row.line;
         writer.row(columns.iter().zip(&texts).map(|((_, value), text)| match value {
             V::Name | V::Email | V::Description => ExportCell::Text(text),
-            V::Quantity => ExportCell::Hundredths(Some(row.quantity)),
-            V::UnitAmount => ExportCell::Money(row.unit_amount.map(|amount| currency.text(amount))),
-            V::Amount => ExportCell::Money(Some(currency.text(row.amount()))),
-            V::TaxPercentage => ExportCell::Money(row.tax.and_then(percentage)),
+            V::Quantity => ExportCell::Hundredths(Some(line.quantity)),
+            V::UnitAmount => {
+                ExportCell::Money(line.unit_amount.map(|amount| currency.text(amount)))
+            }
+            V::Amount => ExportCell::Money(Some(currency.text(line.amount()))),
+            V::TaxPercentage => ExportCell::Money(line.tax.as_ref().and_then(percentage)),
             _ => ExportCell::Key(text),
         }))?;
     }
@@ -213,42 +251,40 @@ impl Value {
         }
     }
 
-    /// Empty for a value that is a number, or depends on the month.
-    fn text(self, draft: &Draft<'_>, row: &DraftRow<'_>) -> String {
-        let invoice = &draft.invoice;
-        let billing = invoice.billing;
+    /// Empty for a value that is a number.
+    fn text(self, document: &Document, row: &FileRow) -> String {
+        let Document { head, recipient, .. } = document;
+        let billing = recipient.billing.as_ref();
         let vat_number = billing.and_then(|billing| billing.vat_number.as_ref()).map(Code::as_str);
         let own_reference =
             billing.and_then(|billing| billing.reference.as_ref()).map(Name::as_str);
-        let reference = own_reference.or(invoice.customer_ref.map(Code::as_str));
+        let reference = own_reference.or(recipient.customer_ref.as_ref().map(Code::as_str));
         let address = billing.and_then(|billing| billing.address.as_ref());
         let address_lines =
             address.into_iter().flat_map(|it| it.as_str().lines()).chain(vat_number);
 
         let text = match self {
-            // An erased payer has only an id.
-            V::Name | V::NameWithoutColons if invoice.name.is_empty() => {
-                return invoice.payer.to_string();
-            }
-            V::Payer => return invoice.payer.to_string(),
-            V::NameWithoutColons => return invoice.name.replace(':', "."),
+            V::Name => return name_of(document),
+            V::NameWithoutColons => return name_of(document).replace(':', "."),
+            V::Payer => return head.payer.to_string(),
+            V::Date => return head.date.to_string(),
+            V::DueDate => return head.due_date.to_string(),
             V::AddressLine(number) if number + 1 < ADDRESS_LINES => {
                 address_lines.into_iter().nth(number)
             }
             V::AddressLine(number) => return joined(address_lines.skip(number)),
             V::AddressAndVatNumber => return joined(address_lines),
             V::ReferenceAndVatNumber => return joined(reference.into_iter().chain(vat_number)),
-            V::Name => Some(invoice.name),
-            V::Email => Some(invoice.email),
-            V::Number => Some(draft.number.as_str()),
-            V::CustomerNumber => invoice.customer_ref.map(Code::as_str),
+            V::Email => Some(recipient.email.as_str()),
+            V::Number => Some(document.number.as_str()),
+            V::CustomerNumber => recipient.customer_ref.as_ref().map(Code::as_str),
             V::Reference => reference,
             V::Description => Some(row.description.as_str()),
-            V::Account => row.account.map(Code::as_str),
-            V::Tax => row.tax.map(Name::as_str),
+            V::Account => row.line.account.as_ref().map(Code::as_str),
+            V::Tax => row.line.tax.as_ref().map(Name::as_str),
             V::Code => row.line.code.as_ref().map(Code::as_str),
             V::Fixed(text) => Some(text),
-            V::Date | V::DueDate | V::Currency => None,
+            V::Currency => head.currency.code(),
             V::Quantity | V::UnitAmount | V::Amount | V::TaxPercentage => None,
         };
         text.unwrap_or_default().to_owned()

@@ -1,8 +1,9 @@
 //! The export of members, with their present and later terms. An import reads it back.
 
-use mesto_booking::model::{Period, Role, Status, Timeline, User, UserStatus};
+use mesto_booking::model::{Payer, Period, Role, Status, Timeline, User, UserStatus};
 use mesto_booking::query::{self, MAX_PAGE_ITEMS};
 use mesto_booking::rules::memberships::implied_dates::dates_of;
+use mesto_booking::rules::statements::names;
 use mesto_booking::values::{LocalDate, Month, Name, UserId};
 
 use super::lists::{EMAIL, NAME, PLAN, SPACE, text};
@@ -48,6 +49,10 @@ pub(super) fn write(writer: &mut SpreadsheetWriter, service: &Service) -> Result
         ("later_teams", 32),
         ("pauses", 24),
         ("absences", 24),
+        ("billing_name", 24),
+        ("billing_address", 32),
+        ("vat_number", 16),
+        ("billing_reference", 16),
     ];
     // The columns from the phone number on appear only if a member fills them.
     let is_used = |column: &usize| *column < 6 || rows.iter().any(|row| !row[*column].is_empty());
@@ -68,7 +73,7 @@ pub(super) fn write(writer: &mut SpreadsheetWriter, service: &Service) -> Result
 }
 
 /// Returns the cells of a member's row, or `None` for an erased account.
-fn member(view: &ReadView<'_>, user: &User) -> Option<[String; 18]> {
+fn member(view: &ReadView<'_>, user: &User) -> Option<[String; 22]> {
     let (role, space) = match user.role {
         Role::Member => ("member", None),
         Role::Admin => ("admin", None),
@@ -114,6 +119,7 @@ fn member(view: &ReadView<'_>, user: &User) -> Option<[String; 18]> {
         absence.until.is_some() || absence.from.and_then(LocalDate::previous) != membership_until
     });
 
+    let billing = names::billing(view.store, Payer::Member(user.id)).unwrap_or_default();
     Some([
         text(user.email.as_ref()),
         text(user.display_name.as_ref()),
@@ -133,6 +139,10 @@ fn member(view: &ReadView<'_>, user: &User) -> Option<[String; 18]> {
         later_teams,
         ListedPeriod::join(pauses.filter_map(|pause| listed(pause, None))),
         ListedPeriod::join(absences.filter_map(|absence| listed(absence, None))),
+        text(billing.name),
+        text(billing.address),
+        text(billing.vat_number),
+        text(billing.reference),
     ])
 }
 

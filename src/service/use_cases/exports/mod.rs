@@ -1,4 +1,4 @@
-//! CSV and XLSX exports of members, desks, bookings, usage, the statement and draft invoices.
+//! CSV and XLSX exports of members, desks, bookings, usage, the statement and invoices.
 
 mod charges;
 pub mod csv;
@@ -11,17 +11,18 @@ mod statement;
 
 use std::sync::Arc;
 
-use mesto_booking::model::{Program, Space};
+use mesto_booking::model::Space;
 use mesto_booking::query;
 use mesto_booking::values::Month;
 use tokio::sync::OwnedSemaphorePermit;
 
+use self::invoices::Invoices;
 pub use self::selection::{Selection, UnusableFilter};
 use self::spreadsheet::SpreadsheetWriter;
 use crate::shared::{Admin, Caller, Consistency, Failure, Indexed, ReadView, boxed};
 use crate::use_cases::memberships::all_spaces;
 use crate::use_cases::memberships::balances::today_for;
-use crate::use_cases::{Service, Statement};
+use crate::use_cases::{MonthInvoices, Service};
 
 /// The most rows in one export. An Excel worksheet holds slightly more.
 pub const MAX_EXPORTED_ROWS: u32 = 1_000_000;
@@ -130,20 +131,22 @@ impl Service {
             usage = Some(read);
         }
         let mut statement = None;
-        if matches!(subject, ExportKind::Statement | ExportKind::Charges | ExportKind::Invoices) {
+        if matches!(subject, ExportKind::Statement | ExportKind::Charges) {
             let mut read = self.statement(admin, Consistency::LOCAL, selection.month).await?.value;
-            // A company's invoice needs its members' entries too.
-            if let Some(payer) = selection.payer.filter(|_| subject != ExportKind::Invoices) {
+            if let Some(payer) = selection.payer {
                 read.entries.retain(|entry| entry.figures.payer == payer);
             }
             name = format!("{name}-{}", read.month);
-            if subject == ExportKind::Invoices {
-                name = invoices_name(&name, selection.program, &read);
-            }
-            if let Some(part) = selection.part {
-                name = format!("{name}-{part}");
-            }
             statement = Some(read);
+        }
+        let mut documents = None;
+        if subject == ExportKind::Invoices {
+            let (read, words) = self.invoices_to_export(admin, selection).await?;
+            name = words.join("-");
+            documents = Some(read);
+        }
+        if let Some(part) = selection.part.filter(|_| statement.is_some() || documents.is_some()) {
+            name = format!("{name}-{part}");
         }
 
         let service = Arc::clone(self);
@@ -163,14 +166,14 @@ impl Service {
                 _ => SpreadsheetWriter::new(format, subject.name())?,
             };
             match (subject, usage, statement) {
+                _ if let Some(documents) = &documents => {
+                    invoices::write(&mut writer, documents, &selection)
+                }
                 (_, Some(usage), _) => lists::usage(&mut writer, &usage),
                 (ExportKind::Charges, _, Some(statement)) => {
                     let space = if is_one_space { spaces.first() } else { None };
                     let space = space.map(|space| (space.id, space.details.slug.as_str()));
                     charges::write(&mut writer, &statement, space)
-                }
-                (ExportKind::Invoices, _, Some(statement)) => {
-                    invoices::write(&mut writer, &statement, &selection)
                 }
                 (.., Some(statement)) => statement::write(&mut writer, &statement),
                 (ExportKind::Desks, ..) => lists::desks(&mut writer, &service, &spaces),
@@ -184,6 +187,34 @@ impl Service {
 
         let value = written.await.map_err(|_| Failure::Internal("an export panicked"))??;
         Ok(Indexed { value, index })
+    }
+
+    /// The selected invoices, and the words of their file's name. That is such as
+    /// `invoices-2027-03-xero-preview` for a month that can still change.
+    async fn invoices_to_export(
+        &self,
+        admin: &Admin,
+        selection: &Selection,
+    ) -> Result<(Invoices, Vec<String>), Failure> {
+        let (invoices, mut words) = if let Some(id) = selection.invoice {
+            let document = self.invoice(admin, Consistency::LOCAL, id).await?.value.document;
+            let is_unusual = |letter: char| !letter.is_ascii_alphanumeric();
+            let words = vec!["invoice".to_owned(), document.number.replace(is_unusual, "-")];
+            let prices = self.prices_for_form()?.list;
+            (Invoices { documents: vec![document], prices, is_preview: false }, words)
+        } else {
+            let read = self.month_invoices(admin, Consistency::LOCAL, selection.month).await?;
+            let MonthInvoices { statement, all } = read.value;
+            let words = vec!["invoices".to_owned(), statement.month.to_string()];
+            let is_preview = statement.closed_at.is_none();
+            (Invoices { documents: all, prices: statement.prices, is_preview }, words)
+        };
+
+        words.extend(selection.program.map(|program| program.name().to_owned()));
+        words.extend(invoices.is_preview.then(|| "preview".to_owned()));
+        words.extend(selection.without_early.then(|| "without-early".to_owned()));
+        words.extend(selection.allows_incomplete.then(|| "incomplete".to_owned()));
+        Ok((invoices, words))
     }
 
     /// The itemised file of the caller's own lines, and of those of the team that they manage. It
@@ -218,14 +249,6 @@ impl Service {
         let turn = tokio::time::timeout(self.read_deadline(), acquire).await;
         turn.ok().and_then(Result::ok).ok_or(Failure::Busy)
     }
-}
-
-/// Such as `invoices-2027-03-xero-preview`, for a month that can still change.
-fn invoices_name(stem: &str, program: Option<Program>, statement: &Statement) -> String {
-    let mut words = vec![stem];
-    words.extend(program.map(|program| program.name()));
-    words.extend(statement.closed_at.is_none().then_some("preview"));
-    words.join("-")
 }
 
 /// Returns the space with this id or slug, or without a name all spaces that are not archived.

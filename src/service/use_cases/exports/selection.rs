@@ -5,7 +5,7 @@
 use jiff::civil::Date;
 use mesto_booking::model::{Payer, Program};
 use mesto_booking::query;
-use mesto_booking::values::Month;
+use mesto_booking::values::{InvoiceId, Month};
 
 use super::ExportKind;
 use crate::shared::{Admin, Failure, ReadView, boxed};
@@ -32,6 +32,12 @@ pub struct Selection {
     pub part: Option<usize>,
     /// The accounting program that the invoices are for.
     pub program: Option<Program>,
+    /// Only this issued invoice, in place of a month.
+    pub invoice: Option<InvoiceId>,
+    /// Whether the invoices leave out those that were issued before the closing.
+    pub without_early: bool,
+    /// Whether the file may lack the invoices that its program cannot import.
+    pub allows_incomplete: bool,
 }
 
 /// A filter that a list would ignore.
@@ -82,6 +88,20 @@ impl Selection {
         }
         if self.program.is_some() && kind != Invoices {
             return refuse("program", "only the invoices come in a program's columns");
+        }
+
+        let of_invoices = [
+            ("invoice", self.invoice.is_some()),
+            ("early", self.without_early),
+            ("incomplete", self.allows_incomplete),
+        ];
+        if let Some((name, _)) =
+            of_invoices.into_iter().find(|(_, is_set)| *is_set && kind != Invoices)
+        {
+            return refuse(name, "it is only for the invoices");
+        }
+        if self.invoice.is_some() && (self.month.is_some() || self.without_early) {
+            return refuse("invoice", "it stands in place of `month` and `early`");
         }
         Ok(())
     }

@@ -286,6 +286,7 @@ fn only_address(email: Email) -> MemberRow {
         team: Added(None),
         dates: Added(None),
         customer_ref: Added(None),
+        billing: Added(None),
     }
 }
 

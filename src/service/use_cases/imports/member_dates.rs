@@ -74,6 +74,11 @@ impl RowDates {
         let is_in_team = user.as_ref().is_some_and(|user| user.team().is_some());
         if member.team.is_some() && !is_in_team {
             dates.team.from = dates.team.from.or(start.filter(|start| *start > today));
+
+            // A company that pays for its members owes the fees of a new one from their first day.
+            if user.is_none() && pays_for_members(view, member) {
+                dates.team.from = dates.team.from.or(dates.plan.from);
+            }
         }
 
         dates.check_order()?;
@@ -238,6 +243,11 @@ impl RowDates {
     fn day_after(&self, field: Field, last: LocalDate) -> Result<DayStart, RowError> {
         day_after(last, &self.zone, "").map_err(|_| invalid_date(field, Invalid::DateOutOfRange))
     }
+}
+
+fn pays_for_members(view: &ReadView<'_>, member: &MemberRow) -> bool {
+    let team = member.team.as_ref().and_then(|name| query::team_by_name(view.store, name));
+    team.is_some_and(|team| !team.paying_months().0.is_empty())
 }
 
 fn local_date(field: Field, moment: Moment, zone: &TimeZoneName) -> Result<LocalDate, RowError> {

@@ -3,7 +3,8 @@
 use std::collections::{BTreeSet, HashMap, HashSet};
 
 use mesto_booking::model::{
-    Batch, Invalid, MAX_MEMBER_ROWS, MemberRow, PeriodKind, RecordKind, Role, RoleKind, User,
+    Batch, Billing, Invalid, MAX_MEMBER_ROWS, MemberRow, PeriodKind, RecordKind, Role, RoleKind,
+    User,
 };
 use mesto_booking::rules::imports::needs_invitation;
 use mesto_booking::values::{Added, Email, MembershipPlanId, Name, SpaceId, UserId, gate};
@@ -111,13 +112,14 @@ impl RowResolver for MemberResolver {
     const BATCH_ROWS: usize = MAX_MEMBER_ROWS / 2;
 
     fn size_in_rows(record: &RowValues) -> usize {
-        match record {
-            RowValues::Member(row) if *row.dates != MemberDates::default() => {
-                2 + row.dates.listed.len()
-            }
-            RowValues::Member(row) if row.customer_ref.is_some() => 2,
-            _ => 1,
-        }
+        let RowValues::Member(row) = record else {
+            return 1;
+        };
+
+        let has_more = *row.dates != MemberDates::default() || row.customer_ref.is_some();
+        // The longest billing details take as much as three rows.
+        let of_billing = if row.billing.iter().any(Option::is_some) { 3 } else { 0 };
+        1 + usize::from(has_more) + row.dates.listed.len() + of_billing
     }
 
     fn resolve(
@@ -165,7 +167,11 @@ impl RowResolver for MemberResolver {
             team: Added(team),
             dates: Added(None),
             customer_ref: Added(None),
+            billing: Added(None),
         };
+        if service.is_enabled(gate::IMPORTS_BILLING_DETAILS) {
+            *member.billing = billing_of(row)?.map(Box::new);
+        }
         if gate::HAS_MEMBERSHIP_DATES.is_enabled(service.replica.format()) {
             let number = row.customer_ref.as_deref().filter(|cell| !is_placeholder(cell));
             *member.customer_ref =
@@ -358,6 +364,19 @@ impl MemberResolver {
         left.remove(&user);
         Ok(())
     }
+}
+
+/// The billing details of a row; `None` if it has none.
+fn billing_of(row: &file::MemberValues) -> Result<Option<Billing>, RowError> {
+    let [name, address, vat_number, reference] =
+        row.billing.each_ref().map(|cell| cell.as_deref().filter(|cell| !is_placeholder(cell)));
+    let billing = Billing {
+        name: name.map(|cell| parse(Field::BillingName, cell)).transpose()?,
+        address: address.map(|cell| parse(Field::BillingAddress, cell)).transpose()?,
+        vat_number: vat_number.map(|cell| parse(Field::VatNumber, cell)).transpose()?,
+        reference: reference.map(|cell| parse(Field::BillingReference, cell)).transpose()?,
+    };
+    Ok(Some(billing).filter(|billing| *billing != Billing::default()))
 }
 
 /// Visits all accounts, with one read for each page, so that `apply` does not wait.

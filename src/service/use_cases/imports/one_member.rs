@@ -86,6 +86,7 @@ fn row_of(view: &ReadView<'_>, new: &NewMember) -> Result<MemberRow, Failure> {
         team: Added(team.transpose()?.map(|team| team.name)),
         dates: Added(None),
         customer_ref: Added(new.customer_ref.clone()),
+        billing: Added(None),
     };
 
     let written = MemberDates {

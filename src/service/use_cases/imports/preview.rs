@@ -88,6 +88,16 @@ pub(super) fn of_batch(
                 list(Field::Pauses),
                 list(Field::Absences),
                 text(Field::CustomerRef, row.customer_ref.as_ref()),
+                text(Field::BillingName, row.billing.as_ref().and_then(|it| it.name.as_ref())),
+                text(
+                    Field::BillingAddress,
+                    row.billing.as_ref().and_then(|it| it.address.as_ref()),
+                ),
+                text(Field::VatNumber, row.billing.as_ref().and_then(|it| it.vat_number.as_ref())),
+                text(
+                    Field::BillingReference,
+                    row.billing.as_ref().and_then(|it| it.reference.as_ref()),
+                ),
                 text(Field::Phone, row.phone.as_ref()),
                 text(Field::Space, space.map(|space| space.details.slug)),
             ]

@@ -1,12 +1,14 @@
 //! Short emails that link to a page.
 //!
 //! They are about a team invitation, a pass, a request for staff to decide, a visitor who has come,
-//! a group, or a change of security.
+//! a group, a member's notice, or a change of security.
 
 use mesto_booking::model::{
     AccountEvent, Booking, Event, EventKind, MAX_AGE_MS, Meeting, Pass, Role, Topic, Unit, User,
+    UserStatus,
 };
-use mesto_booking::values::{BookingId, Name, TimeZoneName, UserId, text};
+use mesto_booking::rules::statements::names;
+use mesto_booking::values::{BookingId, LocalDate, Name, TimeZoneName, UserId, text};
 use mesto_booking::{Actor, Interval, query};
 
 use super::{
@@ -20,6 +22,7 @@ use super::{
 };
 use crate::shared::ReadView;
 use crate::use_cases::OrganisedGroup;
+use crate::use_cases::memberships::balances::today_for;
 
 #[derive(Debug, Clone)]
 pub(crate) enum LinkEmail {
@@ -48,6 +51,13 @@ pub(crate) enum LinkEmail {
     },
     /// For an organiser without a seat.
     Group(OrganisedGroup),
+    /// For an administrator: a member has given notice, or has deleted their account.
+    Notice {
+        member: UserId,
+        name: Option<Quoted>,
+        last_day: LocalDate,
+        is_erased: bool,
+    },
     Security(SecurityEmail),
 }
 
@@ -80,6 +90,9 @@ impl LinkEmail {
             EventKind::Identity(AccountEvent::PassGiven { user, pass }) => {
                 let to = query::user(view.store, user)?.email?;
                 Some((user, to, LinkEmail::Pass(query::pass(view.store, user, pass)?)))
+            }
+            EventKind::Identity(AccountEvent::NoticeEmailDue { user, admin, .. }) => {
+                notice(view, user, admin)
             }
             EventKind::StaffEmailDue { booking, user } => staff_request(view, event, booking, user),
             EventKind::VisitorArrived { visitor } => {
@@ -158,6 +171,16 @@ impl LinkEmail {
                     &[("place", &place), ("when", &when)],
                 )
             }
+            LinkEmail::Notice { member, name, last_day, is_erased } => {
+                let name = name.as_ref().map_or("…", Quoted::as_str);
+                let date = Texts::of(frame.language).date(*last_day);
+                let (id, path) = if *is_erased {
+                    ("member-deleted", "/admin/statement".to_owned())
+                } else {
+                    ("member-notice", format!("/admin/users/{member}"))
+                };
+                frame.render_link(id, public_url, &path, &[("name", name), ("date", &date)])
+            }
             LinkEmail::Security(email) => email.render(frame, public_url),
             LinkEmail::Pass(pass) => {
                 let summary = pass_summary(Texts::of(frame.language), pass);
@@ -231,6 +254,23 @@ fn staff_request(
     };
     let to = query::user(view.store, user).filter(is_staff)?.email?;
     Some((user, to, email))
+}
+
+/// The email to an administrator, while a member's last day stands.
+fn notice(view: &ReadView<'_>, member: UserId, admin: UserId) -> Option<Addressed> {
+    let user = query::user(view.store, member)?;
+    let is_erased = user.status == UserStatus::Erased;
+    let name =
+        if is_erased { names::kept_name(view.store, &user) } else { Some(user.name().to_owned()) };
+
+    let email = LinkEmail::Notice {
+        member,
+        name: name.and_then(|name| UserText::new(name, true).quote(true)),
+        last_day: user.membership_until().or(is_erased.then(|| today_for(view, member)))?,
+        is_erased,
+    };
+    let to = query::user(view.store, admin).filter(|it| it.is_active() && it.is_admin())?.email?;
+    Some((admin, to, email))
 }
 
 /// The email to a host whose visitor or attendee has come.

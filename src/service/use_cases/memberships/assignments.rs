@@ -1,7 +1,10 @@
 //! Assigned desks: assigning them, releasing them for days of absence, and taking them back.
 
-use mesto_booking::model::{Desk, DeskChange, MembershipCommand, Space, User, UserStatus};
-use mesto_booking::values::{Change, Code, DeskId, LocalDate, Since, UserId};
+use mesto_booking::model::{
+    Desk, DeskChange, MembershipCommand, Payer, Period, Space, User, UserStatus,
+};
+use mesto_booking::rules::memberships::offices;
+use mesto_booking::values::{Added, Change, Code, DeskId, LocalDate, Since, TeamId, UserId};
 use mesto_booking::{Instant, Interval, query};
 
 use super::{
@@ -46,7 +49,7 @@ pub struct AssignedDesk {
 /// An administrator's change of a desk. A `None` or `Keep` leaves its part unchanged.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct AssignmentRequest {
-    /// A user is named by id or email address.
+    /// A user is named by id or email address, and a team by id.
     pub owner: Change<String>,
     pub dates: RequestedDates,
     pub active: Option<bool>,
@@ -86,8 +89,56 @@ impl AssignmentRequest {
         };
 
         let today = LocalTime::of(view.now, zone).date;
-        let change = DeskChange { today, assignment, active: self.active, code };
+        let change =
+            DeskChange { today, assignment, active: self.active, code, rental: Added(None) };
         Ok(MembershipCommand::ChangeDesk { since: Since, desk, change })
+    }
+
+    /// The change of the team, if the request names one, or is about a place that one rents.
+    fn tenant(&self, view: &ReadView<'_>, desk: &Desk) -> Option<Change<TeamId>> {
+        let holders = desk.holders(view.now);
+        let concerned = match self.dates.from {
+            Some(from) => holders.iter().find(|(_, period)| !period.ends_before(from)),
+            None => holders.first(),
+        };
+        let is_rented = matches!(concerned, Some((Payer::Team(_), _)));
+        let ends_present = self.dates.from.is_none() && self.dates.until.is_set();
+
+        match &self.owner {
+            Change::Set(name) => name.parse().ok().map(Change::Set),
+            Change::Clear if is_rented && !ends_present => Some(Change::Clear),
+            _ => (is_rented && !self.dates.is_empty()).then_some(Change::Keep),
+        }
+    }
+
+    fn rental(
+        &self,
+        view: &ReadView<'_>,
+        desk: &Desk,
+        team: Change<TeamId>,
+    ) -> Result<MembershipCommand, Failure> {
+        if team.value().is_some_and(|id| query::team(view.store, id).is_none()) {
+            return Err(Failure::field("/assigned_to", "unknown_value", "no team has this id"));
+        }
+        let space = query::space(view.store, desk.space).ok_or(Failure::NotFound("space"))?;
+        let zone = &space.details.time_zone;
+        let today = LocalTime::of(view.now, zone).date;
+
+        // Removing a team that has not moved in yet withdraws its rental.
+        let mut dates = self.dates;
+        if team == Change::Clear && dates.from.is_none() {
+            dates.from =
+                desk.holders(view.now).first().and_then(|(_, period)| period.from.max(Some(today)));
+        }
+
+        let change = DeskChange {
+            today,
+            assignment: None,
+            active: self.active,
+            code: self.code.clone().if_different(desk.code.as_ref()),
+            rental: Added(Some(dates.resolve(team, zone, DATES)?)),
+        };
+        Ok(MembershipCommand::ChangeDesk { since: Since, desk: desk.id, change })
     }
 }
 
@@ -106,7 +157,12 @@ impl Service {
         request: &AssignmentRequest,
     ) -> Result<Indexed<Desk>, Failure> {
         let found = self.read_as_admin(admin, |view| {
-            let why = "no account has this id or email address; send null for nobody";
+            let stored = query::desk(view.store, desk).ok_or(Failure::NotFound("desk"))?;
+            if let Some(team) = request.tenant(view, &stored) {
+                return request.rental(view, &stored, team);
+            }
+
+            let why = "no account or team has this id or email address; send null for nobody";
             let find = |name| {
                 let unknown = || Failure::field("/assigned_to", "unknown_value", why);
                 let user = user_named(view, name)
@@ -114,8 +170,7 @@ impl Service {
                     .ok_or_else(unknown)?;
 
                 // The present owner is not checked again.
-                if query::desk(view.store, desk).and_then(|stored| stored.owner()) != Some(user.id)
-                {
+                if stored.owner() != Some(user.id) {
                     check_recipient(view, name, &user)?;
                 }
                 Ok::<_, Failure>(user.id)
@@ -132,6 +187,29 @@ impl Service {
         let proposed = self.propose_or_replay(admin.actor(), write, command).await;
         let proposed = proposed.map_err(|failure| request.dates.at_field(failure, DATES))?;
         self.after(&proposed, |view| query::desk(view.store, desk)).await
+    }
+
+    /// A place as a user sees it in this node's state: their own team's office is not reserved from
+    /// them.
+    pub fn as_seen_by(&self, desk: &Desk, user: Option<UserId>) -> Desk {
+        let read = self.read_local(|view| offices::as_seen_by(view.store, desk, user).into_owned());
+        read.map_or_else(|_| desk.clone(), |read| read.value)
+    }
+
+    /// The places that a team rents now or later, in this node's state.
+    pub fn offices_of(&self, team: TeamId) -> Result<Vec<(Desk, Period)>, Failure> {
+        let read = self.read_local(|view| {
+            let mut all = Vec::new();
+            for desk in offices::ever_rented(view.store, team) {
+                let own = desk
+                    .holders(view.now)
+                    .into_iter()
+                    .filter(|(holder, _)| *holder == Payer::Team(team));
+                all.extend(own.map(|(_, period)| (desk.clone(), period)));
+            }
+            all
+        });
+        Ok(read?.value)
     }
 
     /// The accounts with these ids, in the same order.

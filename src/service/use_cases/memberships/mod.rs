@@ -6,6 +6,7 @@ pub mod dates;
 pub mod leaving;
 pub mod my_team;
 pub mod new_terms;
+mod notice;
 pub mod passes;
 pub mod pauses;
 pub mod periods;

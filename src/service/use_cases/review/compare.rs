@@ -3,16 +3,16 @@
 use std::collections::BTreeSet;
 
 use mesto_booking::model::{
-    ClosedMonths, Cover, DeskKind, MAX_BACKDATE_DAYS, Payer, Period, PriceList, Pricing,
+    ClosedMonths, Cover, DeskKind, Item, MAX_BACKDATE_DAYS, Payer, Period, PriceList, Pricing,
     RateHistory, Terms, User,
 };
-use mesto_booking::query::terms::{MemberTimeline, eventful_months};
+use mesto_booking::query::terms::{MemberTimeline, Term, eventful_months};
 use mesto_booking::rules::memberships::access::PlanAccess;
 use mesto_booking::rules::memberships::balance;
 use mesto_booking::rules::memberships::terms::team_grant;
-use mesto_booking::rules::statements::closed::{first_to_close, next_payer};
+use mesto_booking::rules::statements::closed::{first_to_close, lines_now, next_payer};
 use mesto_booking::rules::statements::{extras, pricing};
-use mesto_booking::values::{DAY_MS, LocalDate, Month};
+use mesto_booking::values::{DAY_MS, LocalDate, Month, TeamId};
 use mesto_booking::{Actor, Overlay, Stamp, Store, query};
 
 use super::bookings::AffectedBookings;
@@ -199,6 +199,9 @@ impl<'a> Comparison<'a> {
             change.warnings.push(Warning::EndRemoved(last));
         }
 
+        let new_teams = after.teams.iter().filter(|term| !before.teams.contains(term));
+        change.warnings.extend(new_teams.filter_map(|term| self.fee_not_paid_by(user, term)));
+
         if before != after {
             change.timeline = Some(TimelineChange { before, after });
         } else if let Some(old) = old {
@@ -213,6 +216,20 @@ impl<'a> Comparison<'a> {
                 }
             }
         }
+    }
+
+    /// Warns if a team that pays for its members does not get a member's fee of the month of joining.
+    fn fee_not_paid_by(&self, user: &User, team: &Term<TeamId>) -> Option<Warning> {
+        let month = team.period.from.map_or(self.current(), Month::of);
+        let pays = query::team(self.after.store, team.id)?.paying_months().contains(month);
+        if !pays || self.prices.after.invoicing.of(month).prorate {
+            return None;
+        }
+
+        let lines = lines_now(self.after.judged(), Payer::Member(user.id), month)?.lines;
+        let mut fees = lines.iter().filter(|line| line.item == Item::Plan && line.code.is_some());
+        let stays = fees.any(|fee| fee.used > 0 && fee.paid_by.get() != Some(team.id));
+        stays.then_some(Warning::FeeNotPaidByTeam(month))
     }
 
     /// The first days on which a member books without limits, and what outlasts their plan.

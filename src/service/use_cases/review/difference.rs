@@ -80,6 +80,8 @@ pub enum Warning {
     ExtraWithoutPlan(String, LocalDate),
     /// The membership had this last day, and now has none.
     EndRemoved(LocalDate),
+    /// The member joins a team that pays, but the whole fee of this month stays with its first payer.
+    FeeNotPaidByTeam(Month),
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]

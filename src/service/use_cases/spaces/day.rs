@@ -9,6 +9,7 @@ use std::collections::{BTreeMap, BTreeSet, btree_map::Entry};
 use mesto_booking::model::{Desk, DeskKind, Hall, Rules, Space, ZoneRules};
 use mesto_booking::query::Blocked;
 use mesto_booking::rules::memberships::access::PlanAccess;
+use mesto_booking::rules::memberships::offices;
 use mesto_booking::rules::memberships::team::is_reserved_for_other_teams;
 use mesto_booking::values::{
     BlockId, BookingId, DeskId, LocalDate, MINUTE_MS, Reason, SpaceId, UserId, ZoneId, gate,
@@ -410,7 +411,7 @@ fn contents(
         member.map(|member| (member.user, query::plan_access(view.judged(), member.user, date)));
     let is_in_plan = |desk: &Desk| {
         access.as_ref().is_none_or(|(user, access)| {
-            access.allows(desk, desk.is_assigned_to(*user, date))
+            access.allows(desk, offices::is_theirs_on(view.store, desk, *user, date))
                 && !is_reserved_for_other_teams(view.store, *user, desk, date)
         })
     };
@@ -420,12 +421,13 @@ fn contents(
 
     let with_cells = |desk: Desk| {
         let zone = &by_rules[&desk.rules_key()].zone;
+        let seen = offices::as_seen_by(view.store, &desk, viewer);
         let row = DeskRow {
             now: view.now,
             viewer,
             own_bookings: &own_bookings,
             zone,
-            occupancy: occupancy.at(&desk),
+            occupancy: occupancy.at(&seen),
             books_running: always_running || zone.offers_running,
             is_offered: is_in_plan(&desk) && desk.active && space.details.open,
         };

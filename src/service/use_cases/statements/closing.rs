@@ -1,15 +1,16 @@
-//! Closing months, and the background steps of closing and of the upgrade to format 9.
+//! Closing months, and the background steps of closing, of moving in and of the upgrade to format 9.
 
 use std::time::Duration;
 
-use mesto_booking::model::{ClosedMonths, PriceList, Pricing, StatementCommand};
+use mesto_booking::model::{ClosedMonths, Issuing, PriceList, Pricing, StatementCommand};
 use mesto_booking::rules::statements::closed::{first_to_close, next_payer, payer_month};
 use mesto_booking::rules::statements::sales::{self, USERS_PER_STEP};
+use mesto_booking::rules::statements::{invoices, opening};
 use mesto_booking::values::{Month, Since, gate};
 use mesto_booking::{Actor, Command, Refusal, query};
 
 use super::read::{Statement, unrecorded_passes};
-use crate::shared::{Admin, Consistency, Failure, Indexed, ReadView, Write, boxed};
+use crate::shared::{Admin, Consistency, Context, Failure, Indexed, ReadView, Write, boxed};
 use crate::use_cases::memberships::balances::current_month;
 use crate::use_cases::memberships::local_dates;
 use crate::use_cases::steps::STEPS_IN_A_ROW;
@@ -18,6 +19,8 @@ use crate::use_cases::{Item, Service};
 /// How many payers are read to learn whether a month has anything to invoice. With more, it is
 /// taken to have.
 const PAYERS_LOOKED_AT: usize = 200;
+/// How many months the leader issues before it gets back to its timers.
+const MONTHS_IN_A_ROW: usize = 3;
 
 impl Service {
     /// Closes a month and the earlier ones, and returns its statement.
@@ -41,37 +44,50 @@ impl Service {
             let begun = self
                 .propose(admin.actor(), write, StatementCommand::Close { month }.into())
                 .await?;
-            // The rest of the request's time is for reading the statement.
-            let time = Duration::from_millis(self.limits.request_ms / 3 * 2);
-            let finished =
-                tokio::time::timeout(time, self.finish_closing(write, month, begun.index)).await;
-            finished.unwrap_or(Err(Failure::Busy)).map_err(Failure::after)?;
+            self.finish_statements(&write.context, begun.index).await.map_err(Failure::after)?;
         }
 
         self.statement(admin, Consistency::LOCAL, Some(month)).await
     }
 
-    /// Proposes the remaining steps, each after the one at `index` is applied, until the month is
-    /// closed.
-    async fn finish_closing(
+    /// Takes the background steps that are left after the entry at `index`, and issues the invoices
+    /// of closed months.
+    #[boxed]
+    pub(super) async fn finish_statements(
         &self,
-        write: &Write,
-        month: Month,
-        mut index: u64,
+        context: &Context,
+        index: u64,
     ) -> Result<(), Failure> {
-        loop {
-            self.replica.wait_applied(index, self.read_deadline()).await?;
-            let step = self.read_local(|view| {
-                if ClosedMonths::get(view.store).has(month) { None } else { next_step(view) }
-            })?;
-            let Some(step) = step.value else {
-                return Ok(());
-            };
-            index = self.propose(Actor::System, &Write::unkeyed(&write.context), step).await?.index;
-        }
+        // The rest of a request's time is for its reading.
+        let time = Duration::from_millis(self.limits.request_ms / 3 * 2);
+        let finished = tokio::time::timeout(time, self.take_all_steps(context, index)).await;
+        finished.unwrap_or(Err(Failure::Busy))
     }
 
-    /// Takes some steps of indexing the bookings and sales from before format 9, and of closing.
+    async fn take_all_steps(&self, context: &Context, mut index: u64) -> Result<(), Failure> {
+        loop {
+            self.replica.wait_applied(index, self.read_deadline()).await?;
+            let Some(step) = self.read_local(next_step)?.value else {
+                break;
+            };
+            index = self.propose(Actor::System, &Write::unkeyed(context), step).await?.index;
+        }
+
+        while self.issue_next_month(context).await? {}
+        Ok(())
+    }
+
+    /// Whether a closed month has invoices that are still to get their numbers.
+    pub(super) fn awaits_numbers(&self, month: Month) -> Result<bool, Failure> {
+        let read = self.read_local(|view| {
+            let is_left = invoices::next_to_issue(view.store).is_some_and(|first| first <= month);
+            is_left && Issuing::get(view.store).numbers(month)
+        });
+        Ok(read?.value)
+    }
+
+    /// Takes some steps of indexing the bookings and sales from before format 9, of moving in, of
+    /// closing and of issuing.
     #[boxed]
     pub async fn continue_statements(&self) {
         let task = "statements";
@@ -79,6 +95,16 @@ impl Service {
             self.step(Item::Task(task), || next_step(view))
         })
         .await;
+
+        for _ in 0..MONTHS_IN_A_ROW {
+            match self.issue_next_month(&Context::new(task)).await {
+                Ok(true) => {}
+                Ok(false) => break,
+                Err(failure) => {
+                    return tracing::debug!(?failure, "issuing failed; it will be retried");
+                }
+            }
+        }
     }
 
     /// The last month that has ended, if it or an earlier one waits to be closed.
@@ -121,14 +147,16 @@ pub(super) fn has_ended(view: &ReadView<'_>, month: Month) -> bool {
 }
 
 /// Returns the next background command. The history is indexed first, then the sales are recorded,
-/// and then closing goes on.
+/// then the fees of a former program, and then closing goes on.
 fn next_step(view: &ReadView<'_>) -> Option<Command> {
     let store = view.store;
     let totals = query::head(view.store).totals;
     let is_closing = ClosedMonths::get(store).closing.is_some();
+    let is_moving_in = gate::STORES_INVOICES.is_enabled(view.format)
+        && (opening::is_being_recorded(store) || opening::implied_date(store).is_some());
     // A new cluster has nothing to index, and says so with its first account.
     if !gate::HAS_STATEMENTS.is_enabled(view.format)
-        || !is_closing && totals.users + totals.bookings == 0
+        || !is_closing && !is_moving_in && totals.users + totals.bookings == 0
     {
         return None;
     }
@@ -141,6 +169,9 @@ fn next_step(view: &ReadView<'_>) -> Option<Command> {
         if gate::PRICES_BOOKINGS.is_enabled(view.format) && Pricing::get(store).is_none() {
             let after = current_month(view, None);
             return Some(StatementCommand::BeginPricing { since: Since, after }.into());
+        }
+        if is_moving_in {
+            return Some(StatementCommand::ContinueMovingIn { since: Since }.into());
         }
         return is_closing.then(|| StatementCommand::ContinueClosing.into());
     };

@@ -93,6 +93,19 @@ fn codes_of_other_things(view: &ReadView<'_>, prices: &Prices) -> BTreeSet<Code>
 }
 
 impl Service {
+    /// Whether staff have given a payer a credit in a month or the one before, in this node's state.
+    /// The return of a deposit is none.
+    pub fn has_recent_credit(&self, payer: Payer, month: Month) -> bool {
+        let is_credit = |extra: &Extra| {
+            extra.own_price.is_some_and(|price| price < Amount::ZERO) && extra.returns_to.is_none()
+        };
+        let read = self.read_local(|view| {
+            let mut months = month.previous().into_iter().chain([month]);
+            months.any(|month| extras::sold_in(view.store, payer, month).iter().any(is_credit))
+        });
+        read.is_ok_and(|read| read.value)
+    }
+
     /// A buyer's monthly extras, and the others of the last year that have not lapsed. The front
     /// desk gets no charges or credits.
     #[boxed]

@@ -1,9 +1,9 @@
-//! Draft invoices: the lines of a statement, by who is invoiced for them.
+//! The lines of a statement, by who is invoiced for them.
 
 use std::collections::BTreeMap;
 
-use mesto_booking::model::{Billing, Line, Owed, Payer, PriceList};
-use mesto_booking::values::{Amount, Code, DisplayName, Email, LocalDate, Month};
+use mesto_booking::model::{Billing, Line, Owed, Payer, PriceList, Recipient};
+use mesto_booking::values::{Amount, Code, DisplayName, Email};
 
 use super::read::{PayerStatement, Statement};
 
@@ -51,25 +51,13 @@ impl<'a> Invoice<'a> {
         self.to_invoice().filter(|(.., owed)| owed.cost.is_none()).map(|(_, line, _)| line)
     }
 
-    /// Its number in the owner's sequence, or else one such as `INV-202703-5K2000`. That depends only
-    /// on the month and the payer, so it is the same in every export.
-    pub fn number(&self, month: Month) -> String {
-        match self.closed_number {
-            Some(number) => number.to_string(),
-            None => format!("INV-{}-{}", month.to_string().replace('-', ""), self.short_id()),
+    pub(crate) fn recipient(&self) -> Recipient {
+        Recipient {
+            name: self.name.to_owned(),
+            email: self.email.to_owned(),
+            customer_ref: self.customer_ref.cloned(),
+            billing: self.billing.cloned(),
         }
-    }
-
-    /// Such as `PREVIEW-03-5K2000`. A trial import must not take the number of the real invoice.
-    pub(crate) fn preview_number(&self, month: Month) -> String {
-        let month = month.to_string();
-        format!("PREVIEW-{}-{}", &month[month.len() - 2..], self.short_id())
-    }
-
-    fn short_id(&self) -> String {
-        let id = self.payer.to_string().to_uppercase();
-        let digits = id.rsplit('_').next().unwrap_or_default().trim_start_matches('0');
-        format!("{digits:0>1}")
     }
 }
 
@@ -87,27 +75,24 @@ impl Statement {
         self.prices = prices;
     }
 
-    /// The date of its invoices, which is the month's last day, and their due date.
-    pub fn invoice_dates(&self) -> Option<(LocalDate, LocalDate)> {
-        let date = self.month.dates().last()?;
-        let due_days = self.prices.invoicing.of(self.month).due_days;
-        Some((date, date.plus_days(due_days.into()).unwrap_or(date)))
-    }
-
     /// An invoice for each recipient of a line, in the order of the statement.
     pub fn invoices(&self) -> Vec<Invoice<'_>> {
-        let mut all = BTreeMap::new();
-        for entry in &self.entries {
-            for line in &entry.figures.lines {
-                let payer = line.paid_by.map_or(entry.figures.payer, Payer::Team);
-                all.entry(payer)
-                    .or_insert_with(|| entry.invoice_to(payer))
-                    .lines
-                    .push((entry, line));
-            }
-        }
-        all.into_values().collect()
+        by_recipient(self.entries.iter().map(|entry| (entry, entry.figures.lines.as_slice())))
     }
+}
+
+/// An invoice for each recipient of some lines of each entry.
+pub(crate) fn by_recipient<'a>(
+    entries: impl Iterator<Item = (&'a PayerStatement, &'a [Line])>,
+) -> Vec<Invoice<'a>> {
+    let mut all = BTreeMap::new();
+    for (entry, lines) in entries {
+        for line in lines {
+            let payer = line.paid_by.map_or(entry.figures.payer, Payer::Team);
+            all.entry(payer).or_insert_with(|| entry.invoice_to(payer)).lines.push((entry, line));
+        }
+    }
+    all.into_values().collect()
 }
 
 impl PayerStatement {

@@ -1,8 +1,9 @@
 //! The settings of invoices: currency and dates, standard rates, and the accounting program.
 
-use mesto_booking::model::{AccountingChange, InvoicingChange, Rate, StatementCommand};
-use mesto_booking::values::{Month, Since};
+use mesto_booking::model::{AccountingChange, InvoicingChange, Rate, Sequence, StatementCommand};
+use mesto_booking::values::{Change, LocalDate, Month, NumberPrefix, Since, gate};
 
+use super::moving_in;
 use super::prices::{Prices, far_month_at};
 use crate::shared::{Admin, Failure, Indexed, Write, boxed, currencies};
 use crate::use_cases::Service;
@@ -13,6 +14,8 @@ pub struct InvoicingRequest {
     /// The first month of `settings` and `rates`.
     pub from: Option<Month>,
     pub settings: Option<InvoicingChange>,
+    /// The last day whose fees the former program has invoiced. It needs `settings`.
+    pub invoiced_until: Option<LocalDate>,
     pub rates: Option<Vec<Rate>>,
     pub accounting: Option<AccountingChange>,
 }
@@ -38,7 +41,8 @@ impl Service {
         write: &Write,
         request: &InvoicingRequest,
     ) -> Result<Indexed<(Prices, Month)>, Failure> {
-        let InvoicingRequest { from, settings, rates, accounting } = request.clone();
+        let InvoicingRequest { from, settings, invoiced_until, rates, accounting } =
+            request.clone();
 
         let mut saved = None;
         if let Some(change) = accounting {
@@ -47,7 +51,11 @@ impl Service {
         if let Some(rates) = rates {
             saved = Some(self.set_rates(admin, &write.step("rates"), from, rates).await?);
         }
-        if let Some(change) = settings {
+        if let Some(mut change) = settings {
+            if let Some(until) = invoiced_until {
+                let prices = self.read_as_admin(admin, Prices::read).await?.value;
+                change = moving_in::with_answer(&prices, self.latest_date(), change, until);
+            }
             saved = Some(self.change_invoicing(admin, write, from, change).await?);
         }
         saved.ok_or_else(|| Failure::field("", "empty", "name something to change"))
@@ -79,18 +87,30 @@ impl Service {
         admin: &Admin,
         write: &Write,
         from: Option<Month>,
-        change: InvoicingChange,
+        mut change: InvoicingChange,
     ) -> Result<Indexed<(Prices, Month)>, Failure> {
         let before = self.read_as_admin(admin, Prices::read).await?.value;
         let from = from.unwrap_or_else(|| before.usual_first_month_of_settings());
         self.check_currency(change)?;
 
+        let has_answer = change.moved_in.0.is_set();
+        if !has_answer && self.is_enabled(gate::STORES_INVOICES) {
+            change = moving_in::with_implied_answer(&before, self.latest_date(), from, change);
+        }
+
         let command = StatementCommand::ChangeInvoicing { since: Since, from, change };
         let proposed = self.propose(admin.actor(), write, command.into()).await;
 
         let is_first_month_later = change.first_month.is_some_and(|first| first > from);
-        let pointer = if is_first_month_later { "/first_month" } else { "/from" };
+        let pointer = match (has_answer, is_first_month_later) {
+            (true, _) => "/invoiced_until",
+            (false, true) => "/first_month",
+            (false, false) => "/from",
+        };
         let index = proposed.map_err(|failure| far_month_at(failure, pointer))?.index;
+        if change.moved_in.0.is_set() || change.first_month.is_some() {
+            self.finish_statements(&write.context, index).await.map_err(Failure::after)?;
+        }
 
         let after = self.read_as_admin(admin, Prices::read).await.map_err(Failure::after)?;
         Ok(Indexed { value: (after.value, from), index })
@@ -108,12 +128,47 @@ impl Service {
         write: &Write,
         change: AccountingChange,
     ) -> Result<Indexed<(Prices, Month)>, Failure> {
+        if let Change::Set(prefix) = &change.number_prefix {
+            self.check_prefix(admin, prefix).await?;
+        }
+
         let command = StatementCommand::ChangeAccounting { since: Since, change };
         let index = self.propose(admin.actor(), write, command.into()).await?.index;
 
         let after = self.read_as_admin(admin, Prices::read).await.map_err(Failure::after)?.value;
         let current = after.current;
         Ok(Indexed { value: (after, current), index })
+    }
+
+    /// Refuses a new prefix that names a year while an earlier one has open months. Their invoices
+    /// would get it too.
+    async fn check_prefix(&self, admin: &Admin, prefix: &NumberPrefix) -> Result<(), Failure> {
+        let prices = self.read_as_admin(admin, Prices::read).await?.value;
+        let sequence = prices.list.accounting.sequence;
+        if sequence.is_some_and(|sequence| sequence.prefix.as_ref() == Some(prefix)) {
+            return Ok(());
+        }
+        if prefix.as_str().contains(Sequence::YEAR) {
+            return self.require_format(gate::STORES_INVOICES.format()).await;
+        }
+
+        let this_year = self.latest_date().year();
+        let named = [this_year, this_year + 1]
+            .into_iter()
+            .find(|year| prefix.as_str().contains(&year.to_string()));
+        let Some(new_year) = named.and_then(|year| LocalDate::new(year, 1, 1).ok()) else {
+            return Ok(());
+        };
+
+        match self.open_months_before(admin, Month::of(new_year)).await?.last() {
+            Some(open) => {
+                let why = format!(
+                    "the invoices of {open} would get this year; close that month first, or write {{year}} in its place"
+                );
+                Err(Failure::field("/number_prefix", "wrong_year", why))
+            }
+            None => Ok(()),
+        }
     }
 
     /// Replaces the standard rates for the bookings that are made from now on, in a month and after

@@ -151,7 +151,7 @@ impl Service {
 }
 
 /// Everybody whose bookings a team may pay for.
-fn people_of(view: &ReadView<'_>, team: TeamId) -> BTreeSet<UserId> {
+pub(super) fn people_of(view: &ReadView<'_>, team: TeamId) -> BTreeSet<UserId> {
     let present = query::members_of_team(view.store, team).into_iter().map(|user| user.id);
     let former = query::former_members(view.store, team).into_iter().map(|former| former.user);
     let future = query::future_members(view.store, team);

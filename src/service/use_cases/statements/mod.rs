@@ -1,15 +1,18 @@
-//! Statements: reading and closing a month, prices, extras, draft invoices, usage and waivers.
+//! Statements: reading and closing a month, prices, extras, invoices, usage and waivers.
 
 mod billing;
 mod closing;
 pub mod customers;
-pub mod drafts;
+pub mod documents;
 pub mod extras;
 pub mod invoices;
 pub mod invoicing;
+pub mod issued;
+pub mod issuing;
 pub mod itemised;
 pub mod kept_prices;
 pub mod member;
+mod moving_in;
 mod open_months;
 pub mod own_invoice;
 pub mod prices;

@@ -20,6 +20,7 @@ const EARLIER_MONTHS: usize = 12;
 /// One payer's month, with its amounts.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct OwnInvoice {
+    pub payer: Payer,
     pub month: Month,
     pub is_closed: bool,
     /// Its number in the owner's sequence, once its month is closed.
@@ -49,6 +50,7 @@ impl OwnInvoice {
 
     fn empty(statement: &Statement, payer: Payer) -> Self {
         Self {
+            payer,
             month: statement.month,
             is_closed: statement.closed_at.is_some(),
             number: statement

@@ -76,12 +76,10 @@ impl Prices {
     /// and a later one leaves the past as it is, with the fees that are invoiced in advance.
     fn usual_first_month(&self, store: &dyn Store, code: &Code) -> Month {
         if self.list.price(code, self.current).is_none() {
-            self.first_open
-        } else if advance::is_invoiced(store, code, self.current) {
-            self.current.next()
-        } else {
-            self.current
+            return self.first_open;
         }
+        let mut months = self.current.up_to(Month::LAST);
+        months.find(|month| !advance::is_invoiced(store, code, *month)).unwrap_or(self.current)
     }
 
     /// When settings begin, unless a month is named. The first ones also hold for closed months that
@@ -266,6 +264,11 @@ impl Service {
         });
         let proposed = self.propose_or_replay(admin.actor(), write, command).await;
         let proposed = proposed.map_err(|failure| far_month_at(failure, "/from"))?;
+
+        // An invoice of a closed month may have waited for this price.
+        if price.as_ref().is_ok_and(|price| price.from < prices.first_open) {
+            self.finish_statements(&write.context, proposed.index).await.map_err(Failure::after)?;
+        }
 
         // The list has changed since the first attempt, so a retry would work out another price.
         let price = match proposed.outcome {

@@ -8,14 +8,14 @@ use mesto_booking::model::{
     Booking, Contact, Item, Line, Pass, Payer, PayerMonth, PriceList, SoldPass, Used, User,
     UserStatus,
 };
-use mesto_booking::rules::statements::closed::{closed_at, next_payer, payer_month};
+use mesto_booking::rules::statements::closed::{closed_at, next_payer, payer_month, without_lines};
 use mesto_booking::rules::statements::customer::UNNAMED;
-use mesto_booking::rules::statements::{customer, member, names, sales, team};
+use mesto_booking::rules::statements::{customer, early, member, names, sales, team};
 use mesto_booking::values::{BookingId, Code, CustomerId, Month, SpaceId, TeamId, TimeZoneName};
 use mesto_booking::{Instant, query};
 
 use super::closing::has_ended;
-use crate::shared::{Admin, Consistency, Failure, Indexed, LocalTime, ReadView, boxed};
+use crate::shared::{Admin, Consistency, Context, Failure, Indexed, LocalTime, ReadView, boxed};
 use crate::use_cases::Service;
 use crate::use_cases::memberships::all_spaces;
 use crate::use_cases::memberships::balances::{current_month, time_zone_for};
@@ -50,6 +50,8 @@ pub struct PayerStatement {
     pub(super) teams: Vec<(TeamId, Contact)>,
     /// The numbers that the recipients of its lines have got at the closing.
     pub(super) numbers: Vec<(Payer, Code)>,
+    /// What early invoices have of its lines.
+    pub(super) early: Vec<Line>,
 }
 
 impl PayerStatement {
@@ -61,6 +63,7 @@ impl PayerStatement {
             is_erased: false,
             teams: Vec::new(),
             numbers: Vec::new(),
+            early: Vec::new(),
         }
     }
 
@@ -71,6 +74,12 @@ impl PayerStatement {
             (Payer::Team(_), Some((_, team))) => team.as_str(),
             _ => name.as_ref().map_or(self.email(), |name| name.as_str()),
         }
+    }
+
+    /// Whether an early invoice to a recipient has some of its lines.
+    pub fn is_invoiced_early_to(&self, recipient: Payer) -> bool {
+        let recipient_of = |line: &Line| line.paid_by.map_or(self.figures.payer, Payer::Team);
+        self.early.iter().any(|line| recipient_of(line) == recipient)
     }
 
     pub fn email(&self) -> &str {
@@ -161,6 +170,21 @@ impl Service {
             })
             .await?;
 
+        // A month that is closed has its numbers, so its reader finishes what the closing has left.
+        if statement.closed_at.is_some() && self.awaits_numbers(statement.month)? {
+            self.finish_statements(&Context::new("invoices"), index).await?;
+        }
+
+        self.add_entries(&mut statement).await?;
+        if !is_complete {
+            self.add_unrecorded(admin, &mut statement).await?;
+        }
+        statement.itemise_teams();
+        statement.apply_prices(self.read_local(|view| PriceList::get(view.store))?.value);
+        Ok(Indexed { value: statement, index })
+    }
+
+    pub(super) async fn add_entries(&self, statement: &mut Statement) -> Result<(), Failure> {
         let month = statement.month;
         let mut after = None;
         loop {
@@ -172,17 +196,10 @@ impl Service {
                 }
             })?;
             if after.is_none() {
-                break;
+                return Ok(());
             }
             tokio::task::yield_now().await;
         }
-
-        if !is_complete {
-            self.add_unrecorded(admin, &mut statement).await?;
-        }
-        statement.itemise_teams();
-        statement.apply_prices(self.read_local(|view| PriceList::get(view.store))?.value);
-        Ok(Indexed { value: statement, index })
     }
 
     /// Until the sales from before format 9 are recorded, teams are found through their members,
@@ -263,10 +280,19 @@ pub(crate) fn payer_statement(
             member::lines_now(view.judged(), &user, month, &unrecorded_passes(view, &user))
         }
         _ => payer_month(view.judged(), payer, month),
-    }?;
+    };
+
+    // What an early invoice has and is no longer due must be given back.
+    let early = early::lines(view.judged(), payer, month);
+    let figures = match figures {
+        None if early.is_empty() => return None,
+        figures => figures.unwrap_or_else(|| without_lines(view.store, payer, month)),
+    };
+    let paying_teams = figures.lines.iter().chain(&early).filter_map(|line| line.paid_by.get());
+    let recipients: BTreeSet<Payer> = paying_teams.map(Payer::Team).chain([payer]).collect();
+
     let contact = names::contact(view.judged(), month, &figures);
-    let may_reach_team =
-        !figures.rows.is_empty() || figures.lines.iter().any(|line| line.paid_by.is_some());
+    let may_reach_team = !figures.rows.is_empty() || recipients.len() > 1;
     let is_erased = match payer {
         Payer::Member(id) if may_reach_team => {
             query::user(view.store, id).is_none_or(|user| user.status == UserStatus::Erased)
@@ -274,10 +300,7 @@ pub(crate) fn payer_statement(
         _ => false,
     };
 
-    let paying_teams = figures.lines.iter().filter_map(|line| line.paid_by.map(Payer::Team));
-    let recipients: BTreeSet<Payer> = paying_teams.chain([payer]).collect();
-
-    let mut entry = PayerStatement { is_erased, ..PayerStatement::new(figures, contact) };
+    let mut entry = PayerStatement { is_erased, early, ..PayerStatement::new(figures, contact) };
     for recipient in recipients {
         if let Payer::Team(id) = recipient {
             entry.teams.push((id, names::team_contact(view.store, month, id)));

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use mesto_booking::model::User;
 use mesto_booking::query::turnover::{self, Turn, TurnKind};
+use mesto_booking::rules::statements::names;
 use mesto_booking::values::{LocalDate, Month, Name};
 
 use crate::shared::{Admin, Consistency, Failure, boxed};
@@ -23,6 +24,8 @@ pub struct Turnover {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct MemberTurn {
     pub user: User,
+    /// The name that an erased account keeps for its invoices.
+    pub kept_name: Option<String>,
     pub turn: Turn,
     pub plan_or_team: Option<Name>,
     /// The date where the member books.
@@ -59,6 +62,7 @@ impl Service {
             let described = kept.into_iter().map(|(turn, user)| MemberTurn {
                 plan_or_team: turnover::plan_or_team_on(view.store, &user, turn.date),
                 today: today_for(view, user.id),
+                kept_name: names::kept_name(view.store, &user),
                 turn,
                 user,
             });

@@ -77,7 +77,9 @@ async fn a_newcomer_gets_an_invoice_today_and_the_closing_issues_the_rest() {
     let rows = cells(&file, &["InvoiceNumber", "InvoiceDate", "Quantity", "UnitAmount"]);
     assert_eq!(rows, ["F-0001 2026-03-17 1 150.00", "F-0002 2026-03-31 2 20.00"]);
 
-    let again = club.read(&format!("invoices/{}", text(&first, "id"))).await;
+    let mut again = club.read(&format!("invoices/{}", text(&first, "id"))).await;
+    assert_eq!(again["closed"], true);
+    again["closed"] = false.into();
     assert_eq!(again, first);
 }
 

@@ -80,5 +80,5 @@ async fn a_vacant_office_is_not_booked_for_nothing() {
     let (club, _) = club().await;
     club.change("invoicing", json!({"rates": []})).await;
 
-    club.try_book("boris", &club.room, "03-10", (9, 10)).await.is_problem(409, "rented_by_month");
+    club.try_book("boris", &club.room, "03-10", (9, 10)).await.is_problem(409, "not_in_plan");
 }

@@ -35,9 +35,10 @@ impl Obstacle {
         match refusal {
             _ if refusal.is_transient() || refusal == Refusal::BadCommand => Self::Stale(refusal),
             Refusal::NotInPlan | Refusal::NoMembership(_) if is_paused => Self::OfDate(reason),
-            Refusal::NotInPlan | Refusal::NoMembership(_) | Refusal::TeamsOnly => {
-                Self::Lasting(StopReason::NotInPlan)
-            }
+            Refusal::NotInPlan
+            | Refusal::NoMembership(_)
+            | Refusal::RentedByMonth(_)
+            | Refusal::TeamsOnly => Self::Lasting(StopReason::NotInPlan),
             Refusal::DeskInactive | Refusal::SpaceClosed | Refusal::EmailUnverified => {
                 Self::Lasting(StopReason::Refused(Since, reason))
             }

@@ -2,6 +2,7 @@
 
 use super::{Case, MAX_DAYS_TOUCHED, Verdict, require};
 use crate::model::{Refusal, Taken};
+use crate::rules::memberships::offices;
 use crate::store::keys;
 use crate::values::{MINUTE_MS, UtcDay};
 
@@ -28,8 +29,8 @@ impl Case<'_> {
     /// Only added time is judged, so a booking from before the assignment keeps the time it has.
     pub(super) fn not_assigned(&self) -> Verdict {
         let user = Some(self.host_or_user());
-        let is_reserved =
-            self.added_time().any(|part| self.desk.is_reserved_from(self.now, user, part));
+        let desk = offices::as_seen_by(self.store, &self.desk, user);
+        let is_reserved = self.added_time().any(|part| desk.is_reserved_from(self.now, user, part));
         require(!is_reserved || self.only_shrinks(), || Refusal::DeskAssigned)
     }
 

@@ -4,6 +4,7 @@ use crate::model::{
     Attendee, Booking, Desk, DeskKind, Invalid, MAX_OPEN_GUESTS, Person, Quota, RecordKind, Refusal,
 };
 use crate::rules::memberships::access;
+use crate::rules::memberships::offices;
 use crate::rules::memberships::team::is_reserved_for_other_teams;
 use crate::store::{View, keys, lookups};
 use crate::values::{BookingId, DeskId, LocalDate, UserId, gate};
@@ -49,7 +50,7 @@ impl Hosting {
 
         // A guest may sit only where the host's own plan and team allow.
         let access = access::plan_access(view, self.host, date);
-        if !access.allows(desk, desk.is_assigned_to(self.host, date)) {
+        if !access.allows(desk, offices::is_theirs_on(store, desk, self.host, date)) {
             let is_away = access == access::PlanAccess::Nothing;
             return Err(if is_away {
                 access::no_membership(view.format)

@@ -6,18 +6,21 @@ use super::{Case, MAX_DAYS_TOUCHED, Verdict, charge_percent_after, only_shrinks,
 use crate::model::meetings::approval::charged_while_waiting;
 use crate::model::memberships::counted_booking::part_in;
 use crate::model::{
-    AllowanceKey, CountedBooking, Cover, MembershipPlan, Pricing, Quota, Refusal, User,
+    AllowanceKey, CountedBooking, Cover, DeskKind, MembershipPlan, Pricing, Quota, Refusal, Terms,
+    User,
 };
 use crate::rules::bookings::origin::Applies;
-use crate::rules::memberships::access::{PlanAccess, is_own_desk, no_membership};
+use crate::rules::memberships::access::{PlanAccess, is_own_place, no_membership};
 use crate::rules::memberships::balance::{PROPOSED, Proposal};
 use crate::rules::memberships::month::booked_ms;
+use crate::rules::memberships::offices::is_theirs_on;
 use crate::rules::memberships::team::is_reserved_for_other_teams;
 use crate::rules::memberships::terms::plan_in_force;
 use crate::rules::memberships::{balance, settlement};
-use crate::store::keys;
+use crate::rules::statements::price_book::PriceBook;
 use crate::store::scratch_store::ScratchStore;
-use crate::values::{Added, Amount, HOUR_MS, Interval, Month, UserId, gate};
+use crate::store::{View, keys};
+use crate::values::{Added, Amount, HOUR_MS, Interval, Month, Since, UserId, gate};
 
 /// The membership of a user who has a plan or a team.
 pub(super) struct Membership {
@@ -121,7 +124,7 @@ impl Case<'_> {
         let is_in_plan = match dated {
             Some(account) if self.has_user() => dates.all(|date| {
                 let access = PlanAccess::of(self.store, account, date, self.format);
-                access.allows(&self.desk, self.desk.is_assigned_to(user, date))
+                access.allows(&self.desk, is_theirs_on(self.store, &self.desk, user, date))
             }),
             _ => self.is_in_plans_of_months(),
         };
@@ -140,7 +143,31 @@ impl Case<'_> {
         let is_for_other_teams = gate::HAS_ALLOWANCES.is_enabled(self.format)
             && self.has_user()
             && (is_kept_on(local.date) || (dated.is_some() && is_kept_on(last_date)));
-        require(!is_for_other_teams || self.only_shrinks(), || Refusal::TeamsOnly)
+        if is_for_other_teams {
+            return require(self.only_shrinks(), || Refusal::TeamsOnly);
+        }
+        require(!self.is_unpriced_office() || self.only_shrinks(), || Refusal::RentedByMonth(Since))
+    }
+
+    /// Whether the candidate is at a room that has only a month's rent, and nothing would charge it.
+    fn is_unpriced_office(&self) -> bool {
+        let month = self.candidate.placement.month();
+        let may_be_office = self.desk.kind() == DeskKind::Room
+            && self.desk.code.is_some()
+            && self.candidate.agreed_amount.is_none()
+            && gate::HAS_OFFICES.is_enabled(self.format);
+        let Some(payer) = self.payer().filter(|_| may_be_office) else {
+            return false;
+        };
+        if !PriceBook::of(self.store, month).is_some_and(|prices| prices.is_only_rent(&self.desk)) {
+            return false;
+        }
+
+        let date = self.candidate.placement.local.date;
+        let has_allowance = keys::USER
+            .get(self.store, payer)
+            .is_some_and(|user| Terms::of(self.store, &user, month).limits(DeskKind::Room, date));
+        !has_allowance && !is_theirs_on(self.store, &self.desk, payer, date)
     }
 
     /// Whether the plan of each month that the candidate touches includes the desk. A member's own
@@ -151,7 +178,7 @@ impl Case<'_> {
             month == Month::of(local.date) || part_in(month, self.interval(), local).is_some()
         };
 
-        let is_own_desk = self.desk.is_assigned_to(self.candidate.user, local.date);
+        let is_own_desk = is_theirs_on(self.store, &self.desk, self.candidate.user, local.date);
         self.plans()
             .all(|(month, plan)| is_own_desk || plan.includes(&self.desk) || !touches(month))
     }
@@ -162,13 +189,15 @@ impl Case<'_> {
         let user = self.candidate.user;
         let may_be_own = self.desk.owner() == Some(user)
             || self.desk.owners.is_some()
+            || self.desk.tenants.is_some()
             || self.interval().ends() <= self.now;
 
         let local = self.candidate.placement.local;
+        let view = View { store: self.store, now: self.now, format: self.format };
         may_be_own
             && self.has_user()
             && gate::INCLUDES_OWN_DESKS.is_enabled(self.format)
-            && is_own_desk(self.store, user, self.desk.id, local, self.interval())
+            && is_own_place(view, user, self.desk.id, local, self.interval())
     }
 
     pub(super) fn hours_per_month(&self) -> Verdict {

@@ -68,6 +68,7 @@ fn people_keep_their_bytes() {
         team: Default::default(),
         customer_ref: Added(None),
         dates: Added(None),
+        billing: Default::default(),
     };
     golden.pin("member_row_with_phone", row);
     let hash = TokenHash::new([3; 32]);

@@ -61,6 +61,7 @@ fn prices_and_extras_keep_their_bytes() {
         quantity: 150,
         dates,
         space: None,
+        returns_to: Default::default(),
     };
     golden.pin("extra", extra.clone());
     golden.pin("extra_that_follows", Extra { follows_booking: Added(Some(())), ..extra });

@@ -595,7 +595,13 @@ fn anonymous_bookings_at_200_prices_keep_the_total_of_their_team() {
         let code = format!("BERLIN-ROOM-{number:03}");
         club.must(price(&code, Month::of(date(1)), Amount((1_000 * (number + 1)).into())));
         let code = Change::Set(code.parse().unwrap());
-        let change = DeskChange { today: date(1), assignment: None, active: None, code };
+        let change = DeskChange {
+            today: date(1),
+            assignment: None,
+            active: None,
+            code,
+            rental: Default::default(),
+        };
         club.must(membership(MembershipCommand::ChangeDesk { since: Since, desk, change }));
         rows.push(import_row(club.anna, desk, hour(2, number.into()), 1));
     }

@@ -74,8 +74,13 @@ pub(crate) fn world(format: u32) -> World {
     );
 
     let assignment = Some(PeriodChange::from_day(Some(anna), day(6)));
-    let change =
-        DeskChange { today, assignment, active: None, code: Change::to("DESK".parse().ok()) };
+    let change = DeskChange {
+        today,
+        assignment,
+        active: None,
+        code: Change::to("DESK".parse().ok()),
+        rental: Default::default(),
+    };
     world.must(staff, membership(MembershipCommand::ChangeDesk { since: Since, desk, change }));
     let booking = world.book(anna, desk, hour(2, 9));
 

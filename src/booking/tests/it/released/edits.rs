@@ -213,6 +213,7 @@ fn assignment(world: &mut World, owner: UserId, desk: DeskId) {
             assignment: Some(period),
             active: None,
             code: step.of("DESK".parse().unwrap()),
+            rental: Default::default(),
         };
         world.must(STAFF, membership(MembershipCommand::ChangeDesk { since: Since, desk, change }));
     }

@@ -286,6 +286,7 @@ fn imports() -> World {
         team: Default::default(),
         customer_ref: Added(None),
         dates: Added(None),
+        billing: Default::default(),
     });
     for invite in [false, true, true] {
         let rows = rows.to_vec();

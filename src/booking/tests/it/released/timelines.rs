@@ -123,6 +123,7 @@ fn import_timeline(world: &mut World, plan: MembershipPlanId) -> UserId {
         team: Added(None),
         dates: Added(Some(Box::new(dates))),
         customer_ref: Added(None),
+        billing: Default::default(),
     };
 
     for has_mail_server in [false, true] {

@@ -299,6 +299,7 @@ impl Story {
             Outcome::Device(device) => format!("device {device}"),
             Outcome::Extra(extra) => format!("extra {}", extra.id),
             Outcome::Price(_, price) => format!("price {}", price.code),
+            Outcome::Invoice(..) => "invoice".to_owned(),
             Outcome::Provider(provider) => format!("provider {}", provider.settings.name),
             Outcome::Message(message) => format!("message {}", message.origin().0),
             Outcome::Desks(ids) => format!("desks {}", ids.len()),

@@ -28,6 +28,7 @@ pub(super) fn find(subject: &Subject<'_>) -> Vec<Check> {
     }
     checks.extend(extras_without_plan(subject));
     checks.extend(credits_in_a_pause(subject));
+    checks.extend(credited_twice(subject));
     checks
 }
 
@@ -137,4 +138,29 @@ fn credits_in_a_pause(subject: &Subject<'_>) -> Option<Check> {
 
     let fixes: Vec<_> = found.values().map(|(name, fix)| (name.as_str(), fix.clone())).collect();
     subject.about_payers(ctx.locale.t("check-credit-in-pause"), "check-credit-why", &fixes)
+}
+
+/// The payers who get a fee back, and have a credit that staff may have given for the same days.
+fn credited_twice(subject: &Subject<'_>) -> Option<Check> {
+    let Subject { ctx, statement, .. } = *subject;
+
+    let mut found = BTreeMap::new();
+    for (entry, line) in statement.lines() {
+        let payer = entry.figures.payer;
+        let is_given_back = line.is_to_invoice()
+            && line.own_price.is_none()
+            && line.advance.is_some_and(|advance| advance.days < 0);
+        let recipient = line.paid_by.map_or(payer, Payer::Team);
+        let credited = [payer, recipient].into_iter().find(|payer| {
+            is_given_back && ctx.service().has_recent_credit(*payer, statement.month)
+        });
+
+        if let Some(credited) = credited {
+            let fix = subject.fix("check-show-credit", &extras::path(&credited.into()));
+            found.insert(payer, (entry.name(), fix));
+        }
+    }
+
+    let fixes: Vec<_> = found.into_values().collect();
+    subject.about_payers(ctx.locale.t("check-credited-twice"), "check-credited-twice-why", &fixes)
 }

@@ -11,7 +11,7 @@ mod recipients;
 
 use maud::{Html, html};
 use mesto_booking::model::{Desk, MembershipPlan, Payer};
-use mesto_service::use_cases::{Drafts, Invoice, Statement};
+use mesto_service::use_cases::{Invoice, InvoiceFile, Statement};
 use mesto_service::{Consistency, Failure};
 
 use super::{charges, has_amounts, has_billing, path_of, payers, way_back};
@@ -53,7 +53,7 @@ pub(super) async fn find(
     admin_ctx: &AdminContext,
     statement: &Statement,
     invoices: &[Invoice<'_>],
-    drafts: &Drafts<'_>,
+    file: &InvoiceFile<'_>,
 ) -> Result<Vec<Check>, Failure> {
     let AdminContext { ctx, admin, .. } = admin_ctx;
     let subject = Subject {
@@ -68,9 +68,9 @@ pub(super) async fn find(
     checks.extend(kept_prices::find(&subject, admin).await?);
     checks.extend(fees::find(&subject));
     if has_amounts(statement) {
-        checks.extend(program::find(&subject, drafts));
+        checks.extend(program::find(&subject, file));
     }
-    checks.extend(recipients::find(&subject));
+    checks.extend(recipients::find(&subject, admin).await?);
     checks.extend(corrections::find(&subject, admin).await?);
     Ok(checks)
 }

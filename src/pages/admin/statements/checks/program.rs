@@ -3,29 +3,28 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use maud::html;
-use mesto_service::use_cases::{Draft, DraftRow, Drafts};
+use mesto_booking::model::InvoiceLine;
+use mesto_service::use_cases::{FileInvoice, InvoiceFile};
 
 use super::{Check, Fix, Subject, some_names};
 use crate::admin::statements::{has_billing, invoicing, prices};
-use crate::memberships::lines;
 
-pub(super) fn find(subject: &Subject<'_>, drafts: &Drafts<'_>) -> Vec<Check> {
+pub(super) fn find(subject: &Subject<'_>, file: &InvoiceFile<'_>) -> Vec<Check> {
     let mut checks = Vec::new();
     checks.extend(without_currency(subject));
-    checks.extend(fees_elsewhere(subject));
-    checks.extend(without_default(subject, "check-no-account", &drafts.without_account()));
-    checks.extend(without_default(subject, "check-no-tax", &drafts.without_tax()));
-    checks.extend(without_percentage(subject, drafts));
+    checks.extend(without_default(subject, "check-no-account", &file.without_account()));
+    checks.extend(without_default(subject, "check-no-tax", &file.without_tax()));
+    checks.extend(without_percentage(subject, file));
 
-    if let Some(program) = drafts.program {
+    if let Some(program) = file.program {
         let locale = &subject.ctx.locale;
         let name = [("program", invoicing::program_name(program).into())];
 
-        let by_hand = invoices_of(subject, &drafts.by_hand);
+        let by_hand = invoices_of(subject, &file.by_hand);
         let title = locale.t_with("check-by-hand", &name);
         checks.extend(subject.about_payers(title, "check-by-hand-why", &by_hand));
 
-        let too_long = invoices_of(subject, drafts.too_long());
+        let too_long = invoices_of(subject, file.too_long());
         let title = locale.t_with("check-too-long", &name);
         checks.extend(subject.about_payers(title, "check-too-long-why", &too_long));
     }
@@ -34,10 +33,10 @@ pub(super) fn find(subject: &Subject<'_>, drafts: &Drafts<'_>) -> Vec<Check> {
 
 fn invoices_of<'a>(
     subject: &Subject<'_>,
-    drafts: impl IntoIterator<Item = &'a Draft<'a>>,
+    invoices: impl IntoIterator<Item = &'a FileInvoice<'a>>,
 ) -> Vec<(&'a str, Fix)> {
-    let invoices = drafts.into_iter().map(|draft| &draft.invoice);
-    invoices.map(|invoice| (invoice.name, subject.show_invoice(invoice.payer))).collect()
+    let documents = invoices.into_iter().map(|invoice| invoice.document);
+    documents.map(|it| (it.recipient.name.as_str(), subject.show_invoice(it.head.payer))).collect()
 }
 
 fn without_currency(subject: &Subject<'_>) -> Option<Check> {
@@ -57,50 +56,34 @@ fn without_currency(subject: &Subject<'_>) -> Option<Check> {
     })
 }
 
-/// The first month lacks its own fees, if the owner's former program has invoiced them in advance.
-fn fees_elsewhere(subject: &Subject<'_>) -> Option<Check> {
-    let month = subject.statement.month;
-    let settings = &subject.statement.prices.invoicing;
-    let previous = month.previous().filter(|previous| settings.has_fees_in_advance(*previous))?;
-    if !subject.is_open() || settings.first_month() != Some(month) {
-        return None;
-    }
-
-    let locale = &subject.ctx.locale;
-    Some(Check {
-        title: locale.t("check-fees-elsewhere"),
-        details: html! { (locale.t("check-fees-elsewhere-why")) },
-        fix: subject.fix("invoicing", &invoicing::terms_path(Some(previous))),
-    })
-}
-
 /// The rows that lack an account or a tax rate, as `title` says.
-fn without_default(subject: &Subject<'_>, title: &str, rows: &[&DraftRow<'_>]) -> Option<Check> {
+fn without_default(subject: &Subject<'_>, title: &str, rows: &[&InvoiceLine]) -> Option<Check> {
     let first = rows.first()?;
     let locale = &subject.ctx.locale;
-    let things: BTreeSet<_> = rows.iter().map(|row| lines::subject(locale, row.line)).collect();
+    let things: BTreeSet<_> = rows.iter().map(|row| row.subject.as_str()).collect();
 
     let fix = if has_billing(subject.ctx) {
         subject.fix("check-set-default", &invoicing::program_path())
     } else {
         change_price(subject, first)
     };
-    let details = some_names(locale, things.iter().map(String::as_str));
+    let details = some_names(locale, things.into_iter());
     Some(Check { title: locale.t(title), details, fix })
 }
 
 /// One row for each name of a tax rate.
-fn without_percentage(subject: &Subject<'_>, drafts: &Drafts<'_>) -> Vec<Check> {
+fn without_percentage(subject: &Subject<'_>, file: &InvoiceFile<'_>) -> Vec<Check> {
     let locale = &subject.ctx.locale;
     let statement = subject.statement;
     let (_, usual_tax) = statement.prices.defaults.of(statement.month);
 
-    let rows = drafts.without_percentage().into_iter();
-    let by_tax: BTreeMap<_, _> = rows.filter_map(|row| Some((row.tax?.as_str(), row))).collect();
+    let rows = file.without_percentage().into_iter();
+    let by_tax: BTreeMap<_, _> =
+        rows.filter_map(|row| Some((row.tax.as_ref()?.as_str(), row))).collect();
     let checks = by_tax.into_iter().map(|(tax, row)| Check {
         title: locale.t_with("check-no-percentage", &[("tax", tax.into())]),
         details: html! { (locale.t("check-no-percentage-why")) },
-        fix: if row.tax == usual_tax {
+        fix: if row.tax.as_ref() == usual_tax {
             subject.fix("check-change-tax", &invoicing::program_path())
         } else {
             change_price(subject, row)
@@ -110,7 +93,7 @@ fn without_percentage(subject: &Subject<'_>, drafts: &Drafts<'_>) -> Vec<Check> 
 }
 
 /// A button to a row's own price in the price list.
-fn change_price(subject: &Subject<'_>, row: &DraftRow<'_>) -> Fix {
-    let page = prices::path_of_listed(&subject.statement.prices, row.line.code.as_ref());
+fn change_price(subject: &Subject<'_>, row: &InvoiceLine) -> Fix {
+    let page = prices::path_of_listed(&subject.statement.prices, row.code.as_ref());
     subject.fix("check-change-price", &page)
 }

@@ -5,20 +5,21 @@ use std::collections::BTreeMap;
 use maud::html;
 use mesto_booking::model::Payer;
 use mesto_service::use_cases::Invoice;
+use mesto_service::{Admin, Failure};
 
 use super::{Check, Fix, Subject};
 use crate::admin::statements::{billing, has_amounts, has_billing, own_page};
 
-pub(super) fn find(subject: &Subject<'_>) -> Vec<Check> {
+pub(super) async fn find(subject: &Subject<'_>, admin: &Admin) -> Result<Vec<Check>, Failure> {
     let mut checks = Vec::new();
     if subject.is_open() {
         checks.extend(without_number(subject));
     }
     if has_amounts(subject.statement) {
-        checks.extend(namesakes(subject));
+        checks.extend(namesakes(subject, &subject.ctx.service().last_invoiced_names(admin).await?));
         checks.extend(without_name(subject));
     }
-    checks
+    Ok(checks)
 }
 
 fn without_number(subject: &Subject<'_>) -> Option<Check> {
@@ -61,15 +62,23 @@ fn without_name(subject: &Subject<'_>) -> Option<Check> {
     subject.about_payers(title, "check-no-name-why", &payers).filter(|_| subject.is_open())
 }
 
-/// Accounting programs find a customer by name, and would merge these.
-fn namesakes(subject: &Subject<'_>) -> Option<Check> {
-    let mut by_name = BTreeMap::<String, Vec<&Invoice<'_>>>::new();
-    for invoice in subject.invoices.iter().filter(|invoice| !invoice.name.is_empty()) {
-        by_name.entry(invoice.name.to_lowercase()).or_default().push(invoice);
+/// Accounting programs find a customer by name, and would merge these. `invoiced` has the name on
+/// each payer's last invoice.
+fn namesakes(subject: &Subject<'_>, invoiced: &BTreeMap<Payer, String>) -> Option<Check> {
+    let mut names: BTreeMap<Payer, &str> =
+        invoiced.iter().map(|(payer, name)| (*payer, name.as_str())).collect();
+    names.extend(subject.invoices.iter().map(|invoice| (invoice.payer, invoice.name)));
+
+    let mut bearers = BTreeMap::<String, usize>::new();
+    for name in names.into_values().filter(|name| !name.is_empty()) {
+        *bearers.entry(name.to_lowercase()).or_default() += 1;
     }
 
-    let same = by_name.into_values().filter(|same| same.len() > 1).flatten();
-    let payers: Vec<_> = same.map(|invoice| (invoice.name, rename(subject, invoice))).collect();
+    let mut same = subject.invoices.clone();
+    same.retain(|invoice| bearers.get(&invoice.name.to_lowercase()) > Some(&1));
+    same.sort_by_cached_key(|invoice| invoice.name.to_lowercase());
+    let payers: Vec<_> =
+        same.iter().map(|invoice| (invoice.name, rename(subject, invoice))).collect();
     let why = if subject.is_open() { "check-namesakes-why" } else { "check-namesakes-closed" };
     subject.about_payers(subject.ctx.locale.t("check-namesakes"), why, &payers)
 }

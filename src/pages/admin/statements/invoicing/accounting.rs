@@ -78,7 +78,7 @@ pub(super) fn numbers_fold(ctx: &PageContext, prices: &Prices, sent: Sent<'_>) -
     let locale = &ctx.locale;
 
     let sequence = prices.list.accounting.sequence.as_ref();
-    let state = match sequence.map(|sequence| sequence.next_number().to_string()) {
+    let state = match ctx.service().next_invoice_number(prices.current).map(String::from) {
         Some(number) => locale.t_with("numbers-next-is", &[("number", number.into())]),
         None => locale.t("numbers-none"),
     };

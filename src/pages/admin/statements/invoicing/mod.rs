@@ -6,10 +6,12 @@ pub(crate) mod terms;
 use axum::response::Response;
 use maud::{Html, html};
 use mesto_api::problem::Problem;
+use mesto_booking::values::gate;
 use mesto_service::Failure;
 
 pub(super) use self::accounting::{program_name, program_path};
-pub(super) use self::terms::{first_month_in_words, first_month_path, terms_path};
+pub(in crate::admin) use self::terms::moving_in_in_words;
+pub(super) use self::terms::{moving_in_path, terms_path};
 use super::has_billing;
 use crate::PageResult;
 use crate::admin::{
@@ -71,8 +73,10 @@ async fn settings_page(admin_ctx: &AdminContext, sent: Sent<'_>) -> PageResult {
         div.space-part {
             section.card.folds.setting-rows #invoicing {
                 (terms::fold(ctx, prices, sent))
+                @if ctx.service().is_enabled(gate::STORES_INVOICES) {
+                    (terms::moving_in_fold(ctx, prices, sent))
+                }
                 @if has_billing(ctx) {
-                    (terms::first_month_fold(ctx, prices, sent))
                     (accounting::program_fold(ctx, prices, sent))
                     (accounting::numbers_fold(ctx, prices, sent))
                 }

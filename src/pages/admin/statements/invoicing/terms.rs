@@ -4,16 +4,15 @@ use std::sync::Arc;
 
 use axum::response::Response;
 use maud::{Html, html};
-use mesto_api::problem::Code;
 use mesto_api::statements::wire::price::InvoicingPatch;
 use mesto_booking::model::MAX_DUE_DAYS;
-use mesto_booking::values::Month;
+use mesto_booking::values::{LocalDate, Month};
 use mesto_service::use_cases::{Prices, Review, Reviewed};
 use mesto_service::{Failure, Service};
 
 use super::{PATH, Sent, Setting, finish};
 use crate::PageResult;
-use crate::admin::statements::{has_billing, prices, way_back};
+use crate::admin::statements::{has_billing, moving_in, prices, way_back};
 use crate::admin::{
     context::AdminContext,
     done,
@@ -28,7 +27,7 @@ use crate::shared::{
 };
 
 const TERMS: &str = "invoicing-terms";
-const FIRST_MONTH: &str = "invoicing-first-month";
+const MOVING_IN: &str = "invoicing-moving-in";
 
 /// The page, with the form of the currency open. `from` is the month that its change begins with.
 pub(in crate::admin::statements) fn terms_path(from: Option<Month>) -> String {
@@ -36,16 +35,16 @@ pub(in crate::admin::statements) fn terms_path(from: Option<Month>) -> String {
     rows::opened(&links::with_given(PATH, [("from", from)]), TERMS)
 }
 
-pub(in crate::admin::statements) fn first_month_path() -> String {
-    rows::opened(PATH, FIRST_MONTH)
+pub(in crate::admin::statements) fn moving_in_path() -> String {
+    rows::opened(PATH, MOVING_IN)
 }
 
-pub(in crate::admin::statements) fn first_month_in_words(locale: &Locale, first: Month) -> String {
-    locale.t_with("first-month-is", &[("month", month_and_year(locale, first).into())])
+pub(in crate::admin) fn moving_in_in_words(locale: &Locale, until: LocalDate) -> String {
+    locale.t_with("moving-in-is", &[("date", locale.full_date(until).into())])
 }
 
 pub(super) fn fold(ctx: &PageContext, prices: &Prices, sent: Sent<'_>) -> Html {
-    let sent = sent.filter(|(form, _)| form.path() == PATH && !form.has("first_month"));
+    let sent = sent.filter(|(form, _)| form.path() == PATH && !form.has(moving_in::FIELD));
     let setting = Setting { ctx, id: TERMS, action: PATH, sent };
     let draft = setting.draft();
     let locale = &ctx.locale;
@@ -91,22 +90,18 @@ fn in_words(locale: &Locale, prices: &Prices) -> Html {
     }
 }
 
-pub(super) fn first_month_fold(ctx: &PageContext, prices: &Prices, sent: Sent<'_>) -> Html {
-    let sent = sent.filter(|(form, _)| form.has("first_month"));
-    let setting = Setting { ctx, id: FIRST_MONTH, action: PATH, sent };
+pub(super) fn moving_in_fold(ctx: &PageContext, prices: &Prices, sent: Sent<'_>) -> Html {
+    let sent = sent.filter(|(form, _)| form.has(moving_in::FIELD));
+    let setting = Setting { ctx, id: MOVING_IN, action: PATH, sent };
     let locale = &ctx.locale;
-    let first = prices.list.invoicing.first_month();
+    let until = prices.list.invoicing.invoiced_until();
 
-    let state = match first {
-        Some(first) => first_month_in_words(locale, first),
-        None => locale.t("first-month-none"),
+    let state = match until {
+        Some(until) => moving_in_in_words(locale, until),
+        None => locale.t("moving-in-none"),
     };
-    let field = Field::input("month", "first_month", locale.t("first-month-question"))
-        .required(true)
-        .hint(locale.t("first-month-hint"))
-        .refused_as(Code::MonthClosed);
-    let saved = first.map_or_default(|month| month.to_string());
-    setting.show(html! { (state) }, &setting.draft().field(field, &saved))
+    let saved = until.map_or_default(|until| until.to_string());
+    setting.show(html! { (state) }, &setting.draft().field(moving_in::field(locale), &saved))
 }
 
 pub(crate) async fn change(admin_ctx: AdminContext, form: Form) -> PageResult {
@@ -142,9 +137,9 @@ fn is_edited(form: &Form, name: &str) -> bool {
 }
 
 fn patch_of(form: &Form) -> Result<InvoicingPatch, Failure> {
-    if form.has("first_month") {
-        let first_month = prices::month_in(form, "first_month").or_else(|| Some(String::new()));
-        return Ok(InvoicingPatch { first_month, ..InvoicingPatch::default() });
+    if form.has(moving_in::FIELD) {
+        let invoiced_until = Some(form.text(moving_in::FIELD));
+        return Ok(InvoicingPatch { invoiced_until, ..InvoicingPatch::default() });
     }
 
     let mut wrong = Vec::new();

@@ -8,7 +8,7 @@ use maud::{Html, html};
 use mesto_booking::model::{Item, Overage, Payer};
 use mesto_booking::values::Month;
 use mesto_service::use_cases::statements::invoices;
-use mesto_service::use_cases::{Invoice, Statement};
+use mesto_service::use_cases::{Invoice, MonthInvoices, Statement};
 
 pub(super) use self::filter::Filter;
 pub(super) use self::lines::{amounts_card, correction_in_words};
@@ -35,7 +35,7 @@ pub(super) fn bookings_path(month: Month, payer: Payer) -> String {
 
 pub(super) fn card(
     ctx: &PageContext,
-    statement: &Statement,
+    MonthInvoices { statement, all }: &MonthInvoices,
     invoices: &[Invoice<'_>],
     filter: &Filter,
 ) -> Html {
@@ -51,7 +51,9 @@ pub(super) fn card(
                     p.lead { (locale.t(if is_month_empty { "statement-nothing" } else { "empty-filtered" })) }
                 } @else {
                     @for invoice in found.iter().skip(filter.offset).take(PAGE) {
-                        (Row { ctx, statement, invoice, filter }.show(found.len() == 1))
+                        @let first = all.partition_point(|document| document.head.payer < invoice.payer);
+                        @let count = all[first..].partition_point(|document| document.head.payer == invoice.payer);
+                        (Row { ctx, statement, invoice, documents: &all[first..first + count], filter }.show(found.len() == 1))
                     }
                     (total_row(locale, statement, &found))
                     (pager(ctx, &filter.link(statement.month), filter.offset, PAGE, found.len()))

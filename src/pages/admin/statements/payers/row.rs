@@ -5,12 +5,15 @@ use std::collections::BTreeSet;
 use maud::{Html, html};
 use mesto_booking::model::{Item, Line, Overage, Payer};
 use mesto_booking::values::Code;
-use mesto_service::use_cases::{Invoice, Statement};
+use mesto_service::use_cases::{Document, Invoice, Statement};
 
 use super::bookings_path;
 use super::filter::{Filter, owes_nothing};
 use crate::admin::rows;
-use crate::admin::statements::{billing, charges, extras, has_amounts, has_billing, way_back};
+use crate::admin::statements::{
+    billing, charges, extras, has_amounts, has_billing, invoice_now, issued, way_back,
+};
+use crate::memberships::documents;
 use crate::memberships::invoice_lines::is_change_of_fee;
 use crate::memberships::lines::{self, ONE_ITEM};
 use crate::shared::{context::PageContext, layout::icon, links, locale::Locale};
@@ -22,6 +25,8 @@ pub(super) struct Row<'a> {
     pub(super) ctx: &'a PageContext,
     pub(super) statement: &'a Statement,
     pub(super) invoice: &'a Invoice<'a>,
+    /// The payer's issued invoices of the month, and their draft.
+    pub(super) documents: &'a [Document],
     pub(super) filter: &'a Filter,
 }
 
@@ -53,13 +58,46 @@ impl Row<'_> {
                         @if has_amounts && invoice.unpriced().next().is_some() {
                             " " span.tag.waiting { (locale.t("price-none")) }
                         }
+                        @if self.is_invoiced_early() { " " span.tag { (locale.t("invoice-issued-early")) } }
                         @if invoice.is_credit_note() { " " span.tag.waiting { (locale.t("credit-note")) } }
                     }
                     b.amount {
                         @if has_amounts { (locale.money(invoice.total(), statement.prices.currency(statement.month))) }
                     }
                 }
-                div.payer-lines { (self.lines()) (self.actions()) }
+                div.payer-lines { (self.lines()) (self.documents()) (self.actions()) }
+            }
+        }
+    }
+
+    fn is_invoiced_early(&self) -> bool {
+        self.invoice.lines.iter().any(|(entry, _)| entry.is_invoiced_early_to(self.invoice.payer))
+    }
+
+    /// The payer's invoices of the month, and what an early one has left for the closing.
+    fn documents(&self) -> Html {
+        let locale = &self.ctx.locale;
+        let is_left = |document: &&Document| !document.head.is_early;
+        let left = self.documents.iter().find(is_left).map_or_default(Document::total);
+        let currency = self.statement.prices.currency(self.statement.month);
+
+        html! {
+            @for document in self.documents {
+                @if let Some(id) = document.id {
+                    div.line {
+                        a.user-text href=(issued::path(id)) {
+                            (documents::title(locale, &document.number, document.total()))
+                        }
+                        span.fine { (locale.short_date(document.head.date)) }
+                        span.amount { (locale.money(document.total(), currency)) }
+                    }
+                }
+            }
+            @if self.is_invoiced_early() && self.statement.closed_at.is_none() {
+                div.line {
+                    b { (locale.t("invoice-left")) }
+                    b.amount { (locale.money(left, currency)) }
+                }
             }
         }
     }
@@ -70,7 +108,7 @@ impl Row<'_> {
 
     /// Those of each person that a team pays for stand under their name.
     fn lines(&self) -> Html {
-        let Self { ctx, statement, invoice, filter } = *self;
+        let Self { ctx, statement, invoice, filter, .. } = *self;
         html! {
             @for own in invoice.lines.chunk_by(|(one, _), (other, _)| one.figures.payer == other.figures.payer) {
                 @let entry = own[0].0;
@@ -94,7 +132,7 @@ impl Row<'_> {
     }
 
     fn actions(&self) -> Html {
-        let Self { ctx, statement, invoice, filter } = *self;
+        let Self { ctx, statement, invoice, filter, .. } = *self;
         let locale = &ctx.locale;
         let payer = invoice.payer;
         let month = statement.month;
@@ -116,6 +154,9 @@ impl Row<'_> {
                     a.button.small href=(way_back::via(&charges::path(payer, Some(month)), &this_row)) {
                         (icon("plus")) (locale.t("charge-add"))
                     }
+                }
+                @if statement.closed_at.is_none() && has_amounts(statement) && invoice_now::is_offered(ctx) {
+                    a href=(invoice_now::path(payer)) { (locale.t("invoice-now")) }
                 }
                 @if !self.is_chosen_team() && !matches!(payer, Payer::Customer(_)) {
                     a href=(bookings_path(month, payer)) { (locale.t("admin-bookings")) }

@@ -32,16 +32,12 @@ payers-owe-nothing = Ohne Rechnung
 export-for = Export für { $program }
 export-preview-for = Export für { $program } (Vorschau)
 export-preview-why = Bis zum Monatsabschluss ist die Datei eine Vorschau. Ihre Rechnungen haben eigene Nummern, damit ein Probeimport keine echte belegt.
-export-without-fees = Für { $program }, ohne Monatsbeiträge
 export-part = { $file }, Teil { $part } von { $parts }
-export-other-files = Weitere Dateien
 export-name-program = Buchhaltungsprogramm angeben…
 field-month-no-price = In diesem Monat fehlt ein Preis, die Datei wäre also unvollständig. Der Monatsabschluss zeigt, welcher. Er darf 0 sein.
 close-numbers = Die Rechnungen erhalten jetzt ihre Nummern. Die nächste ist { $number }.
 close-earlier = Damit werden auch frühere Monate mit Rechnungen abgeschlossen: { $months }.
 close-unchecked = Ein abgeschlossener Monat erhält keine neuen Namen, Kundennummern, Codes oder Beiträge. Der fehlende Preis eines Codes lässt sich nachtragen.
-first-month-question = Ab welchem Monat rechnet Mesto ab?
-first-month-why = Mesto hat Rechnungen ab { $month } entworfen. Hat ein anderes Programm die früheren Monate abgerechnet, fällt für sie hier nichts an.
 first-month-before = Ein anderes Programm hat diesen Monat abgerechnet, daher hat er hier keine Beträge.
 
 ## Things to check
@@ -110,7 +106,7 @@ billing-address = Anschrift
 billing-vat-number = USt-IdNr.
 billing-reference = Referenz des Kunden
 billing-reference-hint = Zum Beispiel eine Bestellnummer.
-billing-hint = Eine Änderung gilt für alle offenen Monate. Ein abgeschlossener Monat behält seine Daten.
+billing-hint = Eine ausgestellte Rechnung behält ihre bisherigen Angaben.
 
 ## The settings of invoices
 
@@ -124,10 +120,6 @@ fees-in-advance = Im Voraus
 fees-timing-hint = Im Voraus enthält die Rechnung für März die Buchungen des März und die Beiträge für April. Spätere Änderungen kommen von selbst auf die nächste Rechnung.
 review-two-fees = Die Rechnungen für { $month } enthalten einmalig die Beiträge zweier Monate: für { $month } und für { $next }.
 review-no-fee = Die Rechnungen für { $month } enthalten die Beiträge für { $next } nicht mehr. Kein Beitrag wird doppelt abgerechnet.
-invoicing-first-month = Erster Monat
-first-month-is = Mesto rechnet ab { $month } ab
-first-month-none = Mesto rechnet jeden Monat ab
-first-month-hint = Frühere Monate behalten ihre Buchungen, aber für sie fällt hier nichts an.
 invoicing-program = Buchhaltung
 program-none = Kein oder ein anderes Programm
 default-account = Standardkonto
@@ -140,13 +132,10 @@ numbers-none = Aus Monat und Zahler gebildet, nicht fortlaufend
 numbers-next-is = Fortlaufend; die nächste ist { $number }
 numbers-prefix = Präfix (optional)
 numbers-next = Nächste Nummer
-numbers-hint = Der Monatsabschluss nummeriert die Rechnungen lückenlos: F- und 212 ergeben F-0212. Ohne nächste Nummer endet die Folge.
+numbers-hint = Rechnungen werden lückenlos nummeriert: F- und 212 ergeben F-0212. Mit {"{"}year{"}"} im Präfix beginnt jedes Jahr mit 1. Zum Beenden leeren Sie die nächste Nummer.
 limit-invoice-number = Eine Rechnung hat schon diese oder eine höhere Nummer. Nötig ist eine höhere Nummer oder ein anderes Präfix.
-export-left-out = In der Datei ohne Monatsbeiträge fehlen diese Rechnungen, deren Gutschriften die Posten übersteigen. Erfassen Sie sie von Hand: { $names }.
 check-no-name = Rechnungen ohne Namen
 check-no-name-why = Der Name ist gelöscht, daher steht in der Datei die Kennung des Zahlers.
-check-fees-elsewhere = Die Beiträge dieses Monats stehen auf keiner Rechnung von Mesto
-check-fees-elsewhere-why = Sie gelten als von Ihrem früheren Programm im Voraus berechnet. Falls nicht, lassen Sie die Vorausberechnung mit diesem Monat beginnen.
 charge-item = Konto und Steuersatz
 charge-item-none = Die üblichen
 charge-item-hint = Um eine Kaution oder einen Verkauf zu erstatten, wählen Sie den Artikel.

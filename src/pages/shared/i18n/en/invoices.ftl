@@ -32,16 +32,12 @@ payers-owe-nothing = Owe nothing
 export-for = Export for { $program }
 export-preview-for = Export for { $program } (preview)
 export-preview-why = Until the month is closed, the file is a preview. Its invoices have numbers of their own, so a trial import takes no real number.
-export-without-fees = For { $program }, without monthly fees
 export-part = { $file }, part { $part } of { $parts }
-export-other-files = Other files
 export-name-program = Name your accounting program…
 field-month-no-price = Something in this month has no price, so the file would be incomplete. Set it under the things to check at month’s end. It may be 0.
 close-numbers = Invoices get their numbers now. The next one is { $number }.
 close-earlier = This also closes earlier months that have invoices: { $months }.
 close-unchecked = A closed month can't get new names, customer numbers, codes or fees. A code's missing price can still be added.
-first-month-question = From which month does Mesto invoice?
-first-month-why = Mesto has drafted invoices back to { $month }. If another program has invoiced the earlier months, nothing is owed for them here.
 first-month-before = Another program has invoiced this month, so it has no amounts here.
 
 ## Things to check
@@ -110,7 +106,7 @@ billing-address = Postal address
 billing-vat-number = VAT number
 billing-reference = Their reference
 billing-reference-hint = Such as the number of a purchase order.
-billing-hint = A change is for all open months. A closed month keeps the details that it had.
+billing-hint = An issued invoice keeps the details that it had.
 
 ## The settings of invoices
 
@@ -124,10 +120,6 @@ fees-in-advance = In advance
 fees-timing-hint = In advance, the invoice for March has March’s bookings and April’s fees. Later changes reach the next invoice by themselves.
 review-two-fees = The invoices for { $month } have two months’ fees, once: those for { $month } and those for { $next }.
 review-no-fee = The invoices for { $month } no longer have the fees for { $next }. No fee is invoiced twice.
-invoicing-first-month = First month
-first-month-is = Mesto invoices from { $month }
-first-month-none = Mesto invoices every month
-first-month-hint = Earlier months keep their bookings, but nothing is owed for them here.
 invoicing-program = Accounting program
 program-none = None, or another one
 default-account = Default account
@@ -140,13 +132,10 @@ numbers-none = Made from the month and the payer, not in sequence
 numbers-next-is = In sequence; the next is { $number }
 numbers-prefix = Prefix (optional)
 numbers-next = Next number
-numbers-hint = Closing a month numbers its invoices without gaps: F- and 212 give F-0212. To stop, clear the next number.
+numbers-hint = Invoices are numbered without gaps: F- and 212 give F-0212. With {"{"}year{"}"} in the prefix, each year begins with 1. To stop, clear the next number.
 limit-invoice-number = An invoice already has this number, or a higher one. Enter a higher number, or another prefix.
-export-left-out = The file without monthly fees lacks these invoices, whose credits exceed their charges. Enter them by hand: { $names }.
 check-no-name = Invoices without a name
 check-no-name-why = The name is erased, so the file has the payer's id in its place.
-check-fees-elsewhere = This month's fees are on no invoice of Mesto
-check-fees-elsewhere-why = They count as invoiced in advance by your former program. If they weren't, let fees in advance begin with this month.
 charge-item = Account and tax rate
 charge-item-none = The usual ones
 charge-item-hint = To give a deposit or a sale back, choose its item.

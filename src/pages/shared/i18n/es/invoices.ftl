@@ -32,16 +32,12 @@ payers-owe-nothing = Sin factura
 export-for = Exportar para { $program }
 export-preview-for = Exportar para { $program } (vista previa)
 export-preview-why = Hasta el cierre del mes, el archivo es una vista previa. Sus facturas tienen números propios, así que una prueba no ocupa ninguno real.
-export-without-fees = Para { $program }, sin cuotas mensuales
 export-part = { $file }, parte { $part } de { $parts }
-export-other-files = Otros archivos
 export-name-program = Indicar el programa de contabilidad…
 field-month-no-price = En este mes falta un precio, y el archivo quedaría incompleto. El cierre de mes indica cuál. Puede ser 0.
 close-numbers = Las facturas reciben ahora sus números. El siguiente es { $number }.
 close-earlier = También se cierran meses anteriores que tienen facturas: { $months }.
 close-unchecked = Un mes cerrado no admite nuevos nombres, números de cliente, códigos ni cuotas. El precio que falte a un código aún se puede añadir.
-first-month-question = ¿Desde qué mes factura Mesto?
-first-month-why = Mesto ha preparado facturas desde { $month }. Si otro programa facturó los meses anteriores, aquí no se debe nada por ellos.
 first-month-before = Otro programa facturó este mes, así que aquí no tiene importes.
 
 ## Things to check
@@ -110,7 +106,7 @@ billing-address = Dirección postal
 billing-vat-number = NIF-IVA
 billing-reference = Referencia del cliente
 billing-reference-hint = Por ejemplo, el número de un pedido.
-billing-hint = Un cambio vale para todos los meses abiertos. Un mes cerrado conserva sus datos.
+billing-hint = Una factura emitida conserva los datos que tenía.
 
 ## The settings of invoices
 
@@ -124,10 +120,6 @@ fees-in-advance = Por adelantado
 fees-timing-hint = Por adelantado, la factura de marzo lleva las reservas de marzo y las cuotas de abril. Los cambios posteriores pasan solos a la siguiente factura.
 review-two-fees = Las facturas de { $month } llevan, por una vez, las cuotas de dos meses: las de { $month } y las de { $next }.
 review-no-fee = Las facturas de { $month } ya no llevan las cuotas de { $next }. Ninguna cuota se factura dos veces.
-invoicing-first-month = Primer mes
-first-month-is = Mesto factura desde { $month }
-first-month-none = Mesto factura todos los meses
-first-month-hint = Los meses anteriores conservan sus reservas, pero aquí no se debe nada por ellos.
 invoicing-program = Programa de contabilidad
 program-none = Ninguno u otro
 default-account = Cuenta habitual
@@ -140,13 +132,10 @@ numbers-none = Formados por el mes y el pagador, no correlativos
 numbers-next-is = Correlativos; el siguiente es { $number }
 numbers-prefix = Prefijo (opcional)
 numbers-next = Siguiente número
-numbers-hint = Al cerrar un mes, sus facturas se numeran sin saltos: F- y 212 dan F-0212. Sin siguiente número, la serie termina.
+numbers-hint = Las facturas se numeran sin saltos: F- y 212 dan F-0212. Con {"{"}year{"}"} en el prefijo, cada año empieza por 1. Para dejarlo, borre el siguiente número.
 limit-invoice-number = Ya hay una factura con este número o uno mayor. Hace falta un número mayor u otro prefijo.
 check-no-name = Facturas sin nombre
 check-no-name-why = El nombre se ha borrado, así que el archivo lleva el identificador del pagador.
-check-fees-elsewhere = Las cuotas de este mes no están en ninguna factura de Mesto
-export-left-out = En el archivo sin cuotas mensuales faltan estas facturas, cuyos abonos superan sus cargos. Introdúzcalas a mano: { $names }.
-check-fees-elsewhere-why = Cuentan como facturadas por adelantado por su programa anterior. Si no fue así, haga que el cobro por adelantado empiece este mes.
 charge-item = Cuenta y tipo de impuesto
 charge-item-none = Los habituales
 charge-item-hint = Para devolver una fianza o una venta, elija su artículo.

@@ -32,16 +32,12 @@ payers-owe-nothing = Sans facture
 export-for = Exporter pour { $program }
 export-preview-for = Exporter pour { $program } (aperçu)
 export-preview-why = Tant que le mois n’est pas clôturé, le fichier est un aperçu. Ses factures ont leurs propres numéros : un essai n’en prend aucun vrai.
-export-without-fees = Pour { $program }, sans forfaits mensuels
 export-part = { $file }, partie { $part } sur { $parts }
-export-other-files = Autres fichiers
 export-name-program = Indiquer le logiciel de comptabilité…
 field-month-no-price = Il manque un prix ce mois-là, le fichier serait donc incomplet. La clôture du mois indique lequel. Il peut être de 0.
 close-numbers = Les factures reçoivent maintenant leurs numéros. Le prochain est { $number }.
 close-earlier = Cela clôture aussi des mois précédents qui ont des factures : { $months }.
 close-unchecked = Un mois clôturé ne reçoit plus de noms, de numéros de client, de codes ni de forfaits. Le prix manquant d’un code peut encore être ajouté.
-first-month-question = À partir de quel mois Mesto facture-t-il ?
-first-month-why = Mesto a préparé des factures depuis { $month }. Si un autre logiciel a facturé les mois précédents, rien n’est dû ici pour eux.
 first-month-before = Un autre logiciel a facturé ce mois, il n’a donc pas de montants ici.
 
 ## Things to check
@@ -110,7 +106,7 @@ billing-address = Adresse postale
 billing-vat-number = Numéro de TVA
 billing-reference = Référence du client
 billing-reference-hint = Par exemple un numéro de bon de commande.
-billing-hint = Une modification vaut pour tous les mois ouverts. Un mois clôturé garde ses coordonnées.
+billing-hint = Une facture émise garde les coordonnées qu’elle avait.
 
 ## The settings of invoices
 
@@ -124,10 +120,6 @@ fees-in-advance = D’avance
 fees-timing-hint = D’avance, la facture de mars contient les réservations de mars et les forfaits d’avril. Les modifications ultérieures passent d’elles-mêmes sur la facture suivante.
 review-two-fees = Les factures pour { $month } contiennent, une seule fois, deux mois de forfaits : { $month } et { $next }.
 review-no-fee = Les factures pour { $month } ne contiennent plus les forfaits pour { $next }. Aucun forfait n’est facturé deux fois.
-invoicing-first-month = Premier mois
-first-month-is = Mesto facture depuis { $month }
-first-month-none = Mesto facture tous les mois
-first-month-hint = Les mois précédents gardent leurs réservations, mais rien n’est dû ici pour eux.
 invoicing-program = Logiciel de comptabilité
 program-none = Aucun, ou un autre
 default-account = Compte par défaut
@@ -140,13 +132,10 @@ numbers-none = Formés du mois et du payeur, sans suite continue
 numbers-next-is = En suite continue ; le prochain est { $number }
 numbers-prefix = Préfixe (facultatif)
 numbers-next = Prochain numéro
-numbers-hint = La clôture d’un mois numérote ses factures sans trou : F- et 212 donnent F-0212. Pour arrêter, effacez le prochain numéro.
+numbers-hint = Les factures sont numérotées sans trou : F- et 212 donnent F-0212. Avec {"{"}year{"}"} dans le préfixe, chaque année commence à 1. Pour arrêter, effacez le prochain numéro.
 limit-invoice-number = Une facture porte déjà ce numéro ou un numéro supérieur. Saisissez un numéro plus élevé ou un autre préfixe.
-export-left-out = Le fichier sans forfaits mensuels omet ces factures, dont les avoirs dépassent les montants dus. Saisissez-les à la main : { $names }.
 check-no-name = Factures sans nom
 check-no-name-why = Le nom est effacé ; le fichier contient l’identifiant du payeur à sa place.
-check-fees-elsewhere = Les forfaits de ce mois ne figurent sur aucune facture de Mesto
-check-fees-elsewhere-why = Ils sont considérés comme facturés d’avance par votre ancien logiciel. Sinon, faites commencer la facturation d’avance ce mois-ci.
 charge-item = Compte et taux de taxe
 charge-item-none = Les habituels
 charge-item-hint = Pour rembourser une caution ou une vente, choisissez son article.

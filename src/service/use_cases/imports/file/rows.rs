@@ -268,6 +268,15 @@ impl Values<'_> {
         Ok(MemberValues {
             dates,
             customer_ref: self.text(Field::CustomerRef),
+            billing: Box::new(
+                [
+                    Field::BillingName,
+                    Field::BillingAddress,
+                    Field::VatNumber,
+                    Field::BillingReference,
+                ]
+                .map(|field| self.text(field)),
+            ),
             phone,
             team: self.text(Field::Team),
             is_inactive,

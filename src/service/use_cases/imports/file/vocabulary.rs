@@ -112,6 +112,25 @@ fn names(kind: FileKind, field: Field) -> (&'static str, &'static str) {
             "customerid customercode clientnumber debtornumber кодклиента debitorennummer \
              debitornummer debitor codigodecliente codeclient",
         ),
+        Field::BillingName => (
+            "billingname nameoninvoices invoicename имявсчетах nameaufrechnungen rechnungsname \
+             nombreenlasfacturas nomsurlesfactures",
+            "rechnungsempfanger razonsocial raisonsociale",
+        ),
+        Field::BillingAddress => (
+            "billingaddress invoiceaddress адресдлясчетов rechnungsadresse rechnungsanschrift \
+             direcciondefacturacion adressedefacturation",
+            "",
+        ),
+        Field::VatNumber => (
+            "vatnumber vatno vatid номерндс ustidnr ustid umsatzsteuerid numerodeiva numerodetva",
+            "taxid инн nif cif tvaintracommunautaire",
+        ),
+        Field::BillingReference => (
+            "billingreference invoicereference ссылкавсчетах rechnungsreferenz \
+             referenciadefacturacion referencedefacturation",
+            "ponumber purchaseordernumber bestellnummer",
+        ),
         Field::Phone => (
             "phone phonenumber telephone telephonenumber телефон номертелефона telefon telefonnummer telefono",
             "mobile mobilephone mobilenumber cell cellphone tel мобильный handy mobil movil portable",

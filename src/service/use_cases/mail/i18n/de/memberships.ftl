@@ -26,3 +26,15 @@ pass-hours = { $count ->
     }
 pass-unlimited = unbegrenzt
 pass-until = gültig bis { $date }
+member-notice-subject = Ein Mitglied hat gekündigt
+member-notice =
+    { $name } hat bei { $brand } gekündigt. Der letzte Tag ist { $date }. Auf der Seite des Mitglieds können Sie ihn ändern oder zurücknehmen:
+
+    { $link }
+member-notice-action = Mitglied öffnen
+member-deleted-subject = Ein Mitglied hat sein Konto gelöscht
+member-deleted =
+    { $name } hatte einen Tarif bei { $brand } und hat das Konto gelöscht. Die Gebühren werden bis { $date } berechnet:
+
+    { $link }
+member-deleted-action = Monatsabschluss öffnen

@@ -26,3 +26,15 @@ pass-hours = { $count ->
     }
 pass-unlimited = unlimited
 pass-until = valid until { $date }
+member-notice-subject = A member has given notice
+member-notice =
+    { $name } has given notice at { $brand }. Their last day is { $date }. You can move or withdraw it on their page:
+
+    { $link }
+member-notice-action = Open the member
+member-deleted-subject = A member has deleted their account
+member-deleted =
+    { $name } had a plan at { $brand }, and has deleted their account. Their fees are invoiced until { $date }:
+
+    { $link }
+member-deleted-action = Open Month's end

@@ -26,3 +26,15 @@ pass-hours = { $count ->
     }
 pass-unlimited = sin límite
 pass-until = válido hasta el { $date }
+member-notice-subject = Un miembro ha pedido la baja
+member-notice =
+    { $name } ha pedido la baja en { $brand }. Su último día es el { $date }. Puede cambiarlo o anularlo en su página:
+
+    { $link }
+member-notice-action = Abrir el miembro
+member-deleted-subject = Un miembro ha eliminado su cuenta
+member-deleted =
+    { $name } tenía un plan en { $brand } y ha eliminado su cuenta. Sus cuotas se facturan hasta el { $date }:
+
+    { $link }
+member-deleted-action = Abrir el cierre de mes

@@ -26,3 +26,15 @@ pass-hours = { $count ->
     }
 pass-unlimited = illimité
 pass-until = valable jusqu’au { $date }
+member-notice-subject = Un membre a résilié
+member-notice =
+    { $name } a résilié chez { $brand }. Son dernier jour est le { $date }. Vous pouvez le déplacer ou l’annuler sur sa page :
+
+    { $link }
+member-notice-action = Ouvrir le membre
+member-deleted-subject = Un membre a supprimé son compte
+member-deleted =
+    { $name } avait une formule chez { $brand } et a supprimé son compte. Ses cotisations sont facturées jusqu’au { $date } :
+
+    { $link }
+member-deleted-action = Ouvrir la clôture du mois

@@ -30,3 +30,15 @@ pass-hours = { $count ->
     }
 pass-unlimited = без ограничений
 pass-until = действует по { $date }
+member-notice-subject = Участник завершает членство
+member-notice =
+    { $name } завершает членство в { $brand }. Последний день: { $date }. Перенести или отменить его можно на странице участника:
+
+    { $link }
+member-notice-action = Открыть участника
+member-deleted-subject = Участник удалил учётную запись
+member-deleted =
+    У участника { $name } был тариф в { $brand }, и учётная запись удалена. Плата начисляется по { $date }:
+
+    { $link }
+member-deleted-action = Открыть итоги месяца

@@ -1,77 +1,108 @@
 //! One line of an invoice, in the words and figures that an accounting program gets.
 
-use mesto_booking::model::{Cost, Item, Line, Owed, Price, Unit};
-use mesto_booking::values::{Amount, Code, Month, Name};
+use mesto_booking::model::{
+    Cost, InvoiceHead, InvoiceLine, Item, Line, NamedLine, Owed, Price, PriceList, Unit,
+};
+use mesto_booking::values::{Code, LocalDate, Month};
 
 use crate::use_cases::exports::csv::decimal_text;
 use crate::use_cases::statements::tariff;
-use crate::use_cases::{Invoice, PayerStatement, Statement};
+use crate::use_cases::{PayerStatement, Statement};
 
 /// A quantity of one. Quantities are counted in hundredths.
 pub(super) const ONE_ITEM: i64 = 100;
 
-#[derive(Clone, Debug)]
-pub struct DraftRow<'a> {
-    pub line: &'a Line,
-    pub description: String,
-    /// In hundredths. With the unit amount, it makes the row's amount exactly.
-    pub quantity: i64,
-    /// `None` if the line has no price.
-    pub unit_amount: Option<Amount>,
-    /// Those of its price, or else the owner's defaults.
-    pub account: Option<&'a Code>,
-    pub tax: Option<&'a Name>,
+/// A line of a statement as the invoice with this `head` has it.
+pub(super) fn named_line(
+    statement: &Statement,
+    head: &InvoiceHead,
+    (entry, line, owed): (&PayerStatement, &Line, Owed),
+) -> NamedLine {
+    let prices = &statement.prices;
+    let month = line.corrects.unwrap_or(statement.month);
+    let price = line.code.as_ref().and_then(|code| prices.price(code, month));
+
+    // Programs round a product in different ways, so a line that needs rounding is written as one
+    // item at the line's whole amount.
+    let quantity = quantity_of(line);
+    let rounded = owed.cost.filter(|cost| !is_exact(*cost, quantity));
+    let unit_amount = match rounded {
+        Some(cost) => Some(cost.amount),
+        None => owed.cost.map(|cost| cost.unit_amount),
+    };
+
+    let has_two_months = prices.invoicing.of(statement.month).fees_in_advance.is_some();
+    let own_month = (has_two_months || head.is_early).then_some(statement.month);
+    let other_month = Some(statement.month).filter(|own| *own != head.month());
+    let details = [
+        dates(line, own_month).or(other_month.map(|month| month.to_string())),
+        tariff::in_words(line.tariff()),
+        calculation(line, owed, quantity, rounded),
+    ];
+
+    let (from, until) = covered_days(line, owed, statement.month);
+    let mut invoice_line = InvoiceLine {
+        owner: entry.figures.payer,
+        item: line.item,
+        code: line.code.cloned(),
+        subject: subject(line, price),
+        details: details.into_iter().flatten().collect(),
+        from,
+        until,
+        corrects: line.corrects,
+        quantity: if rounded.is_some() { ONE_ITEM } else { quantity },
+        unit_amount,
+        account: None,
+        tax: None,
+        price_month: month,
+        // No other program knows of a monthly charge or credit.
+        is_repeated: line.item.is_fee() && line.own_price.is_none(),
+    };
+
+    // The first price of a fee in advance may begin with the fee's own month.
+    let price = price
+        .or_else(|| prices.price_in_advance(line.code.as_ref()?, month, line.advance.get()?.month));
+    fill_in_account(&mut invoice_line, price, prices);
+
+    // A line on the invoice of another payer, such as a company, says whose it is.
+    let is_named =
+        entry.figures.payer != head.payer && !entry.is_erased && !entry.name().is_empty();
+    NamedLine {
+        line: invoice_line,
+        name: is_named.then(|| entry.name().to_owned()),
+        text: line.own_price.and_then(|_| line.note.clone()),
+    }
 }
 
-impl<'a> DraftRow<'a> {
-    pub(super) fn of(
-        statement: &'a Statement,
-        invoice: &Invoice<'a>,
-        (entry, line, owed): (&'a PayerStatement, &'a Line, Owed),
-    ) -> Self {
-        let prices = &statement.prices;
-        let month = line.corrects.unwrap_or(statement.month);
-        let price = line.code.as_ref().and_then(|code| prices.price(code, month));
-
-        // Programs round a product in different ways, so a line that needs rounding is written as
-        // one item at the line's whole amount.
-        let quantity = quantity_of(line);
-        let rounded = owed.cost.filter(|cost| !is_exact(*cost, quantity));
-        let unit_amount = match rounded {
-            Some(cost) => Some(cost.amount),
-            None => owed.cost.map(|cost| cost.unit_amount),
-        };
-
-        // A line on the invoice of another payer, such as a company, says whose it is.
-        let mut description = vec![subject(line, price)];
-        if entry.figures.payer != invoice.payer && !entry.is_erased && !entry.name().is_empty() {
-            description.push(entry.name().to_owned());
-        }
-        let has_two_months = prices.invoicing.of(statement.month).fees_in_advance.is_some();
-        description.extend(dates(line, has_two_months.then_some(statement.month)));
-        description.extend(tariff::in_words(line.tariff()));
-        description.extend(calculation(line, owed, quantity, rounded));
-
-        // The first price of a fee in advance may begin with the fee's own month.
-        let price = price.or_else(|| {
-            prices.price_in_advance(line.code.as_ref()?, month, line.advance.get()?.month)
-        });
-        let (usual_account, usual_tax) = prices.defaults.of(month);
-        Self {
-            line,
-            description: description.join(" · "),
-            quantity: if rounded.is_some() { ONE_ITEM } else { quantity },
-            unit_amount,
-            account: price.and_then(|price| price.account.as_ref()).or(usual_account),
-            tax: price.and_then(|price| price.tax.as_ref()).or(usual_tax),
-        }
+/// Gives a line the account and the tax rate that it lacks: those of its price, or else the usual
+/// ones.
+pub(super) fn fill_in_account(line: &mut InvoiceLine, price: Option<&Price>, prices: &PriceList) {
+    let (usual_account, usual_tax) = prices.defaults.of(line.price_month);
+    if line.account.is_none() {
+        line.account = price.and_then(|price| price.account.as_ref()).or(usual_account).cloned();
     }
-
-    /// Zero without a price.
-    pub fn amount(&self) -> Amount {
-        let cost = self.unit_amount.map_or(0, |price| price.0 * i128::from(self.quantity));
-        Amount(cost / i128::from(ONE_ITEM))
+    if line.tax.is_none() {
+        line.tax = price.and_then(|price| price.tax.as_ref()).or(usual_tax).cloned();
     }
+}
+
+/// The first and the last day of a line on the statement of `month`. Booked time has its whole month.
+fn covered_days(line: &Line, owed: Owed, month: Month) -> (LocalDate, LocalDate) {
+    let own_month = line.advance.map_or(line.corrects.unwrap_or(month), |advance| advance.month);
+    let mut days = own_month.dates();
+    let first = days.next().unwrap_or(LocalDate::LAST);
+    let last = days.last().unwrap_or(first);
+
+    let from = line.from.unwrap_or(first);
+    let until = match owed.part {
+        _ if line.item.is_sale() => line.until.unwrap_or(from),
+        // The day on which one desk is swapped for another counts for the new one.
+        Some(part) if line.until.is_some() => {
+            from.plus_days(u32::from(part.days).saturating_sub(1)).unwrap_or(last)
+        }
+        _ => line.until.unwrap_or(last),
+    };
+    (from, until)
 }
 
 /// In hundredths. That of a fee is for a whole month, whatever part of one is owed.
@@ -94,9 +125,10 @@ fn is_exact(cost: Cost, quantity: i64) -> bool {
 
 /// The subject of a line. The owner's own words name it, so it is in their language.
 fn subject(line: &Line, price: Option<&Price>) -> String {
-    let listed = price.filter(|_| line.own_price.is_none());
-    let described = listed.and_then(|price| price.description.clone()).map(String::from);
-    match (line.item, described, &line.note) {
+    // The text of a charge or a credit is kept apart, so that it can be erased.
+    let is_listed = line.own_price.is_none();
+    let described = price.filter(|_| is_listed).and_then(|price| price.description.clone());
+    match (line.item, described.map(String::from), line.note.as_ref().filter(|_| is_listed)) {
         (Item::AssignedDesk(_), Some(text), Some(label)) if text != *label => {
             format!("{text} {label}")
         }
