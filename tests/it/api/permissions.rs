@@ -227,6 +227,9 @@ const TABLE: &[(&str, &str, &str)] = &[
     ("GET", "/api/v1/admin/sales", "----xx--xx"),
     ("POST", "/api/v1/admin/sales", "----xx--x-"),
     ("GET", "/api/v1/admin/invoices", "----xx--xx"),
+    ("POST", "/api/v1/admin/invoices", "----xx--x-"),
+    ("GET", "/api/v1/admin/invoices/{id}", "----xx--xx"),
+    ("POST", "/api/v1/me/membership/end", "-xxxx-----"),
     ("GET", "/api/v1/admin/sales/{sale}", "----xx--xx"),
     ("PATCH", "/api/v1/admin/sales/{sale}", "----xx--x-"),
     ("DELETE", "/api/v1/admin/sales/{sale}", "----xx--x-"),
@@ -429,6 +432,7 @@ impl Users {
             ("/sessions/", "ses"),
             ("/tokens/", "tok"),
             ("/invites/", "inv"),
+            ("/invoices/", "ivc"),
             ("/invitations/", "tin"),
             ("/customers/", "cus"),
             ("/desks/", "dsk"),
@@ -505,6 +509,7 @@ fn body(path: &str) -> Option<Value> {
         "/api/v1/admin/users/{user}/passes" => Some(json!({"unit": "days", "amount": 1})),
         "/api/v1/admin/sales" => Some(json!({"code": "LUNCH", "team": "Acme"})),
         "/api/v1/admin/sales/{sale}" => Some(json!({"until": null})),
+        "/api/v1/me/membership/end" => Some(json!({"until": "2026-04-30"})),
         "/api/v1/bookings/{id}/waive" => Some(json!({"reason": "A mistake"})),
         "/api/v1/admin/bookings/cancel" => {
             Some(json!({"space": "nevsky", "starts_at": from, "ends_at": to}))

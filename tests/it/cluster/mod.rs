@@ -18,6 +18,7 @@ mod failover;
 mod fencing;
 mod health;
 mod https;
+mod invoices;
 mod joining;
 mod machine;
 mod monitoring;

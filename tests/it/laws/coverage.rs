@@ -41,6 +41,11 @@ const UNRELATED: &[&str] = &[
     "Statement RecordExtra",
     "Statement EndExtra",
     "Statement RemoveExtra",
+    "Statement IssueEarly",
+    "Statement StageInvoice",
+    "Statement IssueClosed",
+    "Statement FinishIssuing",
+    "Statement ContinueMovingIn",
     // Webhooks, and deliveries that failed.
     "Webhook",
     "Mail SettleEmails",

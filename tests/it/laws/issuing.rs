@@ -160,7 +160,9 @@ async fn issuing_at_random_moments_totals_the_same_as_issuing_monthly() {
                     succeeded(life.club.close(&format!("{:02}", today.month() - 1)).await);
                 }
             }
-            early.issue_for_somebody(&mut moments, today).await;
+            for _ in 0..2 {
+                early.issue_for_somebody(&mut moments, today).await;
+            }
         }
 
         let invoices = early.invoices().await;

@@ -93,6 +93,33 @@ async fn an_import_is_reviewed_saved_and_undone() {
 }
 
 #[tokio::test]
+async fn an_undone_import_leaves_no_credit_for_what_a_former_program_has_invoiced() {
+    let club = Club::with_price_list(&["anna"]).await;
+    club.go_to("03-25", 9).await;
+    club.change("invoicing", json!({"invoiced_until": "2026-03-31"})).await;
+    let mut root = admin(&club.app).await;
+
+    let file = format!("{BACKDATING}carl@example.com,Resident,2021-05-17\n");
+    let page = preview(&mut root, &file).await;
+    let result = confirm(&mut root, &page).await;
+    assert_eq!(club.owed("03").await, [""; 0]);
+
+    root.submit(&result.form("/admin/undo")).await;
+    assert_eq!(club.owed("04").await, [""; 0]);
+    assert_eq!(club.owed("03").await, [""; 0]);
+}
+
+#[tokio::test]
+async fn the_preview_names_the_columns_that_it_does_not_import() {
+    let club = after_upgrade().await;
+    let mut root = admin(&club.app).await;
+
+    let file = "Email,VAT number,Shoe size\ncarl@example.com,DE123456789,44\n";
+    let words = preview(&mut root, file).await.words();
+    assert!(words.contains("Not imported: Shoe size."), "{words}");
+}
+
+#[tokio::test]
 async fn an_undo_deletes_no_account_that_has_been_used() {
     let club = after_upgrade().await;
     let mut root = admin(&club.app).await;

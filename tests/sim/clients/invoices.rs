@@ -45,6 +45,8 @@ impl Client {
             self.clients.shared.fail("invoices", format!("{member} is invoiced {amounts:?}"));
         }
 
+        self.issue_twice(&account.body["id"], &member, past).await?;
+
         self.switch();
         let closed =
             self.order(call("POST", &format!("admin/statements/{}/close", &past[..7]))).await?;
@@ -54,6 +56,28 @@ impl Client {
                 .fail("invoices", format!("the numbers are wrong in {}", closed.body));
         }
         Some(())
+    }
+
+    /// Issues a payer's invoice through one node, and finds nothing left through another.
+    async fn issue_twice(&mut self, payer: &Value, member: &str, past: &str) -> Option<()> {
+        let issue = || call("POST", "admin/invoices").body(json!({"payer": payer}));
+        self.order(issue()).await?;
+        self.switch();
+        if let Some(again) = self.order(issue()).await {
+            let fault = format!("{member} is invoiced again: {}", again.body);
+            self.clients.shared.fail("invoices", fault);
+        }
+
+        // Only a space of hundreds of payers, or an invoice of hundreds of lines, sends these.
+        let stage = StatementCommand::StageInvoice { since: Since, entries: Vec::new() };
+        for command in [stage, StatementCommand::ContinueMovingIn { since: Since }] {
+            self.propose_as(Actor::System, command.into()).await?;
+        }
+
+        // The closing then has an invoice to issue.
+        let charge =
+            json!({"user": member, "unit_amount": "5", "description": "Key", "date": past});
+        self.order(call("POST", "admin/sales").body(charge)).await.map(drop)
     }
 }
 

@@ -98,7 +98,7 @@ impl Leader {
 }
 
 /// Waits for something, with a deadline.
-async fn until(what: &str, mut holds: impl FnMut() -> bool) {
+pub(crate) async fn until(what: &str, mut holds: impl FnMut() -> bool) {
     for _ in 0..1_000 {
         if holds() {
             return;

@@ -20,7 +20,7 @@ impl Club {
     }
 
     /// The invoices of a month of 2026, such as `anna 220.00`.
-    pub(super) async fn owed(&self, month: &str) -> Vec<String> {
+    pub(crate) async fn owed(&self, month: &str) -> Vec<String> {
         let totals = self.totals(&format!("2026-{month}")).await;
         let show =
             |(name, cents): (String, i64)| format!("{name} {}.{:02}", cents / 100, cents % 100);

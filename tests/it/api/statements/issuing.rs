@@ -218,11 +218,7 @@ async fn a_month_with_an_issued_invoice_keeps_its_currency_and_is_not_invoiced_e
     let club = Club::with_newcomer().await;
     club.issue("anna").await;
 
-    for change in [
-        json!({"currency": "USD"}),
-        json!({"first_month": "2026-04"}),
-        json!({"invoiced_until": "2026-03-31"}),
-    ] {
+    for change in [json!({"currency": "USD"}), json!({"first_month": "2026-04"})] {
         club.admin_patch("invoicing", &change).await.is_problem(409, "already_invoiced");
     }
 }
@@ -310,4 +306,19 @@ async fn a_deposit_returns_to_whoever_paid_it() {
     });
     club.sell(back).await;
     assert_eq!(club.totals("2026-04").await.get("boris"), Some(&-20_000));
+}
+
+#[tokio::test]
+async fn a_sale_in_a_closed_month_brings_no_invoiced_fee_back() {
+    let club = Club::with_price_list(&[]).await;
+    club.change("invoicing", json!({"fees_in_advance": true})).await;
+    club.go_to("04-01", 9).await;
+    club.app.register(&email("nina")).await;
+    club.set("nina", json!({"plan": "Resident", "plan_from": "2026-04-01"})).await;
+    assert_eq!(club.issue("nina").await["total"], "620.00");
+    succeeded(club.close("03").await);
+
+    let trial = json!({"user": email("nina"), "unit_amount": "9", "description": "Trial", "date": "2026-03-30"});
+    club.sell(trial).await;
+    assert_eq!(club.issue("nina").await["total"], "9.00");
 }

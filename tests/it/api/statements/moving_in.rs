@@ -13,6 +13,7 @@ const OLD_MEMBERS: &str = "Email,Plan,Member since\n\
     ada@example.com,Resident,2021-05-17\n\
     ben@example.com,Lite,2026-01-01\n\
     cleo@example.com,Lite,\n";
+const ADA: &str = "Email,Plan,Member since\nada@example.com,Resident,2026-01-01\n";
 
 impl Club {
     pub(crate) async fn import_members(&self, file: &str) {
@@ -26,6 +27,11 @@ impl Club {
         club.change("invoicing", json!({"fees_in_advance": true, "from": "1970-01"})).await;
         club.go_to("03-25", 9).await;
         club
+    }
+
+    async fn add_resident(&self, name: &str, first_day: &str) {
+        let member = json!({"email": email(name), "plan": "Resident", "plan_from": first_day});
+        succeeded(self.admin_post("users", &member).await);
     }
 
     async fn move_in(&self, until: &str) {
@@ -99,13 +105,76 @@ async fn the_date_may_lie_within_a_month_or_in_the_next_one() {
         ("2026-04-30", vec![], vec!["ada 310.00"]),
     ] {
         let club = Club::about_to_move_in().await;
-        club.import_members("Email,Plan,Member since\nada@example.com,Resident,2026-01-01\n").await;
+        club.import_members(ADA).await;
         club.move_in(until).await;
 
         assert_eq!(club.owed("03").await, march, "{until}");
         assert_eq!(club.owed("04").await, april, "{until}");
         club.close_after(3).await;
         assert_eq!(club.owed("04").await, april, "{until}");
+    }
+}
+
+#[tokio::test]
+async fn a_newcomer_stays_one_once_the_month_of_the_answer_is_closed() {
+    let club = Club::about_to_move_in().await;
+    club.move_in("2026-04-30").await;
+    club.add_resident("nina", "2026-03-26").await;
+    assert_eq!(club.owed("03").await, ["nina 370.00"]);
+
+    club.close_after(3).await;
+    club.set("nina", json!({"phone": "030 1234"})).await;
+    assert_eq!(club.owed("04").await, ["nina 310.00"]);
+}
+
+#[tokio::test]
+async fn a_monthly_credit_that_is_added_after_the_answer_is_given() {
+    let club = Club::about_to_move_in().await;
+    club.import_members(ADA).await;
+    club.move_in("2026-03-31").await;
+
+    let credit = json!({"user": email("ada"), "unit_amount": "-20", "description": "Noise", "from": "2026-03-01"});
+    club.sell(credit).await;
+    assert_eq!(club.owed("03").await, ["ada 270.00"]);
+}
+
+#[tokio::test]
+async fn prorating_may_be_chosen_after_the_answer() {
+    for prorate in [true, false] {
+        let club = Club::about_to_move_in().await;
+        club.change("invoicing", json!({"prorate": !prorate, "from": "2026-03"})).await;
+        club.move_in("2026-03-31").await;
+        club.import_members("Email,Plan,Member since\nada@example.com,Resident,2026-03-17\n").await;
+
+        club.change("invoicing", json!({"prorate": prorate, "from": "2026-03"})).await;
+        assert_eq!(club.owed("03").await, ["ada 310.00"], "{prorate}");
+    }
+}
+
+#[tokio::test]
+async fn a_corrected_answer_forgets_nothing_that_has_happened_since_the_first() {
+    let club = Club::about_to_move_in().await;
+    club.import_members(OLD_MEMBERS).await;
+    club.move_in("2026-03-31").await;
+    club.set("ben", json!({"plan": "Resident", "plan_from": "2026-03-26"})).await;
+    club.add_resident("nina", "2026-03-27").await;
+    club.go_to("03-29", 9).await;
+
+    club.move_in("2026-04-30").await;
+    assert_eq!(club.owed("03").await, ["ben 54.00", "nina 360.00"]);
+}
+
+#[tokio::test]
+async fn the_answer_may_come_after_a_newcomers_invoice() {
+    for day_of_answer in ["03-26", "04-02"] {
+        let club = Club::about_to_move_in().await;
+        club.import_members(ADA).await;
+        club.add_resident("nina", "2026-03-25").await;
+        club.issue("nina").await;
+
+        club.go_to(day_of_answer, 9).await;
+        club.move_in("2026-03-31").await;
+        assert_eq!(club.owed("03").await, ["ada 310.00", "nina 380.00"], "{day_of_answer}");
     }
 }
 

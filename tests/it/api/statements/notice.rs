@@ -4,9 +4,9 @@ use std::sync::Arc;
 
 use serde_json::json;
 
-use crate::api::club::{Club, email, succeeded};
+use crate::api::club::{Club, days, email, succeeded};
 use crate::api::fixture::{Response, delete, post};
-use crate::api::mail::{Leader, MockTransport, settled};
+use crate::api::mail::{Leader, MockTransport, settled, until};
 
 /// It is 10 March, Gus is a Resident, and Olga is the owner.
 async fn club() -> Club {
@@ -17,14 +17,16 @@ async fn club() -> Club {
     club
 }
 
-async fn give_notice(club: &Club, until: &str) -> Response {
-    club.call("gus", post("/api/v1/me/membership/end").json(&json!({"until": until}))).await
+async fn give_notice(club: &Club, last_day: &str) -> Response {
+    club.call("gus", post("/api/v1/me/membership/end").json(&json!({"until": last_day}))).await
 }
 
 async fn emails_to_owner(club: &Club) -> Vec<String> {
     club.app.service.fire_due_timers().await;
     let transport = Arc::new(MockTransport::default());
     let leader = Leader::begin(&club.app, Arc::clone(&transport) as _);
+    let is_told = || transport.taken.lock().iter().any(|sent| sent.to == email("olga"));
+    until("an email to the owner", is_told).await;
     settled(&club.app, 0, 0).await;
     leader.end().await;
 
@@ -51,8 +53,8 @@ async fn a_member_cannot_move_a_last_day() {
     let club = club().await;
     succeeded(club.end("gus", "05-31", true).await);
 
-    for until in ["2026-04-30", "2026-06-30"] {
-        give_notice(&club, until).await.is_problem(409, "already_leaving");
+    for last_day in ["2026-04-30", "2026-06-30"] {
+        give_notice(&club, last_day).await.is_problem(409, "already_leaving");
     }
 }
 
@@ -77,4 +79,15 @@ async fn the_owner_is_told_when_a_member_with_a_plan_deletes_their_account() {
 
     let emails = emails_to_owner(&club).await;
     assert!(matches!(&emails[..], [only] if only.contains("31 March")), "{emails:?}");
+}
+
+#[tokio::test]
+async fn notice_takes_back_a_pass_that_begins_later() {
+    let club = club().await;
+    let mut pass = days(5, "desk");
+    pass["covers_from"] = "2026-05-01".into();
+    club.pass("gus", pass).await;
+
+    succeeded(give_notice(&club, "2026-04-30").await);
+    assert_eq!(club.lines("05").await, [""; 0]);
 }

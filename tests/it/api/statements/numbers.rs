@@ -31,7 +31,7 @@ async fn only_payers_who_owe_something_get_a_number() {
 
     club.close_after(3).await;
 
-    assert_eq!(club.numbers("03").await, ["F-0213 Acme", "F-0212 anna@example.com"]);
+    assert_eq!(club.numbers("03").await, ["F-0212 Acme", "F-0213 anna@example.com"]);
     assert_eq!(club.read("invoicing").await["next_number"], 214);
 }
 
@@ -63,7 +63,7 @@ async fn a_refused_request_saves_none_of_its_settings() {
 }
 
 #[tokio::test]
-async fn an_invoice_that_turns_out_free_keeps_its_number() {
+async fn a_draft_that_turns_out_free_takes_no_number() {
     let club = numbered(&["anna"]).await;
     succeeded(club.admin_post("plans", &json!({"name": "New", "code": "NEW"})).await);
     club.start("anna", "New", None).await;
@@ -71,5 +71,6 @@ async fn an_invoice_that_turns_out_free_keeps_its_number() {
 
     succeeded(club.try_price("NEW", json!({"amount": "0", "from": "2026-03"})).await);
 
-    assert_eq!(club.numbers("03").await, ["F-0212 anna@example.com"]);
+    assert_eq!(club.numbers("03").await, [""; 0]);
+    assert_eq!(club.read("invoicing").await["next_number"], 212);
 }

@@ -48,7 +48,7 @@ async fn only_the_members_of_the_team_come_in_and_book_it_and_for_nothing() {
     club.book("anna", &club.room, "03-10", (9, 19)).await;
     assert_eq!(club.owed("03").await, ["Acme 900.00"]);
 
-    club.set("anna", json!({"team": null, "team_until": "2026-03-03"})).await;
+    club.set("anna", json!({"team_until": "2026-03-03"})).await;
     club.go_to("03-04", 10).await;
     assert!(!enters(&club, "anna").await);
 }
@@ -81,4 +81,24 @@ async fn a_vacant_office_is_not_booked_for_nothing() {
     club.change("invoicing", json!({"rates": []})).await;
 
     club.try_book("boris", &club.room, "03-10", (9, 10)).await.is_problem(409, "not_in_plan");
+}
+
+#[tokio::test]
+async fn a_leaver_who_stays_gets_no_office_back_that_is_let_by_now() {
+    for moves_the_end in [false, true] {
+        let (club, acme) = club().await;
+        club.set_desk(&club.room, json!({"assigned_to": email("boris")})).await;
+        succeeded(club.end("boris", "03-31", true).await);
+        club.set_desk(&club.room, json!({"assigned_to": acme, "assigned_from": "2026-04-01"}))
+            .await;
+
+        succeeded(if moves_the_end {
+            club.end("boris", "05-31", true).await
+        } else {
+            club.undo_dates("boris").await
+        });
+        assert_eq!(club.owed("04").await, ["Acme 930.00"]);
+        club.go_to("04-02", 10).await;
+        assert!(!enters(&club, "boris").await);
+    }
 }

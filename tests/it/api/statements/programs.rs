@@ -25,7 +25,7 @@ async fn club() -> Club {
 async fn closed_file(program: &str) -> String {
     let club = club().await;
     club.close_after(3).await;
-    club.file(&format!("invoices?month=2026-03&program={program}")).await
+    club.file(&format!("invoices?month=2026-03&program={program}&incomplete=true")).await
 }
 
 #[tokio::test]
@@ -57,7 +57,7 @@ async fn quickbooks_deducts_no_credit_from_a_charge_with_another_tax() {
     let club = club().await;
     succeeded(club.try_price("Flex", json!({"amount": "190", "tax": "VAT 7%"})).await);
 
-    let file = club.file("invoices?month=2026-03&program=quickbooks").await;
+    let file = club.file("invoices?month=2026-03&program=quickbooks&incomplete=true").await;
 
     assert!(rows(&file).is_empty(), "{file}");
 }

@@ -88,3 +88,46 @@ async fn a_customer_who_returns_months_later_is_the_same_one() {
     let booking = club.walk_in("gil", "07-15", (9, 11)).await;
     assert_eq!(club.booking("desk", &booking).await["customer"], gil);
 }
+
+#[tokio::test]
+async fn a_customer_who_returns_keeps_the_name_on_a_month_that_is_still_open() {
+    let club = club().await;
+    let_days_pass(&club, 100).await;
+    club.walk_in("gil", "07-15", (9, 11)).await;
+
+    succeeded(club.close("03").await);
+    assert_eq!(names(&club).await, ["Acme", "Anna Berg", "gil"]);
+}
+
+/// Books the room for a customer, and returns the customer's id.
+async fn customer_with_booking(club: &Club, name: &str, date: &str) -> Value {
+    let booking = club.walk_in(name, date, (9, 11)).await;
+    club.booking("desk", &booking).await["customer"].take()
+}
+
+#[tokio::test]
+async fn the_credit_note_of_an_erased_customer_has_their_name() {
+    let club = Club::with_price_list(&[]).await;
+    let gil = customer_with_booking(&club, "gil", "03-10").await;
+    succeeded(club.try_issue(&gil, json!({})).await);
+
+    let path = format!("/api/v1/admin/customers/{}", gil.as_str().expect("an id"));
+    club.app.succeeds(delete(&path).token(OPERATOR)).await;
+    club.close_after(3).await;
+    assert_eq!(names(&club).await, ["gil", "gil"]);
+    assert_eq!(club.listed("2026-03").await[1]["total"], "-40.00");
+}
+
+#[tokio::test]
+async fn a_merged_customer_is_not_invoiced_again() {
+    let club = Club::with_price_list(&[]).await;
+    let gil = customer_with_booking(&club, "gil", "03-10").await;
+    let gill = customer_with_booking(&club, "gill", "03-11").await;
+    succeeded(club.try_issue(&gil, json!({})).await);
+
+    let path = format!("customers/{}/merge", gil.as_str().expect("an id"));
+    succeeded(club.admin_post(&path, &json!({"into": gill})).await);
+    club.close_after(3).await;
+    assert_eq!(names(&club).await, ["gil", "gill"]);
+    assert_eq!(club.owed("03").await, ["gil 40.00", "gill 40.00"]);
+}

@@ -93,5 +93,37 @@ async fn closed_invoices_of_format_12_are_stored_as_they_were_and_add_nothing_to
     club.app.replica.set_format(NEWEST);
     club.app.service.continue_statements().await;
     assert_eq!(files().await, before);
-    assert_eq!(club.numbered("03").await, ["0007 61.00", "0008 460.00", "0009 40.00"]);
+    assert_eq!(club.numbered("03").await, ["0008 61.00", "0007 460.00", "0009 40.00"]);
+}
+
+#[tokio::test]
+async fn a_newcomer_of_the_first_month_still_owes_it_after_the_upgrade() {
+    let club = Club::in_format(12, &["anna"]).await;
+    club.enter_price_list().await;
+    club.set("anna", json!({"plan": "Lite"})).await;
+    club.go_to("04-16", 9).await;
+    club.change("invoicing", json!({"first_month": "2026-04"})).await;
+    club.change("invoicing", json!({"fees_in_advance": true, "from": "2026-03"})).await;
+    club.app.register(&email("nina")).await;
+    club.set("nina", json!({"plan": "Resident", "plan_from": "2026-04-16"})).await;
+    assert_eq!(club.owed("04").await, ["anna 31.00", "nina 465.00"]);
+
+    club.app.replica.set_format(NEWEST);
+    club.app.service.continue_statements().await;
+    assert_eq!(club.owed("04").await, ["anna 31.00", "nina 465.00"]);
+}
+
+#[tokio::test]
+async fn an_invoice_of_format_12_that_turns_out_free_keeps_its_number() {
+    let club = Club::in_format(12, &["anna"]).await;
+    club.enter_price_list().await;
+    club.change("invoicing", json!({"next_number": 7})).await;
+    succeeded(club.admin_post("plans", &json!({"name": "New", "code": "NEW"})).await);
+    club.set("anna", json!({"plan": "New"})).await;
+    club.close_after(3).await;
+
+    club.app.replica.set_format(NEWEST);
+    succeeded(club.try_price("NEW", json!({"amount": "0", "from": "2026-03"})).await);
+    club.app.service.continue_statements().await;
+    assert_eq!(club.numbered("03").await, ["0007 0.00"]);
 }

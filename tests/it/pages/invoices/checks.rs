@@ -3,7 +3,8 @@
 use serde_json::json;
 
 use super::{
-    MARCH, assert_leads_to, assert_says, click, owner_of, payer, set_invoicing, with_flex, words_of,
+    APRIL, MARCH, assert_leads_to, assert_says, click, close_march, credit, owner_of, payer,
+    set_invoicing, with_flex, words_of,
 };
 use crate::api::club::{Club, days, email, succeeded, with_overage};
 use crate::pages::admin::admin;
@@ -145,4 +146,26 @@ async fn invoices_get_a_currency() {
     club.go_to("04-02", 9).await;
 
     fix(&club, "Set the currency", "/admin/invoicing", ("currency", "EUR")).await;
+}
+
+#[tokio::test]
+async fn a_namesake_of_an_earlier_invoice_is_to_check() {
+    let club = with_flex().await;
+    club.set("anna", json!({"display_name": "Kim Lee"})).await;
+    succeeded(club.end("anna", "03-31", true).await);
+    close_march(&club).await;
+    club.set("boris", json!({"plan": "Flex", "display_name": "Kim Lee"})).await;
+
+    assert_says(&words_of(&club, APRIL).await, "Change a name");
+}
+
+#[tokio::test]
+async fn a_fee_that_comes_back_beside_a_credit_is_to_check() {
+    let club = with_flex().await;
+    set_invoicing(&club, json!({"fees_in_advance": true, "prorate": true})).await;
+    close_march(&club).await;
+    credit(&club, "anna", "April's fee", "-190").await;
+    succeeded(club.end("anna", "04-10", true).await);
+
+    assert_says(&words_of(&club, APRIL).await, "A fee comes back beside a credit");
 }

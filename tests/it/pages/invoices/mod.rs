@@ -3,6 +3,7 @@
 mod billing;
 mod charges;
 mod checks;
+mod issuing;
 mod month;
 mod own_month;
 mod program;

@@ -89,17 +89,17 @@ async fn the_closing_form_names_the_earlier_months_that_it_closes() {
     assert_lacks(&words_of(&club, MARCH).await, "earlier months that have invoices");
 }
 
-const QUESTION: &str = "From which month does Mesto invoice?";
+const QUESTION: &str = "Until when has your former program invoiced the fees?";
 
 #[tokio::test]
-async fn the_first_month_is_asked_for_once() {
+async fn the_former_program_is_asked_about_once() {
     let club = with_flex().await;
     assert_lacks(&words_of(&club, MARCH).await, QUESTION);
     club.go_to("04-02", 9).await;
 
     let mut owner = owner_of(&club).await;
     let form = owner.open(APRIL).await.form("/admin/invoicing");
-    assert_leads_to(&owner.save(&form.fill("first_month", "2026-04")).await, APRIL);
+    assert_leads_to(&owner.save(&form.fill("invoiced_until", "2026-03-31")).await, APRIL);
     assert_lacks(&words_of(&club, APRIL).await, QUESTION);
 
     let march = words_of(&club, MARCH).await;
@@ -108,7 +108,7 @@ async fn the_first_month_is_asked_for_once() {
 }
 
 #[tokio::test]
-async fn the_first_month_is_not_asked_for_after_a_closing() {
+async fn the_former_program_is_not_asked_about_after_a_closing() {
     let club = with_flex().await;
     close_march(&club).await;
     club.go_to("05-02", 9).await;
