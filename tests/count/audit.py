@@ -125,7 +125,9 @@ class Audit:
     def parts_for(self, program: Program, month: date) -> list[bytes]:
         parts: list[bytes] = []
         for position in count(1):
-            part = self.export(month, f"&program={program.name}&part={position}")
+            # A file without its credit notes has to be asked for.
+            incomplete = "" if program.takes_credits else "&incomplete=true"
+            part = self.export(month, f"&program={program.name}&part={position}{incomplete}")
             if not rows_of(part):
                 break
             if part in parts:

@@ -116,6 +116,7 @@ pub(crate) async fn export(
     operation_id = "erase_me",
     responses(
         (status = 204, description = "The account is erased"),
+        (status = 409, description = "`fixed_term`: only staff can end the plan so early"),
         (status = 403, description = "`sign_in_too_old`: sign in again first"),
     ),
 )]

@@ -241,4 +241,5 @@ pub use statements::customer::{
 pub(crate) use statements::extras::EVERY_MONTH;
 pub(crate) use statements::invoice::EarlyLine;
 pub(crate) use statements::itemised::ROWS_PER_VALUE;
+pub(crate) use statements::prices::OldFees;
 pub(crate) use statements::sales::{AssignmentPeriod, PlanChanged, PlanDates, SalesPeriod};

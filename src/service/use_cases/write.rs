@@ -340,6 +340,21 @@ impl Service {
         into_proposed(self.stored_reply_or(dedup, write.fingerprint, failure).await?)
     }
 
+    /// As [`Self::replay_or`], also for a refusal that this node has found by reading.
+    pub(crate) async fn replay_or_refuse_early(
+        &self,
+        actor: Actor,
+        write: &Write,
+        failure: Failure,
+    ) -> Result<Proposed, Failure> {
+        if write.key.is_none() || !matches!(failure, Failure::Refused(_)) {
+            return self.replay_or(actor, write, failure).await;
+        }
+
+        let stored = self.stored_reply(write.dedup(self, actor), write.fingerprint).await?;
+        into_proposed(stored.ok_or(failure)?)
+    }
+
     /// Returns the stored reply of a dedup key. Returns `failure` if there is none, or if the
     /// failure is not a [local](Failure::is_local) one.
     pub(crate) async fn stored_reply_or(

@@ -86,7 +86,7 @@ export const alone = {
     await owner.click("#export summary");
     await looked(owner, desktop, "month-with-prices");
 
-    const [download] = await Promise.all([owner.waitForEvent("download"), owner.getByRole("link", { name: "CSV: Draft invoices" }).click()]);
+    const [download] = await Promise.all([owner.waitForEvent("download"), owner.getByRole("link", { name: "CSV: Invoices" }).click()]);
     const rows = readFileSync(await download.path(), "utf8").split("\r\n").map((line) => line.split(","));
     const own = rows.filter(([name]) => name === TEAM).map((cells) => [cells[1], ...cells.slice(7, 9)].join(" "));
     assert.deepEqual(own, ["accounts@example.org 1 1234.50", "accounts@example.org 2 10.00", "accounts@example.org 1 1234.50"]);

@@ -152,10 +152,8 @@ async function asOwner(reader, page) {
   await reader.press(page.locator("#close form"), "Close");
   await page.locator("#close").waitFor({ state: "detached" });
 
-  await reader.press(page.locator("#export"), "Export");
   const download = page.waitForEvent("download");
-  await reader.see(page, "Draft invoices");
-  await reader.press(page.locator("#export .file-row", { hasText: "Draft invoices" }), "CSV");
+  await reader.press(page.locator("#export"), "Export invoices");
   const file = readFileSync(await (await download).path(), "utf8");
   assert.ok(new Set(file.match(/F-\d{4}/g)).size > 200, "the invoices have numbers");
 }

@@ -3,13 +3,12 @@
 use super::{
     Applier,
     bookings::{Draft, Patch},
-    statements::OldFees,
 };
 use crate::model::{
     AccountDetailsChange, AccountEvent, Batch, BatchOutcome, BillingChange, BookingRow,
     DatedChange, EventKind, ImportRow, Invalid, MAX_IMPORT_REFUSALS, MAX_IMPORT_ROWS, MemberRow,
-    MembershipChange, NewInfo, Outcome, Payer, PeriodChange, ProfileChange, RecordKind, Refusal,
-    RowOutcome,
+    MembershipChange, NewInfo, OldFees, Outcome, Payer, PeriodChange, ProfileChange, RecordKind,
+    Refusal, RowOutcome,
 };
 use crate::rules::bookings::origin::Origin;
 use crate::rules::imports::judge::{self, Importer, RowChange};
@@ -44,7 +43,8 @@ impl Applier<'_> {
                     let result = if is_taken {
                         Err(Refusal::EmailTaken)
                     } else {
-                        self.import_member(row, invite, &mut outcome.invited)
+                        let is_moving_in = only_new.is_none();
+                        self.import_member(row, is_moving_in, invite, &mut outcome.invited)
                     };
                     outcome.rows.push(result.unwrap_or_else(RowOutcome::Refused));
                 }
@@ -69,22 +69,26 @@ impl Applier<'_> {
     }
 
     /// Creates or updates one member, and counts them in `invited` if they get an invitation.
+    /// One who `is_moving_in` has been with the former program, unlike one who is added by hand.
     fn import_member(
         &mut self,
         row: MemberRow,
+        is_moving_in: bool,
         invite: Option<Invitations>,
         invited: &mut u16,
     ) -> Result<RowOutcome, Refusal> {
         // Dates can still be refused once the account is written.
         if row.dates.is_some() {
-            return self.atomically(|applier| applier.store_member(row, invite, invited));
+            return self
+                .atomically(|applier| applier.store_member(row, is_moving_in, invite, invited));
         }
-        self.store_member(row, invite, invited)
+        self.store_member(row, is_moving_in, invite, invited)
     }
 
     fn store_member(
         &mut self,
         mut row: MemberRow,
+        is_moving_in: bool,
         invite: Option<Invitations>,
         invited: &mut u16,
     ) -> Result<RowOutcome, Refusal> {
@@ -92,7 +96,9 @@ impl Applier<'_> {
         let verdict = judge::member(self.view(), self.actor, &row, has_mail_server == Some(true))?;
         let outcome = verdict.change.outcome();
         let mut team = row.team.into_inner().map(|name| self.team_named(name)).transpose()?;
-        if let Some(new) = team.filter(|team| index_of(team.number()) == self.stamp.index) {
+        if let Some(new) = team.filter(|team| index_of(team.number()) == self.stamp.index)
+            && is_moving_in
+        {
             self.record_opening(Payer::Team(new), OldFees::All);
         }
 
@@ -147,8 +153,7 @@ impl Applier<'_> {
         if let Some(billing) = row.billing.into_inner() {
             self.store_billing(Payer::Member(user), BillingChange::adding(*billing));
         }
-        // A member who is imported has been with the former program.
-        if outcome == RowOutcome::Created {
+        if is_moving_in && outcome == RowOutcome::Created {
             self.record_opening(Payer::Member(user), OldFees::All);
         }
 

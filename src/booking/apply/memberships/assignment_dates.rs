@@ -4,6 +4,7 @@
 //! and writes them back. The desk keeps the part from its present owner on, which decides who may
 //! book it.
 
+use super::offices::vacate_rented;
 use crate::apply::Applier;
 use crate::model::{
     AccountEvent, AssignmentPeriod, DayStart, Desk, DeskChange, Limited, LostAssignment,
@@ -343,6 +344,7 @@ impl Applier<'_> {
             let old = self.owners_of(&desk);
             let mut new = old.clone();
             give_back(&mut new, user, desk.id, earlier);
+            vacate_rented(&mut new, &desk);
             lost.extend(take_from(&mut new, user, desk.id, end));
             self.check_and_store_owners(desk, &old, &new)?;
         }
@@ -366,6 +368,7 @@ impl Applier<'_> {
                 let old = self.owners_of(&desk);
                 let mut new = old.clone();
                 give_back(&mut new, user, id, lost);
+                vacate_rented(&mut new, &desk);
                 self.check_and_store_owners(desk, &old, &new)?;
             }
         }

@@ -138,7 +138,7 @@ impl Applier<'_> {
         end: LocalDate,
     ) -> Result<(), Refusal> {
         for pass in query::leaving::passes_from(self.store, user, end) {
-            self.remove_pass(user, pass.id, true)?;
+            self.delete_pass(user, pass.id, true)?;
             keys::LOST_PASS.put(self.store, (user, pass.id), &Pass { used: 0, ..pass });
         }
         Ok(())

@@ -74,6 +74,7 @@ impl Applier<'_> {
     pub(in crate::apply) fn expire_former_terms(&mut self, index: u64) {
         keys::UNDOABLE_ENTRY.delete(self.store, index);
         keys::FORMER_TERMS.delete_all_of(self.store, index);
+        keys::FORMER_OPENING.delete_all_of(self.store, index);
     }
 
     fn subjects_of(&self, command: &Command) -> BTreeSet<Subject> {

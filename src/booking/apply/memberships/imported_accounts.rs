@@ -4,7 +4,7 @@
 
 use super::undo::TOO_LATE;
 use crate::apply::Applier;
-use crate::model::{MAX_MEMBER_ROWS, Refusal, Status, Timeline, User, UserStatus};
+use crate::model::{MAX_MEMBER_ROWS, Payer, Refusal, Status, Timeline, User, UserStatus};
 use crate::query;
 use crate::rules::imports::needs_invitation;
 use crate::store::keys;
@@ -49,6 +49,7 @@ impl Applier<'_> {
         self.save_user(&mut user);
 
         self.delete_user(user.id)?;
+        self.forget_opening(Payer::Member(user.id));
         Ok(())
     }
 }

@@ -66,6 +66,19 @@ impl Applier<'_> {
         self.store_tenants(id, &tenants)
     }
 
+    /// Takes from a place's members the days on which a team rents it.
+    pub(super) fn yield_to_tenants(&mut self, id: DeskId) -> Result<(), Refusal> {
+        let desk = self.desk(id)?;
+        if desk.tenants.is_none() {
+            return Ok(());
+        }
+
+        let old = self.owners_of(&desk);
+        let mut new = old.clone();
+        vacate_rented(&mut new, &desk);
+        self.check_and_store_owners(desk, &old, &new)
+    }
+
     /// Stores the entered dates of a place, unless they differ in a closed month.
     pub(super) fn store_tenants(&mut self, id: DeskId, tenants: &Tenants) -> Result<(), Refusal> {
         let old = self.within_teams(&self.entered_tenants(id));
@@ -182,6 +195,13 @@ fn day_after(last: LocalDate, start: DayStart) -> DayStart {
     let days = (last.days_since_epoch() + 1).saturating_sub(start.date.days_since_epoch());
     let date = start.date.plus_days(days).unwrap_or(LocalDate::LAST);
     DayStart { date, at: start.at.plus_ms(u64::from(days) * DAY_MS) }
+}
+
+/// Takes from `owners` the days on which a team rents a place.
+pub(super) fn vacate_rented(owners: &mut Timeline<UserId>, desk: &Desk) {
+    if let Some(tenants) = desk.tenants.as_deref() {
+        vacate(owners, tenants);
+    }
 }
 
 /// Takes from `holders` the days on which `others` have a place.

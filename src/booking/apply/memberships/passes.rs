@@ -126,6 +126,16 @@ impl Applier<'_> {
         is_mistake: bool,
     ) -> Result<Outcome, Refusal> {
         self.require_pass_giver()?;
+        self.delete_pass(user, pass, is_mistake)
+    }
+
+    /// As [`Self::remove_pass`], whoever asks.
+    pub(super) fn delete_pass(
+        &mut self,
+        user: UserId,
+        pass: PassId,
+        is_mistake: bool,
+    ) -> Result<Outcome, Refusal> {
         let old =
             keys::PASS.get(self.store, (user, pass)).ok_or(Refusal::NotFound(RecordKind::Pass))?;
 

@@ -4,7 +4,7 @@ use super::former_terms::{hash, is_bare_account};
 use crate::apply::Applier;
 use crate::model::{
     AccountEvent, DefaultOfMonth, FormerTerms, Grant, Invalid, MembershipDates, MembershipPlan,
-    Outcome, Refusal, Subject, SubjectTerms, Team,
+    Outcome, Payer, Refusal, Subject, SubjectTerms, Team,
 };
 use crate::query;
 use crate::store::keys;
@@ -37,6 +37,8 @@ impl Applier<'_> {
             return Err(TOO_LATE);
         }
 
+        self.undo_opening(index);
+
         // A new account without terms has no record that would show a change since.
         for user in self.accounts_made_by(index) {
             let subject = Subject::Member(user.id);
@@ -46,13 +48,27 @@ impl Applier<'_> {
             }
             self.delete_imported(user)?;
         }
+
+        let subjects: Vec<Subject> = all.iter().map(|former| former.subject).collect();
         for former in all {
             self.restore_terms(index, former)?;
+        }
+        for subject in subjects {
+            self.yield_to_later_holder(subject)?;
         }
 
         entry.undone_until = Some(last_index.min(self.stamp.index));
         keys::UNDOABLE_ENTRY.put(self.store, index, &entry);
         Ok(Outcome::Done)
+    }
+
+    /// A place that is restored stays with the member or the team that has got it since.
+    fn yield_to_later_holder(&mut self, subject: Subject) -> Result<(), Refusal> {
+        match subject {
+            Subject::Desk(id) => self.yield_to_tenants(id),
+            Subject::Office(_, id) => self.yield_office(id),
+            _ => Ok(()),
+        }
     }
 
     /// Whether a member's former terms have an end that a later sale or booking lies beyond.
@@ -111,6 +127,7 @@ impl Applier<'_> {
             (Subject::Team(id), _) => {
                 self.delete_team(id)?;
                 keys::TEAM_PERIOD.put(self.store, id, &None);
+                self.forget_opening(Payer::Team(id));
             }
             (_, Some(SubjectTerms::Plan { plan, this_month })) => {
                 self.restore_plan(plan, this_month)?;

@@ -13,6 +13,7 @@ use crate::model::{
 };
 use crate::query;
 use crate::rules::authorization::own_booking;
+use crate::rules::statements::early;
 use crate::rules::statements::{extras, matching};
 use crate::store::keys;
 use crate::store::lookups::series_guest;
@@ -110,6 +111,7 @@ impl Applier<'_> {
         self.give_all(id, into, &bookings, Guest::clone);
         for month in open_months {
             self.give_extras(extras::sold_in(self.store, Payer::Customer(id), month), into);
+            early::hand_over(self.store, month, Payer::Customer(id), Payer::Customer(into));
         }
 
         for merged in self.take_merged(id).into_iter().chain([id]) {

@@ -228,7 +228,9 @@ impl Applier<'_> {
         };
 
         let mut months = customer.first_month.up_to(self.month());
-        let first_kept = months.find(|month| are_kept(self.view(), *month)).unwrap_or(self.month());
+        let awaiting = self.months_awaiting_invoice(Payer::Customer(id), customer.last_month);
+        let is_kept = |month: &Month| are_kept(self.view(), *month) || awaiting.contains(month);
+        let first_kept = months.find(is_kept).unwrap_or(self.month());
         keys::CUSTOMER.put(
             self.store,
             id,

@@ -21,8 +21,6 @@ use super::Applier;
 use crate::model::{Outcome, Refusal, StatementCommand};
 use crate::values::Since;
 
-pub(super) use self::opening::OldFees;
-
 impl Applier<'_> {
     pub(super) fn decide_statement(
         &mut self,

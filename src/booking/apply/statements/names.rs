@@ -5,11 +5,11 @@
 use crate::apply::Applier;
 use crate::model::{Booking, ClosedMonths, Contact, Payer, PriceList, UserStatus};
 use crate::rules::statements::closed::payer_month;
-use crate::rules::statements::extras;
 use crate::rules::statements::names::{
     are_kept, are_kept_on_invoices, is_kept_for_invoices, is_named, is_on_invoice,
     may_await_invoice,
 };
+use crate::rules::statements::{early, extras};
 use crate::store::keys;
 use crate::store::keys::timer::{Timer, TimerKind};
 use crate::values::{CustomerId, DAY_MS, Month, UserId, gate};
@@ -31,8 +31,9 @@ impl Applier<'_> {
         kept
     }
 
-    /// The months up to `last` in which a payer owes an amount that no closing invoice has yet.
-    fn months_awaiting_invoice(&self, payer: Payer, last: Month) -> Vec<Month> {
+    /// The months up to `last` without a closing invoice in which a payer owes an amount, or may get
+    /// one back.
+    pub(super) fn months_awaiting_invoice(&self, payer: Payer, last: Month) -> Vec<Month> {
         let first = match payer {
             Payer::Member(id) => keys::USER.get(self.store, id).map(|user| user.first_month()),
             Payer::Customer(id) => keys::CUSTOMER.get(self.store, id).map(|it| it.first_month),
@@ -47,6 +48,11 @@ impl Applier<'_> {
 
         let prices = PriceList::get(self.store);
         months.retain(|month| {
+            let early = early::lines(self.view(), payer, *month);
+            if early.iter().any(|line| line.paid_by.is_none()) {
+                return true;
+            }
+
             payer_month(self.view(), payer, *month).is_some_and(|mut figures| {
                 prices.apply_to(*month, &mut figures);
                 let mut own = figures.lines.iter().filter(|line| line.paid_by.is_none());

@@ -10,7 +10,7 @@ use crate::model::{
 use crate::rules::statements::pricing::key_of;
 use crate::store::keys;
 use crate::store::keys::pending_work::AffectedUsers;
-use crate::values::{Added, Amount, Code, Limit, Month, Since, gate};
+use crate::values::{Added, Amount, Change, Code, Limit, Month, Since, gate};
 
 /// A first month that is further ahead has a mistyped year.
 const MAX_MONTHS_AHEAD: u32 = 120;
@@ -190,7 +190,7 @@ impl Applier<'_> {
     pub(super) fn change_invoicing(
         &mut self,
         from: Month,
-        change: InvoicingChange,
+        mut change: InvoicingChange,
     ) -> Result<(), Refusal> {
         self.require_admin()?;
         self.check_first_month(from)?;
@@ -209,6 +209,14 @@ impl Applier<'_> {
         }
 
         let old = keys::INVOICING.get_or_default(self.store);
+        // A corrected answer makes no old member of somebody who has joined since the first.
+        if let Change::Set(answer) = &mut change.moved_in.0
+            && let Some(earlier) =
+                old.moved_in().filter(|_| old.months_of_former_program().is_some())
+        {
+            answer.answered_on = earlier.answered_on;
+        }
+
         let new = old.changed(from, change);
         if new.0.len() > MAX_INVOICING_CHANGES.at(self.stamp.format) {
             return Err(Refusal::Invalid(Invalid::DateOutOfRange));
@@ -217,7 +225,7 @@ impl Applier<'_> {
 
         let start = |settings: &InvoicingHistory| (settings.first_month(), settings.moved_in());
         if new.moved_in().is_some() && start(&new) != start(&old) {
-            self.begin_recording_opening();
+            self.begin_recording_opening(&old);
         }
         Ok(())
     }
@@ -284,22 +292,17 @@ impl Applier<'_> {
         Ok(())
     }
 
-    /// A month of which an early invoice has lines keeps its currency, and what Mesto invoices of it.
+    /// A month of which an early invoice has lines keeps its currency, and stays in Mesto.
     fn check_early_invoices(
         &self,
         old: &InvoicingHistory,
         new: &InvoicingHistory,
     ) -> Result<(), Refusal> {
         let last_closed = self.first_open_month().previous().unwrap_or(Month::FIRST);
-        let invoiced_days = |settings: Invoicing, month: Month| {
-            let until = settings.moved_in.map(|moved_in| moved_in.invoiced_until);
-            (settings.is_invoiced_elsewhere, until.filter(|until| month <= Month::of(*until)))
-        };
-
         for month in keys::EARLY_LINES.months_after(self.store, last_closed) {
             let (old, new) = (old.of(month), new.of(month));
             let keeps_currency = old.currency.agrees_with(new.currency);
-            if !keeps_currency || invoiced_days(old, month) != invoiced_days(new, month) {
+            if !keeps_currency || old.is_invoiced_elsewhere != new.is_invoiced_elsewhere {
                 return Err(Refusal::AlreadyInvoiced(Since, month));
             }
         }

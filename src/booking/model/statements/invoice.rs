@@ -50,7 +50,7 @@ impl InvoiceHead {
     }
 
     fn short_id(&self) -> String {
-        let id = self.payer.to_string().to_uppercase();
+        let id = self.payer.to_string().to_ascii_uppercase();
         let digits = id.rsplit('_').next().unwrap_or_default().trim_start_matches('0');
         format!("{digits:0>1}")
     }

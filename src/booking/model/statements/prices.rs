@@ -105,6 +105,20 @@ pub struct MovedIn {
     pub answered_on: LocalDate,
 }
 
+/// Which of a payer's fees the former program has invoiced.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum OldFees {
+    /// All, as they stand now.
+    All,
+    /// Those that have begun before the owner moved in, unless their item is recorded from its
+    /// first day on.
+    BegunBefore,
+    /// All of a payer who was there before the first month, and otherwise those begun before.
+    OfEarlierPayers,
+    /// Outside these recorded months, those that are recorded in them or have begun before.
+    Beyond(Month, Month),
+}
+
 impl Default for Invoicing {
     fn default() -> Self {
         Invoicing {
@@ -165,6 +179,12 @@ impl InvoicingHistory {
 
     pub fn moved_in(&self) -> Option<MovedIn> {
         self.of(Month::LAST).moved_in.get()
+    }
+
+    /// The first and the last of Mesto's months in which a former program has invoiced fees.
+    pub(crate) fn months_of_former_program(&self) -> Option<(Month, Month)> {
+        let last = Month::of(self.moved_in()?.invoiced_until);
+        self.first_month().filter(|first| *first <= last).map(|first| (first, last))
     }
 
     /// The last day whose fees a former program has invoiced, if the owner has said so in any way.

@@ -51,13 +51,21 @@ pub(super) fn lines_to_invoice(view: View<'_>, payer: Payer, month: Month) -> Op
 
 /// Whether a payer's statement of a month has the next month's fees.
 pub(super) fn is_in_advance(view: View<'_>, payer: Payer, month: Month) -> bool {
-    Fees::of(view, payer).is_some_and(|fees| fees.are_in_advance(month))
+    Fees::of(view, payer).is_some_and(|fees| {
+        if ClosedMonths::get(view.store).has(month) {
+            fees.is_month_in_advance(month)
+                && keys::CLOSED_PAYER.get(view.store, (month, payer)).is_some()
+        } else {
+            fees.are_in_advance(month)
+        }
+    })
 }
 
-/// The fees that a payer owes for a month, with their days. They have no amounts, and no text that
-/// may have to be erased.
+/// The fees on a payer's lines of a month. They have no amounts, and no text that may have to be
+/// erased.
 pub(crate) fn fees_of_month(view: View<'_>, payer: Payer, month: Month) -> Vec<Line> {
-    let mut all = Fees::of(view, payer).map_or_default(|fees| fees.owed_for(month));
+    let mut all = lines_now(view, payer, month).map_or_default(|figures| figures.lines);
+    all.retain(|line| line.item.is_fee());
     for fee in &mut all {
         fee.priced = Added(None);
         fee.note.take_if(|_| fee.own_price.is_some());
@@ -93,16 +101,18 @@ impl<'a> Fees<'a> {
 
     /// Whether the payer's invoice of an open month has the next month's fees.
     fn are_in_advance(&self, month: Month) -> bool {
-        let settings = self.settings.of(month);
-        let next = self.settings.of(month.next());
-
         // A newcomer's first fee is on the invoice of their first month, since there is no earlier one.
+        self.is_month_in_advance(month)
+            && (was_known(self.view.store, self.payer, month)
+                || lines_now(self.view, self.payer, month).is_some())
+    }
+
+    fn is_month_in_advance(&self, month: Month) -> bool {
+        let currency = self.settings.of(month).currency;
         self.settings.has_fees_in_advance(month)
             && !self.precedes_moving_in(month)
             && self.pricing.first_month <= month.next()
-            && settings.currency.agrees_with(next.currency)
-            && (was_known(self.view.store, self.payer, month)
-                || lines_now(self.view, self.payer, month).is_some())
+            && currency.agrees_with(self.settings.of(month.next()).currency)
     }
 
     /// Whether a month is another program's, whose fees in advance are the [opening] ones.
@@ -201,13 +211,13 @@ impl<'a> Fees<'a> {
             return;
         };
 
-        let prices = self.prices(month);
-        let currency = prices.currency();
-        let mut invoiced = Vec::new();
-        for mut fee in opening::fees(self.view.store, self.payer, month, lines) {
-            fill_in_price(&prices, &mut fee);
-            invoiced.extend(opening::invoiced_part(&fee, moved_in, currency));
-        }
+        // Their days follow the present settings, as those of the fees that are due do.
+        let currency = self.settings.of(month).currency;
+        let recorded = opening::fees(self.view.store, self.payer, month, lines);
+        let fees = self.with_amounts(month, &recorded).into_iter().flatten();
+        let owed = fees.filter(|fee| advance_of(fee).days > 0);
+        let invoiced =
+            owed.filter_map(|fee| opening::invoiced_part(&fee, moved_in, currency)).collect();
 
         subtract(lines, comparable, invoiced, is_same_fee, |old, new| {
             let mut differences = by_days(old, new, currency);
@@ -254,7 +264,7 @@ fn fill_in_price(prices: &PriceBook<'_>, fee: &mut Line) {
 }
 
 /// Whether an account or a team had been made by the end of a month.
-fn was_known(store: &dyn Store, payer: Payer, month: Month) -> bool {
+pub(crate) fn was_known(store: &dyn Store, payer: Payer, month: Month) -> bool {
     let first = match payer {
         Payer::Member(id) => keys::USER.get(store, id).map(|user| user.first_month()),
         Payer::Team(id) => keys::TEAM_PERIOD.get(store, id).flatten().map(|period| period.first),

@@ -118,6 +118,23 @@ pub(super) fn keep_closing_invoices(store: &mut dyn StoreMut, month: Month, firs
     }
 }
 
+/// Call this once a payer's lines of a month are another's, so that they are not invoiced again.
+pub(crate) fn hand_over(store: &mut dyn StoreMut, month: Month, from: Payer, to: Payer) {
+    let Some(lines) = keys::EARLY_LINES.get(store, (month, from)) else {
+        return;
+    };
+
+    keys::EARLY_LINES.delete(store, (month, from));
+    for early in lines {
+        store_line(store, month, EarlyLine { owner: to, ..early });
+    }
+}
+
+/// The first month from `first` on of which an early invoice has lines.
+pub fn first_month_from(store: &dyn Store, first: Month) -> Option<Month> {
+    keys::EARLY_LINES.months_after(store, first.previous().unwrap_or(first)).pop_first()
+}
+
 /// Notes that an invoice has a line of the statement of `month`.
 pub(crate) fn store_line(store: &mut dyn StoreMut, month: Month, mut early: EarlyLine) {
     if let (Some(team), Payer::Member(user)) = (early.line.paid_by.get(), early.owner) {

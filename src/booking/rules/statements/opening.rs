@@ -29,10 +29,14 @@ pub fn implied_date(store: &dyn Store) -> Option<LocalDate> {
     settings.invoiced_until().filter(|until| is_open && Month::of(*until) == first)
 }
 
+pub(crate) fn recorded(store: &dyn Store, payer: Payer, month: Month) -> Vec<Line> {
+    keys::OPENING_FEES.get(store, (month, payer)).unwrap_or_default()
+}
+
 /// A payer's stored fees of a month, without prices. Each takes the code of the same fee among those
 /// that are `due`, since prices may be entered after the members.
 pub(super) fn fees(store: &dyn Store, payer: Payer, month: Month, due: &[Line]) -> Vec<Line> {
-    let mut fees = keys::OPENING_FEES.get(store, (month, payer)).unwrap_or_default();
+    let mut fees = recorded(store, payer, month);
     for fee in &mut fees {
         let is_same = |line: &&Line| {
             let has_same_code = fee.code.is_some() && line.code == fee.code;

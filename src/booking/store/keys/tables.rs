@@ -16,7 +16,7 @@ use crate::model::{
     CountedBooking, Credential, Customer, CutOff, DayCharges, Desk, Device, EarlyLine, Extra,
     FailedEmail, Feed, FormerLayout, FormerMember, FormerTerms, Grant, Group, Hall, ImageId,
     ImageRecord, Intent, Invite, InvoiceEntry, InvoiceNames, InvoicingHistory, IssuedInvoice,
-    Issuing, LastChange, LastMove, LedgerHead, Line, MailOutbox, MembershipPlan, NextRoll,
+    Issuing, LastChange, LastMove, LedgerHead, Line, MailOutbox, MembershipPlan, NextRoll, OldFees,
     OneTimeToken, Pass, Payer, PayerMonth, PlanDates, Preferences, Price, Pricing, PrivateKey,
     Provider, Purpose, Quantities, RateChange, RoomFeed, Row, SalesPeriod, SavedChange, SavedDay,
     SecondFactor, Series, SeriesGuest, SeriesMove, Session, Settings, SettledMonth, SigningKey,
@@ -292,10 +292,13 @@ pub(crate) const EARLY_LINES: Table<(Month, Payer), Vec<EarlyLine>> = Table::new
 /// By log index.
 pub(crate) const STAGED_INVOICE: Table<u64, Vec<InvoiceEntry>> = Table::new(0x9f);
 pub(crate) const ISSUING: Single<Issuing> = Single::new(0xa0);
-/// The fees that a former program has invoiced, for whole months and without prices.
+/// The fees that a former program has invoiced, as lines of a statement without prices.
 pub(crate) const OPENING_FEES: Table<(Month, Payer), Vec<Line>> = Table::new(0xa1);
-/// Set while those are being recorded: the last payer whose fees are.
-pub(crate) const OPENING_PROGRESS: Single<Option<Payer>> = Single::new(0xa2);
+/// Set while those are being recorded: which, and the last payer whose fees are.
+pub(crate) const OPENING_PROGRESS: Single<(OldFees, Option<Payer>)> = Single::new(0xa2);
+/// What a log entry that can be undone has replaced of them.
+pub(crate) const FORMER_OPENING: Table<(u64, (Month, Payer)), OpeningFees> = Table::new(0xac);
+type OpeningFees = (Month, Payer, Vec<Line>);
 
 type ChangeKey = ((UserId, Month), u64);
 type DateAndPerson = (LocalDate, u16);

@@ -1,5 +1,4 @@
-//! The step of the setup guide that asks for the currency, the standard rates, what a former
-//! program has invoiced, and the plans.
+//! The step of the setup guide for the currency, the rates, a former program and the plans.
 //!
 //! Its forms are those of "Invoicing" and "Plans and prices", which lead back here.
 

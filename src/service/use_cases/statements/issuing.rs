@@ -98,7 +98,9 @@ impl Service {
     ) -> Result<Proposed, Failure> {
         let preview = match self.preview_to_issue(admin, request).await {
             Ok(preview) => preview,
-            Err(failure) => return self.replay_or(admin.actor(), write, failure).await,
+            Err(failure) => {
+                return self.replay_or_refuse_early(admin.actor(), write, failure).await;
+            }
         };
 
         let invoice = self.stage(&write.context, preview.document, preview.covered).await?;

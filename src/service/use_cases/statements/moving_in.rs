@@ -18,7 +18,8 @@ pub(super) fn with_answer(
     }
 
     // The running month keeps its bookings, and so does one that Mesto has begun with.
-    let latest = history.first_month().unwrap_or(prices.current).min(prices.current);
+    let begun = history.first_month().into_iter().chain(prices.first_issued);
+    let latest = begun.fold(prices.current, Month::min);
     let after = invoiced_until.plus_days(1).map_or(Month::LAST, Month::of);
     change.first_month.get_or_insert(after.min(latest));
     change.moved_in = AddedChange(Change::Set(MovedIn { invoiced_until, answered_on: today }));

@@ -6,6 +6,7 @@ use mesto_booking::model::{
     ClosedMonths, Codes, Desk, DeskKind, Invalid, PassOffer, Price, PriceList, PricePeriod,
     Pricing, Rate, RateHistory, StatementCommand, Unit,
 };
+use mesto_booking::rules::statements::early;
 use mesto_booking::rules::statements::{advance, price_book::codes_of_plan};
 use mesto_booking::values::{
     Added, Amount, Change, Code, Currency, MembershipPlanId, Month, Name, Since, Title, gate,
@@ -27,6 +28,8 @@ pub struct Prices {
     /// The first month in which rates count, and bookings have amounts. `None` until the cluster
     /// is upgraded.
     pub first_with_amounts: Option<Month>,
+    /// The first open month of which an early invoice has lines.
+    pub first_issued: Option<Month>,
 }
 
 /// A price to set. A period or a text that is `Keep` stays as the code has it in that month.
@@ -51,7 +54,9 @@ impl Prices {
         let first_open = ClosedMonths::get(view.store).first_untouched();
         let current = current_month(view, None).max(first_open);
         let first_with_amounts = Pricing::get(view.store).map(|pricing| pricing.first_month);
-        Self { list: PriceList::get(view.store), current, first_open, first_with_amounts }
+        let first_issued = early::first_month_from(view.store, first_open);
+        let list = PriceList::get(view.store);
+        Self { list, current, first_open, first_with_amounts, first_issued }
     }
 
     /// The standard rate of a booking that is made now.

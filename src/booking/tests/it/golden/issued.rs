@@ -79,7 +79,7 @@ fn issued_invoices_keep_their_bytes() {
     golden.pin("moved_in", InvoicingChange { moved_in, ..InvoicingChange::default() });
 
     let mut world = World::new();
-    world.run(Actor::Operator, early.into()).unwrap();
+    world.must(Actor::Operator, early.into());
     golden.pin_records(&world.store, |byte| NEW_KINDS.contains(&byte));
 
     let invoice = InvoiceId::from_number(0x9_0000);

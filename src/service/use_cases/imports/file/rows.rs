@@ -191,6 +191,11 @@ impl Values<'_> {
         self.get(field).map(str::to_owned)
     }
 
+    fn with_line_breaks(&self, field: Field) -> Option<String> {
+        self.get(field)?;
+        Some(self.contents.cells.lines(self.row, self.contents.index_of(field)?).join("\n"))
+    }
+
     /// A problem in the column of the first of these fields that the file has.
     pub(super) fn problem(&self, fields: &[Field], code: &'static str, detail: &str) -> RowProblem {
         let index = fields.iter().find_map(|field| self.contents.index_of(*field));
@@ -268,15 +273,12 @@ impl Values<'_> {
         Ok(MemberValues {
             dates,
             customer_ref: self.text(Field::CustomerRef),
-            billing: Box::new(
-                [
-                    Field::BillingName,
-                    Field::BillingAddress,
-                    Field::VatNumber,
-                    Field::BillingReference,
-                ]
-                .map(|field| self.text(field)),
-            ),
+            billing: Box::new([
+                self.text(Field::BillingName),
+                self.with_line_breaks(Field::BillingAddress),
+                self.text(Field::VatNumber),
+                self.text(Field::BillingReference),
+            ]),
             phone,
             team: self.text(Field::Team),
             is_inactive,
