@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use futures_util::future::join_all;
-use jiff::{ToSpan, Zoned};
+use jiff::{Timestamp, ToSpan, tz::TimeZone};
 use reqwest::Method;
 use serde_json::{Value, json};
 
@@ -16,7 +16,8 @@ const MEMBERS: usize = 200;
 
 /// Such as `2026-03`.
 fn months_ago(count: i32) -> String {
-    let first_day = Zoned::now().date().first_of_month() - count.months();
+    let first_day =
+        TimeZone::UTC.to_datetime(Timestamp::now()).date().first_of_month() - count.months();
     first_day.strftime("%Y-%m").to_string()
 }
 

@@ -29,7 +29,7 @@ impl Applier<'_> {
     /// Takes a step of recording. It first stores the date that older settings imply.
     pub(super) fn continue_moving_in(&mut self) {
         if let Some(invoiced_until) = opening::implied_date(self.store) {
-            let answered_on = self.first_day_of(Month::of(invoiced_until)).date;
+            let answered_on = Month::of(invoiced_until).dates().next().unwrap_or(invoiced_until);
             let moved_in = AddedChange(Change::Set(MovedIn { invoiced_until, answered_on }));
             let change = InvoicingChange { moved_in, ..InvoicingChange::default() };
 
