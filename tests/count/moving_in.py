@@ -147,7 +147,7 @@ def move_in(space: Space, chance: Random, imports_first: bool) -> None:
         space.answer()
     present = set(space.ids)
 
-    # These fees begin before the day of the answer, so they are the former program's in either order.
+    # These fees begin before the day of the answer, so all but the credit are the former program's in either order.
     first = on(MARCH, 14)
     space.import_members(former_members(chance))
     for number, name in enumerate(("Finn", "Hana", "Kai", "Tara"), 1):

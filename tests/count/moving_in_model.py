@@ -33,6 +33,18 @@ class Fee(NamedTuple):
     code: str
 
 
+class Held(NamedTuple):
+    """One day of a thing that has a fee."""
+
+    day: date
+    holder: str
+    thing: str
+    code: str
+
+    def fee_of(self, payer: str) -> Fee:
+        return Fee(self.day.month, payer, self.holder, self.code)
+
+
 class Use(NamedTuple):
     """A booking, or an extra that is sold once."""
 
@@ -56,7 +68,7 @@ class Model:
         self.paused: set[tuple[str, int]] = set()
         self.last_days: dict[str, date] = {}
         self.uses: list[Use] = []
-        self.formerly_invoiced: Counter[Fee] = Counter()
+        self.formerly_invoiced: dict[Held, str] = {}
 
     def set_price(self, code: str, amount: Fraction, first_month: int = FIRST_DAY.month) -> None:
         self.prices |= {(code, month): amount for month in range(first_month, LAST_DAY.month + 1)}
@@ -70,18 +82,21 @@ class Model:
     def payer_of(self, holder: str, day: date) -> str:
         return self.companies.get((holder, day), holder)
 
-    def fee_days(self, last: date) -> Counter[Fee]:
-        counted: Counter[Fee] = Counter()
+    def held(self, last: date) -> Iterator[Held]:
         for (holder, thing), codes in self.codes.items():
             for day, code in codes.items():
                 is_paused = thing == "plan" and (holder, day.month) in self.paused
                 if day <= min(last, self.last_days.get(holder, last)) and not is_paused:
-                    counted[Fee(day.month, self.payer_of(holder, day), holder, code)] += 1
-        return counted
+                    yield Held(day, holder, thing, code)
 
-    def take_over(self, *holders: str) -> None:
+    def fee_days(self, last: date) -> Counter[Fee]:
+        """A day that the former program has invoiced stays with the payer that it had."""
+        return Counter(it.fee_of(self.formerly_invoiced.get(it) or self.payer_of(it.holder, it.day)) for it in self.held(last))
+
+    def take_over(self, *holders: str, with_credits: bool = False) -> None:
         """The former program has invoiced these holders' fees as they stand now. Any later change is a difference."""
-        self.formerly_invoiced.update({fee: count for fee, count in self.fee_days(self.invoiced_until).items() if fee.holder in holders})
+        taken = (it for it in self.held(self.invoiced_until) if it.holder in holders and (with_credits or it.thing != "credit"))
+        self.formerly_invoiced |= {it: self.payer_of(it.holder, it.day) for it in taken}
 
     def price_of(self, fee: Fee) -> Fraction:
         return self.invoiced_prices.get(fee, self.prices[fee.code, fee.month])
@@ -93,7 +108,7 @@ class Model:
     def owed(self, payer: str, month: int) -> list[tuple[str, Fraction]]:
         """All that the payer's invoices up to those of `month` must have: its use, and the fees of one month more."""
         fee_days = self.fee_days(end_of(month + 1))
-        fee_days.subtract(self.formerly_invoiced)
+        fee_days.subtract(it.fee_of(former) for it, former in self.formerly_invoiced.items())
 
         lines = []
         for fee, count in sorted(fee_days.items()):

@@ -71,7 +71,7 @@ class Space:
 
     def answer(self) -> None:
         self.send("", "PATCH", "/admin/invoicing", {"invoiced_until": self.model.invoiced_until})
-        self.model.take_over(*self.ids)
+        self.model.take_over(*self.ids, with_credits=True)
 
     def import_members(self, rows: list[Row]) -> None:
         lines = ["Email,Name,Plan,Start date,Company,End date"]

@@ -13,7 +13,7 @@ use crate::shared::{
 pub(super) fn form(ctx: &PageContext, earliest: LocalDate) -> Html {
     let locale = &ctx.locale;
     let hint = locale.t_with("notice-earliest", &[("date", locale.full_date(earliest).into())]);
-    let last_day = Field::input("date", "until", locale.t("last-day"))
+    let last_day = Field::input("date", "last_day", locale.t("last-day"))
         .value(earliest.to_string())
         .attribute("min", earliest)
         .required(true)
@@ -37,7 +37,7 @@ pub(crate) async fn submit(ctx: PageContext, form: Form) -> PageResult {
     let locale = &ctx.locale;
 
     let given = async {
-        let until = NoticeRequest { until: form.text("until") }.parse()?;
+        let until = NoticeRequest { until: form.text("last_day") }.parse()?;
         with_retries(|| ctx.service().give_notice(&caller, form.write(), until)).await?;
         Ok(until)
     };

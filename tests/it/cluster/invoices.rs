@@ -23,7 +23,7 @@ fn months_ago(count: i32) -> String {
 
 impl Cluster {
     async fn as_owner(&self, node: u64, method: Method, path: &str, body: Value) -> Response {
-        let path = format!("/api/v1/admin/{path}");
+        let path = format!("/admin/{path}");
         let body = Some(&body).filter(|body| !body.is_null());
         self.call(node, method, &path, Some(OPERATOR), None, body).await.expect("the node answers")
     }
@@ -105,7 +105,7 @@ async fn a_leader_that_dies_in_a_closing_leaves_one_invoice_for_each_and_no_gap(
         let month = months_ago(if waits_for_invoices { 2 } else { 3 });
         let leader = cluster.leader().await;
         let follower = cluster.ids().into_iter().find(|id| *id != leader).expect("three nodes");
-        let path = format!("/api/v1/admin/statements/{month}/close");
+        let path = format!("/admin/statements/{month}/close");
         let first_number = cluster.next_number(leader).await;
 
         let kill = async {

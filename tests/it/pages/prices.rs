@@ -117,14 +117,14 @@ async fn an_owner_without_prices_sees_none() {
     for path in ["/admin/statement", &page_of(&club, "anna").await] {
         let words = root.open(path).await.words();
         assert!(words.contains("anna"), "{words}");
-        for word in ["€", "No price", "Draft invoices", "Extras"] {
+        for word in ["€", "No price", "Export invoices", "Extras"] {
             assert!(!words.contains(word), "{path} has {word}");
         }
     }
 }
 
 #[tokio::test]
-async fn a_price_that_a_closed_month_lacks_is_set_from_its_page_and_can_be_undone() {
+async fn a_price_that_a_closed_month_lacks_is_set_from_its_page_and_issues_its_invoice() {
     let (club, _) = with_overage_day().await;
     club.price("LUNCH", "8").await;
     club.sell(json!({"code": "MAILBOX", "user": email("anna")})).await;
@@ -138,9 +138,8 @@ async fn a_price_that_a_closed_month_lacks_is_set_from_its_page_and_can_be_undon
     let saved = root.save(&page.forms("/admin/prices").remove(0).fill("amount", "1500")).await;
     assert_eq!(club.invoices("03").await[1], "anna MAILBOX 1 1500.00");
 
-    let undo = undo_of(&mut root, &saved).await;
-    root.submit(&undo).await;
-    assert_eq!(club.invoices("03").await[1], "anna MAILBOX 1");
+    assert!(root.follow(&saved).await.forms("/admin/undo").is_empty());
+    assert_eq!(club.listed("2026-03").await[0]["issued"], true);
 }
 
 #[tokio::test]

@@ -12,7 +12,7 @@ use crate::model::{
 use crate::rules::statements::pricing::key_of;
 use crate::store::keys;
 use crate::store::keys::timer::{Timer, TimerKind};
-use crate::values::{Added, MAX_VALUE_BYTES, Since, UserId, codec};
+use crate::values::{Added, MAX_VALUE_BYTES, Since, UserId, codec, gate};
 use std::collections::{BTreeMap, BTreeSet};
 
 impl Applier<'_> {
@@ -83,7 +83,8 @@ impl Applier<'_> {
             Command::Membership { command, .. } => self.subjects_of_membership(command),
             Command::Access(AccessCommand::ChangeSettings { .. }) => [Subject::DefaultPlan].into(),
             Command::Statement { command, .. } => {
-                subject_of_statement(command).into_iter().collect()
+                let subject = subject_of_statement(command);
+                subject.filter(|subject| !self.issues_invoices(*subject)).into_iter().collect()
             }
             Command::Import { batch: Batch::Members { rows, .. }, .. } => {
                 let mut subjects = BTreeSet::new();
@@ -100,6 +101,12 @@ impl Applier<'_> {
             }
             _ => BTreeSet::new(),
         }
+    }
+
+    /// A price that a closed month has lacked issues the invoices that have waited for it, for good.
+    fn issues_invoices(&self, subject: Subject) -> bool {
+        matches!(subject, Subject::Price(from, _) if self.is_closed(from))
+            && self.is_enabled(gate::STORES_INVOICES)
     }
 
     fn subjects_of_membership(&self, command: &MembershipCommand) -> BTreeSet<Subject> {

@@ -30,6 +30,9 @@ impl Applier<'_> {
         if month < basis.first_open || !new.head.is_early {
             return Err(Refusal::BadCommand);
         }
+        if new.entries.is_empty() {
+            return Err(Refusal::NothingToInvoice(Since));
+        }
 
         let currency = keys::INVOICING.get_or_default(self.store).of(month).currency;
         let is_current =

@@ -21,7 +21,7 @@ const MAX_INVOICING_CHANGES: Limit = Limit::removed(240);
 
 impl Applier<'_> {
     /// Whether a month is closed, or being closed.
-    pub(super) fn is_closed(&self, month: Month) -> bool {
+    pub(in crate::apply) fn is_closed(&self, month: Month) -> bool {
         month < ClosedMonths::get(self.store).first_untouched()
     }
 

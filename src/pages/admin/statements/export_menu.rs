@@ -1,4 +1,4 @@
-//! The downloads of invoices: one file for the owner's accounting program, and the others in a menu.
+//! The downloads of invoices: one file for the owner's program, and the others in a menu.
 
 use maud::{Html, html};
 use mesto_booking::model::{Payer, PriceList, Program};

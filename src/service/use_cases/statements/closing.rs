@@ -1,4 +1,4 @@
-//! Closing months, and the background steps of closing, of moving in and of the upgrade to format 9.
+//! Closing months, and the background steps of closing, moving in and the upgrade to format 9.
 
 use std::time::Duration;
 

@@ -214,6 +214,8 @@ impl Service {
         let mut drafts =
             drafts.ok_or(Failure::Internal("the invoices of a month are set aside"))?;
         drafts.retain(|draft| is_complete(draft, &statement.prices));
+        // A company gets its number with its first line on the statement, which may be a member's.
+        drafts.sort_by_key(|draft| draft.lines.first().map(|named| named.line.owner));
 
         let mut all = Vec::new();
         for draft in drafts {

@@ -89,5 +89,5 @@ async fn notice_takes_back_a_pass_that_begins_later() {
     club.pass("gus", pass).await;
 
     succeeded(give_notice(&club, "2026-04-30").await);
-    assert_eq!(club.lines("05").await, [""; 0]);
+    assert_eq!(club.lines_with("05", "pass").await, [""; 0]);
 }

@@ -31,7 +31,7 @@ async fn only_payers_who_owe_something_get_a_number() {
 
     club.close_after(3).await;
 
-    assert_eq!(club.numbers("03").await, ["F-0212 Acme", "F-0213 anna@example.com"]);
+    assert_eq!(club.numbers("03").await, ["F-0213 Acme", "F-0212 anna@example.com"]);
     assert_eq!(club.read("invoicing").await["next_number"], 214);
 }
 

@@ -51,7 +51,7 @@ async fn a_member_gives_notice_for_the_end_of_the_month() {
     let mut anna = Browser::signed_in_as(&club.app, &email("anna")).await;
 
     let form = anna.open("/membership").await.form("/membership/end");
-    assert_eq!(form.value("until"), "2026-03-31");
+    assert_eq!(form.value("last_day"), "2026-03-31");
     let given = anna.submit(&form).await;
     assert_says(&anna.follow(&given).await.text, "You have given notice.");
     assert_eq!(club.owed("04").await, [""; 0]);

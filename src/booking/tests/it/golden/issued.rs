@@ -20,7 +20,7 @@ fn date() -> LocalDate {
     "2026-03-17".parse().unwrap()
 }
 
-fn invoice() -> NewInvoice {
+pub(crate) fn invoice() -> NewInvoice {
     let payer = Payer::Member(USER);
     let line = InvoiceLine {
         owner: payer,

@@ -26,7 +26,7 @@ mod integrations;
 mod invitations;
 mod invited_plans;
 mod invoices;
-mod issued;
+pub(crate) mod issued;
 mod join_links;
 mod limits;
 mod mail_outage;

@@ -22,7 +22,7 @@ pub(super) fn membership(command: MembershipCommand) -> Command {
     Command::Membership { since: Since, command }
 }
 
-fn end(user: UserId, end: DayStart) -> Command {
+pub(super) fn end(user: UserId, end: DayStart) -> Command {
     let expected_version = None;
     membership(MembershipCommand::EndMembership {
         since: Since,

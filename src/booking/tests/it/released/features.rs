@@ -23,7 +23,7 @@ use crate::{
     world::{World, desk_draft, hour, import_row, moment},
 };
 
-pub(super) fn worlds() -> [(String, World); 29] {
+pub(super) fn worlds() -> [(String, World); 30] {
     [
         ("keys", keys()),
         ("guests and titles", guests()),
@@ -54,6 +54,7 @@ pub(super) fn worlds() -> [(String, World); 29] {
         ("timelines and exceptions by staff", super::timelines::world()),
         ("letters of Unicode 18", super::new_letters::world()),
         ("room prices", super::room_prices::world()),
+        ("issued invoices, offices and notice", super::issued::world()),
     ]
     .map(|(name, world)| (name.to_owned(), world))
 }

@@ -15,6 +15,7 @@ mod edge_cases;
 mod edits;
 mod features;
 pub(crate) mod invoices;
+mod issued;
 pub(crate) mod join_links;
 mod limits;
 mod meetings;
