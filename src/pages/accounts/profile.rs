@@ -74,7 +74,7 @@ async fn page(ctx: &PageContext, sent: FormResult<'_>) -> PageResult {
             (crate::meetings::room_feed::list(ctx).await?)
             (notifications::card(ctx, &preferences.indexed.value))
             (privacy::card(ctx, &user.indexed.value))
-            (data_card(ctx, sent.erase, is_only_admin))
+            (data_card(ctx, &user.indexed.value, sent.erase, is_only_admin))
         }
     };
 
@@ -201,8 +201,14 @@ fn calendar_card(ctx: &PageContext, address: Option<&str>) -> Html {
     }
 }
 
-fn data_card(ctx: &PageContext, problem: Option<&Problem>, is_only_admin: bool) -> Html {
+fn data_card(
+    ctx: &PageContext,
+    user: &User,
+    problem: Option<&Problem>,
+    is_only_admin: bool,
+) -> Html {
     let locale = &ctx.locale;
+    let has_contract = user.plan.is_some() && ctx.service().has_amounts();
     html! {
         section.card {
             h2 { (locale.t("my-data")) }
@@ -212,6 +218,7 @@ fn data_card(ctx: &PageContext, problem: Option<&Problem>, is_only_admin: bool) 
             details open[problem.is_some()] {
                 summary.grave { (locale.t("erase")) }
                 p { (locale.t("erase-why")) (crate::memberships::lines::names_kept(ctx)) }
+                @if has_contract { p { (locale.t("erase-ends-membership")) } }
                 @if is_only_admin {
                     p.alert {
                         (locale.t("only-admin")) " "

@@ -213,7 +213,7 @@ fn plan_in_words(ctx: &PageContext, invite: &Invite, plans: &[MembershipPlan]) -
 }
 
 /// The fields for the new account's plan and its first day.
-fn plan_fields(
+pub(super) fn plan_fields(
     ctx: &PageContext,
     plans: &[MembershipPlan],
     sent: Option<(&Form, &Problem)>,

@@ -112,6 +112,8 @@ pub(crate) fn routes() -> Router<Arc<App>> {
         // People.
         .get("/admin/users", people::directory::show)
         .post("/admin/users", people::bulk::change)
+        .get("/admin/new-member", people::new_member::show)
+        .post("/admin/new-member", people::new_member::add)
         .get("/admin/users/{user}", people::member::show)
         .post("/admin/users/{user}", people::changes::change)
         .post("/admin/users/{user}/erase", people::changes::erase)

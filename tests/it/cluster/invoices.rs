@@ -60,10 +60,16 @@ impl Cluster {
     }
 
     async fn issued(&self, node: u64, month: &str) -> Vec<Value> {
-        let path = format!("invoices?month={month}&limit=200");
-        let list = self.as_owner(node, Method::GET, &path, Value::Null).await;
-        let all = list.body["items"].as_array().unwrap_or_else(|| panic!("{list:?}"));
-        all.iter().filter(|invoice| invoice["issued"] == true).cloned().collect()
+        let mut all = Vec::new();
+        let mut path = Some(format!("invoices?month={month}"));
+        while let Some(page) = path {
+            let list = self.as_owner(node, Method::GET, &page, Value::Null).await;
+            all.extend_from_slice(list.body["items"].as_array().expect("invoices"));
+            let next = list.body["next_cursor"].as_str();
+            path = next.map(|cursor| format!("invoices?month={month}&cursor={cursor}"));
+        }
+        all.retain(|invoice| invoice["issued"] == true);
+        all
     }
 }
 

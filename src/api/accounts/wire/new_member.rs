@@ -9,7 +9,7 @@ use utoipa::ToSchema;
 use crate::wire::Fields;
 
 /// A member to add.
-#[derive(Debug, Deserialize, ToSchema)]
+#[derive(Debug, Default, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct NewMemberRequest {
     /// The address, which must have no account yet.

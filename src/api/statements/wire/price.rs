@@ -150,7 +150,7 @@ pub struct InvoicingPatch {
     #[schema(example = "2027-03")]
     pub first_month: Option<String>,
     /// The last day whose fees your former program has invoiced. It holds for the present members, for those whom you import
-    /// later, and for fees that begin before today. Unless `first_month` is given, the months that have ended by then get no amounts.
+    /// later without a first day, and for fees that begin before today. Unless `first_month` is given, the months that have ended by then get no amounts.
     #[serde(default)]
     #[schema(format = Date, example = "2027-03-31")]
     pub invoiced_until: Option<String>,

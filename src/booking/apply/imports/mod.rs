@@ -95,11 +95,21 @@ impl Applier<'_> {
         let has_mail_server = invite.and_then(|invite| invite.has_mail_server);
         let verdict = judge::member(self.view(), self.actor, &row, has_mail_server == Some(true))?;
         let outcome = verdict.change.outcome();
+        let first_day = row.dates.as_deref().and_then(|dates| dates.plan?.start);
+        let is_moving_in = is_moving_in && !self.begins_after_answer(first_day.map(|day| day.date));
         let mut team = row.team.into_inner().map(|name| self.team_named(name)).transpose()?;
         if let Some(new) = team.filter(|team| index_of(team.number()) == self.stamp.index)
             && is_moving_in
         {
             self.record_opening(Payer::Team(new), OldFees::All);
+        }
+
+        // A VAT number beside a company's name is the company's.
+        if let Some((team, billing)) = team.map(Payer::Team).zip(row.billing.as_deref())
+            && billing.vat_number.is_some()
+            && keys::BILLING.get(self.store, team).is_none()
+        {
+            self.store_billing(team, BillingChange::adding(billing.clone()));
         }
 
         // A plan or a team with dates is set together with them.

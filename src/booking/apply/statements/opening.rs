@@ -9,7 +9,7 @@ use crate::rules::statements::advance::{fees_of_month, was_known};
 use crate::rules::statements::closed::next_payer;
 use crate::rules::statements::opening;
 use crate::store::keys;
-use crate::values::{AddedChange, Change, Month, gate};
+use crate::values::{AddedChange, Change, LocalDate, Month, gate};
 
 /// How many payers one step records. Other writes wait for no more than that.
 const PAYERS_PER_STEP: usize = 64;
@@ -54,6 +54,13 @@ impl Applier<'_> {
             self.record_opening(payer, fees);
         }
         keys::OPENING_PROGRESS.put(self.store, &(fees, after));
+    }
+
+    /// Whether a plan with this first day is a newcomer's, whom no former program has invoiced.
+    pub(in crate::apply) fn begins_after_answer(&self, first_day: Option<LocalDate>) -> bool {
+        let settings = first_day.map(|_| keys::INVOICING.get_or_default(self.store));
+        let answer = settings.and_then(|settings| settings.moved_in());
+        answer.is_some_and(|answer| first_day >= Some(answer.answered_on))
     }
 
     /// Notes that a payer's fees or offices may have changed.

@@ -2,7 +2,7 @@
 //!
 //! They are stored apart from the lines, so that erasing one leaves the figures.
 
-use super::{invoices, team};
+use super::{invoices, matching, team};
 use crate::model::{
     Billing, ClosedMonths, Contact, Guest, Payer, PayerMonth, Pricing, Settings, User, UserStatus,
 };
@@ -34,6 +34,16 @@ pub(crate) fn may_await_invoice(view: View<'_>, payer: Payer, month: Month) -> b
 fn is_within(view: View<'_>, month: Month, days: u16) -> bool {
     days > 0
         && in_utc(month).is_some_and(|utc| view.now < utc.ends().plus_ms(u64::from(days) * DAY_MS))
+}
+
+pub fn is_erased(store: &dyn Store, payer: Payer) -> bool {
+    match payer {
+        Payer::Team(_) => false,
+        Payer::Member(id) => {
+            keys::USER.get(store, id).is_none_or(|user| user.status == UserStatus::Erased)
+        }
+        Payer::Customer(id) => matching::present(store, id).is_none(),
+    }
 }
 
 /// Whether an invoice still names a person.

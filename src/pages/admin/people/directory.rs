@@ -154,6 +154,7 @@ pub(crate) async fn show(staff_ctx: StaffContext, RawQuery(query): RawQuery) -> 
             h1 { (locale.t("admin-users")) }
             (totals(ctx, directory))
             @if is_admin {
+                a.button.small href=(super::new_member::PATH) { (locale.t("new-member")) }
                 a.button.small.main href="/admin/invites" { (locale.t("invite-make-title")) }
             }
         }

@@ -7,6 +7,7 @@ mod details;
 pub(super) mod directory;
 pub(super) mod member;
 mod membership;
+pub(super) mod new_member;
 pub(super) mod passes;
 mod planned;
 pub(super) mod terms;

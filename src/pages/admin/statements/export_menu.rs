@@ -7,7 +7,6 @@ use mesto_service::use_cases::{Document, ExportKind, FileInvoice, InvoiceFile, M
 
 use super::{has_amounts, invoicing, path_of, way_back};
 use crate::admin::rows;
-use crate::memberships::lines::name_or_erased;
 use crate::shared::{links, locale::Locale};
 
 /// A query parameter of a file, other than its month, payer and format.
@@ -77,7 +76,7 @@ impl ExportMenu<'_> {
     }
 
     /// A download for each part of a file. One payer's invoices need no parts. The label of a file
-    /// that lacks invoices names them.
+    /// that lacks invoices counts them.
     fn parts(&self, file: &InvoiceFile<'_>, label: &str, more: &[Parameter]) -> Vec<File> {
         let is_wanted = |invoice: &&FileInvoice<'_>| {
             self.payer.is_none_or(|payer| payer == invoice.document.head.payer)
@@ -86,14 +85,9 @@ impl ExportMenu<'_> {
         let mut parameters: Vec<Parameter> = program_parameter(file.program).into_iter().collect();
         parameters.extend_from_slice(more);
 
-        let lacking: Vec<_> = file.by_hand.iter().filter(is_wanted).collect();
-        if let Some(first) = lacking.first() {
-            let name = name_or_erased(self.locale, &first.document.recipient.name);
-            let with = [
-                ("file", label.into()),
-                ("name", name.into()),
-                ("more", (lacking.len() - 1).into()),
-            ];
+        let lacking = file.by_hand.iter().filter(is_wanted).count();
+        if lacking > 0 {
+            let with = [("file", label.into()), ("count", lacking.into())];
             label = self.locale.t_with("export-lacking", &with);
             parameters.push(("incomplete", "true".to_owned()));
         }

@@ -24,11 +24,11 @@ const MONTHS_TO_FIRST_FEE: u32 = 3;
 /// A payer's card has their latest invoices, and the others in a fold.
 const OPEN_ROWS: usize = 3;
 
-pub(super) fn path(payer: Payer) -> String {
+pub(in crate::admin) fn path(payer: Payer) -> String {
     format!("/admin/invoice/{payer}")
 }
 
-pub(super) fn is_offered(ctx: &PageContext) -> bool {
+pub(in crate::admin) fn is_offered(ctx: &PageContext) -> bool {
     ctx.service().is_enabled(gate::STORES_INVOICES) && ctx.service().has_amounts()
 }
 
@@ -159,8 +159,15 @@ fn preview_page(
             (alert(ctx, problem))
             @if document.lines.is_empty() {
                 p.lead #nothing-due { (locale.t("invoice-nothing-due")) }
+                @if matches!(payer, Payer::Team(_)) { p.fine { (locale.t("invoice-team-hint")) } }
             } @else {
                 (documents::card(locale, document))
+                @if document.recipient.billing.as_ref().is_none_or(|it| it.address.is_none()) {
+                    p.banner.waiting #no-address {
+                        span { (locale.t("invoice-no-address")) }
+                        a href=(billing::path(payer)) { (locale.t("billing-details")) }
+                    }
+                }
             }
             @if preview.unpriced > 0 {
                 p.alert { (locale.t_with("invoice-unpriced", &[("count", preview.unpriced.into())])) }

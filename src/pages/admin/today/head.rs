@@ -8,6 +8,7 @@ use mesto_service::shared::PersonSearch;
 use mesto_service::use_cases::Today;
 
 use super::{PATH, TodayView, waitlist, walk_in};
+use crate::admin::people::new_member;
 use crate::{
     admin::{layout::space_tabs, meetings::requests},
     bookings::sheet::guest_link,
@@ -97,6 +98,9 @@ pub(super) fn add(screen: &TodayView<'_>, sent: Option<(&Form, &Problem)>) -> Ht
                     (guest_link(ctx, space, None, None))
                     (visitors::link(ctx, space))
                     (waitlist::link(screen))
+                    @if ctx.admin().is_ok() {
+                        a href=(new_member::PATH) { (ctx.locale.t("new-member")) }
+                    }
                 }
             }
         }

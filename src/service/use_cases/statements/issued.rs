@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use mesto_booking::model::{ClosedMonths, InvoiceHead, IssuedInvoice, Payer, PriceList, Role};
 use mesto_booking::query;
-use mesto_booking::rules::statements::invoices;
+use mesto_booking::rules::statements::{invoices, names};
 use mesto_booking::values::ids::index_of;
 use mesto_booking::values::{Amount, Code, InvoiceId, Month};
 
@@ -42,6 +42,12 @@ pub struct ListedInvoice {
 }
 
 impl Service {
+    /// Whether a member has deleted their account, or a customer is erased or merged.
+    pub fn is_erased(&self, payer: Payer) -> bool {
+        let read = self.read_local(|view| names::is_erased(view.store, payer));
+        read.is_ok_and(|read| read.value)
+    }
+
     /// The invoices of a month, by default the current one: each issued one, and the drafts.
     #[boxed]
     pub async fn month_invoices(

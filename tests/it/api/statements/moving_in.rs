@@ -216,3 +216,25 @@ async fn billing_details_are_imported_and_exported() {
     other.import_members(&club.file("members").await).await;
     assert_eq!(other.read(&format!("users/{}", email("ada"))).await["billing"], billing);
 }
+
+#[tokio::test]
+async fn a_member_who_is_imported_with_a_first_day_after_the_answer_is_a_newcomer() {
+    let club = Club::about_to_move_in().await;
+    club.move_in("2026-03-31").await;
+
+    club.import_members(&format!("{ADA}ivy@example.com,Resident,2026-03-25\n")).await;
+    assert_eq!(club.owed("03").await, ["ada 310.00", "ivy 380.00"]);
+}
+
+#[tokio::test]
+async fn a_company_gets_the_address_beside_its_vat_number_from_several_columns() {
+    let club = Club::with_price_list(&[]).await;
+    let file = "Email,Company,Billing address,Postcode,City,Country,VAT number\n\
+        ben@example.com,Acme,2 Home Lane,,,,\n\
+        ada@example.com,Acme,1 Main Street,10115,Berlin,Germany,DE123456789\n";
+    club.import_members(file).await;
+
+    let billing = club.read("teams/Acme").await["billing"].take();
+    assert_eq!(billing["address"], "1 Main Street\n10115 Berlin\nGermany");
+    assert_eq!(billing["vat_number"], "DE123456789");
+}

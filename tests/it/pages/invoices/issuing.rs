@@ -2,8 +2,12 @@
 
 use serde_json::json;
 
-use super::{assert_says, click, credit, owner_of, payer, set_invoicing, with_flex};
+use super::{
+    MARCH, assert_lacks, assert_says, click, credit, owner_of, payer, set_invoicing, with_flex,
+    words_of,
+};
 use crate::api::club::{Club, email};
+use crate::api::fixture::{OPERATOR, delete};
 use crate::pages::browser::{Browser, Form};
 use crate::pages::statements::id_of;
 
@@ -80,4 +84,39 @@ async fn the_review_says_that_a_new_team_does_not_get_this_months_fee() {
     let path = format!("users/{}?dry_run=true", email("anna"));
     let review = club.change(&path, json!({"team": "Acme"})).await;
     assert_says(&review.to_string(), "fee_not_paid_by_team");
+}
+
+#[tokio::test]
+async fn a_newcomer_is_added_from_today_and_invoiced_at_once() {
+    let club = with_flex().await;
+    let plan = id_of(&club, "plans/Flex").await;
+    let mut owner = owner_of(&club).await;
+
+    let form = click(&mut owner, "/admin/today", "New member").await;
+    let form = form.form("/admin/new-member").fill("plan", &plan).fill("invoice", "yes");
+    let taken = owner.submit(&form.fill("email", &email("anna"))).await;
+    assert_eq!(taken.status, 409);
+
+    let form = taken.form("/admin/new-member").fill("invoice", "yes");
+    let added = owner.submit(&form.fill("email", &email("nina"))).await;
+    let preview = owner.follow(&added).await;
+    assert_says(&preview.words(), "It has no postal address.");
+
+    let action = format!("/admin/invoice/{}", payer(&club, "nina").await);
+    owner.submit(&preview.form(&action)).await;
+    let invoice = club.listed("2026-03").await.remove(1);
+    assert_eq!((&invoice["issued"], &invoice["total"]), (&json!(true), &json!("190.00")));
+}
+
+#[tokio::test]
+async fn a_deleted_account_is_offered_no_charge() {
+    let club = with_flex().await;
+    club.go_to("03-20", 9).await;
+    assert_says(&words_of(&club, MARCH).await, "Add a charge or credit");
+
+    let path = format!("/api/v1/admin/users/{}", email("anna"));
+    club.app.succeeds(delete(&path).token(OPERATOR)).await;
+    let words = words_of(&club, MARCH).await;
+    assert_says(&words, "anna@example.com");
+    assert_lacks(&words, "Add a charge or credit");
 }

@@ -141,8 +141,9 @@ impl Row<'_> {
         let this_page = links::replacing(&filter.link(month), "offset", offset.as_deref());
         let this_row = rows::with_opened(&this_page, &payer.to_string());
 
-        // An erased payer has no name, and nothing that could be changed.
-        let can_change = has_billing(ctx) && has_amounts(statement) && !invoice.name.is_empty();
+        // An erased payer has nothing that could be changed, though invoices may keep their name.
+        let is_erased = invoice.name.is_empty() || ctx.service().is_erased(payer);
+        let can_change = has_billing(ctx) && has_amounts(statement) && !is_erased;
         let mut own_lines = invoice.lines.iter().filter(|(entry, _)| entry.figures.payer == payer);
         let has_extras = own_lines.any(|(_, line)| line.item.is_extra());
         let contact = [invoice.email, invoice.customer_ref.map_or("", Code::as_str)];

@@ -18,6 +18,8 @@ invoice-issue = Rechnung ausstellen
 credit-note-issue = Rechnungskorrektur ausstellen
 invoice-issued = Ausgestellt. Exportieren Sie sie für Ihre Buchhaltung, die sie versendet.
 invoice-nothing-due = Es ist nichts fällig, was nicht schon auf einer Rechnung steht.
+invoice-no-address = Sie hat keine Postanschrift. Ergänzen Sie diese zuerst, falls nötig: Eine ausgestellte Rechnung behält ihren Empfänger.
+invoice-team-hint = Ein Team erhält die Posten seiner Mitglieder nur, wenn es laut seiner Seite für sie zahlt.
 invoice-unpriced = Positionen ohne Preis, die im Entwurf bleiben: { $count }.
 invoice-never-changes = Sie ändert sich nie. Ist sie falsch, korrigieren Sie Buchung oder Tarif, oder erfassen Sie eine Gutschrift, und rechnen Sie erneut ab. Sie steht auch in der Datei ihres Monats:
 invoice-issued-early = Vorab abgerechnet
@@ -26,10 +28,7 @@ invoices-early = Vor dem Abschluss ausgestellt: { $count }
 invoices-without-early = Ohne die vor dem Abschluss ausgestellten Rechnungen
 export-invoices = Rechnungen exportieren
 export-other-formats = Andere Formate
-export-lacking = { $more ->
-    [0] { $file }, ohne { $name }
-   *[other] { $file }, ohne { $name } und { $more } weitere
-}
+export-lacking = { $file }, ohne { $count } zur Erfassung von Hand
 field-program-lacks-invoices = In der Datei würden Rechnungen fehlen, die Ihr Programm nicht importieren kann. Die Prüfliste nennt sie.
 field-total-changed = Die Rechnung hat sich geändert. Prüfen Sie sie vor dem Ausstellen noch einmal.
 field-date-invoiced-elsewhere = Diesen Monat hat Ihr früheres Programm abgerechnet. Wählen Sie ein späteres Datum.
@@ -56,6 +55,9 @@ moving-in-is = Ihr früheres Programm hat die Gebühren bis { $date } abgerechne
 moving-in-none = Keines: Mesto rechnet alle Gebühren ab
 import-field-billing-name = Name auf Rechnungen
 import-field-billing-address = Rechnungsadresse
+import-field-billing-postcode = Postleitzahl
+import-field-billing-city = Ort
+import-field-billing-country = Land
 import-field-vat-number = USt-IdNr.
 import-field-billing-reference = Rechnungsreferenz
 import-unread-columns = Nicht importiert: { $headers }.
@@ -64,7 +66,7 @@ import-unread-columns = Nicht importiert: { $headers }.
 
 offices = Büros
 office-team = Oder ein Team, das den Platz mietet
-office-team-hint = Seine Mitglieder haben Zutritt und buchen kostenlos. Der Monatspreis steht auf seiner Rechnung.
+office-team-hint = Seine Mitglieder haben Zutritt und buchen kostenlos. Der Monatspreis steht auf seiner Rechnung. Legen Sie ihn unter Preis fest.
 field-team-conflict = Nennen Sie ein Mitglied oder ein Team, nicht beides.
 problem-rented-by-month = Dieser Raum wird monatsweise vermietet
 problem-rented-by-month-why = Er hat keinen Stundenpreis. Das Personal kann ihn zu einem vereinbarten Betrag buchen.
@@ -76,6 +78,7 @@ notice = Mitgliedschaft kündigen
 notice-earliest = Frühestens { $date }.
 notice-why = Die Gebühren fallen bis zu diesem Tag an, und spätere Buchungen werden storniert. Das Personal wird informiert, und nur es kann die Kündigung zurücknehmen.
 notice-give = Jetzt kündigen
+erase-ends-membership = Ihre Mitgliedschaft endet mit dem Konto. Sie schulden noch diesen Monat oder die Zeit bis zum letzten Tag Ihrer Kündigung, und das Personal wird informiert.
 notice-given = Sie haben gekündigt. Ihr letzter Tag ist { $date }.
 problem-notice-too-early = Ihre Mitgliedschaft kann nicht so früh enden
 problem-notice-too-early-why = Wählen Sie das Ende dieses Monats oder einen späteren Tag, nicht innerhalb einer festen Laufzeit.
@@ -84,3 +87,10 @@ problem-already-leaving-why = Nur das Personal kann ihn ändern.
 problem-fixed-term = Ihr Tarif hat eine feste Laufzeit
 problem-fixed-term-why = Bitten Sie das Personal, ihn zu beenden oder Ihr Konto zu löschen.
 kind-notice-email-due = Inhaber über Kündigung informiert
+
+## A new member
+
+new-member = Neues Mitglied
+new-member-invite = Link zum Festlegen eines Passworts per E-Mail senden
+new-member-add = Mitglied anlegen
+new-member-add-and-invoice = Anlegen und abrechnen

@@ -18,6 +18,8 @@ invoice-issue = Issue the invoice
 credit-note-issue = Issue the credit note
 invoice-issued = Issued. Export it for your accounting program, which sends it.
 invoice-nothing-due = Nothing is due that is not on an invoice already.
+invoice-no-address = It has no postal address. Add one first if it needs it: an issued invoice keeps its recipient.
+invoice-team-hint = A team is invoiced for its members only if its page says that it pays for them.
 invoice-unpriced = Lines without a price, which stay in the draft: { $count }.
 invoice-never-changes = It never changes. If it is wrong, correct the booking or the plan, or add a credit, and invoice again. It is also in its month’s file:
 invoice-issued-early = Invoiced early
@@ -26,10 +28,7 @@ invoices-early = Issued before the closing: { $count }
 invoices-without-early = Without the invoices issued before the closing
 export-invoices = Export invoices
 export-other-formats = Other formats
-export-lacking = { $more ->
-    [0] { $file }, without { $name }
-   *[other] { $file }, without { $name } and { $more } more
-}
+export-lacking = { $file }, less { $count } to enter by hand
 field-program-lacks-invoices = The file would lack invoices that your program can’t import. The things to check name them.
 field-total-changed = The invoice has changed. Check it again before you issue it.
 field-date-invoiced-elsewhere = Your former program has invoiced that month. Choose a later date.
@@ -56,6 +55,9 @@ moving-in-is = Your former program has invoiced the fees until { $date }
 moving-in-none = None: Mesto invoices every fee
 import-field-billing-name = Name on invoices
 import-field-billing-address = Billing address
+import-field-billing-postcode = Postcode
+import-field-billing-city = City
+import-field-billing-country = Country
 import-field-vat-number = VAT number
 import-field-billing-reference = Billing reference
 import-unread-columns = Not imported: { $headers }.
@@ -64,7 +66,7 @@ import-unread-columns = Not imported: { $headers }.
 
 offices = Offices
 office-team = Or a team that rents it
-office-team-hint = Its members come in and book it for nothing, and the month’s price is on its invoice.
+office-team-hint = Its members come in and book it for nothing, and the month’s price is on its invoice. Set that under Price.
 field-team-conflict = Name a member or a team, not both.
 problem-rented-by-month = This room is rented by the month
 problem-rented-by-month-why = It has no price for an hour. Staff can book it at an agreed amount.
@@ -76,6 +78,7 @@ notice = End my membership
 notice-earliest = { $date } at the earliest.
 notice-why = You owe your fees until that day, and your later bookings are cancelled. The staff are told, and only they can take it back.
 notice-give = Give notice
+erase-ends-membership = Your membership ends with the account. You still owe this month, or up to the last day of your notice, and the staff are told.
 notice-given = You have given notice. Your last day is { $date }.
 problem-notice-too-early = Your membership can’t end so early
 problem-notice-too-early-why = Choose the end of this month or a later day, and no day within a fixed term.
@@ -84,3 +87,10 @@ problem-already-leaving-why = Only the staff can change it.
 problem-fixed-term = Your plan has a fixed term
 problem-fixed-term-why = Ask the staff to end it, or to delete your account.
 kind-notice-email-due = Owner told of a notice
+
+## A new member
+
+new-member = New member
+new-member-invite = Email them a link to set a password
+new-member-add = Add the member
+new-member-add-and-invoice = Add and invoice

@@ -18,6 +18,8 @@ invoice-issue = Emitir la factura
 credit-note-issue = Emitir la rectificativa
 invoice-issued = Emitida. Expórtela a su programa de contabilidad, que la envía.
 invoice-nothing-due = No se debe nada que no esté ya en una factura.
+invoice-no-address = No tiene dirección postal. Añádala antes si hace falta: una factura emitida conserva su destinatario.
+invoice-team-hint = A un equipo solo se le facturan sus miembros si su página indica que paga por ellos.
 invoice-unpriced = Líneas sin precio, que quedan en el borrador: { $count }.
 invoice-never-changes = No cambia nunca. Si es incorrecta, corrija la reserva o el plan, o añada un abono, y facture de nuevo. También está en el archivo de su mes:
 invoice-issued-early = Facturado antes
@@ -26,10 +28,7 @@ invoices-early = Emitidas antes del cierre: { $count }
 invoices-without-early = Sin las facturas emitidas antes del cierre
 export-invoices = Exportar facturas
 export-other-formats = Otros formatos
-export-lacking = { $more ->
-    [0] { $file }, sin { $name }
-   *[other] { $file }, sin { $name } y { $more } más
-}
+export-lacking = { $file }, menos { $count } para introducir a mano
 field-program-lacks-invoices = Al archivo le faltarían facturas que su programa no puede importar. La lista de comprobaciones las nombra.
 field-total-changed = La factura ha cambiado. Revísela de nuevo antes de emitirla.
 field-date-invoiced-elsewhere = Ese mes lo facturó su programa anterior. Elija una fecha posterior.
@@ -56,6 +55,9 @@ moving-in-is = Su programa anterior facturó las cuotas hasta el { $date }
 moving-in-none = Ninguno: Mesto factura todas las cuotas
 import-field-billing-name = Nombre en las facturas
 import-field-billing-address = Dirección de facturación
+import-field-billing-postcode = Código postal
+import-field-billing-city = Ciudad
+import-field-billing-country = País
 import-field-vat-number = Número de IVA
 import-field-billing-reference = Referencia de facturación
 import-unread-columns = No se importa: { $headers }.
@@ -64,7 +66,7 @@ import-unread-columns = No se importa: { $headers }.
 
 offices = Oficinas
 office-team = O un equipo que lo alquila
-office-team-hint = Sus miembros entran y lo reservan sin coste, y el precio mensual va a su factura.
+office-team-hint = Sus miembros entran y lo reservan sin coste, y el precio mensual va a su factura. Fíjelo en Precio.
 field-team-conflict = Indique un miembro o un equipo, no ambos.
 problem-rented-by-month = Esta sala se alquila por meses
 problem-rented-by-month-why = No tiene precio por hora. El personal puede reservarla por un importe acordado.
@@ -76,6 +78,7 @@ notice = Darme de baja
 notice-earliest = Como pronto, el { $date }.
 notice-why = Debe sus cuotas hasta ese día, y sus reservas posteriores se cancelan. Se avisa al personal, y solo él puede anularlo.
 notice-give = Confirmar la baja
+erase-ends-membership = Su membresía termina con la cuenta. Aún debe este mes, o hasta el último día de su baja, y se avisa al personal.
 notice-given = Ha pedido la baja. Su último día es el { $date }.
 problem-notice-too-early = Su membresía no puede terminar tan pronto
 problem-notice-too-early-why = Elija el final de este mes o un día posterior, y ninguno dentro de un plazo fijo.
@@ -84,3 +87,10 @@ problem-already-leaving-why = Solo el personal puede cambiarlo.
 problem-fixed-term = Su plan tiene un plazo fijo
 problem-fixed-term-why = Pida al personal que lo termine o que elimine su cuenta.
 kind-notice-email-due = Propietario avisado de una baja
+
+## A new member
+
+new-member = Nuevo miembro
+new-member-invite = Enviarle por correo un enlace para elegir una contraseña
+new-member-add = Añadir el miembro
+new-member-add-and-invoice = Añadir y facturar

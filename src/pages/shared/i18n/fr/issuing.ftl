@@ -18,6 +18,8 @@ invoice-issue = Émettre la facture
 credit-note-issue = Émettre l’avoir
 invoice-issued = Émise. Exportez-la vers votre logiciel de comptabilité, qui l’envoie.
 invoice-nothing-due = Rien n’est dû qui ne figure déjà sur une facture.
+invoice-no-address = Elle n’a pas d’adresse postale. Ajoutez-la d’abord s’il en faut une. Une facture émise garde son destinataire.
+invoice-team-hint = Une équipe n’est facturée pour ses membres que si sa page indique qu’elle paie pour eux.
 invoice-unpriced = Lignes sans prix, qui restent dans le brouillon : { $count }.
 invoice-never-changes = Elle ne change jamais. Si elle est fausse, corrigez la réservation ou la formule, ou ajoutez un crédit, puis facturez à nouveau. Elle figure aussi dans le fichier de son mois :
 invoice-issued-early = Déjà facturé
@@ -26,10 +28,7 @@ invoices-early = Émises avant la clôture : { $count }
 invoices-without-early = Sans les factures émises avant la clôture
 export-invoices = Exporter les factures
 export-other-formats = Autres formats
-export-lacking = { $more ->
-    [0] { $file }, sans { $name }
-   *[other] { $file }, sans { $name } et { $more } de plus
-}
+export-lacking = { $file }, moins { $count } à saisir à la main
 field-program-lacks-invoices = Il manquerait au fichier des factures que votre logiciel ne peut pas importer. La liste à vérifier les nomme.
 field-total-changed = La facture a changé. Vérifiez-la de nouveau avant de l’émettre.
 field-date-invoiced-elsewhere = Votre ancien logiciel a facturé ce mois. Choisissez une date ultérieure.
@@ -56,6 +55,9 @@ moving-in-is = Votre ancien logiciel a facturé les cotisations jusqu’au { $da
 moving-in-none = Aucun : Mesto facture toutes les cotisations
 import-field-billing-name = Nom sur les factures
 import-field-billing-address = Adresse de facturation
+import-field-billing-postcode = Code postal
+import-field-billing-city = Ville
+import-field-billing-country = Pays
 import-field-vat-number = Numéro de TVA
 import-field-billing-reference = Référence de facturation
 import-unread-columns = Non importé : { $headers }.
@@ -64,7 +66,7 @@ import-unread-columns = Non importé : { $headers }.
 
 offices = Bureaux
 office-team = Ou une équipe qui le loue
-office-team-hint = Ses membres entrent et le réservent sans frais, et le prix mensuel figure sur sa facture.
+office-team-hint = Ses membres entrent et le réservent sans frais, et le prix mensuel figure sur sa facture. Fixez-le sous Prix.
 field-team-conflict = Indiquez un membre ou une équipe, pas les deux.
 problem-rented-by-month = Cette salle se loue au mois
 problem-rented-by-month-why = Elle n’a pas de prix horaire. Le personnel peut la réserver pour un montant convenu.
@@ -76,6 +78,7 @@ notice = Résilier mon abonnement
 notice-earliest = Au plus tôt le { $date }.
 notice-why = Vos cotisations sont dues jusqu’à ce jour, et vos réservations ultérieures sont annulées. Le personnel est prévenu, et lui seul peut revenir dessus.
 notice-give = Confirmer la résiliation
+erase-ends-membership = Votre abonnement prend fin avec le compte. Vous devez encore ce mois, ou jusqu’au dernier jour de votre préavis, et le personnel est prévenu.
 notice-given = Vous avez résilié. Votre dernier jour est le { $date }.
 problem-notice-too-early = Votre abonnement ne peut pas finir si tôt
 problem-notice-too-early-why = Choisissez la fin de ce mois ou un jour ultérieur, hors d’une durée fixe.
@@ -84,3 +87,10 @@ problem-already-leaving-why = Seul le personnel peut le changer.
 problem-fixed-term = Votre formule a une durée fixe
 problem-fixed-term-why = Demandez au personnel d’y mettre fin ou de supprimer votre compte.
 kind-notice-email-due = Gérant prévenu d’une résiliation
+
+## A new member
+
+new-member = Nouveau membre
+new-member-invite = Lui envoyer un lien pour choisir un mot de passe
+new-member-add = Ajouter le membre
+new-member-add-and-invoice = Ajouter et facturer

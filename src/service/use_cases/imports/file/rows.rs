@@ -191,9 +191,17 @@ impl Values<'_> {
         self.get(field).map(str::to_owned)
     }
 
-    fn with_line_breaks(&self, field: Field) -> Option<String> {
-        self.get(field)?;
-        Some(self.contents.cells.lines(self.row, self.contents.index_of(field)?).join("\n"))
+    /// The lines of the address's cell, followed by the place and the country from their own columns.
+    fn postal_address(&self) -> Option<String> {
+        let place = [Field::BillingPostcode, Field::BillingCity].map(|field| self.get(field));
+        let place = Vec::from_iter(place.into_iter().flatten()).join(" ");
+
+        let column = self.contents.index_of(Field::BillingAddress);
+        let mut lines = column.map_or_default(|it| self.contents.cells.lines(self.row, it));
+        lines.push(&place);
+        lines.extend(self.get(Field::BillingCountry));
+        lines.retain(|line| !line.is_empty());
+        (!lines.is_empty()).then(|| lines.join("\n"))
     }
 
     /// A problem in the column of the first of these fields that the file has.
@@ -275,7 +283,7 @@ impl Values<'_> {
             customer_ref: self.text(Field::CustomerRef),
             billing: Box::new([
                 self.text(Field::BillingName),
-                self.with_line_breaks(Field::BillingAddress),
+                self.postal_address(),
                 self.text(Field::VatNumber),
                 self.text(Field::BillingReference),
             ]),

@@ -122,6 +122,12 @@ fn names(kind: FileKind, field: Field) -> (&'static str, &'static str) {
              direcciondefacturacion adressedefacturation",
             "",
         ),
+        Field::BillingPostcode => (
+            "billingpostcode postcode postalcode zipcode индекс postleitzahl codigopostal codepostal",
+            "zip plz billingzip",
+        ),
+        Field::BillingCity => ("billingcity city город ort ciudad ville", "town stadt"),
+        Field::BillingCountry => ("billingcountry country страна land pais pays", ""),
         Field::VatNumber => (
             "vatnumber vatno vatid номерндс ustidnr ustid umsatzsteuerid numerodeiva numerodetva",
             "taxid инн nif cif tvaintracommunautaire",
