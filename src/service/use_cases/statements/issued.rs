@@ -2,7 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use mesto_booking::model::{ClosedMonths, InvoiceHead, IssuedInvoice, Payer, PriceList, Role};
+use mesto_booking::model::{
+    ClosedMonths, InvoiceHead, InvoiceLine, IssuedInvoice, Payer, PriceList, Role,
+};
 use mesto_booking::query;
 use mesto_booking::rules::statements::{invoices, names};
 use mesto_booking::values::ids::index_of;
@@ -196,5 +198,5 @@ fn may_read(view: &ReadView<'_>, caller: &Caller, payer: Payer) -> bool {
 fn listed(prices: &PriceList, invoice: IssuedInvoice) -> ListedInvoice {
     let IssuedInvoice { id, number, head, lines, .. } = invoice;
     let head = InvoiceHead { currency: prices.currency(head.month()), ..head };
-    ListedInvoice { id, number, head, total: lines.iter().map(|line| line.amount()).sum() }
+    ListedInvoice { id, number, head, total: lines.iter().map(InvoiceLine::amount).sum() }
 }
