@@ -71,6 +71,9 @@ const NOT_DRAWN: &[&str] = &[
     "ShiftBookings",
     "Statement BeginPricing",
     "Statement RecordSales",
+    // They need hundreds of payers, or of lines.
+    "Statement ContinueMovingIn",
+    "Statement StageInvoice",
     // Newer commands have replaced them.
     "CheckInAtDesk",
     "SetRole",

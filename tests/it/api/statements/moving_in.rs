@@ -227,14 +227,16 @@ async fn a_member_who_is_imported_with_a_first_day_after_the_answer_is_a_newcome
 }
 
 #[tokio::test]
-async fn a_company_gets_the_address_beside_its_vat_number_from_several_columns() {
+async fn a_new_company_gets_the_address_beside_its_vat_number_from_several_columns() {
     let club = Club::with_price_list(&[]).await;
     let file = "Email,Company,Billing address,Postcode,City,Country,VAT number\n\
-        ben@example.com,Acme,2 Home Lane,,,,\n\
-        ada@example.com,Acme,1 Main Street,10115,Berlin,Germany,DE123456789\n";
+        ben@example.com,Bolt,2 Home Lane,,,,\n\
+        eva@example.com,Acme,3 Home Lane,,,,DE987654321\n\
+        ada@example.com,Bolt,1 Main Street,10115,Berlin,Germany,DE123456789\n";
     club.import_members(file).await;
 
-    let billing = club.read("teams/Acme").await["billing"].take();
+    assert!(club.read("teams/Acme").await["billing"].is_null());
+    let billing = club.read("teams/Bolt").await["billing"].take();
     assert_eq!(billing["address"], "1 Main Street\n10115 Berlin\nGermany");
     assert_eq!(billing["vat_number"], "DE123456789");
 }
