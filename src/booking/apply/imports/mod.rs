@@ -5,7 +5,7 @@ use super::{
     bookings::{Draft, Patch},
 };
 use crate::model::{
-    AccountDetailsChange, AccountEvent, Batch, BatchOutcome, BillingChange, BookingRow,
+    AccountDetailsChange, AccountEvent, Batch, BatchOutcome, Billing, BillingChange, BookingRow,
     DatedChange, EventKind, ImportRow, Invalid, MAX_IMPORT_REFUSALS, MAX_IMPORT_ROWS, MemberRow,
     MembershipChange, NewInfo, OldFees, Outcome, Payer, PeriodChange, ProfileChange, RecordKind,
     Refusal, RowOutcome,
@@ -98,18 +98,8 @@ impl Applier<'_> {
         let first_day = row.dates.as_deref().and_then(|dates| dates.plan?.start);
         let is_moving_in = is_moving_in && !self.begins_after_answer(first_day.map(|day| day.date));
         let mut team = row.team.into_inner().map(|name| self.team_named(name)).transpose()?;
-        if let Some(new) = team.filter(|team| index_of(team.number()) == self.stamp.index)
-            && is_moving_in
-        {
-            self.record_opening(Payer::Team(new), OldFees::All);
-        }
-
-        // A VAT number beside a company's name is the company's.
-        if let Some((team, billing)) = team.map(Payer::Team).zip(row.billing.as_deref())
-            && billing.vat_number.is_some()
-            && keys::BILLING.get(self.store, team).is_none()
-        {
-            self.store_billing(team, BillingChange::adding(billing.clone()));
+        if let Some(new) = team.filter(|team| index_of(team.number()) == self.stamp.index) {
+            self.take_over_company(Payer::Team(new), row.billing.as_deref(), is_moving_in);
         }
 
         // A plan or a team with dates is set together with them.
@@ -174,6 +164,20 @@ impl Applier<'_> {
             *invited += 1;
         }
         Ok(outcome)
+    }
+
+    /// Gives a team that the import has made what a row of its members says of it.
+    fn take_over_company(&mut self, team: Payer, billing: Option<&Billing>, is_moving_in: bool) {
+        if is_moving_in {
+            self.record_opening(team, OldFees::All);
+        }
+
+        // A VAT number beside a company's name is the company's.
+        if let Some(billing) = billing.filter(|billing| billing.vat_number.is_some())
+            && keys::BILLING.get(self.store, team).is_none()
+        {
+            self.store_billing(team, BillingChange::adding(billing.clone()));
+        }
     }
 
     fn invite_member(&mut self, user: UserId, has_mail_server: Option<bool>) {
