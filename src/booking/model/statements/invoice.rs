@@ -63,7 +63,7 @@ pub struct InvoiceLine {
     pub owner: Payer,
     pub item: Item,
     pub code: Option<Code>,
-    /// What it is for. The text of a charge or a credit is in [`InvoiceNames`], and replaces this.
+    /// The thing sold. The text of a charge or a credit is in [`InvoiceNames`], and replaces this.
     pub subject: String,
     /// Its dates, its tariff and its calculation.
     pub details: Vec<String>,

@@ -65,7 +65,7 @@ pub fn as_invoiced(month: Month, line: &Line) -> Option<Line> {
     Some(invoiced)
 }
 
-/// What is left to invoice of the priced lines of a statement of `month`, after the `early` ones.
+/// The priced lines of a statement of `month`, less the `early` ones.
 pub fn outstanding(prices: &PriceList, month: Month, due: &[Line], early: &[Line]) -> Vec<Line> {
     let mut left = due.to_vec();
     let comparable = due.iter().map(|line| as_invoiced(month, line)).collect();

@@ -25,7 +25,7 @@ pub fn next_to_issue(store: &dyn Store) -> Option<Month> {
     months.first().copied().filter(|month| *month <= last_closed)
 }
 
-/// What an early invoice for a payer rests on; `None` while a month is being closed or issued, or
+/// The state that a payer's early invoice needs; `None` while a month is being closed or issued, or
 /// the fees of a former program are being recorded.
 pub fn basis(store: &dyn Store, payer: Payer) -> Option<InvoiceBasis> {
     let months = ClosedMonths::get(store);

@@ -296,7 +296,7 @@ pub(crate) const ISSUING: Single<Issuing> = Single::new(0xa0);
 pub(crate) const OPENING_FEES: Table<(Month, Payer), Vec<Line>> = Table::new(0xa1);
 /// Set while those are being recorded: which, and the last payer whose fees are.
 pub(crate) const OPENING_PROGRESS: Single<(OldFees, Option<Payer>)> = Single::new(0xa2);
-/// What a log entry that can be undone has replaced of them.
+/// The opening fees that a log entry has replaced, for its Undo.
 pub(crate) const FORMER_OPENING: Table<(u64, (Month, Payer)), OpeningFees> = Table::new(0xac);
 type OpeningFees = (Month, Payer, Vec<Line>);
 

@@ -28,7 +28,7 @@ impl Statement {
         invoices.iter().filter_map(|invoice| self.draft(invoice)).collect()
     }
 
-    /// What an invoice that is issued now takes of this month for a payer. With `until`, it leaves
+    /// A payer's lines of this month for an invoice that is issued now. With `until`, it leaves
     /// the fees of a later month.
     pub(crate) fn early_part(&self, head: &InvoiceHead, until: Option<Month>) -> EarlyPart {
         let outstanding = self.outstanding();

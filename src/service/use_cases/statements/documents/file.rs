@@ -10,7 +10,7 @@ use mesto_booking::values::{Amount, Code, Month, Name};
 
 use super::{Document, credits, description, missing_price};
 
-/// What a program takes in one file.
+/// A program's limits for one file.
 struct Rules {
     max_invoices: usize,
     max_rows: usize,
