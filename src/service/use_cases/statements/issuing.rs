@@ -54,7 +54,7 @@ pub struct InvoicePreview {
     basis: InvoiceBasis,
 }
 
-/// What is read before the months of an early invoice.
+/// The state from which the months of an early invoice are read.
 struct Start {
     statement: Statement,
     basis: InvoiceBasis,

@@ -50,7 +50,7 @@ pub struct PayerStatement {
     pub(super) teams: Vec<(TeamId, Contact)>,
     /// The numbers that the recipients of its lines have got at the closing.
     pub(super) numbers: Vec<(Payer, Code)>,
-    /// What early invoices have of its lines.
+    /// The lines that early invoices have.
     pub(super) early: Vec<Line>,
 }
 
