@@ -2,6 +2,7 @@
 
 pub(crate) mod accounts;
 mod admin;
+mod admission;
 mod bad_input;
 mod behind_proxy;
 pub(crate) mod bookings;

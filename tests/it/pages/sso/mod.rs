@@ -98,6 +98,17 @@ pub(crate) async fn without_passwords() -> Fixture {
     app
 }
 
+/// Makes an account by a first sign-in through a new provider.
+pub(crate) async fn sign_in_through_provider(app: &Fixture, email: &str) {
+    let provider = Provider::start().await;
+    add(app, &provider).await;
+
+    let mut browser = Browser::new(app);
+    let sent = browser.open("/sign-in/providers/1").await;
+    let callback = provider.grant(sent.header("location"), &person("1", email));
+    assert_eq!(browser.open(&callback).await.status, 303);
+}
+
 async fn add(app: &Fixture, provider: &Provider) -> String {
     let body = json!({"name": "Acme <ID>", "issuer": provider.issuer, "client_id": "mesto", "client_secret": SECRET});
     let made = app.send(post(PROVIDERS).token(OPERATOR).json(&body)).await;

@@ -1,0 +1,241 @@
+//! A stranger books what is free, owes nothing, and is told what waits for whom.
+
+use serde_json::{Value, json};
+
+use super::{CODE, add_door, browser, club, is_admitted, opens, register};
+use crate::api::club::{Club, email, local, succeeded};
+use crate::api::fixture::{OPERATOR, delete, get, patch, post};
+
+async fn club_with_stranger() -> Club {
+    let club = club().await;
+    register(&club, "eve").await;
+    club
+}
+
+async fn approval_of(club: &Club, booking: &str) -> Value {
+    club.booking("eve", booking).await["approval"].take()
+}
+
+#[tokio::test]
+async fn a_free_desk_is_booked_and_a_priced_room_is_a_request() {
+    let club = club_with_stranger().await;
+
+    let desk = club.book("eve", &club.desk, "03-04", (9, 11)).await;
+    let room = club.book("eve", &club.room, "03-04", (9, 11)).await;
+
+    assert_eq!(approval_of(&club, &desk).await, Value::Null);
+    assert_eq!(approval_of(&club, &room).await, "pending");
+}
+
+#[tokio::test]
+async fn every_date_of_a_priced_series_is_a_request() {
+    let club = club_with_stranger().await;
+
+    let series = json!({
+        "desk": club.room, "starts_at": local("03-03", 8), "ends_at": local("03-03", 10),
+        "every": "day", "until": "2026-03-05",
+    });
+    let series = succeeded(club.call("eve", post("/api/v1/bookings/series").json(&series)).await);
+
+    let dates = series["bookings"].as_array().expect("dates");
+    assert_eq!(dates.iter().map(|date| &date["approval"]).collect::<Vec<_>>(), ["pending"; 3]);
+}
+
+#[tokio::test]
+async fn a_request_stays_one_when_it_moves() {
+    let club = club_with_stranger().await;
+    let room = club.book("eve", &club.room, "03-04", (9, 11)).await;
+
+    for hours in [(12, 14), (12, 13)] {
+        succeeded(club.try_move("eve", &room, "03-04", hours).await);
+        assert_eq!(approval_of(&club, &room).await, "pending");
+    }
+}
+
+#[tokio::test]
+async fn a_priced_room_cannot_be_taken_at_once() {
+    let club = club_with_stranger().await;
+    club.rules(json!({"book_running_slot": true})).await;
+
+    let taken = club.try_book("eve", &club.room, "03-02", (7, 9)).await;
+
+    assert_eq!(taken.body["code"], "approval_required", "{taken:?}");
+}
+
+#[tokio::test]
+async fn the_fee_of_the_default_plan_is_owed_for_the_admitted_days() {
+    let club = club().await;
+    club.change("settings", json!({"default_plan": "Resident"})).await;
+    register(&club, "eve").await;
+    assert_eq!(club.totals("2026-03").await.get("eve"), None);
+
+    club.go_to("03-11", 9).await;
+    club.set("eve", json!({"admitted": true})).await;
+    assert_eq!(club.totals("2026-03").await["eve"], 210_00);
+
+    club.go_to("03-21", 9).await;
+    club.set("eve", json!({"admitted": false})).await;
+    assert_eq!(club.totals("2026-03").await["eve"], 100_00);
+
+    club.go_to("04-02", 9).await;
+    assert_eq!(club.totals("2026-04").await.get("eve"), None);
+}
+
+#[tokio::test]
+async fn a_stranger_who_deletes_the_account_owes_no_fee() {
+    let club = club().await;
+    club.change("settings", json!({"default_plan": "Resident"})).await;
+    register(&club, "eve").await;
+
+    club.go_to("03-11", 9).await;
+    succeeded(club.call("eve", delete("/api/v1/me")).await);
+
+    let mut totals = club.totals("2026-03").await;
+    totals.retain(|name, total| *total > 0 && !["olga", "desk"].contains(&name.as_str()));
+    assert!(totals.is_empty(), "{totals:?}");
+}
+
+#[tokio::test]
+async fn a_plan_of_their_own_is_owed_from_its_first_day() {
+    let club = club().await;
+    club.change("settings", json!({"default_plan": "Lite"})).await;
+    register(&club, "eve").await;
+
+    club.go_to("03-21", 9).await;
+    club.set("eve", json!({"plan": "Resident", "plan_from": "2026-03-12"})).await;
+
+    assert_eq!(club.totals("2026-03").await["eve"], 200_00);
+}
+
+#[tokio::test]
+async fn a_booking_costs_nothing_while_the_admission_is_taken_back() {
+    let club = club_with_stranger().await;
+    club.set("eve", json!({"admitted": true})).await;
+    club.book("eve", &club.room, "03-04", (9, 11)).await;
+
+    club.set("eve", json!({"admitted": false})).await;
+    assert_eq!(club.totals("2026-03").await.get("eve"), None);
+
+    club.set("eve", json!({"admitted": true})).await;
+    assert_eq!(club.totals("2026-03").await["eve"], 40_00);
+}
+
+#[tokio::test]
+async fn nobody_undoes_a_taking_back_for_themselves() {
+    let club = club_with_stranger().await;
+    let domains = json!({"registration": {"policy": "domains", "domains": ["example.com"]}});
+    club.change("settings", domains).await;
+    club.set("eve", json!({"admitted": true})).await;
+    club.set("eve", json!({"admitted": false})).await;
+
+    club.verify("eve").await;
+    let own = patch(&format!("/api/v1/admin/users/{}", email("eve")));
+    club.call("eve", own.json(&json!({"admitted": true}))).await.is_problem(403, "forbidden");
+
+    assert!(!is_admitted(&club, "eve").await);
+}
+
+#[tokio::test]
+async fn an_invitation_to_a_team_admits_only_the_owner_of_its_address() {
+    let club = club_with_stranger().await;
+    register(&club, "boss").await;
+    club.set("boss", json!({"team": "Acme", "manages_team": true})).await;
+    let invite = post("/api/v1/me/team/invitations").json(&json!({"email": email("eve")}));
+    let id = succeeded(club.call("boss", invite).await)["id"].take();
+
+    let accept = format!("/api/v1/me/team/invitations/{}/accept", id.as_str().expect("an id"));
+    succeeded(club.call("eve", post(&accept)).await);
+    assert!(!is_admitted(&club, "eve").await);
+
+    while club.app.take_email().is_some() {}
+    club.verify("eve").await;
+    assert!(is_admitted(&club, "eve").await);
+}
+
+#[tokio::test]
+async fn a_stranger_is_told_what_waits_for_whom() {
+    let club = club_with_stranger().await;
+    let desk = club.book("eve", &club.desk, "03-04", (9, 11)).await;
+    let mut eve = browser(&club, "eve").await;
+
+    for path in ["/".to_owned(), format!("/bookings/{desk}")] {
+        let page = eve.open(&path).await.text;
+        assert!(page.contains("admit you"), "{path}: {page}");
+    }
+
+    club.set("eve", json!({"admitted": true})).await;
+    assert!(!eve.open("/").await.text.contains("admit you"));
+    assert!(eve.open(&format!("/bookings/{desk}")).await.text.contains(CODE));
+}
+
+#[tokio::test]
+async fn the_list_of_accounts_is_filtered_by_admission() {
+    let club = club_with_stranger().await;
+
+    let strangers = club.read("users?admitted=false").await;
+    let admitted = club.read("users?admitted=true").await;
+
+    let emails = |page: &Value| -> Vec<Value> {
+        page["items"].as_array().expect("items").iter().map(|user| user["email"].clone()).collect()
+    };
+    assert_eq!(emails(&strangers), [email("eve")]);
+    assert_eq!(emails(&admitted), [email("desk"), email("olga")]);
+    let wrong = club.app.send(get("/api/v1/admin/users?admitted=maybe").token(OPERATOR)).await;
+    assert_eq!(wrong.status, 400);
+}
+
+#[tokio::test]
+async fn the_upgrade_admits_those_whom_somebody_has_let_in_or_who_pay() {
+    let club = Club::in_format(12, &[]).await;
+    club.enter_price_list().await;
+    for name in ["eve", "planned", "payer", "later"] {
+        register(&club, name).await;
+    }
+    club.verify("eve").await;
+    club.set("planned", json!({"plan": "Lite"})).await;
+    super::join_by_link(&club, "linked").await;
+    club.import_members(&format!("email,name\n{},Ida\n", email("imported"))).await;
+    club.book("payer", &club.room, "03-03", (9, 10)).await;
+    club.book("later", &club.room, "03-10", (9, 10)).await;
+    let door = add_door(&club).await;
+    club.go_to("03-04", 9).await;
+
+    club.app.replica.set_format(13);
+    club.change("settings", json!({"registration": {"policy": "invitation"}})).await;
+
+    for name in ["planned", "payer", "linked", "imported"] {
+        assert!(is_admitted(&club, name).await, "{name}");
+    }
+    for name in ["eve", "later"] {
+        assert!(!is_admitted(&club, name).await, "{name}");
+    }
+    club.go_to("03-10", 9).await;
+    assert!(!opens(&club, &door, "later").await);
+    assert_eq!(club.totals("2026-03").await.get("later"), None);
+}
+
+#[tokio::test]
+async fn the_upgrade_admits_whoever_pays_for_the_default_plan() {
+    let club = Club::in_format(12, &["anna"]).await;
+    club.enter_price_list().await;
+    club.change("settings", json!({"default_plan": "Resident"})).await;
+    let before = club.totals("2026-03").await;
+
+    club.app.replica.set_format(13);
+    register(&club, "eve").await;
+
+    assert!(is_admitted(&club, "anna").await && !is_admitted(&club, "eve").await);
+    assert_eq!(club.totals("2026-03").await, before);
+}
+
+#[tokio::test]
+async fn the_upgrade_admits_verified_addresses_where_registration_is_closed() {
+    let club = Club::in_format(12, &["anna", "eve"]).await;
+    club.verify("anna").await;
+    club.change("settings", json!({"registration": {"policy": "invitation"}})).await;
+
+    club.app.replica.set_format(13);
+    club.change("settings", json!({"language": "de"})).await;
+
+    assert!(is_admitted(&club, "anna").await && !is_admitted(&club, "eve").await);
+}
