@@ -44,7 +44,7 @@ impl FromRequestParts<Arc<App>> for SignedIn {
         let caller = app.service.authenticate(token).await?;
 
         // The user is noted first, so that the log names them even if the scope is refused.
-        note_principal(parts, &caller.user);
+        note_caller(parts, app, &caller);
         check_scope(parts, &caller)?;
         Ok(Self(caller))
     }
@@ -96,20 +96,20 @@ impl FromRequestParts<Arc<App>> for Anyone {
 
     async fn from_request_parts(parts: &mut Parts, app: &Arc<App>) -> Result<Self, Problem> {
         let Some(token) = bearer(&parts.headers)? else {
-            return Ok(Self(Viewer::Stranger));
+            return Ok(Self(Viewer::Anonymous));
         };
         if app.service.is_operator_token(token) {
             return Ok(Self(Viewer::System));
         }
 
         let caller = app.service.authenticate(token).await?;
-        note_principal(parts, &caller.user);
+        note_caller(parts, app, &caller);
 
-        // An API token that may not read is not refused, but sees what strangers see.
+        // An API token that may not read is not refused, but sees what anybody sees.
         if check_scope(parts, &caller).is_ok() {
             Ok(Self(Viewer::User(caller)))
         } else {
-            Ok(Self(Viewer::Stranger))
+            Ok(Self(Viewer::Anonymous))
         }
     }
 }
@@ -127,7 +127,7 @@ impl FromRequestParts<Arc<App>> for StaffMember {
 
         match &staff {
             Staff::User(caller) => {
-                note_principal(parts, &caller.user);
+                note_caller(parts, app, caller);
                 check_scope(parts, caller)?;
             }
             Staff::Operator => note_principal(parts, &"operator"),
@@ -149,7 +149,7 @@ impl FromRequestParts<Arc<App>> for Administrator {
 
         match &admin {
             Admin::User(caller) => {
-                note_principal(parts, &caller.user);
+                note_caller(parts, app, caller);
                 check_scope(parts, caller)?;
             }
             Admin::Operator => note_principal(parts, &"operator"),
@@ -190,6 +190,12 @@ impl FromRequestParts<Arc<App>> for AtDevice {
         note_principal(parts, &device.id);
         Ok(Self(device))
     }
+}
+
+/// Notes a user for the request log, and the use of their API token.
+fn note_caller(parts: &Parts, app: &App, caller: &Caller) {
+    note_principal(parts, &caller.user);
+    app.service.note_token_use(caller);
 }
 
 /// Tells the request log who is calling.

@@ -226,6 +226,7 @@ pub(crate) fn space_document(desks: u64, days_ahead: u64) -> Value {
         .collect();
     json!({
         "slug": SPACE, "name": "Nevsky", "time_zone": "UTC", "slot_minutes": 60,
+        "visibility": "public",
         "opening_hours": {"mon": day, "tue": day, "wed": day, "thu": day, "fri": day},
         "rules": {"days_ahead": days_ahead, "open_bookings_per_user": null},
         "halls": [{"name": "Main", "plan": {"width": 400, "height": 200}, "zones": [], "desks": desks}, rules::hall(), check_in::hall()]

@@ -12,8 +12,8 @@ use std::time::Duration;
 use futures_util::FutureExt;
 use futures_util::future::BoxFuture;
 use mesto_booking::model::{
-    AccountEvent, Approval, Event, EventKind, MailFailure, OutageCause, Role, SecurityEvent, Told,
-    mail,
+    AccountEvent, AdmittedBy, Approval, Event, EventKind, MailFailure, OutageCause, Role,
+    SecurityEvent, Told, mail,
 };
 use mesto_booking::rules::mail::notification::{self, Thread};
 use mesto_booking::values::EmailId;
@@ -179,6 +179,9 @@ pub(crate) fn check(
                             | AccountEvent::TeamInvitationMade { .. }
                             | AccountEvent::PassGiven { .. }
                             | AccountEvent::NoticeEmailDue { .. }
+                            | AccountEvent::NewcomerEmailDue { .. }
+                            | AccountEvent::TokenExpiring { .. }
+                            | AccountEvent::AdmissionChanged { by: Some(AdmittedBy::Staff), .. }
                     ) | EventKind::StaffEmailDue { .. }
                         | EventKind::AttendeeArrived { .. }
                         | EventKind::VisitorArrived { .. }

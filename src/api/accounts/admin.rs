@@ -84,6 +84,7 @@ pub(crate) async fn add(
             description = "`active`, `disabled` or `erased`",
             pattern = "^(active|disabled|erased)$",
         ),
+        ("admitted" = Option<bool>, Query, description = "`false` lists the strangers"),
         (
             "email" = Option<String>,
             Query,
@@ -141,6 +142,7 @@ impl Parameters for UserQuery {
     const NAMES: &'static [(&'static str, bool)] = &[
         ("role", false),
         ("status", false),
+        ("admitted", false),
         ("email", false),
         ("q", false),
         ("plan", false),
@@ -183,10 +185,14 @@ impl Parameters for UserQuery {
                     .ok_or_else(|| bad_query("status", "it is active, disabled or erased"))
             })
             .transpose()?;
+        let admitted = query
+            .one("admitted")
+            .map(|text| text.parse().map_err(|_| bad_query("admitted", "it is true or false")))
+            .transpose()?;
 
         Ok(Self {
             search: UserSearch {
-                filter: UserFilter { role, status, email },
+                filter: UserFilter { role, status, admitted, email },
                 words: PersonSearch::new(&words),
                 plan: query.one("plan"),
                 team: query.one("team"),
@@ -223,7 +229,7 @@ pub(crate) async fn show(
 
 /// Change an account
 ///
-/// Changes its role, status, membership plan, team and details in one step. Suspending an account closes its sessions; its bookings stay
+/// Changes its role, status, admission, membership plan, team and details in one step. Suspending an account closes its sessions; its bookings stay
 /// unless `cancel_bookings` is set. A new address is not verified, links that went to the old one stop working, and the old one is
 /// told. Only the operator can change an administrator's address.
 #[utoipa::path(

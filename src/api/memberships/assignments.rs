@@ -7,7 +7,9 @@ use mesto_booking::values::DeskId;
 use mesto_service::Caller;
 use mesto_service::use_cases::ReleaseAction;
 
-use super::wire::assignment::{AssignedDeskBody, AssignedDesksBody, ReleaseRequest};
+use super::wire::assignment::{
+    AssignedDeskBody, AssignedDesksBody, InstructionsBody, ReleaseRequest,
+};
 use crate::{
     App,
     extract::{InPath, Json, NoParameters, Query, SignedIn, path},
@@ -31,7 +33,9 @@ pub(crate) async fn mine(
     query: Query<NoParameters>,
 ) -> Result<JsonResponse<AssignedDesksBody>, Problem> {
     let result = app.service.own_desks(&caller, query.consistency).await?;
+    let instructions = app.service.own_instructions(&caller);
     Ok(JsonResponse::ok(result, |desks| AssignedDesksBody {
+        arrival_instructions: instructions.iter().map(InstructionsBody::show).collect(),
         items: desks.iter().map(AssignedDeskBody::show).collect(),
     }))
 }

@@ -88,6 +88,7 @@ codes! {
     // Refusals by the booking rules, in their order of precedence.
     EmailUnverified = "email_unverified", FORBIDDEN, false,
         "The email address must be verified first";
+    NotAdmitted = "not_admitted", FORBIDDEN, false, "Staff have not admitted the account";
     GuestsNotAllowed = "guests_not_allowed", FORBIDDEN, false,
         "Only staff can book for guests here";
     SpaceClosed = "space_closed", CONFLICT, false, "The space takes no bookings at present";

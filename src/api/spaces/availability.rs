@@ -122,7 +122,7 @@ pub(crate) async fn show(
     let headers = response.headers_mut();
     headers.insert(header::ETAG, tag);
     // A shared cache must not keep a response that may be about a private space.
-    let caching = if viewer == Viewer::Stranger { "no-cache" } else { "private, no-cache" };
+    let caching = if viewer == Viewer::Anonymous { "no-cache" } else { "private, no-cache" };
     headers.insert(header::CACHE_CONTROL, HeaderValue::from_static(caching));
     response.extensions_mut().insert(ResponseIndex(result.index));
     Ok(response)

@@ -115,14 +115,9 @@ impl Applier<'_> {
             Command::ChangePassword { user, password_hash, expected_credential, keep_session } => {
                 self.change_password(user, password_hash, expected_credential, keep_session)
             }
-            Command::ChangeUser { user, role, disabled, mut plan, details, expected_version } => {
-                let mut details = details.into_inner().unwrap_or_default();
-                self.postpone_if_asked(user, &mut plan.0, &mut details.membership);
-
-                // The details are checked first and written last, since `change_user` does both.
-                self.check_details(user, role, &details, expected_version)?;
-                self.change_user(user, role, disabled, plan.0, expected_version)?;
-                Ok(Outcome::User(self.change_details(user, details)))
+            Command::ChangeUser { user, role, disabled, plan, details, expected_version } => {
+                let details = details.into_inner().unwrap_or_default();
+                self.change_account(user, role, disabled, plan.0, details, expected_version)
             }
             Command::DeleteUser { user } => self.delete_user(user),
             Command::PutInvitationToken { user, hash, expires_at, .. } => {

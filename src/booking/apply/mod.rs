@@ -94,6 +94,7 @@ pub fn apply(store: &mut dyn StoreMut, stamp: Stamp, command: &[u8]) -> Vec<u8> 
     let head = keys::HEAD.get_or_default(store);
     let mut applier = Applier::new(store, stamp, head);
     applier.begin_pricing_if_new();
+    applier.begin_upgrade_of_accounts();
     let caught_up = applier.fire_due();
 
     // A build of the active format could not read a newer command, so no build may.

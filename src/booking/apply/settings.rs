@@ -16,6 +16,7 @@ pub(super) struct SettingsChange {
     pub(super) language: Option<Language>,
     pub(super) refuse_common_passwords: Option<bool>,
     pub(super) front_desk_sees_members: Option<bool>,
+    pub(super) front_desk_changes_amounts: Option<bool>,
     pub(super) retention: RetentionChange,
     pub(super) default_plan: Change<MembershipPlanId>,
     pub(super) legal_links: LegalLinksChange,
@@ -55,6 +56,10 @@ impl SettingsChange {
                 .map_or(old.front_desk_sees_members, |on| Added(on.then_some(()))),
             default_plan: Added(self.default_plan.applied_to(old.default_plan.get())),
             former_default_plan: old.former_default_plan,
+            has_chosen_open: old.has_chosen_open,
+            reserves_amounts: self
+                .front_desk_changes_amounts
+                .map_or(old.reserves_amounts, |may| Added((!may).then_some(()))),
             invoice_names_days: Added(
                 retention.invoice_names_days.or(old.invoice_names_days.get()),
             ),
@@ -93,7 +98,11 @@ impl Applier<'_> {
         if let Change::Set(plan) = change.default_plan {
             self.membership_plan(plan)?;
         }
+        let chooses_open = change.registration == Some(Registration::Open);
         let mut new = change.applied_to(&old)?;
+        if chooses_open && self.is_enabled(gate::STORES_ADMISSION) {
+            new.has_chosen_open = Added(Some(()));
+        }
         check_origins(&new, self.stamp.format)?;
 
         // If the new default plan begins only with the next month, this month keeps its own.

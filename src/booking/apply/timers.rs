@@ -16,7 +16,9 @@ use super::Applier;
 use crate::model::{Actor, Refusal};
 use crate::store::keys;
 use crate::store::keys::timer::{Timer, TimerKind};
-use crate::values::{BookingId, CustomerId, DeskId, Instant, SeriesId, TeamInvitationId, UserId};
+use crate::values::{
+    ApiTokenId, BookingId, CustomerId, DeskId, Instant, SeriesId, TeamInvitationId, UserId,
+};
 
 /// How many timers one entry fires at most.
 const MAX_FIRED_PER_ENTRY: usize = 32;
@@ -89,6 +91,9 @@ impl Applier<'_> {
             TimerKind::InvoiceNamesExpire => self.expire_names(UserId::from_number(timer.id)),
             TimerKind::RecipientExpires => self.expire_recipient(timer.id),
             TimerKind::NoticeGiven => self.tell_of_notice(UserId::from_number(timer.id)),
+            TimerKind::UpgradeAccounts => self.upgrade_accounts(UserId::from_number(timer.id)),
+            TimerKind::NewcomerCame => self.tell_of_newcomer(UserId::from_number(timer.id)),
+            TimerKind::TokenExpiring => self.tell_of_expiry(ApiTokenId::from_number(timer.id)),
             TimerKind::CustomerExpires => self.expire_customer(CustomerId::from_number(timer.id)),
             TimerKind::RequestExpires => self.expire_request(timer),
             TimerKind::IndexStaff => self.index_some_staff(timer),

@@ -44,6 +44,7 @@ pub use accounts::sso::{
     MAX_IDENTITIES, MAX_ISSUER_BYTES, MAX_PROVIDERS, MAX_SETTINGS_BYTES, MAX_SUBJECT_BYTES,
     Provider, ProviderSettings, ProviderSignIn, SESSION_HOURS, SsoCommand,
 };
+pub use accounts::standing::{AdmittedBy, Standing, StandingState};
 pub use accounts::token::{
     ApiToken, Copier, LastFour, MAX_API_TOKEN_TTL_MS, MAX_API_TOKENS, MAX_COPIED_INVITATIONS,
     OneTimeToken, Purpose, Scope, Scopes,

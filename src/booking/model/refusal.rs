@@ -343,6 +343,8 @@ pub enum Refusal {
         "this room is rented by the month, and has no price for an hour; staff can agree an amount"
     )]
     RentedByMonth(Since<13>),
+    #[error("staff have not admitted this account")]
+    NotAdmitted(Since<13>),
 }
 
 impl Refusal {
@@ -423,6 +425,7 @@ impl Refusal {
             Refusal::AlreadyInvoiced(..) => "already_invoiced",
             Refusal::NoticeTooEarly(..) => "notice_too_early",
             Refusal::AlreadyLeaving(_) => "already_leaving",
+            Refusal::NotAdmitted(_) => "not_admitted",
             Refusal::FixedTerm(..) => "fixed_term",
             Refusal::MonthNotEnded => "month_not_ended",
             Refusal::TeamNameTaken => "team_name_taken",

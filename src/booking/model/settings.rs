@@ -60,6 +60,10 @@ pub struct Settings {
     /// The origins of the websites that may read public spaces, as browsers send them. Unset if
     /// there is none.
     pub allowed_origins: Added<12, Vec<WebAddress>>,
+    /// Set once an administrator has chosen open registration.
+    pub has_chosen_open: AddedFlag<13>,
+    /// Set if only administrators may waive a booking or agree its amount.
+    pub reserves_amounts: AddedFlag<13>,
 }
 
 /// A change of how long personal data is kept. A `None` or `Keep` leaves its setting unchanged.
@@ -100,6 +104,8 @@ impl Default for Settings {
             invoice_names_days: Added(None),
             legal_links: Added(None),
             allowed_origins: Added(None),
+            has_chosen_open: Added(None),
+            reserves_amounts: Added(None),
         }
     }
 }
@@ -140,6 +146,11 @@ impl Settings {
 
     pub fn guest_retention_days(&self) -> u16 {
         self.guest_retention_days.unwrap_or(DEFAULT_GUEST_RETENTION_DAYS)
+    }
+
+    /// Whether somebody has decided who may register. Open registration is also the default.
+    pub fn is_registration_chosen(&self) -> bool {
+        self.has_chosen_open.is_some() || self.registration != Registration::Open
     }
 
     pub fn refuses_common_passwords(&self) -> bool {

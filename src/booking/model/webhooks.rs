@@ -38,7 +38,7 @@ pub const MAX_URL_BYTES: usize = 512;
 
 /// The event kinds that a webhook can subscribe to. New ones go to the end: their positions are
 /// stored.
-const KINDS: [&str; 82] = [
+const KINDS: [&str; 83] = [
     "booked",
     "moved",
     "cancelled",
@@ -121,6 +121,7 @@ const KINDS: [&str; 82] = [
     "membership_updated",
     "invoice_issued",
     "office_changed",
+    "admission_changed",
 ];
 
 /// A non-empty set of event kinds that a webhook can subscribe to. Bit `n` stands for `KINDS[n]`.

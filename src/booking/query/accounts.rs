@@ -16,6 +16,11 @@ pub fn users(store: &dyn Store, after: Option<UserId>, limit: usize) -> Page<Use
     page(limit, |limit| keys::USER.list(store, after, limit), |user| user.id)
 }
 
+/// The strangers who wait to be admitted and the people who have joined by a link, newest first.
+pub fn newcomers(store: &dyn Store, limit: usize) -> impl Iterator<Item = User> {
+    keys::NEWCOMER.newest_of(store, (), None, limit).into_iter().filter_map(|id| user(store, id))
+}
+
 /// Returns a user's password credential, or `None` if the account is erased or has no password.
 pub fn credential(store: &dyn Store, user: UserId) -> Option<Credential> {
     keys::CREDENTIAL.get(store, user)

@@ -9,7 +9,7 @@ use crate::model::{
 use crate::rules::authorization::authority;
 use crate::rules::statements::amounts::{self, BookingCost};
 use crate::rules::statements::customer::UNNAMED;
-use crate::store::lookups::is_stranger;
+use crate::store::lookups::must_verify;
 use crate::store::{Store, View, keys};
 use crate::values::ids::index_of;
 use crate::values::{Added, CustomerId, Description, Label, Notice, TimeZoneName, Title, gate};
@@ -309,7 +309,7 @@ fn audience_of_account(
 
     // The invitation was meant for the owner of the address, so an unproven account does not count.
     match invited.and_then(|id| super::user(store, id)) {
-        Some(user) if !is_stranger(store, &user) => Audience::Attendee,
+        Some(user) if !must_verify(store, &user) => Audience::Attendee,
         _ => Audience::Colleague,
     }
 }

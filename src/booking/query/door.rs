@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 
 use super::Entry;
-use crate::model::{Attendee, Booking, Desk, Device, EARLY_ENTRY_MS};
+use crate::model::{Attendee, Booking, Desk, Device, EARLY_ENTRY_MS, User};
 use crate::rules::bookings::undo;
 use crate::rules::memberships::offices;
-use crate::store::lookups::is_stranger;
+use crate::store::lookups::must_verify;
 use crate::store::{View, keys};
 use crate::values::{BookingId, Email, Interval, Limit, SpaceId, UserId, gate};
 
@@ -65,7 +65,8 @@ pub fn door_rights(view: View<'_>, door: &Device, email: &Email) -> DoorRights {
     }
 
     // An address that is not proven may not be the account's.
-    let user = account.filter(|account| !is_stranger(store, account)).map(|account| account.id);
+    let account = account.filter(|account| !must_verify(store, account));
+    let user = account.as_ref().map(|account| account.id);
 
     let space = door.settings.space;
     let opens_door = |booking: &Booking| {
@@ -100,14 +101,23 @@ pub fn door_rights(view: View<'_>, door: &Device, email: &Email) -> DoorRights {
         }
     }
 
-    if let Some(user) = user {
-        rights.assigned = super::desks_of_owner(store, user);
-        rights.assigned.extend(offices::of_member(store, user, now));
-        rights
-            .assigned
-            .retain(|desk| desk.space == space && door.covers(desk.id) && !desk.is_archived());
+    if let Some(account) = &account {
+        rights.assigned = own_places(view, account);
+        rights.assigned.retain(|desk| desk.space == space && door.covers(desk.id));
     }
     rights
+}
+
+/// The assigned desks and the offices that let a person in without a booking.
+pub fn own_places(view: View<'_>, user: &User) -> Vec<Desk> {
+    if !user.is_active() || !user.is_admitted() {
+        return Vec::new();
+    }
+
+    let mut places = super::desks_of_owner(view.store, user.id);
+    places.extend(offices::of_member(view.store, user.id, view.now));
+    places.retain(|place| !place.is_archived());
+    places
 }
 
 /// The bookings within an interval that may admit a person: their own, and those of the space, in
@@ -126,7 +136,9 @@ fn candidates(
 
 fn lets_in(view: View<'_>, booking: &Booking) -> bool {
     match super::entry(view, booking) {
-        entry if gate::JUDGES_WHO_COMES_IN.is_enabled(view.format) => entry.opens_door(),
-        entry => entry != Entry::Suspended,
+        Entry::Allowed => true,
+        Entry::Stranger => !gate::STORES_ADMISSION.is_enabled(view.format),
+        Entry::NotConfirmed | Entry::Away => !gate::JUDGES_WHO_COMES_IN.is_enabled(view.format),
+        Entry::Suspended => false,
     }
 }

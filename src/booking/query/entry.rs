@@ -17,21 +17,9 @@ pub enum Entry {
     NotConfirmed,
     /// Its holder has left, is paused, or has no plan any more: today, or on its date.
     Away,
-    /// Anybody could have made its holder's account, and nobody has vouched for it.
-    Unverified,
+    /// Nobody has admitted its holder.
+    Stranger,
     Allowed,
-}
-
-impl Entry {
-    pub const fn opens_door(self) -> bool {
-        matches!(self, Entry::Unverified | Entry::Allowed)
-    }
-
-    /// Whether it comes with the arrival instructions, which may hold a door code. Without a mail
-    /// server nobody can verify their address.
-    pub const fn shows_code(self, has_mail_server: bool) -> bool {
-        matches!(self, Entry::Allowed) || (matches!(self, Entry::Unverified) && !has_mail_server)
-    }
 }
 
 pub fn entry(view: View<'_>, booking: &Booking) -> Entry {
@@ -51,24 +39,27 @@ pub fn entry(view: View<'_>, booking: &Booking) -> Entry {
 }
 
 fn entry_of_member(view: View<'_>, member: &User, booking: &Booking) -> Entry {
-    if is_own_place(view, member.id, booking.desk, booking.local, booking.interval) {
-        return Entry::Allowed;
-    }
-
+    // A member who pauses still pays for their own place.
+    let is_own = is_own_place(view, member.id, booking.desk, booking.local, booking.interval);
     let today = today_at(view, booking);
     let dates = [today, booking.local.date.max(today)];
-    if dates.into_iter().any(|date| is_refused_on(view, member, booking, date)) {
+    if !is_own && dates.into_iter().any(|date| is_refused_on(view, member, booking, date)) {
         return Entry::Away;
     }
 
-    // Typing an address of an admitted domain proves as little as typing any other.
-    let has_terms = member.plan.is_some() || member.team().is_some();
-    let is_open =
-        || keys::settings::read(view.store, |it| it.registration != Registration::Invitation);
-    if !has_terms && is_unproven(view.store, member) && is_open() {
-        return Entry::Unverified;
-    }
-    Entry::Allowed
+    let is_admitted = match member.standing_state() {
+        Some(_) => member.is_admitted(),
+        None => is_own || is_known_in_format_12(view, member),
+    };
+    if is_admitted { Entry::Allowed } else { Entry::Stranger }
+}
+
+/// Format 12 stores no admission, so until an upgrade is finished this stands in for it.
+fn is_known_in_format_12(view: View<'_>, member: &User) -> bool {
+    member.plan.is_some()
+        || member.team().is_some()
+        || !is_unproven(view.store, member)
+        || keys::settings::read(view.store, |it| it.registration == Registration::Invitation)
 }
 
 /// The present date in a booking's space, by the offset from UTC that the booking has.

@@ -32,7 +32,7 @@ pub fn may_follow_room(View { store, format, .. }: View<'_>, user: UserId, desk:
     };
 
     let has_left = gate::LIMITS_FORMER_MEMBERS.is_enabled(format) && account.is_former_member();
-    let is_hidden = space.is_private() && (has_left || lookups::is_stranger(store, &account));
+    let is_hidden = space.is_private() && (has_left || lookups::must_verify(store, &account));
     account.is_active() && !is_hidden && !space.is_archived() && !desk.is_archived()
 }
 

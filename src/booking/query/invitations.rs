@@ -49,7 +49,7 @@ pub fn is_trusted_host(store: &dyn Store, host: UserId) -> bool {
     super::user(store, host).is_some_and(|user| {
         let is_customer =
             user.email_verified_at.is_some() && (user.plan.is_some() || user.team().is_some());
-        user.is_active() && (user.role != Role::Member || is_customer)
+        user.is_active() && user.is_admitted() && (user.role != Role::Member || is_customer)
     })
 }
 

@@ -188,15 +188,17 @@ pub struct UserFilter {
     /// With this kind of role.
     pub role: Option<RoleKind>,
     pub status: Option<UserStatus>,
+    pub admitted: Option<bool>,
     /// A lower-case prefix that the email address must have.
     pub email: Option<String>,
 }
 
 impl UserFilter {
-    /// Whether the role and the status match.
+    /// Whether the role, the status and the admission match.
     pub fn takes(&self, user: &User) -> bool {
         self.role.is_none_or(|role| user.role.kind() == role)
             && self.status.is_none_or(|status| user.status == status)
+            && self.admitted.is_none_or(|admitted| user.is_admitted() == admitted)
     }
 }
 

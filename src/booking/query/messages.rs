@@ -1,5 +1,6 @@
 //! A space's arrival instructions, and the bookings that entitle to them.
 
+use super::Entry;
 use crate::model::Booking;
 use crate::store::{Store, View, keys};
 use crate::values::{Description, SpaceId};
@@ -12,15 +13,11 @@ pub fn arrival_instructions(store: &dyn Store, space: SpaceId) -> Option<Descrip
 /// The instructions for a booking's user or guest, if it [lets them in](super::entry).
 ///
 /// A date of a series that is not booked yet borrows the id of another, and has none.
-pub fn instructions_for(
-    view: View<'_>,
-    booking: &Booking,
-    has_mail_server: bool,
-) -> Option<Description> {
+pub fn instructions_for(view: View<'_>, booking: &Booking) -> Option<Description> {
     let instructions = arrival_instructions(view.store, booking.space)?;
     let stored = keys::BOOKING.get(view.store, booking.id)?;
 
     let is_booked = (stored.user, stored.interval) == (booking.user, booking.interval);
-    let is_shown = stored.hold.is_none() && super::entry(view, &stored).shows_code(has_mail_server);
+    let is_shown = stored.hold.is_none() && super::entry(view, &stored) == Entry::Allowed;
     (is_booked && is_shown).then_some(instructions)
 }

@@ -42,8 +42,9 @@ pub(crate) use crate::store::lookups::attendees_to_invite;
 pub(crate) use crate::store::lookups::invited;
 pub use accounts::{
     api_token, api_tokens_of_user, copied_invitations, credential, invites, invites_about,
-    lockout_ended, one_time_token, one_time_tokens_of_user, requested_email, second_factor,
-    session, session_by_token, sessions_of_user, signing_key, signing_keys, token_owner, users,
+    lockout_ended, newcomers, one_time_token, one_time_tokens_of_user, requested_email,
+    second_factor, session, session_by_token, sessions_of_user, signing_key, signing_keys,
+    token_owner, users,
 };
 pub use audit::{
     AuditFilter, LedgerPosition, MAX_WALKED, audit, audit_after, last_record_upto, walk,
@@ -53,7 +54,7 @@ pub use bookings::{
 };
 pub use closed_wait::is_wait_blocked;
 pub use details::{BookingDetails, DetailsReader, booking_cost, booking_details, part_details};
-pub use door::{DoorRights, door_rights};
+pub use door::{DoorRights, door_rights, own_places};
 pub use entry::{Entry, entry};
 pub use events::{
     SpaceEvents, changes_of, event_of_email, event_of_message, event_of_wait, head, is_used_after,
@@ -128,7 +129,7 @@ pub use crate::store::keys::pending_work::{recount, recounts};
 pub use crate::store::keys::user_timetable::Stay;
 pub use crate::store::lookups::{
     attendees, booking, dates_of, dates_with, events_of_entry, failed_email, has_opted_out,
-    invite_by_token, is_history_indexed, is_proven_author, is_stranger, is_unproven, mail_outbox,
+    invite_by_token, is_history_indexed, is_proven_author, is_unproven, mail_outbox, must_verify,
     recipient, series, series_attendee, series_guest, user, user_by_email,
 };
 

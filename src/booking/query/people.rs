@@ -45,7 +45,7 @@ fn presence(store: &dyn Store, desk: DeskId, taken: &Taken) -> Option<Presence> 
         .filter(|booking| booking.hold.is_none() && !booking.is_pending())?;
 
     let user = keys::USER.get(store, booking.occupant())?;
-    if !user.is_active() || !user.privacy().show_on_plan {
+    if !user.is_active() || !user.is_admitted() || !user.privacy().show_on_plan {
         return None;
     }
     Some(Presence { name: user.display_name?, desk, interval: taken.interval })

@@ -7,7 +7,7 @@ use crate::model::{
     Actor, Booking, Closed, Device, Invite, RecordKind, Refusal, Role, User, UserStatus,
 };
 use crate::rules::bookings::judge::only_shrinks;
-use crate::store::lookups::is_stranger;
+use crate::store::lookups::must_verify;
 use crate::store::{Store, View, keys, lookups};
 use crate::values::{
     BookingId, DeskId, Email, Instant, Interval, SpaceId, TeamId, TokenHash, UserId, gate,
@@ -94,6 +94,12 @@ pub(crate) fn require_staff_of(
 ) -> Result<(), Refusal> {
     let manages = authority(store, actor)?.manages(space);
     if manages && actor != Actor::System { Ok(()) } else { Err(Refusal::Forbidden) }
+}
+
+/// Whether staff with this authority may waive a booking, or agree its amount.
+pub(crate) fn may_change_amounts(store: &dyn Store, authority: Authority) -> bool {
+    !matches!(authority, Authority::Space { .. })
+        || keys::settings::read(store, |settings| settings.reserves_amounts.is_none())
 }
 
 /// Checks that a role can be given: the space of a front desk must exist, and not be archived.
@@ -215,13 +221,14 @@ pub(crate) fn account_to_seat(
         member.filter(|member| member.team() == team && member.is_active()).ok_or(refusal)?;
 
     // Unlike staff, a manager cannot vouch for an unverified address.
-    if is_stranger(store, &member) {
+    if must_verify(store, &member) {
         return Err(Refusal::EmailUnverified);
     }
     Ok(member)
 }
 
-/// The team that the caller manages. A manager who must still verify their address manages none.
+/// The team that the caller manages. A stranger manages none, nor does a manager who must still
+/// verify their address.
 pub fn managed_team(store: &dyn Store, actor: Actor) -> Option<TeamId> {
     let Actor::Member(id) = actor else {
         return None;
@@ -229,7 +236,7 @@ pub fn managed_team(store: &dyn Store, actor: Actor) -> Option<TeamId> {
 
     let user = keys::USER.get(store, id)?;
     let team = user.managed_team()?;
-    if is_stranger(store, &user) { None } else { Some(team) }
+    if must_verify(store, &user) || !user.is_admitted() { None } else { Some(team) }
 }
 
 /// As [`user_booked_for`], for the host of a guest. Staff can name [`UserId::NOBODY`] for a guest

@@ -450,3 +450,11 @@ pub const BEGINS_LINKED_PLANS_TODAY: Gate = Gate(13);
 pub const RETURNS_DEPOSITS_TO_PAYERS: Gate = Gate(13);
 /// Whether an import of members can have billing details.
 pub const IMPORTS_BILLING_DETAILS: Gate = Gate(13);
+/// Whether an account is a stranger's until it is admitted.
+pub const STORES_ADMISSION: Gate = Gate(13);
+/// Whether an API token ends with its user's role, is announced before it expires, and has a last use.
+pub const TIES_TOKENS_TO_ROLES: Gate = Gate(13);
+/// Whether a merge of customers ends the links that went to the address that it drops.
+pub const ENDS_LINKS_BY_MERGE: Gate = Gate(13);
+/// Whether the front desk sells extras with any of its bookings, and waives only what it may.
+pub const LIMITS_FRONT_DESK_AMOUNTS: Gate = Gate(13);

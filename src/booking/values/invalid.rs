@@ -229,6 +229,10 @@ pub enum Invalid {
         "the desks to add or restore, times the upcoming closings of their space, are at most 19000; take fewer desks at once, or remove some blocks"
     )]
     ClosedDesks,
+    #[error("staff are admitted by their role; make them a member first")]
+    StaffAsStranger,
+    #[error("only staff can make a token with the scope admin or admin_read")]
+    ScopesBeyondRole,
 }
 
 impl Invalid {
@@ -298,7 +302,8 @@ impl Invalid {
             Invalid::ExpectedAt => "expected_at",
             Invalid::HoursPerMonth => "hours_per_month",
             Invalid::InviteTtl | Invalid::ApiTokenTtl => "expires_in_days",
-            Invalid::Scopes => "scopes",
+            Invalid::Scopes | Invalid::ScopesBeyondRole => "scopes",
+            Invalid::StaffAsStranger => "admitted",
             Invalid::RecoveryCodes => "recovery",
             Invalid::CheckIn => "check_in",
             Invalid::Seats => "seats",

@@ -23,7 +23,10 @@ async fn register(client: &Client, member: &DemoMember) -> Result<String, Client
     let password = new_key();
     let account =
         json!({ "email": member.email, "password": password, "display_name": member.name });
-    client.clone().without_token().send(Method::POST, "/api/v1/users", Some(&account)).await?;
+    let anybody = client.clone().without_token();
+    if anybody.send(Method::POST, "/api/v1/users", Some(&account)).await?.is_success() {
+        super::admit(client, &member.email).await?;
+    }
     Ok(password)
 }
 

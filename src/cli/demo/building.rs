@@ -141,7 +141,7 @@ fn space(calendar: &Calendar, scale: usize) -> Value {
     json!({
         "slug": SPACE, "name": NAME, "address": "12 Foundry Yard",
         "time_zone": calendar.now.time_zone().iana_name(),
-        "slot_minutes": 60, "opening_hours": hours, "closures": [],
+        "slot_minutes": 60, "opening_hours": hours, "closures": [], "visibility": "public",
         "rules": { "days_ahead": 30, "book_running_slot": true, "guests_per_member": 2 },
         "halls": floors.chain([meeting_rooms()]).collect::<Vec<_>>(),
     })

@@ -25,6 +25,7 @@ pub(super) fn space_of_desks() -> Value {
         "name": SPACE_NAME,
         "time_zone": TIME_ZONE,
         "slot_minutes": 60,
+        "visibility": "public",
         "opening_hours": opening_hours(),
         "closures": [],
         "rules": { "days_ahead": 30 },

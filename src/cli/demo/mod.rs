@@ -180,5 +180,13 @@ async fn create_account(
     let (email, password) = account;
     let body = json!({ "email": email, "password": password, "display_name": name });
     client.clone().without_token().expect(Method::POST, "/api/v1/users", Some(&body)).await?;
+    admit(client, email).await?;
     Ok(format!("the account {email} is created; its password is {password}"))
+}
+
+/// Admits an account that has just registered. A cluster whose upgrade is not finished refuses that,
+/// and has no strangers.
+pub(crate) async fn admit(client: &Client, email: &str) -> Result<(), ClientError> {
+    let path = format!("/api/v1/admin/users/{email}");
+    client.send(Method::PATCH, &path, Some(&json!({ "admitted": true }))).await.map(drop)
 }

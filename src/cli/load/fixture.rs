@@ -161,6 +161,7 @@ async fn prepare_user(
     // address.
     if !demo::exists(operator, email).await? {
         register(client, email, password).await?;
+        demo::admit(operator, email).await?;
     }
 
     if !is_rotated.load(Ordering::Relaxed) {

@@ -213,10 +213,20 @@ fn tokens_card(ctx: &PageContext, tokens: &[ApiToken], result: &FormResult<'_>) 
 fn token_item(ctx: &PageContext, token: &ApiToken, zone: &TimeZoneName) -> Html {
     let locale = &ctx.locale;
     let expires_on = locale.short_date(dates::local_date(token.expires_at, zone));
+    let last_use = match token.last_used_at.get() {
+        Some(at) => {
+            let date = locale.short_date(dates::local_date(at, zone));
+            locale.t_with("token-last-used", &[("date", date.into())])
+        }
+        None => locale.t("token-unused"),
+    };
+
     html! {
         li {
             strong { (token.name) " …" (token.last_four.as_str()) }
-            span.fine { (locale.t_with("token-until", &[("date", expires_on.into())])) }
+            span.fine {
+                (locale.t_with("token-until", &[("date", expires_on.into())])) " · " (last_use)
+            }
             form method="post" action={ "/profile/tokens/" (token.id) "/revoke" } {
                 (ctx.hidden_fields())
                 button.quiet.small aria-label={ (locale.t("token-revoke")) " " (token.name) } {

@@ -116,6 +116,7 @@ pub(crate) fn routes() -> Router<Arc<App>> {
         .post("/admin/new-member", people::new_member::add)
         .get("/admin/users/{user}", people::member::show)
         .post("/admin/users/{user}", people::changes::change)
+        .post("/admin/users/{user}/admission", people::admission::change)
         .post("/admin/users/{user}/erase", people::changes::erase)
         .post("/admin/users/{user}/second-factor", people::changes::remove_factor)
         .post("/admin/users/{user}/invitation", people::changes::show_invitation)

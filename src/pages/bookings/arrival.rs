@@ -1,9 +1,10 @@
-//! A space's arrival instructions, among the facts of a booking.
+//! A space's arrival instructions, and why somebody does not get them.
 
 use maud::{Html, html};
 use mesto_booking::model::Booking;
 use mesto_booking::query::Entry;
 use mesto_booking::values::Description;
+use mesto_service::Caller;
 
 use crate::{meetings::linked_text, shared::context::PageContext};
 
@@ -17,15 +18,14 @@ pub(crate) fn facts(ctx: &PageContext, instructions: Option<Description>) -> Htm
     }
 }
 
-/// Tells a booking's holder, and staff, why it does not let them in or lacks the instructions.
+/// Tells a booking's holder, and staff, why it does not let them in.
 pub(crate) fn obstacle(ctx: &PageContext, booking: &Booking) -> Html {
     let is_own = ctx.caller().is_some_and(|caller| caller.user == booking.user);
     let is_staff = ctx.caller().is_some_and(|caller| caller.manages(booking.space));
 
     let text = match ctx.service().entry_obstacle(booking) {
-        Some(Entry::Unverified) if is_own => {
-            html! { a href="/profile" { (ctx.locale.t("arrival-verify")) } }
-        }
+        Some(Entry::Stranger) if is_own => html! { (ctx.locale.t("arrival-stranger")) },
+        Some(Entry::Stranger) if is_staff => html! { (ctx.locale.t("arrival-stranger-why")) },
         Some(Entry::Away) if is_own => html! { (ctx.locale.t("arrival-away")) },
         Some(Entry::Away | Entry::Suspended) if is_staff => {
             html! { (ctx.locale.t("arrival-no-access-why")) }
@@ -38,11 +38,29 @@ pub(crate) fn obstacle(ctx: &PageContext, booking: &Booking) -> Html {
     }
 }
 
+/// For Home: what a stranger waits for, or how to get to one's own desk or office.
+pub(crate) fn on_home(ctx: &PageContext, caller: &Caller) -> Html {
+    let locale = &ctx.locale;
+    let all = ctx.service().own_instructions(caller);
+    html! {
+        @if !caller.is_admitted && !caller.must_verify {
+            p.card #not-admitted { (locale.t("home-not-admitted")) }
+        }
+        @for (space, text) in &all {
+            section.card.own-arrival {
+                h2 { (locale.t("arrival")) @if all.len() > 1 { ": " (space.details.name) } }
+                p.lines.user-text { (linked_text::show(text.as_str())) }
+            }
+        }
+    }
+}
+
 /// For staff: such a booking still holds its place.
 pub(crate) fn no_access_tag(ctx: &PageContext, booking: &Booking) -> Html {
     html! {
-        @if let Some(Entry::Away | Entry::Suspended) = ctx.service().entry_obstacle(booking) {
-            " " span.tag.waiting { (ctx.locale.t("arrival-no-access")) }
+        @if let Some(entry) = ctx.service().entry_obstacle(booking) {
+            @let id = if entry == Entry::Stranger { "people-not-admitted" } else { "arrival-no-access" };
+            " " span.tag.waiting { (ctx.locale.t(id)) }
         }
     }
 }

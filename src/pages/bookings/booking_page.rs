@@ -112,7 +112,7 @@ impl BookingView<'_> {
     /// Whether the page may show the plan and link to the place: it is neither archived nor
     /// hidden from the visitor.
     fn is_place_visible(&self) -> bool {
-        let is_hidden = self.ctx.is_stranger() && self.placed.space.is_private();
+        let is_hidden = self.ctx.sees_only_public() && self.placed.space.is_private();
         !self.is_archived() && !is_hidden
     }
 

@@ -151,10 +151,10 @@ impl<'a> Home<'a> {
                     p { (locale.date(dates::local_date(self.now, &day.space.details.time_zone))) }
                 }
             }
-            @if caller.is_stranger { (verification_notice(ctx)) }
+            @if caller.must_verify { (verification_notice(ctx)) }
 
             div.home {
-                div #today { (today) (self.rooms(shows_rooms)) }
+                div #today { (today) (bookings::arrival::on_home(ctx, caller)) (self.rooms(shows_rooms)) }
                 div.home-plan { (planner) }
                 div.home-more {
                     (self.later_bookings())
@@ -174,7 +174,7 @@ impl<'a> Home<'a> {
         html! {
             (self.switch())
             @match self.day() {
-                None if self.ctx.is_stranger() => {},
+                None if self.ctx.sees_only_public() => {},
                 None => (empty::no_spaces(self.ctx)),
                 Some(day) if day.desks.is_empty() => {
                     (empty::no_desks(self.ctx, day.space.details.slug.as_str()))

@@ -226,7 +226,7 @@ impl Planner<'_> {
     fn time_field(&self, ctx: &PageContext) -> Html {
         let locale = &ctx.locale;
         let mut label = locale.t("planner-time");
-        if ctx.service().has_time_zones(ctx.is_stranger()).unwrap_or(false) {
+        if ctx.service().has_time_zones(ctx.sees_only_public()).unwrap_or(false) {
             label = format!("{label} ({})", locale.city(self.seats.time_zone()));
         }
 

@@ -112,7 +112,7 @@ impl PageContext {
     }
 
     /// Whether private spaces are hidden from the visitor.
-    pub fn is_stranger(&self) -> bool {
+    pub fn sees_only_public(&self) -> bool {
         self.caller().is_none_or(Caller::sees_only_public)
     }
 
@@ -127,7 +127,7 @@ impl PageContext {
         let today = dates::local_date(Instant::from_ms(self.service().now_ms()), zone);
         let formatted = self.locale.interval(interval, zone, Some(today));
         // If the read fails, times stay in the space's local time.
-        if self.service().has_time_zones(self.is_stranger()).unwrap_or(false) {
+        if self.service().has_time_zones(self.sees_only_public()).unwrap_or(false) {
             format!("{formatted} ({})", self.locale.city(zone))
         } else {
             formatted

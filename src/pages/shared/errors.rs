@@ -149,7 +149,7 @@ fn page(
 
             // A private space looks like one that does not exist, so every such page offers to
             // sign in.
-            @if code == Code::NotFound && let Some(ctx) = ctx && ctx.is_stranger() {
+            @if code == Code::NotFound && let Some(ctx) = ctx && ctx.sees_only_public() {
                 (sign_in_hint(ctx))
             }
             @if !is_read {

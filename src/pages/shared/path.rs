@@ -46,6 +46,10 @@ impl Id for ids::ApiTokenId {
     const NOUN: &str = "token";
 }
 
+impl Id for ids::UserId {
+    const NOUN: &str = "user";
+}
+
 impl Id for ids::BookingId {
     const NOUN: &str = "booking";
 }

@@ -85,7 +85,7 @@ pub(super) async fn choose_space_for(
     let main = html! {
         h1 { (title) }
         @if spaces.is_empty() {
-            @if !ctx.is_stranger() {
+            @if !ctx.sees_only_public() {
                 (crate::shared::empty::no_spaces(&ctx))
             } @else {
                 (crate::shared::errors::sign_in_hint(&ctx))

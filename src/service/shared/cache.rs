@@ -53,7 +53,7 @@ pub(crate) struct Validity {
 impl Validity {
     /// Whether the response would be the same now.
     pub(crate) fn is_valid(&self, view: &ReadView<'_>) -> bool {
-        !(self.is_private && view.is_stranger)
+        !(self.is_private && view.sees_only_public)
             && view.now >= self.since
             && self.until.is_none_or(|until| view.now < until)
             && query::free_desks_changed_at(view.store, self.space, self.around)

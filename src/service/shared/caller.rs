@@ -14,17 +14,24 @@ pub struct Caller {
     /// The key that signed their access token; `None` for an API token.
     pub signed_by: Option<KeyId>,
     /// Whether they [must still verify their
-    /// address](mesto_booking::query::is_stranger).
-    pub is_stranger: bool,
+    /// address](mesto_booking::query::must_verify).
+    pub must_verify: bool,
     /// Whether they [have left for
     /// good](mesto_booking::model::User::is_former_member).
     pub is_former_member: bool,
+    /// Whether they are [no stranger](mesto_booking::model::User::is_admitted).
+    pub is_admitted: bool,
 }
 
 impl Caller {
-    /// Whether private spaces and colleagues are hidden from them, as from a visitor.
+    /// Whether private spaces are hidden from them, as from a visitor.
     pub fn sees_only_public(&self) -> bool {
-        self.is_stranger || self.is_former_member
+        self.must_verify || self.is_former_member
+    }
+
+    /// Whether they may learn who the other members are.
+    pub fn sees_names(&self) -> bool {
+        self.is_admitted && !self.sees_only_public()
     }
 
     /// Whether they may manage all bookings and blocks of this space.
@@ -113,7 +120,7 @@ impl Admin {
 pub enum Viewer {
     /// Nobody is signed in. `None` converts to this, so a read that names nobody sees no private
     /// space.
-    Stranger,
+    Anonymous,
     User(Caller),
     /// The operator, or the node itself while it prepares a command.
     System,
@@ -121,7 +128,7 @@ pub enum Viewer {
 
 impl From<Option<&Caller>> for Viewer {
     fn from(caller: Option<&Caller>) -> Self {
-        caller.map_or(Self::Stranger, |caller| Self::User(*caller))
+        caller.map_or(Self::Anonymous, |caller| Self::User(*caller))
     }
 }
 

@@ -163,7 +163,10 @@ fn show_account_event(event: &AccountEvent, zone: &TimeZoneName) -> Value {
         AccountEvent::OfficeChanged { desk, from, .. } => {
             json!({"desk": desk.to_string(), "from": from.to_string()})
         }
-        AccountEvent::NoticeEmailDue { admin, .. } => json!({"admin": admin.to_string()}),
+        AccountEvent::NoticeEmailDue { admin, .. }
+        | AccountEvent::NewcomerEmailDue { admin, .. } => json!({"admin": admin.to_string()}),
+        AccountEvent::AdmissionChanged { by, .. } => json!({"admitted": by.is_some()}),
+        AccountEvent::TokenExpiring { token, .. } => json!({"token": token.to_string()}),
         AccountEvent::CustomerChanged { customer, .. }
         | AccountEvent::CustomerErased { customer, .. } => {
             json!({"customer": customer.to_string()})

@@ -66,7 +66,7 @@ pub struct ReadView<'a> {
     pub caller: Option<Caller>,
     /// Whether the viewer is a stranger: not signed in, no longer a member, or with an address that
     /// they must still verify. The store then hides private spaces.
-    pub is_stranger: bool,
+    pub sees_only_public: bool,
 }
 
 impl ReadView<'_> {
@@ -78,5 +78,12 @@ impl ReadView<'_> {
     /// The stamp of the last entry.
     pub(crate) fn stamp(&self) -> Stamp {
         Stamp { index: self.index, now: self.stamped, format: self.format }
+    }
+}
+
+impl ReadView<'_> {
+    /// Whether the viewer may learn who the members are.
+    pub(crate) fn shows_names(&self) -> bool {
+        !self.sees_only_public && self.caller.is_none_or(|caller| caller.is_admitted)
     }
 }

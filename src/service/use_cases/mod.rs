@@ -171,7 +171,7 @@ use std::{
 };
 
 use mesto_booking::model::Outage;
-use mesto_booking::values::DAY_MS;
+use mesto_booking::values::{DAY_MS, HOUR_MS};
 use parking_lot::{Mutex, RwLock};
 use subtle::ConstantTimeEq;
 
@@ -230,6 +230,8 @@ pub struct Service {
     emails_by_address: RateLimiter,
     /// Counts by the manager who invites.
     team_invitations: RateLimiter,
+    /// The API tokens whose use this node has recorded within the hour.
+    token_uses: RateLimiter,
     public_requests: RequestLimits,
     invitation_links: RateLimiter,
     mail_queue: Arc<MailQueue>,
@@ -289,6 +291,7 @@ impl Service {
                 RATE_LIMITER_ENTRIES,
             ),
             emails_by_address: rate_limiter(limits.emails_per_address),
+            token_uses: RateLimiter::new(1, HOUR_MS, RATE_LIMITER_ENTRIES),
             public_requests: RequestLimits::new(),
             invitation_links: invitation_link::rate_limiter(),
             mail_queue,

@@ -7,9 +7,9 @@
 //! state machine checks roles itself. The exception is administrators' cluster operations, which do
 //! not go through the state machine.
 //!
-//! Private spaces are enforced here: a read for a [`Viewer::Stranger`] gets a store in which they
+//! Private spaces are enforced here: a read for a [`Viewer::Anonymous`] gets a store in which they
 //! do not exist, and so does a read for a caller who has left or must still verify their address.
-//! Only a cache can bypass that store, so each one asks [`ReadView::is_stranger`] before it returns
+//! Only a cache can bypass that store, so each one asks [`ReadView::sees_only_public`] before it returns
 //! an entry.
 //!
 //! For display, the time is the later of the replicated time and [`Service::now_ms`], so a slot
@@ -170,9 +170,9 @@ impl Service {
         reader: DynReader<'_>,
     ) -> Result<(), Failure> {
         self.view(&mut |view| match viewer {
-            Viewer::Stranger => reader(&ReadView {
+            Viewer::Anonymous => reader(&ReadView {
                 store: &query::PublicStore::over(view.store),
-                is_stranger: true,
+                sees_only_public: true,
                 ..*view
             }),
             Viewer::System => reader(view),
@@ -182,7 +182,7 @@ impl Service {
                 reader(&ReadView {
                     store: if caller.sees_only_public() { &public } else { view.store },
                     caller: Some(caller),
-                    is_stranger: caller.sees_only_public(),
+                    sees_only_public: caller.sees_only_public(),
                     ..*view
                 })
             }
@@ -205,7 +205,7 @@ impl Service {
                 index,
                 format,
                 caller: None,
-                is_stranger: false,
+                sees_only_public: false,
             });
         })?;
         result

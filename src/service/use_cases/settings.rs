@@ -5,13 +5,13 @@
 
 use mesto_booking::model::{
     AccessCommand, DEFAULT_GUEST_RETENTION_DAYS, Language, LegalLinksChange, Registration,
-    RetentionChange, Settings,
+    RetentionChange, Role, Settings,
 };
 use mesto_booking::query;
 use mesto_booking::values::gate::Gate;
 use mesto_booking::values::{Added, AddedChange, Change, WebAddress, gate};
 
-use crate::shared::{Admin, Consistency, Failure, Indexed, ReadView, Write, boxed};
+use crate::shared::{Admin, Caller, Consistency, Failure, Indexed, ReadView, Write, boxed};
 use crate::use_cases::write::outcome;
 use crate::use_cases::{Password, Service};
 
@@ -28,6 +28,8 @@ pub struct SettingsChange {
     pub refuse_common_passwords: Option<bool>,
     /// Whether the front desk may search all members.
     pub front_desk_sees_members: Option<bool>,
+    /// Whether the front desk may waive a booking and agree its amount.
+    pub front_desk_changes_amounts: Option<bool>,
     /// The plan of every user who has none, by id or name; or no such plan.
     pub default_plan: Change<String>,
     /// How long personal data is kept.
@@ -67,6 +69,13 @@ impl Service {
         let read =
             self.read_local(|view| self.settings_in(view).registration == Registration::Invitation);
         read.is_ok_and(|indexed| indexed.value)
+    }
+
+    /// Whether this node's state lets the caller waive a booking or agree its amount. It decides
+    /// which links a page shows, and nothing else.
+    pub fn offers_amounts_to(&self, caller: &Caller) -> bool {
+        let read = self.read_local(|view| query::settings(view.store).reserves_amounts.is_none());
+        caller.role == Role::Admin || read.is_ok_and(|read| read.value)
     }
 
     /// Whether the owner has named the website with this origin, as this node knows.
@@ -116,6 +125,9 @@ impl Service {
         let front_desk_sees_members = self
             .switch_to_send(gate::HAS_FRONT_DESK_SEARCH, change.front_desk_sees_members)
             .await?;
+        let reserves_amounts = change.front_desk_changes_amounts.map(|may| !may);
+        let reserves_amounts =
+            self.switch_to_send(gate::LIMITS_FRONT_DESK_AMOUNTS, reserves_amounts).await?;
         let retention = self.retention_to_send(change.retention).await?;
         let legal_links = self.legal_links_to_send(change.legal_links).await?;
 
@@ -141,6 +153,7 @@ impl Service {
             retention: Added(retention),
             default_plan: AddedChange(default_plan),
             front_desk_sees_members: Added(front_desk_sees_members),
+            front_desk_changes_amounts: Added(reserves_amounts.map(|reserves| !reserves)),
             legal_links: Added(legal_links),
             allowed_origins: Added(allowed_origins),
             registration: change.registration,

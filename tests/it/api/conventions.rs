@@ -26,7 +26,7 @@ async fn without_a_leader_writes_and_linearizable_reads_say_so_and_local_reads_g
     );
     assert_eq!(refused.header("retry-after"), "1");
     let follow = |consistency| {
-        app.service.follow(mesto_service::Viewer::Stranger, "nevsky", None, consistency)
+        app.service.follow(mesto_service::Viewer::Anonymous, "nevsky", None, consistency)
     };
     let local = Consistency::Local { max_staleness_ms: None };
     assert!(follow(Consistency::Linearizable).await.is_err());
@@ -110,7 +110,7 @@ async fn events_are_followed_live_and_resumed_without_a_gap() {
     let desks = app.desks().await;
     let stream = app
         .service
-        .follow(mesto_service::Viewer::Stranger, "nevsky", None, Consistency::Linearizable)
+        .follow(mesto_service::Viewer::Anonymous, "nevsky", None, Consistency::Linearizable)
         .await
         .expect("the space is there")
         .items();
@@ -133,7 +133,7 @@ async fn events_are_followed_live_and_resumed_without_a_gap() {
     let resumed = app
         .service
         .follow(
-            mesto_service::Viewer::Stranger,
+            mesto_service::Viewer::Anonymous,
             "nevsky",
             Some(booked[0]),
             Consistency::Linearizable,
@@ -153,7 +153,7 @@ async fn events_are_followed_live_and_resumed_without_a_gap() {
     let future = app
         .service
         .follow(
-            mesto_service::Viewer::Stranger,
+            mesto_service::Viewer::Anonymous,
             "nevsky",
             Some(1_000_000),
             Consistency::Linearizable,
@@ -181,7 +181,7 @@ async fn a_stream_that_reads_the_past_gives_way_to_others() {
     }
     let booked = app.book(&token, &desks[0], "10:00", "11:00").await;
     let follow = app.service.follow(
-        mesto_service::Viewer::Stranger,
+        mesto_service::Viewer::Anonymous,
         "nevsky",
         Some(before),
         Consistency::Linearizable,
@@ -224,7 +224,7 @@ async fn streams_are_bounded() {
     app.create_space().await;
     let _held = app
         .service
-        .follow(mesto_service::Viewer::Stranger, "nevsky", None, Consistency::Linearizable)
+        .follow(mesto_service::Viewer::Anonymous, "nevsky", None, Consistency::Linearizable)
         .await
         .expect("the first");
     app.send(get("/api/v1/spaces/nevsky/events")).await.is_problem(503, "overloaded");

@@ -8,6 +8,7 @@ use axum::{
     body::{Body, to_bytes},
     http::{HeaderMap, HeaderName, HeaderValue, Method, Request, StatusCode},
 };
+use mesto_booking::values::gate;
 use mesto_booking::{Instant, Store, query};
 use mesto_service::shared::{Fault, Limits, LocalReplica, ManualClock, Replica, SeededEntropy};
 use mesto_service::use_cases::{MailQueue, PasswordCost};
@@ -180,10 +181,21 @@ impl Fixture {
         response
     }
 
+    /// Registers a person, whom the operator then admits.
     pub(crate) async fn register(&self, email: &str) {
+        let id = self.register_stranger(email).await;
+        if self.service.is_enabled(gate::STORES_ADMISSION) {
+            let admit = patch(&format!("/api/v1/admin/users/{id}")).token(OPERATOR);
+            self.succeeds(admit.json(&json!({"admitted": true}))).await;
+        }
+    }
+
+    /// Returns the account's id.
+    pub(crate) async fn register_stranger(&self, email: &str) -> String {
         let body = json!({"email": email, "password": PASSWORD});
         let response = self.send(post("/api/v1/users").json(&body)).await;
         assert_eq!(response.status, StatusCode::CREATED, "{response:?}");
+        response.body["id"].as_str().expect("an id").to_owned()
     }
 
     /// Opens a session, and returns the whole response body.
@@ -202,7 +214,7 @@ impl Fixture {
 
     /// Creates a user with the front desk role in a space, and returns their access token.
     pub(crate) async fn front_desk(&self, email: &str, space: &str) -> String {
-        self.register(email).await;
+        self.register_stranger(email).await;
         let role = put(&format!("/api/v1/admin/users/{email}/role"))
             .token(OPERATOR)
             .json(&json!({"role": "front_desk", "space": space}));
@@ -218,7 +230,7 @@ impl Fixture {
     }
 
     pub(crate) async fn admin(&self, email: &str) -> String {
-        self.register(email).await;
+        self.register_stranger(email).await;
         let role = put(&format!("/api/v1/admin/users/{email}/role"))
             .token(OPERATOR)
             .json(&json!({"role": "admin"}));
@@ -403,6 +415,7 @@ pub(crate) fn nevsky() -> Value {
     let day = json!([["08:00", "22:00"]]);
     json!({
         "slug": "nevsky", "name": "Nevsky", "time_zone": "Europe/Moscow", "slot_minutes": 60,
+        "visibility": "public",
         "opening_hours": {"mon": day, "tue": day, "wed": day, "thu": day, "fri": day, "sat": [["10:00", "20:00"]]},
         "closures": [{"date": "2026-03-06", "reason": "Repairs"}],
         "rules": {"days_ahead": 30},

@@ -63,6 +63,7 @@ const UNRELATED: &[&str] = &[
     "Access SetUpSecondFactor",
     "Access ConfirmSecondFactor",
     "Access RemoveSecondFactor",
+    "Access NoteTokenUse",
     "RotateRefreshToken",
     "CloseSession",
     "ChangePassword",

@@ -93,8 +93,8 @@ pub(super) async fn use_display(world: &mut World) -> Checked {
     Law::Rights.require(again.is_err(), "a revoked display acts", button)
 }
 
-/// A door admits the people of certain bookings that run or start soon, and otherwise only the
-/// owners of desks.
+/// A door admits the people of certain bookings that run or start soon on a day that is not closed,
+/// and otherwise only the owners of desks.
 pub(super) async fn use_door(world: &mut World) -> Checked {
     wait_for_booking(world).await;
     let body = json!({"name": "Door", "kind": "door", "space": "spree"});
@@ -106,6 +106,14 @@ pub(super) async fn use_door(world: &mut World) -> Checked {
     due.retain(|it| it.space == space && it.is_active() && !it.is_pending());
     due.retain(|it| {
         it.interval.starts() <= now.plus_ms(30 * MINUTE_MS) && now < it.interval.ends()
+    });
+    let details = world.space().details;
+    due.retain(|it| {
+        let at =
+            jiff::Timestamp::from_millisecond(now.max(it.interval.starts()).as_ms().cast_signed());
+        let local = at.and_then(|at| at.in_tz(details.time_zone.as_str())).expect("a local time");
+        let date = local.date().to_string();
+        details.closures.iter().all(|closure| closure.date.to_string() != date)
     });
     for name in [member, OUTSIDER] {
         let user = (name == member).then(|| world.user(name));

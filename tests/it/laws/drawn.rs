@@ -35,6 +35,7 @@ const MOST_LIVES: usize = 400;
 const NOT_DRAWN: &[&str] = &[
     // They need another party, or a file.
     "Access ConfirmSecondFactor",
+    "Access NoteTokenUse",
     "Access RemoveSecondFactor",
     "Access ResetPassword",
     "Access SetUpSecondFactor",

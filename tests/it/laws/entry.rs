@@ -21,7 +21,7 @@ const DAY: &str = "03-10";
 enum Person {
     Member,
     /// Pat has registered, and done nothing else.
-    Unverified,
+    Stranger,
     /// Pat's address is not verified, but staff have given them a plan.
     Invited,
     Staff,
@@ -50,7 +50,7 @@ enum State {
 impl Person {
     const ALL: [Self; 14] = [
         Self::Member,
-        Self::Unverified,
+        Self::Stranger,
         Self::Invited,
         Self::Staff,
         Self::Paused,
@@ -71,11 +71,11 @@ impl Person {
             Self::Member | Self::Invited | Self::Staff | Self::Guest | Self::Customer => {
                 (true, true)
             }
-            Self::Unverified | Self::Attendee => (true, false),
+            Self::Attendee => (true, false),
             Self::Paused | Self::Expired | Self::Left | Self::Suspended | Self::Erased => {
                 (false, false)
             }
-            Self::AttendeeOfLeaver | Self::GuestOfLeaver => (false, false),
+            Self::Stranger | Self::AttendeeOfLeaver | Self::GuestOfLeaver => (false, false),
         }
     }
 
@@ -97,11 +97,11 @@ async fn club_with(person: Person) -> Club {
     club.set("anna", json!({"plan": "Flex"})).await;
 
     if person.has_account() {
-        club.app.register(&email("pat")).await;
-        if !matches!(person, Person::Unverified | Person::Invited) {
+        club.app.register_stranger(&email("pat")).await;
+        if !matches!(person, Person::Stranger | Person::Invited) {
             club.verify("pat").await;
         }
-        if person != Person::Unverified {
+        if person != Person::Stranger {
             club.set("pat", json!({"plan": "Flex"})).await;
         }
     }
@@ -212,7 +212,13 @@ async fn live(person: Person, state: State) -> (bool, bool) {
             Some(club.call("pat", post(&path(&booking, "/check-in"))).await.status.is_success());
     }
     let is_let_in = door_opens(&club).await;
-    assert!(checks_in.is_none_or(|does| does == is_let_in), "{person:?}, {state:?}: {checks_in:?}");
+
+    // A stranger whom somebody has let in by hand keeps a free booking.
+    let may_check_in = is_let_in || (person, state) == (Person::Stranger, State::Confirmed);
+    assert!(
+        checks_in.is_none_or(|does| does == may_check_in),
+        "{person:?}, {state:?}: {checks_in:?}"
+    );
     (is_let_in, has_code)
 }
 

@@ -26,19 +26,6 @@ async fn an_old_form_shows_the_newer_door_code_before_it_replaces_it() {
 }
 
 #[tokio::test]
-async fn the_form_warns_while_anybody_can_register() {
-    let club = Club::new(&["olga"]).await;
-    club.set("olga", json!({"role": "admin"})).await;
-    let mut owner = Browser::signed_in_as(&club.app, &email("olga")).await;
-    let details = format!("{SPACE}?tab=details");
-    assert!(owner.open(&details).await.text.contains("Anybody can register"));
-
-    club.change("settings", json!({"registration": {"policy": "invitation"}})).await;
-
-    assert!(!owner.open(&details).await.text.contains("Anybody can register"));
-}
-
-#[tokio::test]
 async fn the_kept_booking_of_a_leaver_is_marked_for_them_and_for_staff() {
     let club = Club::with_front_desk(&["anna"]).await;
     let booking = club.book("anna", &club.room, "03-10", (9, 11)).await;

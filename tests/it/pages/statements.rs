@@ -189,10 +189,10 @@ async fn the_owner_closes_a_month_and_puts_a_mistake_right() {
     let closed = table(root.open(march).await);
 
     let mut desk = Browser::signed_in_as(&club.app, &email("desk")).await;
-    let path = desk.open(&format!("/bookings/{booking}")).await.links("/admin/bookings/").remove(0);
-    let form = desk.open(&path).await.form(&format!("/admin/bookings/{booking}/waive"));
-    assert_eq!(desk.submit(&form).await.status, 422);
-    desk.submit(&form.fill("reason", "No <b>heating")).await;
+    let path = root.open(&format!("/bookings/{booking}")).await.links("/admin/bookings/").remove(0);
+    let form = root.open(&path).await.form(&format!("/admin/bookings/{booking}/waive"));
+    assert_eq!(root.submit(&form).await.status, 422);
+    root.submit(&form.fill("reason", "No <b>heating")).await;
     let visit = desk.open("/admin/spaces/berlin/visit").await.form("/admin/spaces/berlin/visit");
     let visit =
         visit.fill("user", &email("anna")).fill("desk", &club.desk).fill("date", "2026-03-11");

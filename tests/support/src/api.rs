@@ -169,6 +169,7 @@ impl Cluster {
             days.iter().map(|day| ((*day).to_owned(), all_day.clone())).collect();
         let space = json!({
             "slug": slug, "name": "Test", "time_zone": "UTC", "opening_hours": hours,
+            "visibility": "public",
             "rules": { "days_ahead": 366 },
             "halls": [{ "name": "Hall", "plan": { "width": 100, "height": 100 }, "desks": desks }],
         });

@@ -210,6 +210,12 @@ pub struct UserBody {
     pub manages_team: bool,
     /// Whether the address is verified.
     pub email_verified: bool,
+    /// Whether the person is no stranger. A stranger books only what is free of charge without approval, opens no door, reads no
+    /// arrival instructions and sees no member's name.
+    pub admitted: bool,
+    /// When the person was admitted; left out for a stranger.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub admitted_at: Option<String>,
     /// Whether other members see the user's name on the plan; `false` at first.
     pub show_on_plan: bool,
     /// Whether other members may book for the user; `true` at first.
@@ -460,6 +466,12 @@ impl UserBody {
             team: user.team().map(|team| team.to_string()),
             manages_team: user.team.is_some_and(|membership| membership.is_manager),
             email_verified: user.email_verified_at.is_some(),
+            admitted: user.is_admitted(),
+            admitted_at: user
+                .standing
+                .as_ref()
+                .filter(|_| user.is_admitted())
+                .map(|standing| show_utc(standing.at)),
             show_on_plan: user.privacy().show_on_plan,
             bookable_by_others: user.privacy().bookable_by_others,
             status: status.to_owned(),

@@ -26,6 +26,10 @@ pub struct UserChangeRequest {
     #[serde(default)]
     #[schema(pattern = "^(active|disabled)$")]
     pub status: Option<String>,
+    /// `true` admits a stranger. `false` takes that back: upcoming bookings stay, but let nobody in and cost nothing. The fees of the
+    /// person's own plan and desk go on.
+    #[serde(default)]
+    pub admitted: Option<bool>,
     /// The membership plan from now on, by id or name; `null` for none.
     #[serde(default)]
     #[schema(value_type = Option<String>, example = "Flex 40")]
@@ -162,6 +166,7 @@ impl UserChangeRequest {
         ];
         self.role.is_none()
             && self.status.is_none()
+            && self.admitted.is_none()
             && self.plan_from.is_none()
             && self.team_from.is_none()
             && self.billing.is_keep()
@@ -188,6 +193,7 @@ impl UserChangeRequest {
                 fields.optional_text_change("/customer_ref", self.customer_ref.as_ref()),
             ),
             billing: Added(BillingPatch::parse(self.billing.as_ref(), &mut fields)),
+            admitted: Added(self.admitted),
             cancel_bookings: self.cancel_bookings == Some(true),
             revoke_access: self.revoke_access == Some(true),
             ..AccountDetailsChange::default()

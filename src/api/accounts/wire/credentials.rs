@@ -78,6 +78,8 @@ pub struct ApiTokenBody {
     pub created_at: String,
     /// When it ends.
     pub expires_at: String,
+    /// When it was last used, to within an hour; `null` if no use is recorded.
+    pub last_used_at: Option<String>,
 }
 
 /// A new API token. Its secret is shown only once.
@@ -247,6 +249,7 @@ impl ApiTokenBody {
             last_four: token.last_four.as_str().to_owned(),
             created_at: show_utc(token.created_at),
             expires_at: show_utc(token.expires_at),
+            last_used_at: token.last_used_at.map(show_utc),
         }
     }
 }

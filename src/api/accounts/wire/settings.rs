@@ -32,6 +32,8 @@ pub struct SettingsBody {
     pub refuse_common_passwords: bool,
     /// Whether the front desk may search all members and open their accounts; `false` at first.
     pub front_desk_sees_members: bool,
+    /// Whether the front desk may waive a booking of an open month, and agree its amount; `true` at first.
+    pub front_desk_changes_amounts: bool,
     /// The id of the membership plan of every user who has none; `null` without one.
     pub default_plan: Option<String>,
     /// How many days after a booking the name and address of its guest are erased.
@@ -71,6 +73,9 @@ pub struct SettingsPatch {
     /// Whether the front desk may search all members and open their accounts.
     #[serde(default)]
     pub front_desk_sees_members: Option<bool>,
+    /// Whether the front desk may waive a booking of an open month, and agree its amount.
+    #[serde(default)]
+    pub front_desk_changes_amounts: Option<bool>,
     /// The membership plan of every user who has none, by id or name; `null` for no such plan.
     #[serde(default)]
     #[schema(value_type = Option<String>)]
@@ -230,6 +235,7 @@ impl SettingsBody {
             language: LanguageBody(settings.language),
             refuse_common_passwords: settings.refuses_common_passwords(),
             front_desk_sees_members: settings.front_desk_sees_members.is_some(),
+            front_desk_changes_amounts: settings.reserves_amounts.is_none(),
             default_plan: settings.default_plan.map(|plan| plan.to_string()),
             guest_retention_days: settings.guest_retention_days(),
             anonymize_after_days: settings.anonymize_after_days.get(),
@@ -259,6 +265,7 @@ impl SettingsPatch {
             language: self.language.map(|body| body.0),
             refuse_common_passwords: self.refuse_common_passwords,
             front_desk_sees_members: self.front_desk_sees_members,
+            front_desk_changes_amounts: self.front_desk_changes_amounts,
             default_plan: self.default_plan,
             retention: RetentionChange {
                 guest_retention_days: self.guest_retention_days,

@@ -1,6 +1,8 @@
 //! Request and response bodies of assigned desks.
 
 use mesto_booking::Interval;
+use mesto_booking::model::Space;
+use mesto_booking::values::Description;
 use mesto_service::Failure;
 use mesto_service::use_cases::{Absence, AssignedDesk, Edge};
 use serde::{Deserialize, Serialize};
@@ -49,6 +51,23 @@ pub struct AssignedDeskBody {
 pub struct AssignedDesksBody {
     /// At most 16.
     pub items: Vec<AssignedDeskBody>,
+    /// How to get into each space in which the user has a desk, or their team an office.
+    pub arrival_instructions: Vec<InstructionsBody>,
+}
+
+/// The arrival instructions of a space.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct InstructionsBody {
+    /// The space's id.
+    pub space: String,
+    /// The text, which may hold a door code.
+    pub text: String,
+}
+
+impl InstructionsBody {
+    pub fn show((space, text): &(Space, Description)) -> Self {
+        Self { space: space.id.to_string(), text: text.to_string() }
+    }
 }
 
 impl ReleaseRequest {

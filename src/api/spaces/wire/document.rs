@@ -53,7 +53,7 @@ pub struct SpaceDocument {
     #[serde(default, deserialize_with = "given")]
     #[schema(value_type = bool, required = false)]
     pub open: Option<bool>,
-    /// The space's visibility. A new space is public if this is omitted.
+    /// The space's visibility. If this is omitted, a new space is for `members`.
     #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
     #[schema(value_type = VisibilityBody, required = false)]
     pub visibility: Option<VisibilityBody>,
@@ -189,7 +189,7 @@ impl SpaceDocument {
             rules: self.rules.as_ref().map_or_default(RulesBody::parse),
             questions: self.rules.as_ref().map_or_default(|rules| rules.questions(fields)),
             open: self.open.unwrap_or(true),
-            visibility: self.visibility.unwrap_or(VisibilityBody::Public).parse().stored(),
+            visibility: self.visibility.unwrap_or(VisibilityBody::Members).parse().stored(),
         };
 
         details.set_lengths(self.lengths(), None);

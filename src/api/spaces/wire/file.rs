@@ -47,7 +47,7 @@ impl SpaceDocument {
             rules: Some(RulesBody::of(&details.rules, details.questions(), lengths)),
             open: Some(details.open),
             address: Change::set_or_keep(details.address.cloned().map(String::from)),
-            visibility: whole.space.is_private().then_some(super::VisibilityBody::Members),
+            visibility: Some(super::VisibilityBody::show(details)),
             halls: halls
                 .map(|(hall, desks)| HallDocument::show(whole, hall, desks, slot_minutes))
                 .collect(),

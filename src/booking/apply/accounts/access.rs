@@ -22,6 +22,7 @@ impl Applier<'_> {
                 default_plan,
                 legal_links,
                 allowed_origins,
+                front_desk_changes_amounts,
             } => {
                 let change = SettingsChange {
                     registration,
@@ -33,6 +34,7 @@ impl Applier<'_> {
                     default_plan: default_plan.0,
                     legal_links: legal_links.into_inner().unwrap_or_default(),
                     allowed_origins: allowed_origins.into_inner(),
+                    front_desk_changes_amounts: front_desk_changes_amounts.get(),
                 };
                 self.change_settings(change, expected_version)
             }
@@ -48,6 +50,7 @@ impl Applier<'_> {
                 self.create_api_token(user, draft)
             }
             AccessCommand::DeleteApiToken { user, token } => self.delete_api_token(user, token),
+            AccessCommand::NoteTokenUse { token, .. } => self.note_token_use(token),
             AccessCommand::SetUpSecondFactor { user, secret } => {
                 self.set_up_second_factor(user, secret)
             }

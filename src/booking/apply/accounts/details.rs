@@ -2,16 +2,52 @@
 //!
 //! These are the name, address, phone number, staff note, team and next plan.
 
+use super::standing::check_may_be_stranger;
 use crate::apply::{Applier, check_version};
 use crate::model::{
-    AccountDetailsChange, AccountEvent, Actor, Payer, Refusal, Role, User, UserStatus,
+    AccountDetailsChange, AccountEvent, Actor, Outcome, Payer, Refusal, Role, User, UserStatus,
 };
 use crate::store::keys;
-use crate::values::{Added, Since, UserId};
+use crate::values::{Added, Change, MembershipPlanId, Since, UserId};
 
 impl Applier<'_> {
+    /// Changes an account's role, suspension, plan and details. `None` leaves each as it is.
+    pub(in crate::apply) fn change_account(
+        &mut self,
+        id: UserId,
+        role: Option<Role>,
+        disabled: Option<bool>,
+        mut plan: Change<MembershipPlanId>,
+        mut details: AccountDetailsChange,
+        expected_version: Option<u32>,
+    ) -> Result<Outcome, Refusal> {
+        let admitted = details.admitted.take();
+        let changes_more = role.is_some()
+            || disabled.is_some()
+            || !plan.is_keep()
+            || details != AccountDetailsChange::default();
+        if let Some(admitted) = admitted.filter(|_| !changes_more) {
+            return self.set_admitted(id, admitted, expected_version);
+        }
+        self.postpone_if_asked(id, &mut plan, &mut details.membership);
+
+        // The details are checked first and written last, since `change_user` does both.
+        self.check_details(id, role, &details, expected_version)?;
+        if let Some(admitted) = admitted {
+            check_may_be_stranger(role.unwrap_or(self.account(id)?.role), admitted)?;
+        }
+        self.change_user(id, role, disabled, plan, expected_version)?;
+        let changed = self.change_details(id, details);
+
+        // This comes last, so that it also holds against new terms.
+        match admitted {
+            Some(admitted) => self.set_admitted(id, admitted, None),
+            None => Ok(Outcome::User(changed)),
+        }
+    }
+
     /// Checks a change of an account's details. `role` is the role that the same command gives.
-    pub(in crate::apply) fn check_details(
+    fn check_details(
         &self,
         id: UserId,
         role: Option<Role>,

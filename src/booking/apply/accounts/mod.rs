@@ -15,6 +15,8 @@ mod rotation;
 mod second_factor;
 mod security;
 mod sessions;
+mod standing;
+mod upgrade;
 mod users;
 
 pub(super) use rotation::check_wrapped;

@@ -5,8 +5,8 @@
 use super::sessions::check_new_session;
 use crate::apply::Applier;
 use crate::model::{
-    AccountEvent, Assertion, Invite, LinkedIdentity, MAX_IDENTITIES, MAX_SUBJECT_BYTES, Outcome,
-    Provider, ProviderSignIn, Purpose, Refusal, Role, SecurityEvent, User,
+    AccountEvent, AdmittedBy, Assertion, Invite, LinkedIdentity, MAX_IDENTITIES, MAX_SUBJECT_BYTES,
+    Outcome, Provider, ProviderSignIn, Purpose, Refusal, Role, SecurityEvent, User,
 };
 use crate::query::{self, SsoAccount};
 use crate::store::keys;
@@ -37,6 +37,7 @@ impl Applier<'_> {
         }
 
         // Find the account, or make it.
+        let admitted_by = provider.settings.admits().then_some(AdmittedBy::Provider);
         let user = match account {
             SsoAccount::Linked(user) => {
                 let id = user.id;
@@ -47,10 +48,13 @@ impl Applier<'_> {
                 if is_unproven {
                     self.remove_credentials(user.id);
                 }
+                if let Some(by) = admitted_by {
+                    self.admit_account(user.id, by);
+                }
                 self.link(user.id, email, &provider, assertion)
             }
             SsoAccount::New { email, invite } => {
-                let user = self.create_user_from(assertion, email.clone(), invite);
+                let user = self.create_user_from(assertion, email.clone(), invite, admitted_by);
                 self.link(user, email, &provider, assertion)
             }
         };
@@ -72,12 +76,13 @@ impl Applier<'_> {
         assertion: &Assertion,
         email: Email,
         mut invite: Option<Invite>,
+        admitted_by: Option<AdmittedBy>,
     ) -> UserId {
         if let Some(invite) = &mut invite {
             invite.role = self.usable_role(invite.role);
         }
 
-        let user = self.create_user(email, assertion.name.clone(), invite.as_ref());
+        let user = self.create_user(email, assertion.name.clone(), invite.as_ref(), admitted_by);
         if let Some(invite) = invite {
             self.use_up(invite, user.id);
         }

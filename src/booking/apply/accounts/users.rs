@@ -2,8 +2,8 @@
 
 use crate::apply::{Applier, check_version};
 use crate::model::{
-    AccountEvent, Actor, Credential, Invite, Outcome, Payer, Preferences, Privacy, ProfileChange,
-    Purpose, RecordKind, Refusal, Role, User, UserStatus,
+    AccountEvent, Actor, AdmittedBy, Credential, Invite, Outcome, Payer, Preferences, Privacy,
+    ProfileChange, Purpose, RecordKind, Refusal, Role, User, UserStatus,
 };
 use crate::rules::authorization::{self, Authority};
 use crate::rules::statements::names::present_contact;
@@ -37,7 +37,8 @@ impl Applier<'_> {
         let invite = self.check_admission(&email, invite)?;
         self.check_email_is_free(&email)?;
 
-        let user = self.create_user(email, display_name, invite.as_ref());
+        let by_staff = (self.actor != Actor::System).then_some(AdmittedBy::Staff);
+        let user = self.create_user(email, display_name, invite.as_ref(), by_staff);
         self.set_password(user.id, password_hash);
 
         let Some(invite) = invite else {
@@ -52,18 +53,20 @@ impl Applier<'_> {
         Ok(Outcome::User(self.account(user.id)?))
     }
 
-    /// Creates an account without a password, for an address that is not taken.
+    /// Creates an account without a password, for an address that is not taken. It is a
+    /// stranger's, unless the invitation or `admitted_by` admits it.
     pub(in crate::apply) fn create_user(
         &mut self,
         email: Email,
         display_name: Option<DisplayName>,
         invite: Option<&Invite>,
+        admitted_by: Option<AdmittedBy>,
     ) -> User {
         self.keep_defaults_of_new_cluster();
 
         let id = UserId::assigned(self.stamp.index, self.ordinal());
         keys::USER_BY_EMAIL.put(self.store, &email, &id);
-        let user = User {
+        let mut user = User {
             id,
             email: Some(email),
             display_name,
@@ -82,7 +85,9 @@ impl Applier<'_> {
             joined_on: Added(self.is_enabled(gate::RECORDS_JOINING_DATES).then(|| self.today())),
             dates: Added(None),
             customer_ref: Added(None),
+            standing: Added(None),
         };
+        self.give_first_standing(&mut user, invite.map(Invite::admits_by).or(admitted_by));
 
         keys::USER.save(self.store, &user);
         self.index_staff(&user);
@@ -368,6 +373,7 @@ impl Applier<'_> {
         self.drop_api_tokens_of(user.id);
         self.withdraw_access_made_by(user.id);
         self.forget_one_time_tokens(user.id);
+        self.forget_newcomer(&user);
 
         if user.status == UserStatus::Disabled {
             self.keep_former_suspension(&user);
@@ -406,7 +412,14 @@ impl Applier<'_> {
     /// invitations to meetings that were sent to it.
     pub(in crate::apply) fn save_user(&mut self, user: &mut User) {
         user.version += 1;
-        self.compare_entry(user);
+        if self.is_enabled(gate::STORES_ADMISSION)
+            && let Some(old) = keys::USER.get(self.store, user.id)
+        {
+            self.admit_for_gains(&old, user);
+            self.end_tokens_of_former_role(&old, user);
+            self.compare_entry(&old, user);
+        }
+
         keys::USER.save(self.store, user);
         self.index_staff(user);
         self.note_changed_payer(Payer::Member(user.id));

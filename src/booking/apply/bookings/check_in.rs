@@ -22,7 +22,7 @@ use crate::rules::bookings::admission::{Admission, Seated};
 use crate::rules::bookings::judge::check_coherent;
 use crate::store::keys;
 use crate::store::keys::timer::{Timer, TimerKind};
-use crate::store::lookups::is_stranger;
+use crate::store::lookups::must_verify;
 use crate::values::{BookingId, DAY_MS, DeskId, Instant, Interval, Since, UserId, gate};
 
 /// How many UTC days, from today on, are searched for a booking that can be checked in to now.
@@ -52,7 +52,7 @@ impl Applier<'_> {
             .into_iter()
             .find(|attendee| attendee.user == Some(user))?;
         let account = keys::USER.get(self.store, user)?;
-        (account.is_active() && !is_stranger(self.store, &account)).then_some(attendee)
+        (account.is_active() && !must_verify(self.store, &account)).then_some(attendee)
     }
 
     /// Checks in to a booking that the caller has the right to. An attendee is also marked as
@@ -100,8 +100,10 @@ impl Applier<'_> {
         let refusal = match query::entry(self.view(), booking) {
             Entry::Suspended => Refusal::Forbidden,
             Entry::Away => Refusal::NoMembership(Since),
-            // The other checks name the reason for a booking that is not confirmed.
-            Entry::NotConfirmed | Entry::Unverified | Entry::Allowed => return Ok(()),
+            Entry::Stranger if booking.is_shut_out.is_some() => Refusal::NotAdmitted(Since),
+            // A stranger keeps a free booking, and the other checks name the reason for one that is
+            // not confirmed.
+            Entry::NotConfirmed | Entry::Stranger | Entry::Allowed => return Ok(()),
         };
         self.require_staff_of(booking.space).map_err(|_| refusal)
     }

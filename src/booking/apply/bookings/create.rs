@@ -7,8 +7,8 @@ use crate::apply::Applier;
 use crate::model::meetings::attendee::check_people;
 use crate::model::meetings::question::check_answers;
 use crate::model::{
-    Answer, Approval, Booking, BookingInfo, Desk, Hold, Language, NewInfo, Outcome, Placement,
-    Pricing, Question, Refusal, Topic,
+    Actor, AdmittedBy, Answer, Approval, Booking, BookingInfo, Desk, Hold, Language, NewInfo,
+    Outcome, Placement, Pricing, Question, Refusal, Topic,
 };
 use crate::query;
 use crate::rules::bookings::admission::{Admission, Seated};
@@ -129,6 +129,10 @@ impl Applier<'_> {
             if !answers.is_empty() {
                 draft.info.get_or_insert_default().answers = Added(Some(answers));
             }
+        }
+
+        if (policy.may_override || policy.is_history) && self.actor != Actor::System {
+            self.admit_account(admitted.user, AdmittedBy::Booking);
         }
 
         let mut booking = self.new_booking(admitted, &draft);

@@ -5,10 +5,10 @@ use super::{
     bookings::{Draft, Patch},
 };
 use crate::model::{
-    AccountDetailsChange, AccountEvent, Batch, BatchOutcome, Billing, BillingChange, BookingRow,
-    DatedChange, EventKind, ImportRow, Invalid, MAX_IMPORT_REFUSALS, MAX_IMPORT_ROWS, MemberRow,
-    MembershipChange, NewInfo, OldFees, Outcome, Payer, PeriodChange, ProfileChange, RecordKind,
-    Refusal, RowOutcome,
+    AccountDetailsChange, AccountEvent, AdmittedBy, Batch, BatchOutcome, Billing, BillingChange,
+    BookingRow, DatedChange, EventKind, ImportRow, Invalid, MAX_IMPORT_REFUSALS, MAX_IMPORT_ROWS,
+    MemberRow, MembershipChange, NewInfo, OldFees, Outcome, Payer, PeriodChange, ProfileChange,
+    RecordKind, Refusal, RowOutcome,
 };
 use crate::rules::bookings::origin::Origin;
 use crate::rules::imports::judge::{self, Importer, RowChange};
@@ -115,7 +115,9 @@ impl Applier<'_> {
         });
 
         let user = match verdict.change {
-            RowChange::Create(()) => self.create_user(row.email, row.name, None).id,
+            RowChange::Create(()) => {
+                self.create_user(row.email, row.name, None, Some(AdmittedBy::Staff)).id
+            }
             RowChange::Update(user) => {
                 let change = ProfileChange {
                     display_name: Change::set_or_keep(row.name),

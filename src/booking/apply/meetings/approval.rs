@@ -4,7 +4,8 @@
 
 use crate::apply::{Applier, check_version};
 use crate::model::{
-    Approval, Booking, Dates, Decision, EventKind, Outcome, Part, RecordKind, Refusal, Topic,
+    AdmittedBy, Approval, Booking, Dates, Decision, EventKind, Outcome, Part, RecordKind, Refusal,
+    Topic,
 };
 use crate::query;
 use crate::rules::authorization::{Authority, own_booking};
@@ -39,8 +40,9 @@ impl Applier<'_> {
         Ok(Outcome::Booking(booking))
     }
 
-    /// Stores a pending booking as approved, and tells nobody.
+    /// Stores a pending booking as approved, which admits its user, and tells nobody.
     pub(in crate::apply) fn commit_approval(&mut self, booking: &mut Booking) {
+        self.admit_account(booking.user, AdmittedBy::Approval);
         booking.approval = Added(Some(Approval::Approved));
         booking.approved_as = Added(None);
         self.commit(booking);

@@ -7,7 +7,7 @@ use crate::query;
 use crate::rules::imports;
 use crate::store::keys;
 use crate::store::keys::timer::{Timer, TimerKind};
-use crate::store::lookups::{is_stranger, is_unproven};
+use crate::store::lookups::{is_unproven, must_verify};
 use crate::values::ids::index_of;
 use crate::values::{Added, BookingId, DAY_MS, Instant, Limit, SeriesId, UserId, WaitId, gate};
 
@@ -77,7 +77,7 @@ impl Applier<'_> {
                 let after = is_unvouched.then(|| SeriesId::from_number(user.id.number()));
                 self.erase_address_from_series(address, after);
             }
-        } else if !is_stranger(self.store, user) {
+        } else if !must_verify(self.store, user) {
             self.take_over_invitations(user, 0);
         }
     }

@@ -11,7 +11,7 @@ use crate::model::{
 use crate::query;
 use crate::rules::bookings::judge::guests::check_room_for_listed;
 use crate::store::keys;
-use crate::store::lookups::{account_of, is_stranger};
+use crate::store::lookups::{account_of, must_verify};
 use crate::values::{Added, UserId, gate};
 
 impl Applier<'_> {
@@ -63,7 +63,7 @@ impl Applier<'_> {
         }
         if self.actor == Actor::Member(booking.user)
             && query::user(self.store, booking.user)
-                .is_some_and(|user| is_stranger(self.store, &user))
+                .is_some_and(|user| must_verify(self.store, &user))
         {
             return Err(Refusal::EmailUnverified);
         }

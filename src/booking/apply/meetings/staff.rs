@@ -61,13 +61,17 @@ impl Applier<'_> {
     /// Whether staff may be emailed about one more request of this user today; if so, it is
     /// counted.
     fn count_announcement(&mut self, user: UserId) -> bool {
+        let max =
+            if user == UserId::NOBODY { MAX_ANNOUNCED_OF_PUBLIC } else { MAX_ANNOUNCED_PER_MEMBER };
+        self.count_announcement_up_to(user, max)
+    }
+
+    pub(in crate::apply) fn count_announcement_up_to(&mut self, user: UserId, max: u16) -> bool {
         let today = self.now().day().number();
         let of_today =
             keys::ANNOUNCED_REQUESTS.get(self.store, user).filter(|(day, _)| *day == today);
         let count = of_today.map_or(0, |(_, count)| count);
 
-        let max =
-            if user == UserId::NOBODY { MAX_ANNOUNCED_OF_PUBLIC } else { MAX_ANNOUNCED_PER_MEMBER };
         if count < max {
             keys::ANNOUNCED_REQUESTS.put(self.store, user, &(today, count + 1));
         }

@@ -8,8 +8,8 @@ use crate::model::{
 use crate::rules::memberships::access::no_membership;
 use crate::store::keys;
 use crate::store::keys::timer::{Timer, TimerKind};
-use crate::store::lookups::is_stranger;
-use crate::values::{DAY_MS, Instant, SpaceId, UserId, VisitorId, gate};
+use crate::store::lookups::must_verify;
+use crate::values::{DAY_MS, Instant, Since, SpaceId, UserId, VisitorId, gate};
 
 impl Applier<'_> {
     pub(super) fn expect_visitor(
@@ -29,8 +29,11 @@ impl Applier<'_> {
                 .get(self.store, host)
                 .filter(User::is_active)
                 .ok_or(Refusal::NotFound(RecordKind::User))?;
-            if is_stranger(self.store, &account) {
+            if must_verify(self.store, &account) {
                 return Err(Refusal::EmailUnverified);
+            }
+            if is_own && !account.is_admitted() {
+                return Err(Refusal::NotAdmitted(Since));
             }
             if self.is_enabled(gate::LIMITS_FORMER_MEMBERS)
                 && account.is_away_at(expected_at)

@@ -3,8 +3,8 @@
 use crate::apply::Applier;
 use crate::model::memberships::allowance;
 use crate::model::{
-    AccountEvent, Allowance, AllowanceSource, DayStart, Invalid, Limited, MAX_PASSES, Outcome,
-    Pass, PassDetails, Payer, RecordKind, Refusal, UNDO_TERMS_WITHIN_MS, UserStatus,
+    AccountEvent, AdmittedBy, Allowance, AllowanceSource, DayStart, Invalid, Limited, MAX_PASSES,
+    Outcome, Pass, PassDetails, Payer, RecordKind, Refusal, UNDO_TERMS_WITHIN_MS, UserStatus,
 };
 use crate::rules::authorization::Authority;
 use crate::rules::memberships::settlement::SettlementCause;
@@ -46,6 +46,7 @@ impl Applier<'_> {
             return Err(self.full(Limited::Passes, max));
         }
 
+        self.admit_account(user, AdmittedBy::Terms);
         let pass = Pass {
             id: PassId::assigned(self.stamp.index, self.ordinal()),
             user,

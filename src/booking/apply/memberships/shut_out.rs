@@ -50,17 +50,16 @@ impl Applier<'_> {
     }
 
     /// Notes that the door may answer otherwise for a user's bookings.
-    pub(super) fn note_new_entry(&mut self, user: UserId) {
+    pub(in crate::apply) fn note_new_entry(&mut self, user: UserId) {
         if self.is_enabled(gate::FREES_SHUT_OUT_BOOKINGS) {
             self.new_entries.insert(user);
         }
     }
 
     /// Call this before an account is saved. It notes a change of anything that the door reads.
-    pub(in crate::apply) fn compare_entry(&mut self, new: &User) {
-        if self.is_enabled(gate::FREES_SHUT_OUT_BOOKINGS)
-            && let Some(old) = keys::USER.get(self.store, new.id)
-            && (old.status, old.role, &old.dates) != (new.status, new.role, &new.dates)
+    pub(in crate::apply) fn compare_entry(&mut self, old: &User, new: &User) {
+        if (old.status, old.role, &old.dates, old.standing_state())
+            != (new.status, new.role, &new.dates, new.standing_state())
         {
             self.note_new_entry(new.id);
         }

@@ -8,7 +8,7 @@ use crate::model::{
 use crate::rules::authorization::managed_team;
 use crate::store::keys;
 use crate::store::keys::timer::{Timer, TimerKind};
-use crate::store::lookups::is_stranger;
+use crate::store::lookups::must_verify;
 use crate::values::{Change, Email, TeamId, TeamInvitationId, UserId, gate};
 
 impl Applier<'_> {
@@ -62,7 +62,7 @@ impl Applier<'_> {
         id: TeamInvitationId,
     ) -> Result<Outcome, Refusal> {
         let mut user = self.caller()?;
-        if is_stranger(self.store, &user) {
+        if must_verify(self.store, &user) {
             return Err(Refusal::EmailUnverified);
         }
 
@@ -113,7 +113,7 @@ impl Applier<'_> {
         let may_delete = |invitation: &TeamInvitation| {
             managed_team(self.store, self.actor) == Some(invitation.team)
                 || (user.email.as_ref() == Some(&invitation.email)
-                    && !is_stranger(self.store, &user))
+                    && !must_verify(self.store, &user))
         };
         if !keys::TEAM_INVITATION.get(self.store, id).as_ref().is_some_and(may_delete) {
             return Err(Refusal::NotFound(RecordKind::Invite));

@@ -107,8 +107,11 @@ impl Applier<'_> {
         let extras_in = |month: &Month| extras::sold_in(self.store, Payer::Customer(id), *month);
         self.check_changed(bookings.len() + open_months.iter().flat_map(extras_in).count())?;
 
-        // Each booking keeps its guest, so no link ends, and none goes to another address.
-        self.give_all(id, into, &bookings, Guest::clone);
+        // The address that is dropped may be a mistyped one, so its links end as after a correction.
+        let ends_links = old.email.is_some() && self.is_enabled(gate::ENDS_LINKS_BY_MERGE);
+        let email = if ends_links { kept.email } else { old.email.clone() };
+        let corrected = Guest { email, ..old.clone() };
+        self.give_all(id, into, &bookings, |own| following(own, &old, &corrected));
         for month in open_months {
             self.give_extras(extras::sold_in(self.store, Payer::Customer(id), month), into);
             early::hand_over(self.store, month, Payer::Customer(id), Payer::Customer(into));

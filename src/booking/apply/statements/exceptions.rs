@@ -5,7 +5,7 @@ use crate::model::{
     Actor, Booking, CountedBooking, EventKind, Exception, Invalid, NewInfo, Placement, RecordKind,
     Refusal, SavedAction, Terms,
 };
-use crate::rules::authorization::own_booking;
+use crate::rules::authorization::{may_change_amounts, own_booking};
 use crate::rules::bookings::judge::Admitted;
 use crate::rules::bookings::origin::Origin;
 use crate::rules::memberships::balance;
@@ -13,7 +13,9 @@ use crate::rules::memberships::settlement::SettlementCause;
 use crate::store::keys;
 use crate::store::keys::timer::{Timer, TimerKind};
 use crate::values::ids::index_of;
-use crate::values::{Added, BookingId, DAY_MS, DeskId, Interval, MINUTE_MS, Notice, Since, UserId};
+use crate::values::{
+    Added, BookingId, DAY_MS, DeskId, Interval, MINUTE_MS, Notice, Since, UserId, gate,
+};
 
 /// An older date is a mistyped year.
 const MAX_VISIT_AGE_DAYS: u64 = 180;
@@ -29,6 +31,13 @@ impl Applier<'_> {
     pub(super) fn booking_to_waive(&self, id: BookingId) -> Result<Booking, Refusal> {
         let booking = own_booking(self.store, self.actor, id)?;
         self.require_staff_of(booking.space)?;
+        if self.is_enabled(gate::LIMITS_FRONT_DESK_AMOUNTS) && self.require_admin().is_err() {
+            may_change_amounts(self.store, self.authority()?).ok_or(Refusal::Forbidden)?;
+            let mut months = CountedBooking::from(&booking).months();
+            if let Some(month) = months.find(|month| self.is_closed(*month)) {
+                return Err(Refusal::MonthClosed(Since, month));
+            }
+        }
 
         if booking.cancelled_at.is_some() {
             return Err(Refusal::BookingCancelled);

@@ -14,7 +14,11 @@ use crate::values::{Added, Amount, ExtraId, LocalDate, Month, Since, gate};
 
 impl Applier<'_> {
     pub(super) fn record_extra(&mut self, new: NewExtra) -> Result<Extra, Refusal> {
-        self.require_pass_giver()?;
+        if !matches!((new.buyer, new.dates), (Buyer::Booking(_), ExtraDates::Once(_)))
+            || !self.is_enabled(gate::LIMITS_FRONT_DESK_AMOUNTS)
+        {
+            self.require_pass_giver()?;
+        }
         let sold_with = match new.buyer {
             Buyer::Booking(id) => Some(own_booking(self.store, self.actor, id)?),
             Buyer::User(_) | Buyer::Team(_) | Buyer::Customer(..) => None,
@@ -295,8 +299,11 @@ impl Applier<'_> {
 
     /// The extras of an erased account or a deleted team have ended for good.
     fn extra_to_change(&self, id: ExtraId) -> Result<Extra, Refusal> {
-        self.require_pass_giver()?;
-        let extra = keys::EXTRA.get(self.store, id).ok_or(Refusal::NotFound(RecordKind::Extra))?;
+        let extra = keys::EXTRA.get(self.store, id);
+        if !extra.as_ref().is_some_and(|extra| self.is_of_own_booking(extra)) {
+            self.require_pass_giver()?;
+        }
+        let extra = extra.ok_or(Refusal::NotFound(RecordKind::Extra))?;
         if let Some(space) = extra.space {
             self.require_staff_of(space)?;
         }
@@ -310,6 +317,14 @@ impl Applier<'_> {
             _ => return Ok(extra),
         };
         extras::payer_of(self.store, buyer).map(|_| extra)
+    }
+
+    /// Whether an extra was sold with a booking in the caller's space, in a month that is open.
+    fn is_of_own_booking(&self, extra: &Extra) -> bool {
+        let booking = extra.booking.and_then(|id| keys::BOOKING.get(self.store, id));
+        self.is_enabled(gate::LIMITS_FRONT_DESK_AMOUNTS)
+            && booking.is_some_and(|booking| self.require_staff_of(booking.space).is_ok())
+            && !self.is_closed(extra.first_month())
     }
 
     fn check_month_is_open(&self, date: LocalDate) -> Result<(), Refusal> {

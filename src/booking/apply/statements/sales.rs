@@ -2,8 +2,8 @@
 
 use crate::apply::Applier;
 use crate::model::{
-    Actor, AssignmentPeriod, Desk, Pass, Payer, PlanChanged, SalesPeriod, SoldPass, Timeline,
-    UNDO_WITHIN_MS, User, UserStatus,
+    Actor, AdmittedBy, AssignmentPeriod, Desk, Pass, Payer, PlanChanged, SalesPeriod, SoldPass,
+    Timeline, UNDO_WITHIN_MS, User, UserStatus,
 };
 use crate::rules::statements::sales;
 use crate::store::keys;
@@ -145,6 +145,7 @@ impl Applier<'_> {
             keys::OWNER_OF_DESK.insert(self.store, (record.desk, user));
         }
         keys::ASSIGNED_DESK.put(self.store, (user, (record.desk, record.recorded_on)), record);
+        self.admit_account(user, AdmittedBy::Terms);
         self.note_changed_payer(Payer::Member(user));
     }
 

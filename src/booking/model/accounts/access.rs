@@ -35,6 +35,7 @@ pub enum AccessCommand {
         legal_links: Added<10, LegalLinksChange>,
         /// The whole list from now on.
         allowed_origins: Added<12, Vec<WebAddress>>,
+        front_desk_changes_amounts: Added<13, bool>,
     },
     /// Makes an invitation. Operator and admins.
     CreateInvite {
@@ -105,4 +106,6 @@ pub enum AccessCommand {
         max_uses: u16,
         plan: Option<InvitedPlan>,
     },
+    /// Records that an API token has just been used. System.
+    NoteTokenUse { since: Since<13>, token: ApiTokenId },
 }

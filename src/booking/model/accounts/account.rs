@@ -1,7 +1,8 @@
 //! Accounts: users, their credentials and sessions, and the keys that sign access tokens.
 
 use crate::model::{
-    BillingChange, MembershipChange, MembershipDates, NextPlan, NextTeam, TeamMembership, Wrappable,
+    BillingChange, MembershipChange, MembershipDates, NextPlan, NextTeam, Standing, TeamMembership,
+    Wrappable,
 };
 use crate::values::{
     Added, AddedChange, BookingId, Change, ClientLabel, Code, DAY_MS, DisplayName, Email, Instant,
@@ -79,6 +80,8 @@ pub struct User {
     pub dates: Added<10, Box<MembershipDates>>,
     /// The member's number in the owner's accounting program.
     pub customer_ref: Added<10, Code>,
+    /// Unset only until the upgrade to format 13 has reached the account.
+    pub standing: Added<13, Standing>,
 }
 
 /// An administrator's change of an account's details; a `None` or `Keep` leaves its field
@@ -97,6 +100,8 @@ pub struct AccountDetailsChange {
     pub membership: MembershipChange,
     pub customer_ref: AddedChange<10, Code>,
     pub billing: Added<12, BillingChange>,
+    /// Admits the person, or takes that back. The front desk may send a change that has only this.
+    pub admitted: Added<13, bool>,
 }
 
 /// A user's privacy settings towards other members. They do not restrict staff.

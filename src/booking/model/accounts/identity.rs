@@ -2,7 +2,7 @@
 //!
 //! They name people by id, never by a name or an address.
 
-use super::account::Role;
+use super::{account::Role, standing::AdmittedBy};
 use crate::model::{Payer, Period};
 use crate::values::named::named;
 use crate::values::{
@@ -334,6 +334,24 @@ pub enum AccountEvent {
         user: UserId,
         admin: UserId,
     },
+    /// A stranger was admitted. Without `by`, an admission was taken back.
+    AdmissionChanged {
+        since: Since<13>,
+        user: UserId,
+        by: Option<AdmittedBy>,
+    },
+    /// An administrator is to be told that a person has registered, or has joined by a link.
+    NewcomerEmailDue {
+        since: Since<13>,
+        user: UserId,
+        admin: UserId,
+    },
+    /// An API token expires within a week.
+    TokenExpiring {
+        since: Since<13>,
+        user: UserId,
+        token: ApiTokenId,
+    },
 }
 
 /// A member's plan or team, or the lack of one, with its last day.
@@ -364,6 +382,9 @@ named! { AccountEvent:
     AccountEvent::InvoiceIssued { .. } => "invoice_issued",
     AccountEvent::OfficeChanged { .. } => "office_changed",
     AccountEvent::NoticeEmailDue { .. } => "notice_email_due",
+    AccountEvent::AdmissionChanged { .. } => "admission_changed",
+    AccountEvent::NewcomerEmailDue { .. } => "newcomer_email_due",
+    AccountEvent::TokenExpiring { .. } => "api_token_expiring",
     AccountEvent::CustomerChanged { .. } => "customer_changed",
     AccountEvent::CustomersMerged { .. } => "customers_merged",
     AccountEvent::CustomerErased { .. } => "customer_erased",
@@ -447,6 +468,9 @@ impl AccountEvent {
             | AccountEvent::BillingChanged { payer: Payer::Member(user), .. }
             | AccountEvent::InvoiceIssued { payer: Payer::Member(user), .. }
             | AccountEvent::NoticeEmailDue { user, .. }
+            | AccountEvent::AdmissionChanged { user, .. }
+            | AccountEvent::NewcomerEmailDue { user, .. }
+            | AccountEvent::TokenExpiring { user, .. }
             | AccountEvent::ExtraSaved { payer: Payer::Member(user), .. }
             | AccountEvent::ExtraRemoved { payer: Payer::Member(user), .. }
             | AccountEvent::DeskAssigned { user, .. }

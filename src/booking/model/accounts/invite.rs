@@ -1,6 +1,6 @@
 //! Invitations: single-use tokens that let a person register, with a given role and plan.
 
-use super::account::Role;
+use super::{account::Role, standing::AdmittedBy};
 use crate::model::DayStart;
 use crate::values::{
     Added, AddedFlag, DAY_MS, Email, Instant, InviteId, Limit, MembershipPlanId, TokenHash, UserId,
@@ -62,6 +62,10 @@ impl Invite {
     pub fn admits(&self, email: &Email, now: Instant) -> bool {
         let is_for_address = self.email.as_ref().is_none_or(|own| own == email);
         is_for_address && self.is_open(now)
+    }
+
+    pub(crate) fn admits_by(&self) -> AdmittedBy {
+        if self.link.is_some() { AdmittedBy::JoinLink } else { AdmittedBy::Invitation }
     }
 
     /// How many people have registered with it, and how many may.

@@ -7,4 +7,5 @@ pub mod invite;
 pub mod second_factor;
 pub mod security;
 pub mod sso;
+pub(crate) mod standing;
 pub mod token;

@@ -36,6 +36,14 @@ pub struct Provider {
     pub version: u32,
 }
 
+/// The issuers at which anybody can open an account. The last is Microsoft's for personal ones.
+const PUBLIC_ISSUERS: [&str; 4] = [
+    "https://accounts.google.com",
+    "https://appleid.apple.com",
+    "https://gitlab.com",
+    "https://login.microsoftonline.com/9188040d-6c67-4c5b-b112-36a304b66dad",
+];
+
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ProviderSettings {
     pub name: Name,
@@ -65,6 +73,12 @@ pub struct ProviderSettings {
 }
 
 impl ProviderSettings {
+    /// Whether a sign-in admits a stranger. It does not where anybody can have an identity.
+    pub fn admits(&self) -> bool {
+        let is_public = PUBLIC_ISSUERS.iter().any(|issuer| self.issuer.starts_with(issuer));
+        !self.domains.is_empty() || (self.create_accounts && !is_public)
+    }
+
     pub fn session_hours(&self) -> u16 {
         self.session_hours.unwrap_or(DEFAULT_SESSION_HOURS)
     }

@@ -8,6 +8,8 @@ use serde::{Deserialize, Serialize};
 /// The longest lifetime of an API token (366 days).
 pub const MAX_API_TOKEN_TTL_MS: u64 = 366 * DAY_MS;
 pub const MAX_API_TOKENS: usize = 50;
+/// How long before a token expires its user is told.
+const EXPIRY_NOTICE_MS: u64 = 7 * DAY_MS;
 
 /// A permission of an API token. The user's role restricts it further.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -45,6 +47,11 @@ impl Scope {
             Scope::Admin => "admin",
             Scope::AdminRead => "admin_read",
         }
+    }
+
+    /// Whether only staff have a use for it.
+    pub const fn is_for_staff(self) -> bool {
+        matches!(self, Scope::Admin | Scope::AdminRead)
     }
 
     const fn bit(self) -> u8 {
@@ -94,6 +101,15 @@ pub struct ApiToken {
     pub scopes: Scopes,
     pub created_at: Instant,
     pub expires_at: Instant,
+    /// A node records a use at most once an hour.
+    pub last_used_at: Added<13, Instant>,
+}
+
+impl ApiToken {
+    /// When its user is told that it expires; `None` for one that was made for a few days only.
+    pub fn notice_at(&self) -> Option<Instant> {
+        Some(self.expires_at.minus_ms(EXPIRY_NOTICE_MS)).filter(|at| *at > self.created_at)
+    }
 }
 
 /// The last four characters of a token: ASCII letters, digits, `-` and `_`.

@@ -529,6 +529,11 @@ impl Command {
                     | Command::Remove { .. }
                     | Command::Restore { .. }
                     | Command::Statement { .. }
+                    // An approval can admit, which begins the default plan.
+                    | Command::Meeting {
+                        command: MeetingCommand::Approve { .. } | MeetingCommand::DecideSeries { .. },
+                        ..
+                    }
             )
     }
 

@@ -16,8 +16,8 @@ use crate::model::{
 };
 use crate::values::named::named;
 use crate::values::{
-    Added, BlockId, BookingId, DeskId, DeviceId, GroupId, HallId, Instant, Interval, LocalStart,
-    SeriesId, Since, SpaceId, UserId, VisitorId, WaitId, codec,
+    Added, AddedFlag, BlockId, BookingId, DeskId, DeviceId, GroupId, HallId, Instant, Interval,
+    LocalStart, SeriesId, Since, SpaceId, UserId, VisitorId, WaitId, codec,
 };
 use serde::{Deserialize, Serialize};
 use std::fmt;
@@ -103,6 +103,8 @@ pub struct LedgerHead {
     pub chain: ChainHash,
     /// When the first timer is due; `None` if there is none.
     pub next_due: Option<Instant>,
+    /// Set by the first entry in format 13, which begins to give older accounts their standing.
+    pub has_standings: AddedFlag<13>,
 }
 
 impl Default for LedgerHead {
@@ -112,6 +114,7 @@ impl Default for LedgerHead {
             records: 0,
             chain: ChainHash::START,
             next_due: None,
+            has_standings: Added(None),
         }
     }
 }

@@ -13,7 +13,9 @@ use super::judge::guests::{Hosting, check_room_for};
 use super::judge::{Admitted, Candidate, Case, Moving, ZoneContext, may_move, only_shrinks};
 use super::origin::{Origin, Policy};
 use crate::model::{Actor, Booking, Desk, Overrides, Placement, RecordKind, Refusal, User};
-use crate::rules::authorization::{self, Authority, account_to_seat, host_booked_for, may_move_to};
+use crate::rules::authorization::{
+    self, Authority, account_to_seat, host_booked_for, may_change_amounts, may_move_to,
+};
 use crate::store::lookups::series_guest;
 use crate::store::{View, keys};
 use crate::values::{Amount, DeskId, Instant, Interval, Since, SpaceId, UserId, gate};
@@ -60,6 +62,8 @@ pub(crate) struct Admission<'a> {
     agreed_amount: Option<Amount>,
     /// Whether it returns to a place that it has had, for which that amount was agreed.
     is_returning: bool,
+    /// The caller's, unless the origin was known from the start.
+    authority: Option<Authority>,
 }
 
 impl<'a> Admission<'a> {
@@ -77,6 +81,7 @@ impl<'a> Admission<'a> {
             granted: Overrides::NONE,
             agreed_amount: None,
             is_returning: false,
+            authority: None,
         }
     }
 
@@ -84,6 +89,7 @@ impl<'a> Admission<'a> {
     pub(crate) fn by(view: View<'a>, authority: Authority, user: UserId) -> Self {
         Admission {
             source: OriginSource::Caller(authority),
+            authority: Some(authority),
             ..Self::new(view, Origin::Member, user)
         }
     }
@@ -230,6 +236,11 @@ impl<'a> Admission<'a> {
         let candidate = self.candidate(&desk, placement);
         let names_amount = !placement.agreed_amount.is_keep();
         if (placement.overrides_rules.is_some() || names_amount) && !candidate.policy.may_override {
+            return Err(Refusal::Forbidden);
+        }
+        if names_amount
+            && self.authority.is_some_and(|staff| !may_change_amounts(self.view.store, staff))
+        {
             return Err(Refusal::Forbidden);
         }
         if let Some(old) = &self.moving

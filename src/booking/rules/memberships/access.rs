@@ -150,6 +150,10 @@ pub(crate) fn is_shut_out(view: View<'_>, booking: &Booking) -> bool {
         return false;
     };
 
+    if holder.has_lost_right_to(booking) {
+        return true;
+    }
+
     let approved = booking.as_approved();
     std::iter::once(booking).chain(&approved).all(|place| {
         let mut days = place.local.days(place.charged());

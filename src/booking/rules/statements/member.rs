@@ -10,7 +10,9 @@ use crate::model::{
 use crate::rules::memberships::anonymous;
 use crate::rules::memberships::by_day::is_prorated;
 use crate::rules::memberships::charged_time::parts;
-use crate::rules::memberships::terms::{default_plan_in, plan_grant, team_grant};
+use crate::rules::memberships::terms::{
+    default_plan_in, own_terms_by_month, plan_grant, team_grant,
+};
 use crate::store::{Store, View, keys};
 use crate::values::{Added, LocalDate, MembershipPlanId, Month, gate};
 
@@ -51,6 +53,9 @@ pub fn lines_now(
     {
         last.dates.until = sales::names_last_day(store, user.id, &dates.effective_plans(), month)
             .then_some(last_day);
+    }
+    if month.dates().any(|date| user.is_stranger_on(date)) && !has_own_plan(store, user, month) {
+        plans = without_days_as_stranger(plans, user, month, terms.plan);
     }
     // Imported bookings are charged under the account's first plan, whose fee is not owed for them.
     if !is_member
@@ -177,7 +182,9 @@ fn add_default_plan(
             line.fee_days.is_some_and(|fee| (first..first + fee.days).contains(&date.day()))
         })
     };
-    let is_member = |date: LocalDate| user.joined_on.is_none_or(|joined| joined <= date);
+    let is_member = |date: LocalDate| {
+        user.joined_on.is_none_or(|joined| joined <= date) && !user.is_stranger_on(date)
+    };
 
     let mut added = Vec::new();
     for plan in terms.plans_by_day.iter().flatten() {
@@ -327,6 +334,44 @@ fn between_absences(
         dates: period.edges_in(month),
     });
     plans.collect()
+}
+
+fn has_own_plan(store: &dyn Store, user: &User, month: Month) -> bool {
+    match user.dates_in(month) {
+        Some(dates) => dates.plans.ids_in(month).next().is_some(),
+        None => own_terms_by_month(store, user, month).0.is_some(),
+    }
+}
+
+/// Leaves of the `default` plan only the days on which the member was admitted.
+fn without_days_as_stranger(
+    plans: Vec<PlanOfMonth>,
+    user: &User,
+    month: Month,
+    default: Option<MembershipPlanId>,
+) -> Vec<PlanOfMonth> {
+    let mut kept = Vec::new();
+    for plan in plans {
+        let days: Vec<LocalDate> =
+            month.dates().filter(|date| plan.dates.contains(*date)).collect();
+        if Some(plan.id) != default || !days.iter().any(|date| user.is_stranger_on(*date)) {
+            kept.push(plan);
+            continue;
+        }
+
+        for run in days.split(|date| user.is_stranger_on(*date)).filter(|run| !run.is_empty()) {
+            let from =
+                if run.first() == days.first() { plan.dates.from } else { run.first().copied() };
+            let until =
+                if run.last() == days.last() { plan.dates.until } else { run.last().copied() };
+            kept.push(PlanOfMonth { id: plan.id, months: 0, dates: Period { from, until } });
+        }
+    }
+
+    if let Some(last) = kept.last_mut().filter(|last| Some(last.id) == default) {
+        last.months = 1;
+    }
+    kept
 }
 
 /// Whether an account existed in a month. An erased one counts while its history names a plan, the

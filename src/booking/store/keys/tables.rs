@@ -369,8 +369,10 @@ pub(crate) const BOOKING_BY_REQUEST: Table<TokenHash, BookingId> = Table::new(0x
 pub(crate) const STAFF: Index<((), UserId)> = Index::new(0xc3);
 pub(crate) const IS_STAFF_INDEXED: Single<()> = Single::new(0xc4);
 /// How many of a user's requests staff were emailed about on the last UTC day with any.
-/// [`UserId::NOBODY`] is the public.
+/// [`UserId::NOBODY`] is the public. For an administrator, it counts their emails about newcomers.
 pub(crate) const ANNOUNCED_REQUESTS: Table<UserId, (u32, u16)> = Table::new(0xc5);
+/// The strangers who wait to be admitted, and the people who have joined by a link.
+pub(crate) const NEWCOMER: Index<((), UserId)> = Index::new(0xad);
 pub(crate) const ATTENDEE: Table<(BookingId, u16), Attendee> = Table::new(0xc6);
 /// The bookings that have an attendee with this account, in any state.
 pub(crate) const BOOKING_OF_ATTENDEE: Index<(UserId, BookingId)> = Index::new(0xc7);

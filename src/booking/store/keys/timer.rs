@@ -75,6 +75,12 @@ pub(crate) enum TimerKind {
     RecipientExpires = 58,
     /// Tells the administrators that a member has ended their own contract. The id is the user's.
     NoticeGiven = 59,
+    /// Gives some accounts from before format 13 their standing. The id is that of the last one.
+    UpgradeAccounts = 60,
+    /// Tells the administrators of a person who has registered. The id is the user's.
+    NewcomerCame = 61,
+    /// Tells a user that an API token expires soon. The id is the token's.
+    TokenExpiring = 62,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -153,6 +159,9 @@ fn read(key: &[u8]) -> Timer {
             57 => TimerKind::FormerTermsExpire,
             58 => TimerKind::RecipientExpires,
             59 => TimerKind::NoticeGiven,
+            60 => TimerKind::UpgradeAccounts,
+            61 => TimerKind::NewcomerCame,
+            62 => TimerKind::TokenExpiring,
             other => panic!("the state holds a timer of unknown kind {other}"),
         },
         id: super::number_at(key, 10),

@@ -1,7 +1,7 @@
 //! Lookups of a meeting's dates and attendees.
 
 use super::bookings;
-use super::unproven::is_stranger;
+use super::unproven::must_verify;
 use crate::model::meetings::invitation::digest;
 use crate::model::{
     Attendee, Booking, InvitedDate, Meeting, Person, Recipients, SeriesAttendee, SeriesGuest, User,
@@ -102,7 +102,10 @@ pub fn has_opted_out(store: &dyn Store, address: &Email) -> bool {
 /// The account that gets a person's invitation; `None` for an outsider.
 pub(crate) fn account_of(store: &dyn Store, person: &Person) -> Option<User> {
     let account = lookups::user_by_email(store, person.email.as_ref()?);
-    account.filter(|user| user.is_active() && !is_stranger(store, user))
+
+    // Anybody could have registered the address, and would read what is sent to it.
+    let is_owners = |user: &User| user.is_admitted() || user.email_verified_at.is_some();
+    account.filter(|user| user.is_active() && is_owners(user) && !must_verify(store, user))
 }
 
 /// The outside customer of a booking's series, if it has one who is not erased.

@@ -15,7 +15,7 @@ pub fn is_unproven(store: &dyn Store, user: &User) -> bool {
 
 /// Whether the account is unproven where the settings require verified addresses. It then sees no
 /// private space and no colleague, and gets nothing that is given to its address.
-pub fn is_stranger(store: &dyn Store, user: &User) -> bool {
+pub fn must_verify(store: &dyn Store, user: &User) -> bool {
     is_unverified_member(user)
         && keys::SETTINGS.get_or_default(store).verify_email
         && is_unproven(store, user)

@@ -111,6 +111,7 @@ fn only_a_cluster_whose_first_account_has_format_7_refuses_common_passwords() {
         golden.pin(&format!("format_{format}.settings"), settings);
     }
     let change = AccessCommand::ChangeSettings {
+        front_desk_changes_amounts: Default::default(),
         legal_links: Default::default(),
         allowed_origins: Default::default(),
         front_desk_sees_members: Default::default(),

@@ -119,7 +119,7 @@ fn a_change_of_terms_at_the_wrong_time_holds_from_the_current_month() {
 
 #[test]
 fn time_reset_keeps_the_prices_of_bookings() {
-    let mut world = crate::released::rates::world();
+    let mut world = crate::released::rates::world(mesto_booking::values::format::NEWEST);
     let booking = query::bookings_oldest(&world.store, BookingId::from_number(0), 1);
     let cost = |world: &World| cost_of(world.view(), &booking).map(|cost| cost.amount);
     assert_eq!(cost(&world), Some(Amount(25_000)));

@@ -12,6 +12,7 @@ use crate::{
 
 pub(crate) fn keep_for(world: &mut World, guest_days: Option<u16>, booking_days: Option<u16>) {
     let change = AccessCommand::ChangeSettings {
+        front_desk_changes_amounts: Default::default(),
         legal_links: Default::default(),
         allowed_origins: Default::default(),
         front_desk_sees_members: Default::default(),

@@ -6,6 +6,7 @@ use mesto_booking::model::{
 };
 use mesto_booking::query::Page;
 use mesto_booking::values::format::NEWEST;
+use mesto_booking::values::gate;
 use mesto_booking::values::{
     Added, AddedChange, BookingId, Closure, DAY_MS, DeskId, HallId, LocalDate, LocalStart,
     MINUTE_MS, Opening, OpeningHours, PasswordHash, SpaceId, UserId, ZoneId,
@@ -100,14 +101,20 @@ impl World {
         reply.result.unwrap_or_else(|refusal| panic!("{shown} was refused: {refusal}"))
     }
 
+    /// Makes a member's account. From format 13 on, that takes the operator.
     pub(crate) fn register(&mut self, name: &str) -> UserId {
+        let admits = gate::STORES_ADMISSION.is_enabled(self.format);
+        self.register_as(if admits { Actor::Operator } else { Actor::System }, name)
+    }
+
+    pub(crate) fn register_as(&mut self, actor: Actor, name: &str) -> UserId {
         let command = Command::RegisterUser {
             email: format!("{name}@example.com").parse().unwrap(),
             display_name: None,
             password_hash: PasswordHash::new(format!("$fake${name}")).unwrap(),
             invite: None,
         };
-        match self.must(Actor::System, command) {
+        match self.must(actor, command) {
             Outcome::User(user) => user.id,
             other => panic!("registering answered {other:?}"),
         }

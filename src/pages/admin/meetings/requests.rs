@@ -295,6 +295,9 @@ fn card(
                     @if let Some(space) = space { " " small { (space) } }
                 }
                 (who(ctx, listed))
+                @if listed.user.as_ref().is_some_and(|user| !user.is_admitted()) {
+                    p.fine { (locale.t("request-admits")) }
+                }
                 @if booking.approval.get() == Some(Approval::PendingAgain) {
                     span.tag { (locale.t("request-changed")) }
                 }

@@ -10,7 +10,7 @@ use maud::{Html, html};
 use mesto_api::problem::Problem;
 use mesto_api::wire::Fields;
 use mesto_booking::model::{AccountDetailsChange, MembershipPlan, User};
-use mesto_booking::values::{Change, LocalDate, Month};
+use mesto_booking::values::{Change, LocalDate, Month, gate};
 use mesto_service::shared::TermsStart;
 use mesto_service::use_cases::imports::invitations::INVITATION_DAYS;
 use mesto_service::use_cases::{InvitationReport, MembershipRequest, Reviewed, UserChange};
@@ -55,6 +55,9 @@ pub(super) fn bar(ctx: &PageContext, plans: &[MembershipPlan]) -> Html {
                 }
             }
 
+            @if ctx.service().is_enabled(gate::STORES_ADMISSION) {
+                button.small name="admitted" value="true" { (locale.t("admit")) }
+            }
             button.small name="invite" value="yes" { (locale.t("people-invite-selected")) }
             button.small name="status" value="active" { (locale.t("user-admit")) }
             details {
@@ -84,6 +87,8 @@ pub(crate) async fn change(admin_ctx: AdminContext, form: Form) -> PageResult {
         let users = selected(&admin_ctx, &form).await?;
         if form.has("plan") {
             set_plan(&admin_ctx, &form, &users).await
+        } else if form.has("admitted") {
+            set_admitted(&admin_ctx, &form, &users).await
         } else {
             set_status(&admin_ctx, &form, &users).await
         }
@@ -213,7 +218,7 @@ fn reason(ctx: &PageContext, failure: &Failure) -> String {
     }
 }
 
-/// Suspends accounts, or admits them again. Each write sets a value, so a repeat does no harm.
+/// Suspends accounts, or reinstates them. Each write sets a value, so a repeat does no harm.
 async fn set_status(
     admin_ctx: &AdminContext,
     form: &Form,
@@ -258,6 +263,37 @@ async fn set_status(
     if !changed.is_empty() {
         let former = if suspends { "active" } else { "disabled" };
         let fields = [("status", former.to_owned()), ("users", changed.join(" "))];
+        flash = flash.undo(PATH.to_owned(), fields);
+    }
+    Ok(flash.back(ctx, PATH))
+}
+
+/// Admits the strangers among the accounts, or takes that back.
+async fn set_admitted(
+    admin_ctx: &AdminContext,
+    form: &Form,
+    users: &[User],
+) -> Result<Response, Failure> {
+    let AdminContext { ctx, admin, .. } = admin_ctx;
+    let admits = form.text("admitted") == "true";
+    let staff = (*admin).into();
+    let write = Write::unkeyed(&ctx.context);
+
+    let mut changed = Vec::new();
+    let mut refused = 0;
+    for user in users.iter().filter(|user| user.is_admitted() != admits) {
+        match with_retries(|| ctx.service().set_admitted(&staff, &write, user.id, admits)).await {
+            Ok(_) => changed.push(user.id.to_string()),
+            Err(failure) if is_refusal(&failure) => refused += 1,
+            Err(failure) => return Err(failure),
+        }
+    }
+
+    let id = if admits { "people-now-admitted" } else { "people-now-strangers" };
+    let text = ctx.locale.t_with(id, &[("count", changed.len().into())]);
+    let mut flash = Flash::new(with_refused(ctx, text, refused));
+    if !changed.is_empty() {
+        let fields = [("admitted", (!admits).to_string()), ("users", changed.join(" "))];
         flash = flash.undo(PATH.to_owned(), fields);
     }
     Ok(flash.back(ctx, PATH))

@@ -54,6 +54,7 @@ pub(super) fn request(form: &Form, old: &User) -> UserChangeRequest {
     let keeps_tick = form.optional("was_manager").is_none() || form.text("team") == team_value(old);
 
     UserChangeRequest {
+        admitted: None,
         role: match kind {
             "member" => Some(RoleBody::Member),
             "admin" => Some(RoleBody::Admin),

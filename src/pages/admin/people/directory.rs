@@ -52,6 +52,7 @@ struct Params {
     team: String,
     role: String,
     status: String,
+    admitted: String,
     sort: String,
     offset: usize,
     ignored: IgnoredParams,
@@ -73,6 +74,7 @@ impl Params {
                 "team" => params.team = value.to_string(),
                 "role" => params.role = known("user-role", parse_role(&value).is_some()),
                 "status" => params.status = known("state", parse_user_status(&value).is_some()),
+                "admitted" => params.admitted = known("admission", value.parse::<bool>().is_ok()),
                 "sort" => params.sort = known("order", column(&value).is_some()),
                 "offset" => {
                     params.offset = value.parse::<u32>().map_or(0, |offset| offset as usize);
@@ -90,6 +92,7 @@ impl Params {
             filter: UserFilter {
                 role: parse_role(&self.role),
                 status: parse_user_status(&self.status),
+                admitted: self.admitted.parse().ok(),
                 email: given(&self.email),
             },
             words: PersonSearch::new(&self.q),
@@ -106,6 +109,7 @@ impl Params {
             ("team", &self.team),
             ("role", &self.role),
             ("status", &self.status),
+            ("admitted", &self.admitted),
             ("sort", &self.sort),
         ];
         links::with_given(PATH, pairs.map(|(name, value)| (name, value.clone())))
@@ -197,6 +201,7 @@ fn totals(ctx: &PageContext, directory: &MemberDirectory) -> Html {
     let parts = [
         ("people-total", totals.all, ""),
         ("people-without-plan", without_plan, "?plan=none"),
+        ("people-strangers", totals.strangers, "?admitted=false"),
         ("people-suspended", totals.suspended, "?status=disabled"),
     ];
     html! {
@@ -232,6 +237,9 @@ fn filters(ctx: &PageContext, params: &Params, directory: &MemberDirectory) -> H
     let role = Field::select("role", locale.t("user-role"), roles, &params.role);
     let statuses = options("account", ["active", "disabled", "erased"]);
     let status = Field::select("status", locale.t("state"), statuses, &params.status);
+    let standings = [("true", "people-admitted"), ("false", "people-not-admitted")];
+    let standings = any().chain(standings.map(|(value, id)| (value.to_owned(), locale.t(id))));
+    let admitted = Field::select("admitted", locale.t("admission"), standings, &params.admitted);
 
     html! {
         form.filter.compact method="get" action=(PATH) data-updates="results" {
@@ -240,6 +248,7 @@ fn filters(ctx: &PageContext, params: &Params, directory: &MemberDirectory) -> H
             @if !directory.teams.is_empty() { (team.show(ctx, None)) }
             (role.show(ctx, None))
             (status.show(ctx, None))
+            @if directory.totals.strangers > 0 || !params.admitted.is_empty() { (admitted.show(ctx, None)) }
             @if !params.sort.is_empty() { input type="hidden" name="sort" value=(params.sort); }
             button.show { (locale.t("show")) }
         }

@@ -2,7 +2,7 @@
 //!
 //! The first tab has no open field, so that what it shows is what is saved.
 //!
-//! The front desk sees it without statements and history, with no form except the one for passes,
+//! The front desk sees it without statements and history, with no form except those for admission and passes,
 //! and with only the bookings and desks of its own space.
 
 use axum::extract::{Path, RawQuery};
@@ -12,7 +12,7 @@ use mesto_booking::model::{Payer, Role, Space, User, UserStatus};
 use mesto_service::use_cases::{AuditQuery, MemberDetails, NamedBuyer};
 use mesto_service::{Admin, Failure};
 
-use super::{bookings, details, membership, name, passes, path, user_param};
+use super::{admission, bookings, details, membership, name, passes, path, user_param};
 use crate::PageResult;
 use crate::admin::audit;
 use crate::admin::context::StaffContext;
@@ -130,6 +130,7 @@ async fn content(
                 extras::card(ctx, &staff_ctx.staff, &buyer).await?
             };
             Ok(html! {
+                @if !user.is_admitted() { (admission::card(ctx, user)) }
                 (membership::card(ctx, member, can_change))
                 div.cards {
                     (membership::month_card(&ctx.locale, member, can_change))
@@ -137,6 +138,7 @@ async fn content(
                     (extras)
                     (invoice_now::card(ctx, Payer::Member(user.id))?)
                     @if !is_erased { (billing::card(ctx, Payer::Member(user.id))?) }
+                    @if user.is_admitted() { (admission::card(ctx, user)) }
                 }
                 (coming_up)
             })

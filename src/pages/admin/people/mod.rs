@@ -1,5 +1,6 @@
 //! People: the directory, a page for each member, and changes to one account or to many.
 
+pub(super) mod admission;
 mod bookings;
 pub(super) mod bulk;
 pub(super) mod changes;
@@ -91,6 +92,7 @@ fn team_name(ctx: &PageContext, id: Option<TeamId>, teams: &[Team]) -> String {
 /// The tag that shows the status of an account.
 fn status(ctx: &PageContext, user: &User, needs_invitation: bool) -> Html {
     let id = match user.status {
+        UserStatus::Active if !user.is_admitted() => "people-not-admitted",
         UserStatus::Active if user.is_paused() => "people-paused",
         UserStatus::Active if user.has_left() => "people-has-left",
         UserStatus::Active if needs_invitation => "people-no-password",

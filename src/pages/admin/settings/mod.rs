@@ -238,6 +238,7 @@ pub(super) fn patch_of(form: &Form) -> Result<SettingsPatch, Failure> {
         default_plan: form.change("default_plan"),
         refuse_common_passwords: switch("refuse_common_passwords"),
         front_desk_sees_members: switch("front_desk_sees_members"),
+        front_desk_changes_amounts: switch("front_desk_changes_amounts"),
         registration,
         verify_email: form.has("policy").then(|| form.optional("verify_email").is_some()),
         language: Language::parse(&form.text("language"))

@@ -119,11 +119,18 @@ impl Subject {
                 p.hint { (locale.t("default-plan-hint")) }
                 (new_terms::choice(ctx, sent.map(|(form, _)| form)))
             },
-            Self::FrontDesk => draft.checkbox(
-                "front_desk_sees_members",
-                locale.t("settings-front-desk"),
-                body.front_desk_sees_members,
-            ),
+            Self::FrontDesk => html! {
+                (draft.checkbox(
+                    "front_desk_sees_members",
+                    locale.t("settings-front-desk"),
+                    body.front_desk_sees_members,
+                ))
+                (draft.checkbox(
+                    "front_desk_changes_amounts",
+                    locale.t("settings-front-desk-amounts"),
+                    body.front_desk_changes_amounts,
+                ))
+            },
             Self::Language => language_field(view, draft),
             Self::LegalLinks => legal_fields(view, draft),
             Self::Websites => {

@@ -33,8 +33,8 @@ async fn step_page(
     let body = SettingsBody::show(&settings);
     let (form, problem) = sent.unzip();
 
-    // Settings that were never saved suggest invitations, and a front desk that sees members.
-    let is_new = !language::has_chosen_settings(&settings);
+    // Until somebody has answered, the form suggests invitations and a front desk that sees members.
+    let is_new = !settings.is_registration_chosen();
     let stored = POLICIES.iter().find(|(_, policy)| *policy == body.registration.policy && !is_new);
     let policy = form.map_or_else(
         || stored.map_or("invitation", |(name, _)| name).to_owned(),

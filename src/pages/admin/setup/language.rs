@@ -1,6 +1,6 @@
 //! The language in which a new site is set up, which becomes the default language of its emails.
 
-use mesto_booking::model::{Language, Registration, Settings};
+use mesto_booking::model::Language;
 use mesto_service::use_cases::SettingsChange;
 use mesto_service::{Failure, Write};
 
@@ -29,15 +29,4 @@ pub(in crate::admin) async fn adopt(admin_ctx: &AdminContext) -> Result<(), Fail
     let change = SettingsChange { language: Some(language), ..SettingsChange::default() };
     let unkeyed = Write::unkeyed(&ctx.context);
     with_retries(|| service.change_settings(admin, &unkeyed, change.clone())).await.map(drop)
-}
-
-/// Whether an administrator has saved the settings. [`adopt`] changes them too, but answers no
-/// question about who may join.
-pub(super) fn has_chosen_settings(settings: &Settings) -> bool {
-    let is_only_language = settings.version == 1
-        && settings.language != Language::English
-        && settings.registration == Registration::Open
-        && settings.default_plan.is_none()
-        && settings.front_desk_sees_members.is_none();
-    settings.version > 0 && !is_only_language
 }

@@ -136,7 +136,7 @@ impl SetupProgress {
         Ok(totals.map(|totals| Self {
             has_plans_or_currency: has_currency || !plans.is_empty(),
             has_first_booking,
-            has_settings: language::has_chosen_settings(&settings),
+            has_settings: settings.is_registration_chosen(),
             totals,
             branding: service.local_branding(),
         }))

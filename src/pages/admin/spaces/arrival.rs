@@ -23,12 +23,6 @@ pub(super) fn card(view: &SpaceView<'_>, saved: &str) -> Html {
         .hint(view.ctx.email_text("arrival-who", &[]));
     let content = html! {
         (view.draft(PART).field(field, saved))
-        @if view.ctx.service().is_open_to_anybody() {
-            p.alert #open-registration {
-                (locale.t("arrival-open")) " "
-                a href="/admin/settings" { (locale.t("arrival-open-fix")) }
-            }
-        }
         button.main { (locale.t("save")) }
     };
 

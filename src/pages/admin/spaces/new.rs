@@ -191,7 +191,11 @@ pub(in crate::admin) async fn create(
         rules: Some(RulesBody { book_running_slot: Some(is_upgraded), ..RulesBody::default() }),
         open: None,
         address: Change::Keep,
-        visibility: is_upgraded.then_some(VisibilityBody::Members),
+        visibility: Some(if is_upgraded {
+            VisibilityBody::Members
+        } else {
+            VisibilityBody::Public
+        }),
         halls: Vec::new(),
     };
 

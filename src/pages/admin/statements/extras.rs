@@ -19,7 +19,7 @@ use crate::PageResult;
 use crate::admin::{
     context::StaffContext,
     done,
-    layout::{Section, page, sees_members},
+    layout::{Section, page},
     memberships::dates,
 };
 use crate::memberships::lines::ONE_ITEM;
@@ -74,7 +74,7 @@ fn buyer_in(form: &Form) -> Result<NamedBuyer, Failure> {
 pub(super) fn booking_link(ctx: &PageContext, booking: BookingId) -> Html {
     let has_prices = || ctx.service().prices_for_form().is_ok_and(|it| !it.list.is_empty());
     html! {
-        @if sees_members(ctx) && has_prices() {
+        @if has_prices() {
             p { a href=(path(&NamedBuyer::Booking(booking))) { (ctx.locale.t("extra-add")) } }
         }
     }

@@ -3,6 +3,7 @@
 use axum::extract::RawQuery;
 use maud::{Html, html};
 use mesto_api::{problem::Problem, statements::wire::statement::WaiveRequest};
+use mesto_booking::model::Booking;
 use mesto_booking::query::BookingDetails;
 use mesto_booking::values::{BookingId, gate};
 
@@ -19,14 +20,20 @@ use crate::{
     },
 };
 
+/// Whether the visitor may change what a booking costs.
+fn is_offered(ctx: &PageContext, booking: &Booking) -> bool {
+    ctx.caller().is_some_and(|caller| {
+        caller.manages(booking.space) && ctx.service().offers_amounts_to(caller)
+    })
+}
+
 /// For staff: the link to the page, which leads `back` afterwards. Empty for a booking that cannot
 /// be waived.
 pub(crate) fn link(ctx: &PageContext, details: &BookingDetails, back: &str) -> Html {
     let booking = &details.booking;
     let word = ctx.locale.t("waive");
     let has_payer = !booking.is_anonymous() || booking.is_guest();
-    let may_waive = ctx.caller().is_some_and(|caller| caller.manages(booking.space))
-        && ctx.service().is_enabled(gate::HAS_STATEMENTS);
+    let may_waive = is_offered(ctx, booking) && ctx.service().is_enabled(gate::HAS_STATEMENTS);
     let href = links::with_query(
         &format!("/admin/bookings/{}/waive", booking.id),
         [("back", back.to_owned())],
@@ -55,7 +62,7 @@ pub(crate) fn on_booking_page(ctx: &PageContext, details: &BookingDetails) -> Ht
                 span.tag.free { (locale.t("waived")) }
                 @if let Some(reason) = &details.waiver_reason { " " span.user-text { (reason) } }
             }
-            @if is_staff && booking.cancelled_at.is_none() {
+            @if is_offered(ctx, booking) && booking.cancelled_at.is_none() {
                 form method="post" action={ "/admin/bookings/" (booking.id) "/waive/delete" }
                     data-send
                 {

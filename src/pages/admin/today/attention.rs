@@ -1,6 +1,7 @@
 //! The list of things that need an administrator's attention, each with the page that settles it.
 
 use maud::{Html, html};
+use mesto_booking::Instant;
 use mesto_booking::model::Role;
 use mesto_service::use_cases::{DirectoryRange, Severity, UserSearch};
 use mesto_service::{Admin, Consistency, Failure};
@@ -78,6 +79,14 @@ async fn items(ctx: &PageContext, admin: &Admin) -> Result<Vec<Item>, Failure> {
     }
     if !mail_state.failing.is_empty() {
         items.push(Item::new(locale.t("attention-failed-webhooks"), "/admin/webhooks"));
+    }
+    if let Admin::User(caller) = admin {
+        let tokens = service.api_tokens(caller, Consistency::LOCAL).await?.value;
+        let now = Instant::from_ms(service.now_ms());
+        for token in tokens.iter().filter(|token| token.notice_at().is_some_and(|at| at <= now)) {
+            let text = locale.t_with("attention-token", &[("name", token.name.to_string().into())]);
+            items.push(Item::new(text, "/profile/security"));
+        }
     }
 
     if !service.has_mail_server() {

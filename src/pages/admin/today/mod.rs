@@ -192,6 +192,7 @@ async fn whole_page(
     let screen = &indexed.value;
     let today = &indexed.value.today;
     let attention = attention::show(staff_ctx).await?;
+    let newcomers = super::people::admission::newcomers(staff_ctx).await?;
 
     let title = date_bar::near(ctx, today.date, today.today);
     let main = html! {
@@ -202,6 +203,7 @@ async fn whole_page(
                     (head::add(screen, sent))
                 }
                 (attention)
+                (newcomers)
                 (ignored.show(locale))
                 @if today.halls.is_empty() { (empty::no_desks(ctx, slug)) }
             }

@@ -16,7 +16,9 @@ pub(crate) const AGREED_AMOUNT: &str = "agreed_amount";
 
 /// A space without prices sees no amounts.
 pub(crate) fn is_offered(ctx: &PageContext) -> bool {
-    ctx.service().is_enabled(gate::HAS_ROOM_PRICES) && ctx.service().has_amounts()
+    ctx.service().is_enabled(gate::HAS_ROOM_PRICES)
+        && ctx.service().has_amounts()
+        && ctx.caller().is_some_and(|caller| ctx.service().offers_amounts_to(caller))
 }
 
 /// The field, unless there are no amounts.

@@ -150,7 +150,7 @@ impl Sheet<'_> {
             let when = locale.short_interval(old.booking.interval, &old.time_zone);
             parts.push(format!("{}: {}, {when}", locale.t("instead-of"), old.desk_label));
         }
-        let has_time_zones = ctx.service().has_time_zones(ctx.is_stranger()).unwrap_or(false);
+        let has_time_zones = ctx.service().has_time_zones(ctx.sees_only_public()).unwrap_or(false);
 
         html! {
             @if !parts.is_empty() { p.exact #total { (parts.join(" · ")) } }

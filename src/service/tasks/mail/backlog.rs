@@ -93,7 +93,7 @@ impl Backlog {
 
 /// Whether an event that belongs to no thread may cause an email.
 fn may_cause_email(kind: &EventKind) -> bool {
-    use mesto_booking::model::AccountEvent;
+    use mesto_booking::model::{AccountEvent, AdmittedBy};
     matches!(
         kind,
         EventKind::Identity(
@@ -101,6 +101,9 @@ fn may_cause_email(kind: &EventKind) -> bool {
                 | AccountEvent::TeamInvitationMade { .. }
                 | AccountEvent::PassGiven { .. }
                 | AccountEvent::NoticeEmailDue { .. }
+                | AccountEvent::NewcomerEmailDue { .. }
+                | AccountEvent::TokenExpiring { .. }
+                | AccountEvent::AdmissionChanged { by: Some(AdmittedBy::Staff), .. }
         ) | EventKind::StaffEmailDue { .. }
             | EventKind::AttendeeArrived { .. }
             | EventKind::VisitorArrived { .. }

@@ -9,7 +9,7 @@ use mesto_booking::model::{
     ApiToken, Billing, Booking, Invite, LinkedIdentity, MembershipPlan, OneTimeToken, Pass, Payer,
     Preferences, ProfileChange, Role, SecondFactor, Session, TeamInvitation, User,
 };
-use mesto_booking::query::{MAX_PAGE_ITEMS, WaitlistPosition, is_stranger};
+use mesto_booking::query::{MAX_PAGE_ITEMS, WaitlistPosition, must_verify};
 use mesto_booking::rules::bookings::dry_run::check_registration;
 use mesto_booking::rules::statements::names;
 use mesto_booking::values::{DisplayName, Email, Name, PasswordHash, TokenHash, UserId};
@@ -420,7 +420,7 @@ fn export_without_bookings(view: &ReadView<'_>, user: User) -> AccountExport {
     // Invitations go to an address, so they are hidden from a user who must still verify it.
     let mut listing = query::listing_attendee(view.store, user.id, None, usize::MAX).items;
     let own = |booking: &Booking| query::own_attendee(view.store, booking, user.id);
-    let is_hidden = view.caller.is_some_and(|caller| caller.is_stranger);
+    let is_hidden = view.caller.is_some_and(|caller| caller.must_verify);
     listing.retain(|booking| !is_hidden && own(booking).is_some());
     let is_invited = |booking: &Booking| own(booking).is_some_and(|own| own.is_invited());
     let (attending, declined): (Vec<_>, Vec<_>) = listing.into_iter().partition(is_invited);
@@ -428,7 +428,7 @@ fn export_without_bookings(view: &ReadView<'_>, user: User) -> AccountExport {
     let show = |booking: &Booking| view.show(booking, reader);
 
     let team_invitations = match &user.email {
-        Some(email) if !is_stranger(view.store, &user) => {
+        Some(email) if !must_verify(view.store, &user) => {
             query::team_invitations_to(view.store, email)
         }
         _ => Vec::new(),

@@ -4,12 +4,14 @@
 //! which the state has the hash. The id tells a node whether the token is newer than its state: see
 //! `Service::find_for_token`.
 
+use std::sync::Arc;
+
 use mesto_booking::model::{AccessCommand, ApiToken, LastFour, Scopes};
-use mesto_booking::values::{ApiTokenId, DAY_MS, Name, TokenHash};
+use mesto_booking::values::{ApiTokenId, DAY_MS, Name, Since, TokenHash, gate};
 use mesto_booking::{Actor, query};
 
 use super::{sessions::Secret, tokens::SecretToken};
-use crate::shared::{Caller, Consistency, Failure, Indexed, Write, boxed};
+use crate::shared::{AuthMethod, Caller, Consistency, Context, Failure, Indexed, Write, boxed};
 use crate::use_cases::write::outcome;
 use crate::use_cases::{Service, WithSecret};
 
@@ -104,6 +106,30 @@ impl Service {
         let user = caller.user;
         let command = AccessCommand::DeleteApiToken { user, token };
         Ok(self.propose(Actor::Member(user), write, command.into()).await?.index)
+    }
+
+    /// Records the use of the caller's API token, unless this node has done so within the hour. The
+    /// request does not wait for that, and does not fail with it.
+    pub fn note_token_use(self: &Arc<Self>, caller: &Caller) {
+        let AuthMethod::Token { id, .. } = caller.by else {
+            return;
+        };
+        let key = id.to_string();
+        if self.token_uses.check(&key, self.now_ms()).is_err()
+            || !self.is_enabled(gate::TIES_TOKENS_TO_ROLES)
+        {
+            return;
+        }
+        self.token_uses.failed(&key, self.now_ms());
+
+        let service = Arc::clone(self);
+        tokio::spawn(async move {
+            let write = Write::unkeyed(&Context::new("token use"));
+            let command = AccessCommand::NoteTokenUse { since: Since, token: id };
+            if let Err(failure) = service.propose(Actor::System, &write, command.into()).await {
+                tracing::debug!(?failure, "the use of an API token was not recorded");
+            }
+        });
     }
 
     /// The caller's API tokens that have not expired, oldest first.

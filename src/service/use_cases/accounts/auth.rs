@@ -15,7 +15,7 @@
 //! before it refuses a session, token or key that is newer than its state, or a missing role.
 
 use mesto_booking::model::{FRESH_SIGN_IN_MS, Refusal, Role, Scope, SigningKey, User};
-use mesto_booking::query::is_stranger;
+use mesto_booking::query::must_verify;
 use mesto_booking::values::ids::index_of;
 use mesto_booking::values::{KeyId, SessionId, UserId};
 use mesto_booking::{Actor, Instant, query};
@@ -275,8 +275,9 @@ impl ReadView<'_> {
             by,
             role: user.role,
             signed_by,
-            is_stranger: is_stranger(self.store, &user),
+            must_verify: must_verify(self.store, &user),
             is_former_member: user.is_former_member(),
+            is_admitted: user.is_admitted(),
         })
     }
 

@@ -9,7 +9,7 @@ use std::cmp::Ordering;
 
 use mesto_booking::model::{DayStart, MembershipPlan, Pass, Role, Team, User, UserStatus};
 use mesto_booking::query::terms::MemberTimeline;
-use mesto_booking::query::{self, MAX_PAGE_ITEMS, Page, UserCursor, UserFilter, is_stranger};
+use mesto_booking::query::{self, MAX_PAGE_ITEMS, Page, UserCursor, UserFilter, must_verify};
 use mesto_booking::rules::imports::needs_invitation;
 use mesto_booking::values::{Code, DisplayName, Email, Instant, MembershipPlanId, TeamId, UserId};
 
@@ -75,6 +75,7 @@ pub struct MemberDirectory {
 pub struct AccountTotals {
     pub all: usize,
     pub suspended: usize,
+    pub strangers: usize,
     pub without_plan: usize,
 }
 
@@ -285,6 +286,7 @@ impl Service {
                 let is_erased = user.status == UserStatus::Erased;
                 totals.all += usize::from(!is_erased);
                 totals.suspended += usize::from(user.status == UserStatus::Disabled);
+                totals.strangers += usize::from(!is_erased && !user.is_admitted());
                 totals.without_plan += usize::from(!is_erased && user.plan.is_none());
                 if (!is_erased || search.filter.status.is_some()) && matcher.matches(&user) {
                     users.push(user);
@@ -323,7 +325,7 @@ impl Service {
     ) -> Result<Indexed<Vec<SuggestedPerson>>, Failure> {
         let Indexed { value: sees_all, index } = self
             .read_own(caller, consistency, |view| {
-                let caller = view.caller.filter(|caller| !caller.sees_only_public())?;
+                let caller = view.caller.filter(|caller| caller.sees_names())?;
                 Some(may_search(view, caller.role))
             })
             .await?;
@@ -410,7 +412,7 @@ impl Service {
     ) -> Result<Option<Email>, Failure> {
         let read = self.read_local(|view| {
             let user = query::user(view.store, id)?;
-            if caller.sees_only_public() {
+            if !caller.sees_names() {
                 return None;
             }
 
@@ -451,8 +453,10 @@ fn offered_name<'a>(view: &ReadView<'_>, user: &'a User) -> Option<&'a DisplayNa
 
 /// The name that other members see at a user's bookings.
 pub(crate) fn shown_name<'a>(view: &ReadView<'_>, user: &'a User) -> Option<&'a DisplayName> {
-    let is_shown =
-        user.is_active() && user.privacy().show_on_plan && !is_stranger(view.store, user);
+    let is_shown = user.is_active()
+        && user.is_admitted()
+        && user.privacy().show_on_plan
+        && !must_verify(view.store, user);
     if is_shown { user.display_name.as_ref() } else { None }
 }
 

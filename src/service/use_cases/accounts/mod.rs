@@ -1,6 +1,7 @@
 //! Use cases of accounts: users, sessions, tokens and invitations.
 
 pub mod account;
+pub mod admission;
 pub mod api_tokens;
 pub(crate) mod auth;
 pub mod directory;

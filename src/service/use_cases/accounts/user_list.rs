@@ -1,7 +1,7 @@
 //! User administration: details, roles, suspension, erasure and password resets by the operator.
 
 use mesto_booking::model::{AccountDetailsChange, AccountEvent, EventKind, User};
-use mesto_booking::query::is_stranger;
+use mesto_booking::query::must_verify;
 use mesto_booking::values::{Change, Email, UserId};
 use mesto_booking::{Command, Fingerprint, query};
 
@@ -254,7 +254,7 @@ pub(crate) fn user_named(view: &ReadView<'_>, name: &str) -> Option<User> {
 /// need not be the person who registered it. An id denotes the account, so the giver vouches for
 /// it.
 pub(crate) fn check_recipient(view: &ReadView<'_>, name: &str, user: &User) -> Result<(), Failure> {
-    if name.trim().parse::<UserId>().is_err() && is_stranger(view.store, user) {
+    if name.trim().parse::<UserId>().is_err() && must_verify(view.store, user) {
         return Err(Failure::AddressUnproven);
     }
     Ok(())

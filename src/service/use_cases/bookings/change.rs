@@ -175,7 +175,7 @@ impl ChangeRequest<'_> {
         // The new desk may have a required question that the booking has not answered.
         if let Some(new_desk) = wanted.desk
             && self.edit.answers.is_none()
-            && !self.caller.is_stranger
+            && !self.caller.must_verify
         {
             let asking = self.asking(view, booking, placement.space);
             asking.check_move(view, &view.details(booking, self.caller.actor()), new_desk)?;

@@ -11,7 +11,7 @@ use std::fmt::Display;
 
 use base64::{Engine, prelude::BASE64_URL_SAFE_NO_PAD};
 use mesto_booking::model::{Attendee, Block, Booking, Desk, DeskKind, Series, User};
-use mesto_booking::query::{BookingDetails, is_stranger};
+use mesto_booking::query::{BookingDetails, must_verify};
 use mesto_booking::values::{BookingId, DAY_MS, DeskId, TokenHash, UserId};
 use mesto_booking::{Actor, Command, Instant, Interval, query};
 use sha2::{Digest, Sha256};
@@ -218,7 +218,7 @@ fn feed_of_user(view: &ReadView<'_>, user: &User) -> IcalCalendar {
     let mut events: Vec<IcalEvent> =
         bookings.iter().map(|booking| event_for(view, booking, Actor::Member(user.id))).collect();
 
-    if !is_stranger(view.store, user) {
+    if !must_verify(view.store, user) {
         let attended = query::attended_by(view.store, user.id, None, MAX_FEED_ITEMS).items;
         let attended =
             attended.iter().filter(|meeting| meeting.interval.overlaps(window(view.now)));
@@ -238,7 +238,7 @@ fn event_for(view: &ReadView<'_>, booking: &Booking, actor: Actor) -> IcalEvent 
 
 /// A meeting, if the caller is invited to it.
 fn attended(view: &ReadView<'_>, booking: BookingId) -> Option<Booking> {
-    let caller = view.caller.filter(|caller| !caller.is_stranger)?;
+    let caller = view.caller.filter(|caller| !caller.must_verify)?;
     query::booking(view.store, booking)
         .filter(|meeting| query::is_invited(view.store, meeting, caller.user))
 }

@@ -112,7 +112,7 @@ pub(super) fn forbidden_first(failure: Failure, caller: &Caller, user: UserId) -
             Failure::Forbidden
         }
         // A stranger must not tell a private space's desk from a missing one.
-        Failure::NotFound(_) | Failure::Fields(_) | Failure::Questions(_) if caller.is_stranger => {
+        Failure::NotFound(_) | Failure::Fields(_) | Failure::Questions(_) if caller.must_verify => {
             Failure::Unverified
         }
         failure => failure,

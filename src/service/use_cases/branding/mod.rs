@@ -34,7 +34,7 @@ impl Service {
     /// The logo, which is public: the sign-in page shows it.
     #[boxed]
     pub async fn logo(&self, consistency: Consistency) -> Result<Indexed<Image>, Failure> {
-        self.read(Viewer::Stranger, consistency, |view| {
+        self.read(Viewer::Anonymous, consistency, |view| {
             self.image_in(view, query::branding(view.store).logo?)
         })
         .await?

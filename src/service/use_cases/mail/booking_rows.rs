@@ -91,7 +91,7 @@ pub(super) fn rows(
         rows.extend(date.description.clone().map(EmailDetail::Description));
     }
     if !is_removal && (to_user || viewer.addressee == Addressee::Guest) {
-        let text = query::instructions_for(viewer.view.judged(), booking, true);
+        let text = query::instructions_for(viewer.view.judged(), booking);
         rows.extend(text.map(|text| EmailDetail::ArrivalInstructions(Quoted::trusted(text))));
     }
 

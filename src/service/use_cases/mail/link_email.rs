@@ -1,7 +1,7 @@
 //! Short emails that link to a page.
 //!
 //! They are about a team invitation, a pass, a request for staff to decide, a visitor who has come,
-//! a group, a member's notice, or a change of security.
+//! a group, a member's notice, access, or a change of security.
 
 use mesto_booking::model::{
     AccountEvent, Booking, Event, EventKind, MAX_AGE_MS, Meeting, Pass, Role, Topic, Unit, User,
@@ -13,6 +13,7 @@ use mesto_booking::{Actor, Interval, query};
 
 use super::{
     Email, TokenEmail,
+    access_email::AccessEmail,
     booking_email::new_rules_for,
     booking_event::has_proven_authors,
     i18n::Texts,
@@ -59,6 +60,7 @@ pub(crate) enum LinkEmail {
         is_erased: bool,
     },
     Security(SecurityEmail),
+    Access(AccessEmail),
 }
 
 /// An email with its recipient: the account that it counts for, and the address.
@@ -93,6 +95,11 @@ impl LinkEmail {
             }
             EventKind::Identity(AccountEvent::NoticeEmailDue { user, admin, .. }) => {
                 notice(view, user, admin)
+            }
+            EventKind::Identity(ref what)
+                if let Some((to, email)) = AccessEmail::of(view, what) =>
+            {
+                Some((to.id, to.email?, LinkEmail::Access(email)))
             }
             EventKind::StaffEmailDue { booking, user } => staff_request(view, event, booking, user),
             EventKind::VisitorArrived { visitor } => {
@@ -181,6 +188,7 @@ impl LinkEmail {
                 };
                 frame.render_link(id, public_url, &path, &[("name", name), ("date", &date)])
             }
+            LinkEmail::Access(email) => email.render(frame, public_url),
             LinkEmail::Security(email) => email.render(frame, public_url),
             LinkEmail::Pass(pass) => {
                 let summary = pass_summary(Texts::of(frame.language), pass);

@@ -10,6 +10,7 @@
 //! and those name people. Only an [`SmtpReport`] quotes a reply, for the person who asked for a
 //! test.
 
+mod access_email;
 mod account_email;
 mod address_guard;
 mod amount;

@@ -47,7 +47,7 @@ impl Service {
         self.read_own(caller, consistency, |view| {
             // Invitations are for the owner of the address, and a stranger has not proven to be
             // that.
-            if view.caller.is_none_or(|reader| reader.is_stranger) {
+            if view.caller.is_none_or(|reader| reader.must_verify) {
                 return (Vec::new(), None);
             }
             let (items, next) = attended(view, caller, listing);
@@ -121,7 +121,7 @@ fn meeting_of_attendee(
     caller: &Caller,
     id: BookingId,
 ) -> Option<MeetingOfAttendee> {
-    view.caller.filter(|reader| !reader.is_stranger)?;
+    view.caller.filter(|reader| !reader.must_verify)?;
     let booking = query::booking(view.store, id)?;
     let own = query::own_attendee(view.store, &booking, caller.user)?;
 

@@ -1,8 +1,10 @@
 //! A door or Wi-Fi portal asks whether a person may come in.
 
-use mesto_booking::model::{Desk, Device, DeviceAction, DeviceKind, MeetingCommand};
+use mesto_booking::model::{
+    Booking, Desk, Device, DeviceAction, DeviceKind, MeetingCommand, Space,
+};
 use mesto_booking::values::Email;
-use mesto_booking::{Actor, Interval, query};
+use mesto_booking::{Actor, Instant, Interval, query};
 
 use crate::shared::{Context, Failure, Indexed, ReadView, Schedule, Write, boxed};
 use crate::use_cases::Service;
@@ -30,7 +32,9 @@ impl Service {
                 return Err(Failure::Forbidden);
             }
 
-            let rights = query::door_rights(view.judged(), door, email);
+            let mut rights = query::door_rights(view.judged(), door, email);
+            rights.bookings.retain(|booking| !is_closed_since(view, booking));
+            rights.attended.retain(|(booking, _)| !is_closed_since(view, booking));
             let is_allowed = !rights.bookings.is_empty()
                 || !rights.attended.is_empty()
                 || rights.assigned.iter().any(|desk| is_open(view, desk));
@@ -57,12 +61,21 @@ impl Service {
 
 /// Whether a desk's zone is open now.
 fn is_open(view: &ReadView<'_>, desk: &Desk) -> bool {
-    let Ok(space) = space_at(view, desk.id) else {
-        return false;
-    };
-    let Ok(now) = Interval::new(view.now, view.now.plus_ms(1)) else {
-        return false;
-    };
-    space.details.open
-        && Schedule::of(&space).is_ok_and(|schedule| schedule.is_open_throughout(now))
+    space_at(view, desk.id).is_ok_and(|space| space.details.open && is_open_at(&space, view.now))
+}
+
+/// Whether the present part of a booking's time has been closed since it was made. Staff may have
+/// booked a closed time on purpose, so only a booking that a recheck marks, or may yet mark, counts.
+fn is_closed_since(view: &ReadView<'_>, booking: &Booking) -> bool {
+    let may_be_closed =
+        booking.unavailable.is_some() || query::recheck(view.store, booking.space).is_some();
+    let at = view.now.max(booking.interval.starts());
+    may_be_closed && space_at(view, booking.desk).is_ok_and(|space| !is_open_at(&space, at))
+}
+
+fn is_open_at(space: &Space, at: Instant) -> bool {
+    let moment = Interval::new(at, at.plus_ms(1)).ok();
+    moment
+        .zip(Schedule::of(space).ok())
+        .is_some_and(|(moment, hours)| hours.is_open_throughout(moment))
 }

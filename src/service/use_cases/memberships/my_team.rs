@@ -143,7 +143,7 @@ impl Service {
         self.read_own(caller, consistency, |view| {
             // Invitations are for the owner of the address, and a stranger has not proven to be
             // that.
-            if view.caller.is_some_and(|reader| reader.is_stranger) {
+            if view.caller.is_some_and(|reader| reader.must_verify) {
                 return Vec::new();
             }
             let Some(email) = query::user(view.store, caller.user).and_then(|user| user.email)

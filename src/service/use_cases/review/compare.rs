@@ -101,7 +101,7 @@ impl<'a> Comparison<'a> {
             index,
             format,
             caller: None,
-            is_stranger: false,
+            sees_only_public: false,
         };
         let after = ReadView { store: after, ..before };
 

@@ -357,7 +357,7 @@ fn items_of_viewer(view: &ReadView<'_>, space: &Space, span: Interval) -> Vec<Ca
     let guests = guests.into_iter().filter_map(|id| query::booking(view.store, id));
     let guests = guests.filter(|booking| booking.space == space.id);
     let mut invited = query::attended_by(view.store, caller.user, None, usize::MAX).items;
-    if view.is_stranger {
+    if view.sees_only_public {
         invited.clear();
     }
     bookings.extend(
@@ -398,7 +398,7 @@ fn show_booking(view: &ReadView<'_>, booking: &Booking) -> CalendarBooking {
     let is_own = booking.user == caller.user;
     let is_staff = caller.manages(booking.space);
     let is_invited = !is_own
-        && !view.is_stranger
+        && !view.sees_only_public
         && booking.kind() == DeskKind::Room
         && query::is_invited(view.store, booking, caller.user);
     let can_open = is_own || is_staff;
@@ -412,8 +412,11 @@ fn show_booking(view: &ReadView<'_>, booking: &Booking) -> CalendarBooking {
 
     // Staff see every name. Members see it if its user has agreed to that, and the booking is
     // certain.
-    let occupant =
-        if is_own || view.is_stranger { None } else { query::user(view.store, booking.occupant()) };
+    let occupant = if is_own || !view.shows_names() {
+        None
+    } else {
+        query::user(view.store, booking.occupant())
+    };
     let name = occupant.and_then(|user| {
         if is_staff {
             return Some(user.name().to_owned());

@@ -1,8 +1,10 @@
 //! A space's arrival instructions: setting them, and showing them with a booking.
 
-use mesto_booking::model::{Booking, Registration, Scope};
+use std::collections::BTreeSet;
+
+use mesto_booking::model::{Booking, Scope, Space};
 use mesto_booking::query::Entry;
-use mesto_booking::values::{Description, Since};
+use mesto_booking::values::{Description, Since, SpaceId};
 use mesto_booking::{Command, query};
 
 use crate::shared::{Admin, Caller, Consistency, Failure, Indexed, ReadView, Staff, Write, boxed};
@@ -55,29 +57,35 @@ impl Service {
     /// As [`Self::instructions_for`], for a reader who has proven by a token to be its guest.
     pub fn instructions_for_guest(&self, booking: &Booking) -> Option<Description> {
         // This reads the state, so it must not be inside another read.
-        let has_mail_server = self.has_mail_server();
-        let read = self
-            .read_local(|view| query::instructions_for(view.judged(), booking, has_mail_server));
+        let read = self.read_local(|view| query::instructions_for(view.judged(), booking));
         read.ok()?.value
     }
 
-    /// Whether anybody can register, book, and so read the arrival instructions.
-    pub fn is_open_to_anybody(&self) -> bool {
-        let read =
-            self.read_local(|view| query::settings(view.store).registration == Registration::Open);
-        read.is_ok_and(|read| read.value)
+    /// The instructions of each space that the caller comes into without a booking, from this
+    /// node's state.
+    pub fn own_instructions(&self, caller: &Caller) -> Vec<(Space, Description)> {
+        let read = self.read_local(|view| {
+            let user = query::user(view.store, caller.user)?;
+            let places = query::own_places(view.judged(), &user);
+            let spaces: BTreeSet<SpaceId> = places.iter().map(|place| place.space).collect();
+
+            let of_spaces = spaces.into_iter().filter_map(|id| {
+                let space = query::space(view.store, id).filter(|space| !space.is_archived())?;
+                Some((space, query::arrival_instructions(view.store, id)?))
+            });
+            Some(of_spaces.collect())
+        });
+
+        let may_read = caller.is_good_for(Some(Scope::Read));
+        read.ok().filter(|_| may_read).and_then(|read| read.value).unwrap_or_default()
     }
 
-    /// Why a confirmed booking lets nobody in, or comes without its arrival instructions.
+    /// Why a confirmed booking lets nobody in.
     pub fn entry_obstacle(&self, booking: &Booking) -> Option<Entry> {
-        let has_mail_server = self.has_mail_server();
         let read = self.read_local(|view| match query::entry(view.judged(), booking) {
-            entry if entry.shows_code(has_mail_server) => None,
-            Entry::Unverified => {
-                query::arrival_instructions(view.store, booking.space).map(|_| Entry::Unverified)
-            }
+            Entry::Allowed | Entry::NotConfirmed => None,
             entry => (booking.is_active() && booking.interval.ends() > view.now).then_some(entry),
         });
-        read.ok()?.value.filter(|entry| *entry != Entry::NotConfirmed)
+        read.ok()?.value
     }
 }

@@ -2,8 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use mesto_booking::model::Refusal;
 use mesto_booking::model::{Desk, Space};
 use mesto_booking::query::{Page, Presence};
+use mesto_booking::values::Since;
 use mesto_booking::values::{DeskId, HallId, LocalDate, Name};
 use mesto_booking::{Interval, query};
 
@@ -32,7 +34,8 @@ impl Service {
     /// cursor of the page.
     ///
     /// # Errors
-    /// Fails if there is no such space, or the caller has left or must still verify their address.
+    /// Fails if there is no such space, or the caller has left, is a stranger or must still verify
+    /// their address.
     #[boxed]
     pub async fn people(
         &self,
@@ -49,8 +52,11 @@ impl Service {
             if view.caller.is_some_and(|caller| caller.is_former_member) {
                 return Err(Failure::Forbidden);
             }
-            if view.is_stranger {
+            if view.sees_only_public {
                 return Err(Failure::Unverified);
+            }
+            if !view.shows_names() {
+                return Err(Failure::refused(Refusal::NotAdmitted(Since), view.index));
             }
 
             let schedule = Schedule::of(&whole.space)?;
@@ -93,7 +99,7 @@ impl Service {
         let indexed = self
             .read(Some(caller), Consistency::LOCAL, |view| {
                 let space = query::desk(view.store, desk)?.space;
-                if view.is_stranger {
+                if !view.shows_names() {
                     return None;
                 }
 
@@ -124,7 +130,7 @@ impl Service {
 
         let indexed = self
             .read(Some(caller), Consistency::LOCAL, |view| {
-                if view.is_stranger {
+                if !view.shows_names() {
                     return Vec::new();
                 }
                 let first = desks.first().copied();

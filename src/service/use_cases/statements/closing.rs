@@ -161,6 +161,11 @@ fn next_step(view: &ReadView<'_>) -> Option<Command> {
         return None;
     }
 
+    // Any entry begins the upgrade of the accounts, and a cluster that is idle makes none.
+    if gate::STORES_ADMISSION.is_enabled(view.format) && query::head(store).has_standings.is_none()
+    {
+        return Some(Command::Noop);
+    }
     if !query::is_history_indexed(store) {
         return Some(Command::IndexHistory { since: Since });
     }

@@ -16,7 +16,7 @@ use mesto_booking::values::{
 
 use super::prices::{Prices, codes_of_plans_and_teams};
 use crate::shared::{Consistency, Failure, Indexed, ReadView, Staff, Write, boxed, money};
-use crate::use_cases::accounts::directory::{member_named, require_directory};
+use crate::use_cases::accounts::directory::{member_named, require_directory, sees_members};
 use crate::use_cases::memberships::all_spaces;
 use crate::use_cases::memberships::balances::today_for;
 use crate::use_cases::memberships::teams::team_named;
@@ -125,6 +125,9 @@ impl Service {
             let shows_amounts = view.caller.is_none_or(|caller| caller.role == Role::Admin);
             all.retain(|extra| shows_amounts || extra.own_price.is_none());
             all.retain(|extra| !extras::has_lapsed(view.store, extra));
+            if !sees_members(view) {
+                all.retain(|extra| extra.booking.get().map(Buyer::Booking) == Some(buyer));
+            }
 
             let lapsing = all.iter().filter(|extra| {
                 extra.booking.get().map(Buyer::Booking) == Some(buyer)
@@ -286,7 +289,9 @@ pub(super) fn resolve(
     buyer: &NamedBuyer,
     today: LocalDate,
 ) -> Result<(Buyer, LocalDate), Failure> {
-    require_directory(view)?;
+    if !matches!(buyer, NamedBuyer::Booking(_)) {
+        require_directory(view)?;
+    }
     match buyer {
         NamedBuyer::User(name) => {
             let user = member_named(view, name)?;

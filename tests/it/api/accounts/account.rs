@@ -196,7 +196,8 @@ async fn a_change_of_password_is_retried_even_after_the_next_change() {
 #[tokio::test]
 async fn user_changes_exports_and_erases_their_account() {
     let app = Fixture::with_space().await;
-    let token = app.member("anna@example.com").await;
+    app.register_stranger("anna@example.com").await;
+    let token = app.access("anna@example.com").await;
     let desks = app.desks().await;
     assert_eq!(app.book(&token, &desks[0], "10:00", "12:00").await.status, StatusCode::CREATED);
 

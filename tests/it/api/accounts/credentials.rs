@@ -162,16 +162,16 @@ async fn api_token_grants_its_scopes_until_it_is_revoked() {
 #[tokio::test]
 async fn api_tokens_end_with_their_time_and_their_user() {
     let app = Fixture::with_space().await;
-    let make = |session: &str, days: u16| {
-        let wanted = json!({"name": "t", "scopes": ["read", "admin"], "expires_in_days": days});
+    let make = |session: &str, scope: &str, days: u16| {
+        let wanted = json!({"name": "t", "scopes": [scope], "expires_in_days": days});
         app.send(post("/api/v1/me/tokens").token(session).json(&wanted))
     };
     let text = |response: Response| response.body["token"].as_str().expect("a token").to_owned();
     let anna = app.member("anna@example.com").await;
-    let short = text(make(&anna, 1).await);
-    let long = text(make(&anna, 5).await);
+    let short = text(make(&anna, "read", 1).await);
+    let long = text(make(&anna, "read", 5).await);
     let boris = app.admin("boris@example.com").await;
-    let managing = text(make(&boris, 5).await);
+    let managing = text(make(&boris, "admin", 5).await);
     assert_eq!(
         app.send(get("/api/v1/admin/settings").token(&managing)).await.status,
         StatusCode::OK
@@ -183,7 +183,9 @@ async fn api_tokens_end_with_their_time_and_their_user() {
     // A role that was taken away is gone for the token too.
     let member = json!({"role": "member"});
     app.send(put("/api/v1/admin/users/boris@example.com/role").token(OPERATOR).json(&member)).await;
-    app.send(get("/api/v1/admin/settings").token(&managing)).await.is_problem(403, "forbidden");
+    app.send(get("/api/v1/admin/settings").token(&managing))
+        .await
+        .is_problem(401, "unauthenticated");
     let again = app.access("anna@example.com").await;
     assert_eq!(app.send(delete("/api/v1/me").token(&again)).await.status, StatusCode::NO_CONTENT);
     app.send(get("/api/v1/me").token(&long)).await.is_problem(401, "unauthenticated");

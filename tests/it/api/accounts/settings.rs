@@ -32,7 +32,7 @@ async fn settings_are_read_changed_and_checked() {
     let first = app.send(get(SETTINGS).token(&admin)).await;
     assert_eq!(
         first.body,
-        json!({"allowed_origins": [], "registration": {"policy": "open", "domains": []}, "verify_email": false, "language": "en", "refuse_common_passwords": true, "guest_retention_days": 30, "anonymize_after_days": null, "front_desk_sees_members": false, "default_plan": null, "invoice_names_days": 60, "privacy_url": null, "imprint_url": null, "house_rules_url": null, "version": 0})
+        json!({"allowed_origins": [], "registration": {"policy": "open", "domains": []}, "verify_email": false, "language": "en", "refuse_common_passwords": true, "guest_retention_days": 30, "anonymize_after_days": null, "front_desk_sees_members": false, "front_desk_changes_amounts": true, "default_plan": null, "invoice_names_days": 60, "privacy_url": null, "imprint_url": null, "house_rules_url": null, "version": 0})
     );
     assert_eq!(first.header("etag"), "\"v0\"");
     app.send(get(SETTINGS).token(&member)).await.is_problem(403, "forbidden");

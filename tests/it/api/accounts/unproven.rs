@@ -242,7 +242,7 @@ async fn the_page_warns_when_an_unverified_account_gets_a_role() {
 async fn taking_an_account_over_leaves_its_first_holder_nothing() {
     let app = Fixture::new();
     let stranger = app.member(CARL).await;
-    let wanted = json!({"name": "planted", "scopes": ["read", "admin"]});
+    let wanted = json!({"name": "planted", "scopes": ["read", "book"]});
     let made = app.succeeds(post("/api/v1/me/tokens").token(&stranger).json(&wanted)).await;
     let feed = app.succeeds(post("/api/v1/me/calendar-token").token(&stranger)).await;
     let factor = app.succeeds(post("/api/v1/me/totp").token(&stranger)).await;

@@ -25,6 +25,7 @@ async fn today_lists_newcomers_and_admits_in_one_click() {
     let club = club().await;
     let id = register(&club, "eve").await["id"].take();
     join_by_link(&club, "lina").await;
+    club.go_to("03-02", 9).await;
     let mut olga = browser(&club, "olga").await;
 
     let today = olga.open("/admin/today").await;

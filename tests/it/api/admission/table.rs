@@ -3,11 +3,14 @@
 //! A person reads every route that is not the staff's, so a new page or endpoint is part of the
 //! table by itself.
 
+use mesto_booking::model::{AdmittedBy, StandingState, UserStatus};
+use mesto_booking::query::Entry;
 use serde_json::{Value, json};
 
 use super::{CODE, add_door, browser, club, join_by_link, opens, register};
 use crate::api::club::{Club, email, local, succeeded};
 use crate::api::fixture::{OPERATOR, PASSWORD, get, patch, post, put};
+use crate::api::memberships::id;
 use crate::pages::sso::sign_in_through_provider;
 
 /// The member whose name a stranger must not learn.
@@ -65,6 +68,34 @@ struct Access {
     name_on_pages: bool,
     is_charged: bool,
 }
+
+/// A way for each act that the product knows to admit. The upgrade has tests of its own.
+const _: fn(AdmittedBy) -> Option<Way> = |act| match act {
+    AdmittedBy::Staff => Some(Way::PressedAdmit),
+    AdmittedBy::Invitation => Some(Way::Invitation),
+    AdmittedBy::JoinLink => Some(Way::Link),
+    AdmittedBy::Provider => Some(Way::Provider),
+    AdmittedBy::Address => Some(Way::VerifiesAllowedDomain),
+    AdmittedBy::Role => Some(Way::HadRole),
+    AdmittedBy::Terms => Some(Way::GivenPlan),
+    AdmittedBy::Booking => Some(Way::BookedByStaff),
+    AdmittedBy::Approval => Some(Way::RequestApproved),
+    AdmittedBy::Upgrade => None,
+};
+
+/// A state for each that the product knows of a person.
+const _: fn(UserStatus, StandingState, Entry) -> State =
+    |status, standing, entry| match (status, standing, entry) {
+        (UserStatus::Erased, ..) => State::Erased,
+        (UserStatus::Disabled, ..) | (UserStatus::Active, _, Entry::Suspended) => State::Suspended,
+        (UserStatus::Active, _, Entry::Away) => State::Left,
+        (UserStatus::Active, standing, Entry::Allowed | Entry::NotConfirmed | Entry::Stranger) => {
+            match standing {
+                StandingState::Waiting | StandingState::Admitted(_) => State::Active,
+                StandingState::TakenBack => State::TakenBack,
+            }
+        }
+    };
 
 impl Way {
     fn admits(self) -> bool {
@@ -126,18 +157,22 @@ impl Way {
             Way::GivenPlan => club.plan("eve", &[]).await,
             Way::GivenTeam => {
                 succeeded(club.admin_post("teams", &json!({"name": "Small"})).await);
-                club.set("eve", json!({"team": "Small"})).await;
+                club.set("mira", json!({"team": "Small"})).await;
+                club.set("eve", json!({"team": "Small", "manages_team": true})).await;
             }
             Way::GivenDesk => {
-                let desk = club.add_desks(1).await.remove(0);
-                club.set_desk(&desk, json!({"assigned_to": eve})).await;
+                let space = club.app.succeeds(get("/api/v1/spaces/berlin")).await;
+                let mut desks = space["halls"][0]["desks"].as_array().expect("desks").iter();
+                let spare = desks.find(|desk| desk["label"] == "N-1").expect("the spare desk");
+                club.set_desk(id(spare), json!({"assigned_to": eve})).await;
             }
             Way::GivenPass => {
                 club.pass("eve", json!({"unit": "days", "amount": 1, "kinds": ["parking"]})).await;
             }
             Way::BookedByStaff => {
                 let for_eve = json!({"user": club.id_of("eve").await});
-                succeeded(club.staff_books(&club.desk, "03-20", (9, 10), for_eve).await);
+                let booked = club.staff_books(&club.desk, "03-20", (9, 10), for_eve).await;
+                club.cancel("eve", id(&succeeded(booked))).await;
             }
             Way::RequestApproved => {
                 let request = club.book("eve", &club.room, "03-20", (9, 10)).await;
@@ -186,7 +221,8 @@ fn expected(way: Way, state: State) -> Access {
         code_in_api: comes_in || has_own_desk,
         code_on_pages: comes_in || has_own_desk,
         code_in_emails: comes_in,
-        code_for_guest: comes_in,
+        // Only a host with a verified address causes an email to a guest.
+        code_for_guest: comes_in && matches!(way, Way::VerifiesAllowedDomain | Way::Provider),
         name_in_api: sees_names,
         name_on_pages: sees_names,
         is_charged: comes_in,
@@ -196,14 +232,14 @@ fn expected(way: Way, state: State) -> Access {
 /// A club in which Mira shows her name, and has a desk on [`DATE`].
 async fn club_with_member() -> Club {
     let club = club().await;
-    club.change("spaces/berlin", json!({"rules": {"days_ahead": 30, "guests_per_member": 2}})).await;
+    club.change("spaces/berlin", json!({"rules": {"days_ahead": 30, "guests_per_member": 2}}))
+        .await;
     join_by_link(&club, "mira").await;
     let profile = json!({"display_name": NAME, "show_on_plan": true});
     succeeded(club.call("mira", patch("/api/v1/me").json(&profile)).await);
 
-    let desk = club.add_desks(1).await.remove(0);
+    let desk = club.add_desks(2).await.remove(0);
     club.book("mira", &desk, DATE, (0, 24)).await;
-    club.edit_space(|space| space["halls"][0]["desks"][2]["label"] = "Mira".into()).await;
     club
 }
 

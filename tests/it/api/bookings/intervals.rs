@@ -13,7 +13,7 @@ pub(crate) async fn always_open(app: &Fixture, zone: &str, slot_minutes: u16) ->
     let document = json!({
         "slug": "always", "name": "Always", "time_zone": zone, "slot_minutes": slot_minutes,
         "opening_hours": {"mon": day, "tue": day, "wed": day, "thu": day, "fri": day, "sat": day, "sun": day},
-        "rules": {"days_ahead": 366},
+        "rules": {"days_ahead": 366}, "visibility": "public",
         "halls": [{"name": "Main", "plan": {"width": 400, "height": 200},
                    "desks": [{"label": "A-1", "x": 50, "y": 50}, {"label": "A-2", "x": 250, "y": 50}]}]
     });

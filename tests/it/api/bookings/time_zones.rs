@@ -197,7 +197,7 @@ async fn open_all_day(app: &Fixture, slug: &str, zone: &str, slot_minutes: u16) 
         days.iter().map(|name| ((*name).to_owned(), day.clone())).collect();
     let document = json!({
         "slug": slug, "name": slug, "time_zone": zone, "slot_minutes": slot_minutes,
-        "opening_hours": hours, "rules": {"days_ahead": 366},
+        "opening_hours": hours, "visibility": "public", "rules": {"days_ahead": 366},
         "halls": [{"name": "Main", "plan": {"width": 100, "height": 100}, "desks": [{"label": "A-1", "x": 10, "y": 10}]}]
     });
     let uri = format!("/api/v1/admin/spaces/{slug}");

@@ -71,6 +71,7 @@ async fn berlin() -> Fixture {
     let day = json!([["00:00", "24:00"]]);
     let space = json!({
         "slug": "spree", "name": "Spree", "time_zone": "Europe/Berlin", "halls": [],
+        "visibility": "public",
         "opening_hours": {"mon": day, "tue": day, "wed": day, "thu": day, "fri": day, "sat": day, "sun": day},
     });
     let call = put("/api/v1/admin/spaces/spree").token(OPERATOR);

@@ -86,15 +86,12 @@ async fn a_cancelled_booking_and_an_export_have_none() {
 }
 
 #[tokio::test]
-async fn an_unverified_member_has_them_only_without_a_mail_server() {
+async fn an_admitted_member_has_them_without_a_verified_address() {
     let club = club_with_code().await;
-    let booking = club.meeting("m2", ("03-04", 9, 11), json!({})).await;
-    assert_eq!(shown_to(&club, "m2", &booking).await, CODE);
-
     configure(&club.app, "", |report| report.mail = MailRoute::Smtp);
-    assert_eq!(shown_to(&club, "m2", &booking).await, Value::Null);
 
-    club.change("settings", json!({"registration": {"policy": "invitation"}})).await;
+    let booking = club.meeting("m2", ("03-04", 9, 11), json!({})).await;
+
     assert_eq!(shown_to(&club, "m2", &booking).await, CODE);
 }
 

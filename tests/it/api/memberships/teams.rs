@@ -260,7 +260,7 @@ async fn bad_changes_of_teams_are_refused() {
         "/manages_team",
     );
     is_bad_field(&club.admin_patch(user, &json!({"team": "Nowhere"})).await, "/team");
-    assert_eq!(club.read(user).await["version"], 1);
+    assert_eq!(club.read(user).await["version"], 2, "only the admission has changed it");
     assert_eq!(club.read("users?team=none").await["items"][0]["email"], email("boris"));
     club.app.succeeds(delete("/api/v1/admin/users/anna@example.com").token(OPERATOR)).await;
     club.app.succeeds(remove()).await;

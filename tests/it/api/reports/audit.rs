@@ -73,7 +73,7 @@ async fn the_audit_log_lists_actor_event_and_time_by_log_index() {
     let by_root = all(&app, "&actor=root@example.com").await;
     assert!(kinds(&by_root).contains(&"booked"), "{by_root:?}");
     let of_root = all(&app, "&account=root@example.com").await;
-    assert_eq!(kinds(&of_root), ["session_opened", "role_set", "registered"]);
+    assert_eq!(kinds(&of_root), ["session_opened", "role_set", "admission_changed", "registered"]);
     assert_eq!(of_root[1]["actor"], "operator");
     let by_operator = all(&app, "&actor=operator&space=nevsky").await;
     assert!(

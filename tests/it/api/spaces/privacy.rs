@@ -73,8 +73,14 @@ async fn members_use_a_private_space_like_any_other() {
 async fn a_document_without_visibility_keeps_it_and_an_export_carries_it() {
     let app = Fixture::with_space().await;
     set_visibility(&app, "members").await;
-    let again = app.send(put(SPACE).token(OPERATOR).json(&nevsky())).await;
+    let mut document = nevsky();
+    document.as_object_mut().expect("an object").remove("visibility");
+    let again = app.send(put(SPACE).token(OPERATOR).json(&document)).await;
     assert_eq!(again.body["visibility"], "members");
+    set_visibility(&app, "public").await;
+    let again = app.send(put(SPACE).token(OPERATOR).json(&document)).await;
+    assert_eq!(again.body["visibility"], "public");
+    set_visibility(&app, "members").await;
     let export = app.send(get(&format!("{SPACE}/export")).token(OPERATOR)).await;
     assert_eq!(export.body["visibility"], "members");
     set_visibility(&app, "secret").await.is_problem(422, "invalid_fields");
@@ -114,7 +120,7 @@ async fn an_open_stream_ends_when_its_viewer_may_no_longer_see_the_space() {
     let boris = app.member("boris@example.com").await;
     let caller = app.service.authenticate(&anna).await.expect("a caller");
     let follow = |viewer| app.service.follow(viewer, "nevsky", None, Consistency::Linearizable);
-    let mut stranger = follow(Viewer::Stranger).await.expect("a stream");
+    let mut stranger = follow(Viewer::Anonymous).await.expect("a stream");
     let mut member = follow(Viewer::User(caller)).await.expect("a stream");
     for stream in [&mut stranger, &mut member] {
         assert_matches!(stream.next().await, Some(StreamItem::Ready { .. }));

@@ -10,6 +10,7 @@ use crate::model::{
     RecordKind, Refusal, Series, SeriesChange, SeriesMove, SkipReason,
 };
 use crate::query;
+use crate::rules::authorization::may_change_amounts;
 use crate::rules::authorization::{account_to_seat, host_booked_for};
 use crate::rules::bookings::series::rivals::first_contested;
 use crate::rules::memberships::balance;
@@ -192,7 +193,7 @@ impl Applier<'_> {
             // Staff have approved the part as it was, and only until the end that the series had.
             let desk = keys::DESK.get(self.store, part.template.desk);
             let is_by_staff = desk.is_some_and(|desk| authority.manages(desk.space));
-            if !is_by_staff {
+            if !is_by_staff || !may_change_amounts(self.store, authority) {
                 check_keeps_agreement((old, &before), (&*intent, &part))?;
             }
             let is_shorter = before.template.covers(&part.template)

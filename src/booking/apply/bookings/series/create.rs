@@ -10,6 +10,7 @@ use crate::model::{
     Actor, Answer, Booking, Intent, Invalid, MAX_GAPS, MAX_OCCURRENCES, MoveTo, NewDate, NewIntent,
     Outcome, PartNews, PartText, Placement, RecordKind, Refusal, Series, SeriesDate, SeriesDetails,
 };
+use crate::rules::authorization::may_change_amounts;
 use crate::rules::authorization::{account_to_seat, host_booked_for, own_booking};
 use crate::rules::bookings::judge::guests::check_capacity;
 use crate::rules::bookings::judge::may_change;
@@ -106,7 +107,8 @@ impl Applier<'_> {
     ) -> Result<Intent, Refusal> {
         let mut template = new.template;
         let is_by_staff = self.authority()?.manages(series.space);
-        if template.agreed_amount.is_some() && !is_by_staff {
+        let may_agree = is_by_staff && may_change_amounts(self.store, self.authority()?);
+        if template.agreed_amount.is_some() && !may_agree {
             return Err(Refusal::Forbidden);
         }
         let is_for_another = self.actor != Actor::Member(series.user);

@@ -7,15 +7,16 @@
 use crate::apply::Applier;
 use crate::apply::bookings::batch::refuse_all;
 use crate::model::{
-    Booking, BookingInfo, CalendarEvent, Conflict, EventKind, Handover, Intent, NewDate, Outcome,
-    Part, PartNews, PartText, Placement, RecordKind, Refusal, Series, SeriesChange, Topic, User,
+    AdmittedBy, Booking, BookingInfo, CalendarEvent, Conflict, EventKind, Handover, Intent,
+    NewDate, Outcome, Part, PartNews, PartText, Placement, RecordKind, Refusal, Series,
+    SeriesChange, Topic, User,
 };
 use crate::rules::bookings::admission::Admission;
 use crate::rules::bookings::judge::check_coherent;
 use crate::rules::bookings::origin::Origin;
 use crate::rules::memberships::settlement::SettlementCause;
 use crate::store::keys::{self, series_details};
-use crate::store::lookups::is_stranger;
+use crate::store::lookups::must_verify;
 use crate::values::{Added, BookingId, Instant, Since, UserId, gate};
 
 impl Applier<'_> {
@@ -49,6 +50,7 @@ impl Applier<'_> {
             return Err(self.stale_schedule(series.space));
         }
 
+        self.admit_account(handover.user, AdmittedBy::Booking);
         self.tell_former_user(&series, &intent, &upcoming);
         if self.is_enabled(gate::HANDS_OVER_ONLY_THE_MEETING) {
             self.drop_private_texts(&series, &intent, &upcoming);
@@ -72,7 +74,7 @@ impl Applier<'_> {
     fn check_successor(&self, series: &Series, id: UserId) -> Result<(), Refusal> {
         let unknown = Refusal::NotFound(RecordKind::User);
         let user = keys::USER.get(self.store, id).filter(User::is_active);
-        let user = user.filter(|user| !is_stranger(self.store, user)).ok_or(unknown.clone())?;
+        let user = user.filter(|user| !must_verify(self.store, user)).ok_or(unknown.clone())?;
         if self.authority()?.manages(series.space) {
             return Ok(());
         }
@@ -84,7 +86,7 @@ impl Applier<'_> {
             .any(|listed| listed.attendee.user == Some(id) && listed.attendee.accepted.is_some());
 
         let is_willing = user.privacy().bookable_by_others && (is_teammate || has_accepted);
-        is_willing.ok_or(unknown)
+        (is_willing && user.is_admitted()).ok_or(unknown)
     }
 
     /// Only staff can make another member pay an amount that was agreed with this one.

@@ -20,9 +20,9 @@ use crate::model::bookings::waitlist::is_within_bounds;
 use crate::model::meetings::attendee::check_people;
 use crate::model::meetings::question::check_shared_answers;
 use crate::model::{
-    Actor, Answer, Booking, Desk, EndOfWait, EventKind, Hall, Hold, Invalid, Limited, MAX_RESOLVED,
-    MAX_WAITS_PER_SPACE, MAX_WAITS_PER_USER, Outcome, PassUse, Placement, RecordKind, Refusal,
-    Wait, WaitDetails, WantedDesks, ZonePlacements,
+    Actor, AdmittedBy, Answer, Booking, Desk, EndOfWait, EventKind, Hall, Hold, Invalid, Limited,
+    MAX_RESOLVED, MAX_WAITS_PER_SPACE, MAX_WAITS_PER_USER, Outcome, PassUse, Placement, RecordKind,
+    Refusal, Wait, WaitDetails, WantedDesks, ZonePlacements,
 };
 use crate::query::fallback::{fallback_of, fulfils};
 use crate::rules::authorization::{authority, user_booked_for};
@@ -112,6 +112,9 @@ impl Applier<'_> {
             wait.retry_at = Added(Some(retry_at));
         }
 
+        if by_staff {
+            self.admit_account(user, AdmittedBy::Booking);
+        }
         self.save_wait(&wait);
         if let Some(answers) = answers {
             keys::WAIT_ANSWERS.put(self.store, wait.id, &answers);

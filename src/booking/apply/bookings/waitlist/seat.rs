@@ -8,7 +8,7 @@ use crate::model::{Desk, EventKind, Held, Hold, NewInfo, Rules, User, Wait};
 use crate::query::fallback::fallback_to_move;
 use crate::rules::authorization::Authority;
 use crate::rules::bookings::judge::{Admitted, Rule, ZoneContext, is_too_late_to_cancel};
-use crate::store::lookups::is_stranger;
+use crate::store::lookups::must_verify;
 use crate::store::read_cache::ReadCache;
 use crate::store::{View, keys};
 use crate::values::ids::index_of;
@@ -39,7 +39,7 @@ impl Applier<'_> {
     ) -> Offer {
         let user = keys::USER.get(self.store, wait.user);
         let is_withheld = |user: &User| {
-            self.is_enabled(gate::WITHHOLDS_FROM_UNPROVEN) && is_stranger(self.store, user)
+            self.is_enabled(gate::WITHHOLDS_FROM_UNPROVEN) && must_verify(self.store, user)
         };
         let Some(user) = user.filter(|user| user.is_active() && !is_withheld(user)) else {
             return Offer::Unavailable;

@@ -55,7 +55,7 @@ impl Case<'_> {
     }
 
     /// The payer's membership, which is read on first use.
-    fn membership(&self) -> Option<&Membership> {
+    pub(super) fn membership(&self) -> Option<&Membership> {
         let read = || {
             if !gate::HAS_MEMBERSHIP_PLANS.is_enabled(self.format) {
                 return None;
@@ -66,8 +66,10 @@ impl Case<'_> {
         self.membership.get_or_init(read).as_deref()
     }
 
-    /// Reads a user's plans. Returns `None` if they have neither a plan nor a team.
+    /// Reads a user's plans. Returns `None` if they have neither a plan nor a team. It also notes
+    /// whether they are a stranger.
     fn membership_of(&self, user: &User) -> Option<Box<Membership>> {
+        self.is_stranger.set(user.standing.is_some() && !user.is_admitted());
         let months = self.months();
         let mut plan_ids = months.map(|month| user.plan_in(month));
 
@@ -240,7 +242,7 @@ impl Case<'_> {
         let Some(payer) = self.payer() else {
             return Verdict::Satisfied;
         };
-        if self.membership().is_none() && !self.has_rates() {
+        if !self.has_terms_or_rates() {
             return Verdict::Satisfied;
         }
         // A rate limits nothing, so there is no need for a trial settlement.
@@ -274,6 +276,11 @@ impl Case<'_> {
         let proposal =
             Proposal { user, replaced, added: &added, now: self.now, format: self.format };
         proposal.quote(self.store).is_some_and(|quote| quote.added > max_amount)
+    }
+
+    /// Whether anything could charge the payer.
+    pub(super) fn has_terms_or_rates(&self) -> bool {
+        self.membership().is_some() || self.has_rates()
     }
 
     /// Whether a user without a plan or a team may be charged too.

@@ -48,6 +48,7 @@ mod overrides;
 mod quotas;
 mod rule;
 mod running;
+mod strangers;
 mod time;
 
 pub use cancellation::{cancel_notice_minutes, charged_after_leaving, may_decline};
@@ -58,7 +59,7 @@ pub use rule::{Rule, Verdict};
 pub(crate) use running::used_before;
 pub(crate) use time::{MAX_BOOKING_MS, MAX_DAYS_TOUCHED, check_coherent};
 
-use super::origin::Policy;
+use super::origin::{Applies, Policy};
 use crate::model::{Booking, Desk, Overrides, Placement, Refusal, Rules, Space, ZoneRules};
 use crate::store::{Store, View, keys};
 use crate::values::{Amount, BookingId, Instant, Interval, SpaceId, UserId, gate};
@@ -165,6 +166,10 @@ pub(crate) struct Case<'a> {
     limits: Rules,
     /// The plan and team of the user or host, read on first use; `None` without either.
     membership: OnceCell<Option<Box<memberships::Membership>>>,
+    /// Set when the membership was read, and nobody has admitted the payer.
+    is_stranger: Cell<bool>,
+    /// See [`Case::is_on_strangers_credit`].
+    is_on_strangers_credit: OnceCell<bool>,
     /// See [`Case::occupied`].
     occupied: OnceCell<Interval>,
     /// How many open bookings count towards the candidate's quota.
@@ -222,6 +227,8 @@ impl<'a> Case<'a> {
             desk,
             context,
             membership: OnceCell::new(),
+            is_stranger: Cell::new(false),
+            is_on_strangers_credit: OnceCell::new(),
             occupied: OnceCell::new(),
             open_count: OnceCell::new(),
             is_charged: Cell::new(false),
@@ -342,8 +349,11 @@ impl<'a> Case<'a> {
 
     /// Whether staff must approve the candidate. Giving time back needs no approval.
     fn needs_approval(&self) -> bool {
-        let by_rules = self.limits.approval.is_some() && !self.only_shrinks();
-        self.candidate.policy.needs_approval.holds(by_rules)
+        match self.candidate.policy.needs_approval {
+            Applies::ByRules if self.only_shrinks() => false,
+            Applies::ByRules => self.limits.approval.is_some() || self.is_on_strangers_credit(),
+            applies => applies == Applies::Always,
+        }
     }
 
     /// Whether the candidate's desk is in this space.

@@ -42,6 +42,7 @@ pub(crate) fn commands(first: u64) -> Vec<(&'static str, Actor, Command)> {
             "change_settings",
             operator,
             AccessCommand::ChangeSettings {
+                front_desk_changes_amounts: Default::default(),
                 legal_links: Default::default(),
                 allowed_origins: Default::default(),
                 front_desk_sees_members: Default::default(),

@@ -6,7 +6,7 @@ const NEW_KINDS: [u8; 6] = [0x6f, 0x71, 0x72, 0x73, 0x76, 0x7e];
 
 #[test]
 fn outside_customers_keep_their_bytes() {
-    let world = crate::released::customers::world();
+    let world = crate::released::customers::world(12);
     let mut golden = Golden::open("customers");
 
     for (index, _, command) in &world.log {

@@ -8,7 +8,7 @@ const NEW_KINDS: [u8; 9] = [0x5d, 0x5e, 0x5f, 0x68, 0x69, 0x6a, 0x6c, 0x6d, 0x6e
 
 #[test]
 fn invoices_keep_their_bytes() {
-    let world = crate::released::invoices::world();
+    let world = crate::released::invoices::world(12);
     let mut golden = Golden::open("invoices");
 
     for (index, _, command) in &world.log {

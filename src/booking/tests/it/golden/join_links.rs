@@ -4,7 +4,7 @@ use super::Golden;
 
 #[test]
 fn a_link_to_join_keeps_its_bytes() {
-    let world = crate::released::join_links::world();
+    let world = crate::released::join_links::world(12);
     let mut golden = Golden::open("join_links");
 
     for (index, _, command) in &world.log {

@@ -9,6 +9,7 @@
 
 mod access;
 mod admin;
+mod admission;
 mod agreed_amounts;
 mod allowances;
 mod answers_everywhere;

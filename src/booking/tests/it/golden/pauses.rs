@@ -35,5 +35,5 @@ fn pauses_and_former_terms_keep_their_bytes() {
 
     // Accounts, and the two tables of the Undo.
     Golden::open("pauses_stored")
-        .pin_records(&world_with_pauses().store, |byte| matches!(byte, 0x01 | 0x4c | 0x4d));
+        .pin_records(&world_with_pauses(12).store, |byte| matches!(byte, 0x01 | 0x4c | 0x4d));
 }

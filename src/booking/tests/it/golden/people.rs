@@ -19,6 +19,7 @@ fn people_keep_their_bytes() {
     let booking = BookingId::from_number(7);
     let email: Email = "a@b.cd".parse().unwrap();
     let details = AccountDetailsChange {
+        admitted: Added(None),
         billing: Added(None),
         display_name: Change::Clear,
         email: Some(email.clone()),
@@ -39,6 +40,7 @@ fn people_keep_their_bytes() {
     };
     golden.pin("change_details", change);
     let account = User {
+        standing: Added(None),
         id: user,
         email: Some(email.clone()),
         display_name: None,

@@ -4,7 +4,7 @@ use super::Golden;
 
 #[test]
 fn rates_and_amounts_keep_their_bytes() {
-    let world = crate::released::rates::world();
+    let world = crate::released::rates::world(12);
     let mut golden = Golden::open("rates");
 
     for (index, _, command) in &world.log {

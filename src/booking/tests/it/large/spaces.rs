@@ -96,6 +96,7 @@ fn a_hall_takes_all_its_texts_at_their_longest() {
 fn the_settings_take_twenty_of_the_longest_origins() {
     let origin = |number| format!("https://{}{number:02}", "a".repeat(490)).parse().unwrap();
     let change = Command::from(AccessCommand::ChangeSettings {
+        front_desk_changes_amounts: Default::default(),
         registration: Some(Registration::Open),
         verify_email: None,
         language: None,

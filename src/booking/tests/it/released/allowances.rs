@@ -147,6 +147,7 @@ pub(super) fn world() -> World {
         panic!("another outcome")
     };
     let settings = AccessCommand::ChangeSettings {
+        front_desk_changes_amounts: Default::default(),
         legal_links: Default::default(),
         allowed_origins: Default::default(),
         registration: None,

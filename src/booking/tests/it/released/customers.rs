@@ -9,8 +9,8 @@ use mesto_booking::{Actor, Command, Interval, Outcome, query};
 
 use crate::world::World;
 
-pub(crate) fn world() -> World {
-    let mut world = World::new();
+pub(crate) fn world(format: u32) -> World {
+    let mut world = World { format, ..World::new() };
     let (_, hall, _) = world.make_one_desk();
     let desks = world.make_desks(hall, &["A", "B", "C"]);
     let clerk = world.register("clerk");

@@ -4,7 +4,6 @@ use mesto_booking::model::{
     AccountDetailsChange, Amendment, CodesChange, DatedChange, DayStart, DeskChange,
     MembershipChange, MembershipCommand, PeriodChange, PlanChange, StatementCommand,
 };
-use mesto_booking::values::format::NEWEST;
 use mesto_booking::values::{Added, AddedChange, Change, Month, Since, UserId};
 use mesto_booking::{Actor, Command, Outcome, Refusal};
 
@@ -111,8 +110,8 @@ pub(crate) fn world(format: u32) -> World {
 }
 
 /// Goes on with a pause that is shortened, an Undo, and an end that is withdrawn.
-pub(crate) fn world_with_pauses() -> World {
-    let mut world = world(NEWEST);
+pub(crate) fn world_with_pauses(format: u32) -> World {
+    let mut world = world(format);
     let user = world.register("clara");
     let staff = Actor::Operator;
     let expected_version = None;

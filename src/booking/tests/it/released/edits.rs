@@ -405,6 +405,7 @@ fn site_settings(world: &mut World, plan: MembershipPlanId) {
         };
         let origins = step.of("https://example.com".parse().unwrap()).new_value();
         let change = AccessCommand::ChangeSettings {
+            front_desk_changes_amounts: Default::default(),
             registration: None,
             verify_email: None,
             language: None,

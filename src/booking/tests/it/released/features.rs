@@ -23,7 +23,7 @@ use crate::{
     world::{World, desk_draft, hour, import_row, moment},
 };
 
-pub(super) fn worlds() -> [(String, World); 30] {
+pub(super) fn worlds() -> [(String, World); 31] {
     [
         ("keys", keys()),
         ("guests and titles", guests()),
@@ -39,22 +39,23 @@ pub(super) fn worlds() -> [(String, World); 30] {
         ("the front desk's undo and a new address", front_desk()),
         ("a review and the index of history", recheck()),
         ("statements", super::statements::world(NEWEST)),
-        ("membership dates", super::dates::world_with_pauses()),
+        ("membership dates", super::dates::world_with_pauses(NEWEST)),
         ("changes of a rolling series", super::series::world()),
         ("new rules of a time zone", shifts()),
         ("arrival instructions", arrival_instructions()),
         ("prices and extras", super::statements::world_with_prices()),
         ("lengths, hours a day and half days", super::limits::world()),
-        ("rates and amounts", super::rates::world()),
-        ("fees in advance, credits and numbers", super::invoices::world()),
-        ("a link to join", super::join_links::world()),
-        ("outside customers", super::customers::world()),
+        ("rates and amounts", super::rates::world(NEWEST)),
+        ("fees in advance, credits and numbers", super::invoices::world(NEWEST)),
+        ("a link to join", super::join_links::world(NEWEST)),
+        ("outside customers", super::customers::world(NEWEST)),
         ("the undo of a block", super::undone_block::world()),
         ("set, keep and clear", super::edits::world()),
         ("timelines and exceptions by staff", super::timelines::world()),
         ("letters of Unicode 18", super::new_letters::world()),
         ("room prices", super::room_prices::world()),
         ("issued invoices, offices and notice", super::issued::world()),
+        ("admission and tokens", super::admission::world()),
     ]
     .map(|(name, world)| (name.to_owned(), world))
 }

@@ -10,8 +10,8 @@ use mesto_booking::{Actor, Command, Outcome};
 use crate::retention::pass_until;
 use crate::world::{World, local_of, moment};
 
-pub(crate) fn world() -> World {
-    let mut world = World::new();
+pub(crate) fn world(format: u32) -> World {
+    let mut world = World { format, ..World::new() };
     let anna = world.register("anna");
     let today = local_of(moment(1, 0)).date;
     let month = Month::of(today);

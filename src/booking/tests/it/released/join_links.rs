@@ -6,8 +6,8 @@ use mesto_booking::{Actor, Command};
 
 use crate::world::World;
 
-pub(crate) fn world() -> World {
-    let mut world = World::new();
+pub(crate) fn world(format: u32) -> World {
+    let mut world = World { format, ..World::new() };
     let hash = TokenHash::new([7; 32]);
     let link = AccessCommand::CreateJoinLink {
         since: Since,

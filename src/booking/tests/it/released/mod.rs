@@ -7,6 +7,7 @@
 //! `tests/released/format-N.trace.gz` was recorded by the code of the release (see [`record`]) and
 //! is never updated. If a test here fails, make the changed decision depend on the format.
 
+pub(crate) mod admission;
 mod allowances;
 mod coverage;
 pub(crate) mod customers;

@@ -13,8 +13,8 @@ use mesto_booking::{Actor, Command, DedupKey, Envelope, Fingerprint, Outcome};
 use crate::commands;
 use crate::world::{World, hour, local_of, moment};
 
-pub(crate) fn world() -> World {
-    let mut world = World::new();
+pub(crate) fn world(format: u32) -> World {
+    let mut world = World { format, ..World::new() };
     let (space, _, desk) = world.make_one_desk();
     let [anna, boris] = ["anna", "boris"].map(|name| world.register(name));
     let today = local_of(moment(1, 0)).date;
@@ -105,9 +105,12 @@ pub(crate) fn world() -> World {
         Actor::Member(boris),
         Command::CreateGroup { seats: vec![seat], answers: Added(None) },
     );
-    assert_eq!(refused.result.unwrap_err().code(), "conflicts");
+    let code = if format < 13 { "costs_another_member" } else { "conflicts" };
+    assert_eq!(refused.result.unwrap_err().code(), code);
 
-    refuse_at_display(&mut world, space, desk);
+    if format >= 13 {
+        refuse_at_display(&mut world, space, desk);
+    }
     world
 }
 

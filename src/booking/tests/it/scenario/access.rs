@@ -263,6 +263,7 @@ fn settings(line: &Line<'_>) -> AccessCommand {
         ),
     });
     AccessCommand::ChangeSettings {
+        front_desk_changes_amounts: Default::default(),
         legal_links: Default::default(),
         allowed_origins: Default::default(),
         front_desk_sees_members: Default::default(),

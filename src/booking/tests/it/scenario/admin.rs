@@ -191,6 +191,7 @@ impl Story {
     pub(crate) fn every_user(&self, line: &Line<'_>) -> String {
         let options = &line.options;
         let filter = UserFilter {
+            admitted: None,
             role: options.get("role").map(|role| self.role(role, line).kind()),
             status: options.get("status").map(|status| match *status {
                 "active" => UserStatus::Active,

@@ -246,7 +246,6 @@ field-user-untrusted-successor = Externe Teilnehmende würden Titel und Agenda v
 unavailable-running-why = Das hat sich nach der Buchung geändert. Verschieben Sie sie, oder beenden Sie sie jetzt.
 undo-move-done = Zurückverschoben
 arrival = Bei der Ankunft
-arrival-verify = Bestätigen Sie Ihre E-Mail-Adresse, um zu sehen, wie Sie hineinkommen.
 arrival-away = Ihre Mitgliedschaft ist pausiert oder beendet, daher gibt Ihnen diese Buchung keinen Zutritt.
 arrival-no-access = Kein Zutritt
 arrival-no-access-why = Das Mitglied ist gesperrt, pausiert oder ausgetreten. Die Buchung belegt ihren Platz weiterhin, öffnet aber keine Tür.

@@ -118,3 +118,46 @@ invited-can-sign-in = Können sich bereits anmelden: { $count }.
 invited-inactive = Gesperrt oder gelöscht: { $count }.
 people-paused = Pausiert
 people-has-left = Ausgetreten
+
+admit = Zulassen
+admit-take-back = Zulassung zurücknehmen
+admit-done = { $name } ist zugelassen.
+admit-taken-back = { $name } ist nicht mehr zugelassen.
+admission = Zulassung
+admission-hint = Ohne sie öffnet die Person keine Tür, erhält keine Ankunftshinweise und sieht keine Namen. Eine Buchung mit Preis braucht Ihre Zustimmung. Der Standardtarif wird ab dem Tag der Zulassung berechnet.
+admission-back-hint = Nach einer Rücknahme lassen die kommenden Buchungen niemanden hinein und kosten nichts. Die Gebühren für eigenen Tarif und Platz laufen weiter, bis Sie sie beenden.
+standing-waiting = Wartet seit { $date } auf die Zulassung.
+standing-taken-back = Zurückgenommen am { $date }.
+standing-by-link = Zugelassen am { $date }, über einen Beitrittslink.
+standing-by-invitation = Zugelassen am { $date }, über eine Einladung.
+standing-by-address = Zugelassen am { $date }, über eine bestätigte Adresse.
+standing-by-upgrade = Zugelassen am { $date }, als bisheriges Mitglied.
+standing-by-staff = Zugelassen am { $date }, vom Personal.
+newcomers-waiting = { $count ->
+        [one] { $count } Person wartet auf die Zulassung
+       *[other] { $count } Personen warten auf die Zulassung
+    }
+newcomers-joined = { $count ->
+        [one] { $count } Person ist diese Woche über einen Link beigetreten
+       *[other] { $count } Personen sind diese Woche über einen Link beigetreten
+    }
+newcomers-all = Alle ansehen
+newcomer-unverified = Adresse nicht bestätigt
+people-admitted = Zugelassen
+people-not-admitted = Nicht zugelassen
+people-strangers = { $count } nicht zugelassen
+people-now-admitted = Zugelassen: { $count }.
+people-now-strangers = Nicht mehr zugelassen: { $count }.
+request-admits = Diese Person ist nicht zugelassen. Mit der Zustimmung lassen Sie sie zu.
+home-not-admitted = Das Personal muss Sie noch zulassen. Kostenloses können Sie schon buchen; eine Buchung mit Preis wartet auf Zustimmung. Nach der Zulassung zeigen Ihre Buchungen, wie Sie hineinkommen.
+arrival-stranger = Das Personal muss Sie noch zulassen. Bitten Sie es bis dahin, Sie hereinzulassen.
+arrival-stranger-why = Diese Person ist nicht zugelassen. Sie öffnet keine Tür und erhält keine Ankunftshinweise.
+problem-not-admitted = Das Personal hat Sie nicht zugelassen
+problem-not-admitted-why = Fragen Sie am Empfang. Nach Ihrer Zulassung ist das möglich.
+token-last-used = zuletzt verwendet am { $date }
+token-unused = keine Verwendung erfasst
+attention-token = Ihr API-Token { $name } läuft binnen einer Woche ab
+settings-front-desk-amounts = Der Empfang darf eine Buchung erlassen oder ihren Betrag vereinbaren, bis ihr Monat abgeschlossen ist
+kind-admission-changed = Zulassung erteilt oder zurückgenommen
+kind-newcomer-email-due = Inhaber über Neuzugang informiert
+kind-api-token-expiring = API-Token läuft bald ab

@@ -250,7 +250,6 @@ field-user-untrusted-successor = Outside attendees would lose the title and the 
 unavailable-running-why = This changed after the booking was made. Move it, or end it now.
 undo-move-done = Moved back
 arrival = When you arrive
-arrival-verify = Verify your email address to see how to get in.
 arrival-away = Your membership is paused or has ended, so this booking doesn't let you in.
 arrival-no-access = No access
 arrival-no-access-why = The member is suspended, paused or has left. This booking still holds its place, but opens no door.

@@ -118,3 +118,46 @@ invited-can-sign-in = Can sign in already: { $count }.
 invited-inactive = Suspended or deleted: { $count }.
 people-paused = Paused
 people-has-left = Has left
+
+admit = Admit
+admit-take-back = Take admission back
+admit-done = { $name } is admitted.
+admit-taken-back = { $name } is no longer admitted.
+admission = Admission
+admission-hint = Without it they open no door, get no arrival instructions and see no names. A booking that has a price needs your approval. The default plan is owed from the day of admission.
+admission-back-hint = If you take it back, their upcoming bookings let nobody in and cost nothing. The fees of their own plan and desk go on until you end them.
+standing-waiting = Waits to be admitted since { $date }.
+standing-taken-back = Taken back on { $date }.
+standing-by-link = Admitted on { $date }, by a link to join.
+standing-by-invitation = Admitted on { $date }, by an invitation.
+standing-by-address = Admitted on { $date }, by a verified address.
+standing-by-upgrade = Admitted on { $date }, as an earlier member.
+standing-by-staff = Admitted on { $date }, by staff.
+newcomers-waiting = { $count ->
+        [one] { $count } person waits to be admitted
+       *[other] { $count } people wait to be admitted
+    }
+newcomers-joined = { $count ->
+        [one] { $count } person has joined by a link this week
+       *[other] { $count } people have joined by a link this week
+    }
+newcomers-all = See all
+newcomer-unverified = Address not verified
+people-admitted = Admitted
+people-not-admitted = Not admitted
+people-strangers = { $count } not admitted
+people-now-admitted = Admitted: { $count }.
+people-now-strangers = No longer admitted: { $count }.
+request-admits = Nobody has admitted this person yet. Approving admits them.
+home-not-admitted = Staff have yet to admit you. You can already book what is free of charge; a booking with a price waits for their approval. Once you are admitted, your bookings show how to get in.
+arrival-stranger = Staff have yet to admit you. Until then, ask them to let you in.
+arrival-stranger-why = This person is not admitted, so they open no door and get no arrival instructions.
+problem-not-admitted = Staff have not admitted you
+problem-not-admitted-why = Ask at the front desk. You can do this once they have admitted you.
+token-last-used = last used { $date }
+token-unused = no use recorded
+attention-token = Your API token { $name } expires within a week
+settings-front-desk-amounts = Let the front desk waive a booking or agree its amount, until its month is closed
+kind-admission-changed = Admission given or taken back
+kind-newcomer-email-due = Owner told of a newcomer
+kind-api-token-expiring = API token about to expire

@@ -246,7 +246,6 @@ field-user-untrusted-successor = Los asistentes externos perderían el título y
 unavailable-running-why = Esto cambió después de reservar. Mueva la reserva o termínela ahora.
 undo-move-done = Se ha devuelto a su lugar
 arrival = Al llegar
-arrival-verify = Verifica tu dirección de correo para ver cómo entrar.
 arrival-away = Tu membresía está en pausa o ha terminado, así que esta reserva no te da acceso.
 arrival-no-access = Sin acceso
 arrival-no-access-why = El miembro está suspendido, en pausa o se ha ido. La reserva sigue ocupando su sitio, pero no abre ninguna puerta.

@@ -118,3 +118,46 @@ invited-can-sign-in = Ya pueden iniciar sesión: { $count }.
 invited-inactive = Suspendidos o eliminados: { $count }.
 people-paused = En pausa
 people-has-left = De baja
+
+admit = Admitir
+admit-take-back = Retirar la admisión
+admit-done = { $name } ya tiene la admisión.
+admit-taken-back = { $name } ya no tiene la admisión.
+admission = Admisión
+admission-hint = Sin ella no abre ninguna puerta, no recibe las instrucciones de llegada ni ve nombres. Una reserva con precio necesita su aprobación. El plan predeterminado se debe desde el día de la admisión.
+admission-back-hint = Si la retira, sus próximas reservas no dejan entrar a nadie y no cuestan nada. Las cuotas de su propio plan y puesto siguen hasta que usted las termine.
+standing-waiting = Espera la admisión desde el { $date }.
+standing-taken-back = Retirada el { $date }.
+standing-by-link = Admisión el { $date }, con un enlace para unirse.
+standing-by-invitation = Admisión el { $date }, con una invitación.
+standing-by-address = Admisión el { $date }, con una dirección verificada.
+standing-by-upgrade = Admisión el { $date }, como miembro anterior.
+standing-by-staff = Admisión el { $date }, por el personal.
+newcomers-waiting = { $count ->
+        [one] { $count } persona espera la admisión
+       *[other] { $count } personas esperan la admisión
+    }
+newcomers-joined = { $count ->
+        [one] { $count } persona se ha unido con un enlace esta semana
+       *[other] { $count } personas se han unido con un enlace esta semana
+    }
+newcomers-all = Ver todas
+newcomer-unverified = Dirección sin verificar
+people-admitted = Con admisión
+people-not-admitted = Sin admisión
+people-strangers = { $count } sin admisión
+people-now-admitted = Admisiones: { $count }.
+people-now-strangers = Admisiones retiradas: { $count }.
+request-admits = Esta persona no tiene la admisión. Al aprobar, la admite.
+home-not-admitted = El personal aún tiene que admitirle. Ya puede reservar lo que es gratis; una reserva con precio espera su aprobación. Tras la admisión, sus reservas indican cómo entrar.
+arrival-stranger = El personal aún tiene que admitirle. Hasta entonces, pídale que le abra.
+arrival-stranger-why = Esta persona no tiene la admisión: no abre ninguna puerta ni recibe las instrucciones de llegada.
+problem-not-admitted = El personal no le ha admitido
+problem-not-admitted-why = Pregunte en recepción. Podrá hacerlo cuando le admitan.
+token-last-used = último uso el { $date }
+token-unused = sin uso registrado
+attention-token = Su token de API { $name } caduca en menos de una semana
+settings-front-desk-amounts = Permitir que recepción exima una reserva o acuerde su importe, hasta que se cierre su mes
+kind-admission-changed = Admisión concedida o retirada
+kind-newcomer-email-due = Propietario avisado de un alta
+kind-api-token-expiring = Token de API a punto de caducar

@@ -247,7 +247,6 @@ field-user-untrusted-successor = Les participants externes perdraient le titre e
 unavailable-running-why = Cela a changé après la réservation. Déplacez-la, ou terminez-la maintenant.
 undo-move-done = Déplacement annulé
 arrival = À votre arrivée
-arrival-verify = Vérifiez votre adresse e-mail pour savoir comment entrer.
 arrival-away = Votre abonnement est en pause ou terminé, donc cette réservation ne vous donne pas accès.
 arrival-no-access = Pas d’accès
 arrival-no-access-why = Le membre est suspendu, en pause ou parti. La réservation occupe toujours sa place, mais n’ouvre aucune porte.

@@ -118,3 +118,46 @@ invited-can-sign-in = Peuvent déjà se connecter : { $count }.
 invited-inactive = Suspendus ou supprimés : { $count }.
 people-paused = En pause
 people-has-left = Adhésion terminée
+
+admit = Admettre
+admit-take-back = Retirer l’admission
+admit-done = L’admission de { $name } est enregistrée.
+admit-taken-back = L’admission de { $name } est retirée.
+admission = Admission
+admission-hint = Sans elle, la personne n’ouvre aucune porte, ne reçoit pas les consignes d’arrivée et ne voit aucun nom. Une réservation payante attend votre accord. La formule par défaut est due dès le jour de l’admission.
+admission-back-hint = Si vous la retirez, ses réservations à venir ne laissent entrer personne et ne coûtent rien. Sa propre formule et son poste restent dus jusqu’à ce que vous y mettiez fin.
+standing-waiting = Attend son admission depuis le { $date }.
+standing-taken-back = Retirée le { $date }.
+standing-by-link = Admission le { $date }, par un lien d’inscription.
+standing-by-invitation = Admission le { $date }, sur invitation.
+standing-by-address = Admission le { $date }, par une adresse vérifiée.
+standing-by-upgrade = Admission le { $date }, comme membre existant.
+standing-by-staff = Admission le { $date }, par le personnel.
+newcomers-waiting = { $count ->
+        [one] { $count } personne attend son admission
+       *[other] { $count } personnes attendent leur admission
+    }
+newcomers-joined = { $count ->
+        [one] { $count } personne s’est inscrite par un lien cette semaine
+       *[other] { $count } personnes se sont inscrites par un lien cette semaine
+    }
+newcomers-all = Tout voir
+newcomer-unverified = Adresse non vérifiée
+people-admitted = Admis
+people-not-admitted = Non admis
+people-strangers = { $count } sans admission
+people-now-admitted = Admissions : { $count }.
+people-now-strangers = Admissions retirées : { $count }.
+request-admits = Cette personne n’est pas admise. Accepter la demande l’admet.
+home-not-admitted = Le personnel doit encore vous admettre. Vous pouvez déjà réserver ce qui est gratuit ; une réservation payante attend son accord. Après l’admission, vos réservations indiquent comment entrer.
+arrival-stranger = Le personnel doit encore vous admettre. D’ici là, demandez-lui de vous ouvrir.
+arrival-stranger-why = Cette personne n’est pas admise : elle n’ouvre aucune porte et ne reçoit pas les consignes d’arrivée.
+problem-not-admitted = Le personnel ne vous a pas admis
+problem-not-admitted-why = Adressez-vous à l’accueil. Ce sera possible après votre admission.
+token-last-used = dernière utilisation le { $date }
+token-unused = aucune utilisation relevée
+attention-token = Votre jeton d’API { $name } expire d’ici une semaine
+settings-front-desk-amounts = Autoriser l’accueil à offrir une réservation ou à convenir de son montant, jusqu’à la clôture de son mois
+kind-admission-changed = Admission accordée ou retirée
+kind-newcomer-email-due = Gérant prévenu d’une inscription
+kind-api-token-expiring = Jeton d’API bientôt expiré

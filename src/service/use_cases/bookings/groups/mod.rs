@@ -194,7 +194,7 @@ impl Service {
         caller: &Caller,
         group: &Group,
     ) -> Result<BTreeMap<UserId, String>, Failure> {
-        if caller.user != group.organiser {
+        if caller.user != group.organiser || !caller.is_admitted {
             return Ok(BTreeMap::new());
         }
 

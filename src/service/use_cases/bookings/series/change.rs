@@ -549,8 +549,8 @@ fn answers_of_dates(
 
 /// A member whose address is unverified must not tell a private space's desk from a missing one.
 fn check_may_see_desk(view: &ReadView<'_>, desk: DeskId, present: DeskId) -> Result<(), Failure> {
-    let is_stranger = view.caller.is_some_and(|caller| caller.is_stranger);
-    if space_at(view, desk)?.is_private() && desk != present && is_stranger {
+    let must_verify = view.caller.is_some_and(|caller| caller.must_verify);
+    if space_at(view, desk)?.is_private() && desk != present && must_verify {
         return Err(Failure::NotFound("desk"));
     }
     Ok(())

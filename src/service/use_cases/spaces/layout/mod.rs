@@ -145,10 +145,10 @@ impl Service {
 
     /// Whether the spaces on this node differ in their local time. Pages check this for every time
     /// that they show, so the result is cached like a layout.
-    pub fn has_time_zones(&self, is_stranger: bool) -> Result<bool, Failure> {
+    pub fn has_time_zones(&self, sees_only_public: bool) -> Result<bool, Failure> {
         let indexed = self.read_local(|view| {
             let changed = query::layouts_changed_at(view.store);
-            let mut cached = self.layouts.has_time_zones[usize::from(is_stranger)].lock();
+            let mut cached = self.layouts.has_time_zones[usize::from(sees_only_public)].lock();
             if let Some((differ, index)) = *cached
                 && changed.is_some_and(|changed| changed <= index)
             {
@@ -156,7 +156,7 @@ impl Service {
             }
 
             // A stranger must not learn of a private space from its time zone.
-            let differ = if is_stranger {
+            let differ = if sees_only_public {
                 has_time_zones(&query::PublicStore::over(view.store))
             } else {
                 has_time_zones(view.store)
@@ -203,7 +203,7 @@ impl Service {
             && changed.is_some_and(|changed| changed <= *index)
         {
             // The cache bypasses the store that hides private spaces.
-            let is_hidden = view.is_stranger && cached.space.is_private();
+            let is_hidden = view.sees_only_public && cached.space.is_private();
             return (!is_hidden).then(|| Arc::clone(cached));
         }
 

@@ -38,3 +38,33 @@ member-deleted =
 
     { $link }
 member-deleted-action = Monatsabschluss öffnen
+newcomer-waits-subject = Jemand wartet auf die Zulassung
+newcomer-waits =
+    { $address } hat sich bei { $brand } registriert. Bis zur Zulassung öffnet die Person keine Tür und erhält keine Ankunftshinweise:
+
+    { $link }
+newcomer-waits-action = Seite öffnen
+newcomer-joined-subject = Jemand ist über einen Link beigetreten
+newcomer-joined =
+    { $address } ist { $brand } über Ihren Link beigetreten und darf hinein. Auf der Seite der Person können Sie das zurücknehmen:
+
+    { $link }
+newcomer-joined-action = Seite öffnen
+newcomer-admitted-subject = Jemand hat sich registriert
+newcomer-admitted =
+    { $address } hat sich bei { $brand } registriert und ist zugelassen. Auf der Seite der Person können Sie das zurücknehmen:
+
+    { $link }
+newcomer-admitted-action = Seite öffnen
+admitted-subject = Sie sind zugelassen
+admitted =
+    Das Personal hat Sie bei { $brand } zugelassen. Ihre bestätigten Buchungen lassen Sie jetzt hinein:
+
+    { $link }
+admitted-action = Meine Buchungen öffnen
+token-expiring-subject = Ein API-Token läuft bald ab
+token-expiring =
+    Ihr API-Token { $token } bei { $brand } läuft am { $date } ab. Wenn ein Programm es noch verwendet, geben Sie ihm vorher ein neues:
+
+    { $link }
+token-expiring-action = Meine Tokens öffnen

@@ -38,3 +38,33 @@ member-deleted =
 
     { $link }
 member-deleted-action = Open Month's end
+newcomer-waits-subject = Somebody waits to be admitted
+newcomer-waits =
+    { $address } has registered at { $brand }. Until you admit them, they open no door and get no arrival instructions:
+
+    { $link }
+newcomer-waits-action = Open their page
+newcomer-joined-subject = Somebody has joined by a link
+newcomer-joined =
+    { $address } has joined { $brand } by your link, and may come in. You can take that back on their page:
+
+    { $link }
+newcomer-joined-action = Open their page
+newcomer-admitted-subject = Somebody has registered
+newcomer-admitted =
+    { $address } has registered at { $brand }, and is admitted. You can take that back on their page:
+
+    { $link }
+newcomer-admitted-action = Open their page
+admitted-subject = You are admitted
+admitted =
+    Staff have admitted you to { $brand }. Your confirmed bookings now let you in:
+
+    { $link }
+admitted-action = Open my bookings
+token-expiring-subject = An API token expires soon
+token-expiring =
+    Your API token { $token } at { $brand } expires on { $date }. If a program still uses it, give it a new one before then:
+
+    { $link }
+token-expiring-action = Open my tokens

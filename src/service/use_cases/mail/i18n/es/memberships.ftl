@@ -38,3 +38,33 @@ member-deleted =
 
     { $link }
 member-deleted-action = Abrir el cierre de mes
+newcomer-waits-subject = Alguien espera la admisión
+newcomer-waits =
+    { $address } se ha registrado en { $brand }. Hasta su admisión no abre ninguna puerta ni recibe las instrucciones de llegada:
+
+    { $link }
+newcomer-waits-action = Abrir su página
+newcomer-joined-subject = Alguien se ha unido con un enlace
+newcomer-joined =
+    { $address } se ha unido a { $brand } con su enlace y puede entrar. Puede retirarle la admisión en su página:
+
+    { $link }
+newcomer-joined-action = Abrir su página
+newcomer-admitted-subject = Alguien se ha registrado
+newcomer-admitted =
+    { $address } se ha registrado en { $brand } y tiene la admisión. Puede retirarla en su página:
+
+    { $link }
+newcomer-admitted-action = Abrir su página
+admitted-subject = Ya tiene la admisión
+admitted =
+    El personal le ha admitido en { $brand }. Sus reservas confirmadas ya le permiten entrar:
+
+    { $link }
+admitted-action = Abrir mis reservas
+token-expiring-subject = Un token de API caduca pronto
+token-expiring =
+    Su token de API { $token } en { $brand } caduca el { $date }. Si un programa aún lo usa, dele uno nuevo antes:
+
+    { $link }
+token-expiring-action = Abrir mis tokens

@@ -38,3 +38,33 @@ member-deleted =
 
     { $link }
 member-deleted-action = Ouvrir la clôture du mois
+newcomer-waits-subject = Quelqu’un attend son admission
+newcomer-waits =
+    { $address } a créé un compte chez { $brand }. Avant son admission, cette personne n’ouvre aucune porte et ne reçoit pas les consignes d’arrivée :
+
+    { $link }
+newcomer-waits-action = Ouvrir sa page
+newcomer-joined-subject = Quelqu’un s’est inscrit par un lien
+newcomer-joined =
+    { $address } a rejoint { $brand } par votre lien et peut entrer. Vous pouvez retirer cette admission sur sa page :
+
+    { $link }
+newcomer-joined-action = Ouvrir sa page
+newcomer-admitted-subject = Quelqu’un a créé un compte
+newcomer-admitted =
+    { $address } a créé un compte chez { $brand } et peut entrer. Vous pouvez retirer cette admission sur sa page :
+
+    { $link }
+newcomer-admitted-action = Ouvrir sa page
+admitted-subject = Votre admission est enregistrée
+admitted =
+    Le personnel de { $brand } a validé votre admission. Vos réservations confirmées vous permettent désormais d’entrer :
+
+    { $link }
+admitted-action = Ouvrir mes réservations
+token-expiring-subject = Un jeton d’API expire bientôt
+token-expiring =
+    Votre jeton d’API { $token } chez { $brand } expire le { $date }. Si un programme l’utilise encore, donnez-lui-en un nouveau d’ici là :
+
+    { $link }
+token-expiring-action = Ouvrir mes jetons

@@ -42,3 +42,33 @@ member-deleted =
 
     { $link }
 member-deleted-action = Открыть итоги месяца
+newcomer-waits-subject = Новичок ждёт допуска
+newcomer-waits =
+    В { $brand } зарегистрирован адрес { $address }. Без допуска этот человек не откроет дверь и не получит инструкцию для входа:
+
+    { $link }
+newcomer-waits-action = Открыть страницу
+newcomer-joined-subject = Новичок вступил по ссылке
+newcomer-joined =
+    { $address } — новый участник { $brand } по вашей ссылке, вход разрешён. Отозвать допуск можно на его странице:
+
+    { $link }
+newcomer-joined-action = Открыть страницу
+newcomer-admitted-subject = Новая регистрация
+newcomer-admitted =
+    В { $brand } зарегистрирован адрес { $address }, допуск выдан. Отозвать его можно на странице участника:
+
+    { $link }
+newcomer-admitted-action = Открыть страницу
+admitted-subject = Вам выдан допуск
+admitted =
+    Сотрудники { $brand } выдали вам допуск. Подтверждённые брони теперь дают право на вход:
+
+    { $link }
+admitted-action = Открыть мои брони
+token-expiring-subject = Токен API скоро истечёт
+token-expiring =
+    Ваш токен API { $token } в { $brand } истекает { $date }. Если программа ещё им пользуется, выдайте ей новый заранее:
+
+    { $link }
+token-expiring-action = Открыть мои токены
