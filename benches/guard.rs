@@ -215,6 +215,10 @@ impl Node {
         let member =
             json!({"email": format!("{name}@example.com"), "password": "correct horse battery"});
         self.send("POST", "/api/v1/users", &format!("user-{name}"), &member);
+        OPERATOR.clone_into(&mut self.token);
+        let account = format!("/api/v1/admin/users/{name}@example.com");
+        self.send("PATCH", &account, &format!("admit-{name}"), &json!({"admitted": true}));
+
         let session = self.send("POST", "/api/v1/sessions", &format!("session-{name}"), &member);
         let token = session["access_token"].as_str().expect("a token");
         token.clone_into(&mut self.token);

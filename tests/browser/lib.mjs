@@ -121,8 +121,8 @@ export async function signIn(page, [email, password] = MEMBER) {
 }
 
 let people = 0;
-/** Registers somebody new, through the page; they are signed in then. */
-export async function register(page) {
+/** Registers somebody new, through the page; they are signed in then, and admitted unless they are to stay a stranger. */
+export async function register(page, { isStranger = false } = {}) {
   people += 1;
   const email = `somebody-${process.pid}-${people}@example.com`;
   await page.goto("/register");
@@ -130,7 +130,15 @@ export async function register(page) {
   await page.fill("[name=display_name]", `Somebody ${people}`);
   await page.fill("[name=password]", PASSWORD);
   await Promise.all([page.waitForURL((url) => !url.pathname.startsWith("/register")), page.click("main button.main")]);
+  if (!isStranger) {
+    await admit(email);
+    await page.reload();
+  }
   return [email, PASSWORD];
+}
+
+async function admit(email) {
+  await api("PATCH", `/admin/users/${email}`, { token: await token(ADMIN), body: { admitted: true } });
 }
 
 const today = Date.now() + 3 * 3600 * 1000;
@@ -210,6 +218,7 @@ export async function somebody() {
   people += 1;
   const email = `somebody-${process.pid}-${people}@example.com`;
   await api("POST", "/users", { body: { email, password: PASSWORD } });
+  await admit(email);
   return [email, PASSWORD];
 }
 

@@ -162,6 +162,7 @@ class Office:
         if not person.is_outside:
             account = {"email": person.email, "password": PASSWORD, "display_name": person.name}
             self.ids[person.name] = self.node.call("POST", "/users", account, token="")["id"]
+            self.node.call("PATCH", self.account(person), {"admitted": True})
         self.book.people[person.name] = person
 
     def account(self, payer: Person | Terms) -> str:

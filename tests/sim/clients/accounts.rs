@@ -273,13 +273,17 @@ impl Client {
         }
     }
 
-    /// An account of its own, registered and signed in to; its token.
+    /// An account of its own, registered, admitted and signed in to; its token.
     pub(super) async fn own_account(&mut self, email: &str, password: &str) -> Option<String> {
         let account = json!({"email": email, "password": password});
         let register = Request::new("POST", "/api/v1/users").body(account.clone());
         if !self.succeeds(register).await {
             return None;
         }
+        // An older format refuses this, and has no strangers.
+        let admit = Request::new("PATCH", format!("/api/v1/admin/users/{email}"));
+        self.order(admit.body(json!({"admitted": true}))).await;
+
         let sign_in = Request::new("POST", "/api/v1/sessions").body(account);
         match self.clients.ask(self.node, sign_in, PATIENCE_MS).await {
             Received::Answer(session) => session.body["access_token"].as_str().map(str::to_owned),

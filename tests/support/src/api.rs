@@ -129,12 +129,18 @@ impl Cluster {
         Ok(made.body)
     }
 
-    /// Registers a person on one node and signs them in on another.
+    /// Registers and admits a person on one node, and signs them in on another.
     pub async fn try_person(&self, name: &str) -> anyhow::Result<Person> {
         let ids = self.ids();
         let email = format!("{name}@example.org");
         let account = json!({ "email": email, "password": PASSWORD });
         let user = self.create(ids[0], "/users", None, &account).await?;
+
+        // An older format refuses this, and has no strangers.
+        let path = format!("/admin/users/{email}");
+        let admitted = json!({ "admitted": true });
+        self.call(ids[0], Method::PATCH, &path, Some(OPERATOR), None, Some(&admitted)).await?;
+
         let other = ids[ids.len() - 1];
         let session = self.create(other, "/sessions", None, &account).await?;
         let text = |value: &Value| value.as_str().map(str::to_owned);

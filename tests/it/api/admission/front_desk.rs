@@ -41,6 +41,36 @@ async fn it_admits_and_takes_back_only_its_own_admissions() {
 }
 
 #[tokio::test]
+async fn it_finds_its_own_decisions_of_the_day_on_today() {
+    let club = club().await;
+    let eve = register(&club, "eve").await["id"].take();
+    club.go_to("03-02", 9).await;
+    let action = format!("/admin/users/{}/admission", eve.as_str().expect("an id"));
+    let mut desk = browser(&club, "desk").await;
+
+    for is_expected in [true, false, true] {
+        desk.open("/admin/today").await;
+        let form = desk.open("/admin/today").await.form(&action);
+        desk.submit(&form).await;
+        assert_eq!(is_admitted(&club, "eve").await, is_expected);
+    }
+}
+
+#[tokio::test]
+async fn its_approval_does_not_overrule_the_owner() {
+    let (club, _) = club_with_booking().await;
+    club.set("anna", json!({"admitted": false})).await;
+    let request = club.book("anna", &club.room, "03-05", (9, 11)).await;
+    let approve = post(&format!("/api/v1/bookings/{request}/approve"));
+
+    club.call("desk", approve.clone()).await.is_problem(403, "forbidden");
+    assert!(!is_admitted(&club, "anna").await);
+
+    succeeded(club.call("olga", approve).await);
+    assert!(is_admitted(&club, "anna").await);
+}
+
+#[tokio::test]
 async fn only_an_administrator_waives_in_a_closed_month() {
     let (club, booking) = club_with_booking().await;
     club.go_to("04-02", 9).await;

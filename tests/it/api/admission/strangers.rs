@@ -2,9 +2,10 @@
 
 use serde_json::{Value, json};
 
-use super::{CODE, add_door, browser, club, is_admitted, opens, register};
+use super::{CODE, add_door, browser, club, emails_to, is_admitted, opens, register};
 use crate::api::club::{Club, email, local, succeeded};
 use crate::api::fixture::{OPERATOR, delete, get, patch, post};
+use crate::api::imports;
 
 async fn club_with_stranger() -> Club {
     let club = club().await;
@@ -121,6 +122,122 @@ async fn a_booking_costs_nothing_while_the_admission_is_taken_back() {
 }
 
 #[tokio::test]
+async fn a_change_that_nobody_decides_charges_nothing_after_a_taking_back() {
+    let club = club_with_stranger().await;
+    club.set("eve", json!({"admitted": true})).await;
+    let room = club.book("eve", &club.room, "03-04", (9, 11)).await;
+    club.set("eve", json!({"admitted": false})).await;
+
+    succeeded(club.try_move("eve", &room, "03-04", (9, 12)).await);
+    club.go_to("03-04", 9).await;
+    club.fire_all_timers().await;
+
+    assert_eq!(club.totals("2026-03").await.get("eve"), None);
+}
+
+#[tokio::test]
+async fn a_move_by_staff_that_adds_a_charge_admits() {
+    let club = club_with_stranger().await;
+    let desk = club.book("eve", &club.desk, "03-04", (9, 11)).await;
+
+    succeeded(club.correct(&desk, json!({"ends_at": local("03-04", 12)})).await);
+    assert!(!is_admitted(&club, "eve").await);
+
+    succeeded(club.correct(&desk, json!({"desk": club.room})).await);
+    assert!(is_admitted(&club, "eve").await);
+}
+
+#[tokio::test]
+async fn an_undo_gives_a_stranger_no_credit() {
+    let club = club().await;
+    club.change("settings", json!({"default_plan": "Flex"})).await;
+    register(&club, "eve").await;
+    let first = club.book("eve", &club.room, "03-20", (9, 13)).await;
+    succeeded(club.try_move("eve", &first, "04-02", (9, 13)).await);
+    club.book("eve", &club.room, "03-21", (9, 13)).await;
+
+    let undone = club.call("eve", post(&format!("/api/v1/bookings/{first}/undo"))).await;
+
+    undone.is_problem(403, "not_admitted");
+}
+
+#[tokio::test]
+async fn a_strangers_request_is_not_invoiced() {
+    let club = club_with_stranger().await;
+    let room = club.book("eve", &club.room, "03-04", (9, 11)).await;
+    let eve = club.id_of("eve").await;
+
+    club.try_issue(&eve, json!({})).await.is_problem(409, "approval_pending");
+
+    succeeded(club.call("desk", post(&format!("/api/v1/bookings/{room}/approve"))).await);
+    succeeded(club.try_issue(&eve, json!({})).await);
+}
+
+#[tokio::test]
+async fn an_import_gives_nothing_to_whoever_has_only_typed_the_address() {
+    let club = club_with_stranger().await;
+    let eve = email("eve");
+    let members = format!("email,name,phone,plan\n{eve},The real Eve,+49 30 1234,Lite\n");
+    let bookings =
+        format!("email,desk,start,end\n{eve},R,{},{}\n", local("03-04", 9), local("03-04", 11));
+
+    for (kind, file) in [("members", members), ("bookings", bookings)] {
+        let report = imports::send(&club.app, OPERATOR, kind, file.as_bytes()).await;
+        assert!(report.text.contains("unverified_account"), "{report:?}");
+    }
+
+    assert!(!is_admitted(&club, "eve").await);
+    assert!(!club.call("eve", get("/api/v1/me")).await.text.contains("The real Eve"));
+}
+
+#[tokio::test]
+async fn no_member_brings_in_somebody_whom_staff_have_turned_away() {
+    for change in [json!({"admitted": false}), json!({"status": "disabled"})] {
+        let club = club_with_stranger().await;
+        club.rules(json!({"guests_per_member": 2})).await;
+        super::join_by_link(&club, "anna").await;
+        club.verify("anna").await;
+        let door = add_door(&club).await;
+        club.set("eve", change).await;
+
+        let guest = json!({"guest": {"name": "Eve", "email": email("eve")}});
+        club.meeting("anna", ("03-04", 9, 11), guest).await;
+
+        assert!(!emails_to(&club, "eve").await.concat().contains(CODE));
+        club.go_to("03-04", 9).await;
+        assert!(!opens(&club, &door, "eve").await);
+    }
+}
+
+#[tokio::test]
+async fn a_stranger_is_told_before_and_after_booking() {
+    let club = club_with_stranger().await;
+    let mut eve = browser(&club, "eve").await;
+    let sheet = |desk: &str| {
+        let (from, to) = (local("03-04", 9), local("03-04", 11));
+        format!("/spaces/berlin/book?desk={desk}&starts_at={from}&ends_at={to}")
+    };
+
+    assert!(eve.open(&sheet(&club.room)).await.text.contains("so this is a request"));
+    assert!(!eve.open(&sheet(&club.desk)).await.text.contains("so this is a request"));
+
+    club.book("eve", &club.desk, "03-04", (9, 11)).await;
+    assert!(emails_to(&club, "eve").await.concat().contains("not admitted"));
+}
+
+#[tokio::test]
+async fn somebody_whose_admission_is_taken_back_is_told_so() {
+    let club = club().await;
+    super::join_by_link(&club, "eve").await;
+
+    club.set("eve", json!({"admitted": false})).await;
+
+    assert!(emails_to(&club, "eve").await.concat().contains("taken back"));
+    let home = browser(&club, "eve").await.open("/").await.text;
+    assert!(home.contains("taken back") && !home.contains("yet to admit"), "{home}");
+}
+
+#[tokio::test]
 async fn nobody_undoes_a_taking_back_for_themselves() {
     let club = club_with_stranger().await;
     let domains = json!({"registration": {"policy": "domains", "domains": ["example.com"]}});
@@ -226,6 +343,20 @@ async fn the_upgrade_admits_whoever_pays_for_the_default_plan() {
 
     assert!(is_admitted(&club, "anna").await && !is_admitted(&club, "eve").await);
     assert_eq!(club.totals("2026-03").await, before);
+}
+
+#[tokio::test]
+async fn the_upgrade_admits_those_who_use_a_default_plan_that_is_invoiced_elsewhere() {
+    let club = Club::in_format(12, &["anna", "eve"]).await;
+    club.add_plan("Basic", &[]).await;
+    club.change("settings", json!({"default_plan": "Basic"})).await;
+    club.book("anna", &club.desk, "03-03", (9, 10)).await;
+    club.go_to("03-04", 9).await;
+
+    club.app.replica.set_format(13);
+    club.change("settings", json!({"language": "de"})).await;
+
+    assert!(is_admitted(&club, "anna").await && !is_admitted(&club, "eve").await);
 }
 
 #[tokio::test]
