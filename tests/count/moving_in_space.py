@@ -96,6 +96,7 @@ class Space:
 
     def register(self, name: str) -> None:
         self.node.call("POST", "/users", {"email": email(name), "password": PASSWORD, "display_name": name}, token="")
+        self.node.call("PATCH", f"/admin/users/{email(name)}", {"admitted": True})
 
     def add_member(self, name: str, plan: str, first: date, team: str | None = None) -> None:
         body = {"email": email(name), "display_name": name, "plan": plan, "plan_from": first}

@@ -181,7 +181,10 @@ pub(crate) fn check(
                             | AccountEvent::NoticeEmailDue { .. }
                             | AccountEvent::NewcomerEmailDue { .. }
                             | AccountEvent::TokenExpiring { .. }
-                            | AccountEvent::AdmissionChanged { by: Some(AdmittedBy::Staff), .. }
+                            | AccountEvent::AdmissionChanged {
+                                by: None | Some(AdmittedBy::Staff),
+                                ..
+                            }
                     ) | EventKind::StaffEmailDue { .. }
                         | EventKind::AttendeeArrived { .. }
                         | EventKind::VisitorArrived { .. }

@@ -131,7 +131,7 @@ pub(crate) async fn list(
     responses(
         (status = 201, description = "The invoice", body = InvoiceBody),
         (status = 404, description = "`not_found`: there is no such payer"),
-        (status = 409, description = "`nothing_to_invoice`, `month_closed`, `upgrade_pending`"),
+        (status = 409, description = "`nothing_to_invoice`, `approval_pending`, `month_closed`, `upgrade_pending`"),
     ),
 )]
 pub(crate) async fn issue(

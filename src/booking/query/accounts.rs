@@ -2,7 +2,7 @@
 
 use super::{Page, page};
 use crate::model::{
-    Actor, ApiToken, Copier, Credential, Invite, OneTimeToken, Purpose, Role, SecondFactor,
+    Actor, ApiToken, Copier, Credential, Invite, OneTimeToken, Payer, Purpose, Role, SecondFactor,
     Session, SigningKey, User,
 };
 use crate::store::lookups::user;
@@ -16,7 +16,8 @@ pub fn users(store: &dyn Store, after: Option<UserId>, limit: usize) -> Page<Use
     page(limit, |limit| keys::USER.list(store, after, limit), |user| user.id)
 }
 
-/// The strangers who wait to be admitted and the people who have joined by a link, newest first.
+/// The people who wait to be admitted, have joined by a link, or were admitted or turned away by hand.
+/// The newest accounts come first.
 pub fn newcomers(store: &dyn Store, limit: usize) -> impl Iterator<Item = User> {
     keys::NEWCOMER.newest_of(store, (), None, limit).into_iter().filter_map(|id| user(store, id))
 }
@@ -154,4 +155,13 @@ pub fn signing_key(store: &dyn Store, id: KeyId) -> Option<SigningKey> {
 pub fn lockout_ended(store: &dyn Store, user: UserId) -> u64 {
     let created = || ids::index_of(user.number());
     keys::LOCKOUT_ENDED.get(store, user).unwrap_or_else(created)
+}
+
+/// Whether a stranger has a request that would be charged to this payer.
+pub fn has_strangers_request(store: &dyn Store, payer: Payer) -> bool {
+    let requests = keys::PENDING.all_of(store, ()).into_iter();
+    let holders = requests.filter_map(|id| user(store, keys::BOOKING.get(store, id)?.user));
+    holders.filter(|holder| !holder.is_admitted()).any(|holder| {
+        payer == Payer::Member(holder.id) || holder.team().map(Payer::Team) == Some(payer)
+    })
 }

@@ -64,6 +64,9 @@ pub fn door_rights(view: View<'_>, door: &Device, email: &Email) -> DoorRights {
         return rights;
     }
 
+    // Staff may have booked for such a person as a customer, but no member brings them in.
+    let is_turned_away = account.as_ref().is_some_and(User::is_turned_away);
+
     // An address that is not proven may not be the account's.
     let account = account.filter(|account| !must_verify(store, account));
     let user = account.as_ref().map(|account| account.id);
@@ -71,6 +74,7 @@ pub fn door_rights(view: View<'_>, door: &Device, email: &Email) -> DoorRights {
     let space = door.settings.space;
     let opens_door = |booking: &Booking| {
         booking.space == space
+            && (booking.has_no_host() || !is_turned_away)
             && door.covers(booking.desk)
             && !booking.is_pending()
             // Entering would confirm it, and its user may have come for something else.

@@ -21,3 +21,10 @@ pub fn instructions_for(view: View<'_>, booking: &Booking) -> Option<Description
     let is_shown = stored.hold.is_none() && super::entry(view, &stored) == Entry::Allowed;
     (is_booked && is_shown).then_some(instructions)
 }
+
+/// Whether a booking is for a member's guest who has an account that staff have turned away.
+pub fn is_guest_turned_away(store: &dyn Store, booking: &Booking) -> bool {
+    let guest = keys::booking_info::get(store, booking).guest.filter(|_| !booking.has_no_host());
+    let account = guest.and_then(|guest| super::user_by_email(store, &guest.person.email?));
+    account.is_some_and(|account| account.is_turned_away())
+}

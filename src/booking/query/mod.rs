@@ -41,10 +41,10 @@ mod webhooks;
 pub(crate) use crate::store::lookups::attendees_to_invite;
 pub(crate) use crate::store::lookups::invited;
 pub use accounts::{
-    api_token, api_tokens_of_user, copied_invitations, credential, invites, invites_about,
-    lockout_ended, newcomers, one_time_token, one_time_tokens_of_user, requested_email,
-    second_factor, session, session_by_token, sessions_of_user, signing_key, signing_keys,
-    token_owner, users,
+    api_token, api_tokens_of_user, copied_invitations, credential, has_strangers_request, invites,
+    invites_about, lockout_ended, newcomers, one_time_token, one_time_tokens_of_user,
+    requested_email, second_factor, session, session_by_token, sessions_of_user, signing_key,
+    signing_keys, token_owner, users,
 };
 pub use audit::{
     AuditFilter, LedgerPosition, MAX_WALKED, audit, audit_after, last_record_upto, walk,
@@ -85,7 +85,7 @@ pub use memberships::{
     pass, passes, plan_in_month, plan_of_user, team, team_by_name, team_invitation,
     team_invitations_to, teams,
 };
-pub use messages::{arrival_instructions, instructions_for};
+pub use messages::{arrival_instructions, instructions_for, is_guest_turned_away};
 pub use people::{Presence, people};
 pub use presence::is_present_beside;
 pub use public::PublicStore;

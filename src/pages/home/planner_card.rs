@@ -14,6 +14,7 @@ use super::{
     planner::{DayState, Planner, reason},
     seats::NoSeat,
 };
+use crate::bookings::arrival;
 use crate::{
     bookings::deadlines,
     memberships::{amounts, consent},
@@ -313,7 +314,8 @@ impl Planner<'_> {
         let dates = Vec::from_iter(promised.iter().map(|seat| seat.date));
         let with =
             [("dates", date_list::show(locale, &dates).into()), ("count", dates.len().into())];
-        let is_request = self.seats.needs_approval(self.desk);
+        let is_request =
+            self.seats.needs_approval(self.desk) || arrival::needs_admission(ctx, &self.costs);
         let id = if is_request { "planner-request" } else { "planner-book" };
         let named = amounts::label_for(locale, locale.t_with(id, &with), &self.costs);
         let summary = amounts::summary(locale, &self.costs, ctx.caller().map(|it| it.user));

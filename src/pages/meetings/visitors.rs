@@ -33,7 +33,8 @@ fn path(space: &Space) -> String {
 }
 
 pub(crate) fn link(ctx: &PageContext, space: &Space) -> Html {
-    html! { a href=(path(space)) { (ctx.locale.t("visitor-expect")) } }
+    let is_admitted = ctx.caller().is_some_and(|caller| caller.is_admitted);
+    html! { @if is_admitted { a href=(path(space)) { (ctx.locale.t("visitor-expect")) } } }
 }
 
 async fn space_of(ctx: &PageContext, name: &str) -> Result<Space, Failure> {

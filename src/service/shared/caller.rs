@@ -21,6 +21,8 @@ pub struct Caller {
     pub is_former_member: bool,
     /// Whether they are [no stranger](mesto_booking::model::User::is_admitted).
     pub is_admitted: bool,
+    /// Whether they are a stranger because staff have said so.
+    pub is_taken_back: bool,
 }
 
 impl Caller {

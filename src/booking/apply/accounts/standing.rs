@@ -7,10 +7,11 @@ use std::collections::BTreeSet;
 
 use crate::apply::{Applier, check_version};
 use crate::model::{
-    AccountEvent, Actor, AdmittedBy, Invalid, MAX_ANNOUNCED_PER_MEMBER, Outcome, Period,
+    AccountEvent, Actor, AdmittedBy, Booking, Invalid, MAX_ANNOUNCED_PER_MEMBER, Outcome, Period,
     RecordKind, Refusal, Registration, Role, Standing, StandingState, User, UserStatus,
 };
 use crate::rules::authorization::Authority;
+use crate::rules::bookings::judge::Admitted;
 use crate::store::keys;
 use crate::store::keys::timer::{Timer, TimerKind};
 use crate::store::lookups::must_verify;
@@ -63,20 +64,15 @@ impl Applier<'_> {
         admitted: bool,
         expected_version: Option<u32>,
     ) -> Result<Outcome, Refusal> {
-        let is_front_desk = matches!(self.authority()?, Authority::Space { .. });
-        if !is_front_desk {
+        if !matches!(self.authority()?, Authority::Space { .. }) {
             self.require_admin()?;
         }
         let user = keys::USER.get(self.store, id).filter(|user| user.status != UserStatus::Erased);
         let mut user = user.ok_or(Refusal::NotFound(RecordKind::User))?;
         check_version(expected_version, user.version)?;
         check_may_be_stranger(user.role, admitted)?;
-
-        // The front desk can correct its own slip, and admits nobody whom another has turned away.
-        let is_own = user.standing.as_ref().is_some_and(|standing| standing.by == self.actor);
-        let is_waiting = user.standing_state() == Some(StandingState::Waiting);
-        if is_front_desk && !is_own && !is_waiting && admitted != user.is_admitted() {
-            return Err(Refusal::Forbidden);
+        if admitted != user.is_admitted() {
+            self.check_may_reverse(&user)?;
         }
 
         let has_changed = if admitted {
@@ -88,6 +84,32 @@ impl Applier<'_> {
             self.save_user(&mut user);
         }
         Ok(Outcome::User(user))
+    }
+
+    /// The front desk can correct its own slip, but reverses no other decision about a person.
+    fn check_may_reverse(&self, user: &User) -> Result<(), Refusal> {
+        let is_open = user.standing.as_ref().is_none_or(|standing| {
+            standing.state == StandingState::Waiting || standing.by == self.actor
+        });
+        if is_open { Ok(()) } else { self.require_admin() }
+    }
+
+    /// Checks that the caller may admit a person by approving their request.
+    pub(in crate::apply) fn check_may_approve_for(&self, id: UserId) -> Result<(), Refusal> {
+        match keys::USER.get(self.store, id) {
+            Some(user) if user.standing_state() == Some(StandingState::TakenBack) => {
+                self.check_may_reverse(&user)
+            }
+            _ => Ok(()),
+        }
+    }
+
+    /// Call this before a booking that has moved or returns is stored. If it is confirmed and has a
+    /// price, staff have given a stranger credit, and so admit them.
+    pub(in crate::apply) fn admit_for_charge(&mut self, admitted: &Admitted, booking: &Booking) {
+        if admitted.is_on_strangers_credit && !booking.is_pending() {
+            self.admit_account(booking.user, AdmittedBy::Booking);
+        }
     }
 
     /// Admits the stored account, if it is a stranger's.
@@ -175,7 +197,14 @@ impl Applier<'_> {
             .change_to(by.map_or(StandingState::TakenBack, StandingState::Admitted), self.today());
         user.standing = Added(Some(standing));
 
-        keys::NEWCOMER.remove(self.store, ((), user.id));
+        // Staff find again what they have decided by hand, so that they can correct it.
+        let is_by_hand =
+            matches!(self.actor, Actor::Member(_)) && matches!(by, None | Some(AdmittedBy::Staff));
+        if is_by_hand {
+            keys::NEWCOMER.insert(self.store, ((), user.id));
+        } else {
+            keys::NEWCOMER.remove(self.store, ((), user.id));
+        }
         self.note(AccountEvent::AdmissionChanged { since: Since, user: user.id, by });
     }
 

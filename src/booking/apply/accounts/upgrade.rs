@@ -5,13 +5,14 @@
 
 use crate::apply::Applier;
 use crate::model::{
-    AccountEvent, Actor, AdmittedBy, Approval, Booking, EventKind, PriceList, Registration, Role,
-    StandingState, User, UserStatus,
+    AccountEvent, Actor, AdmittedBy, Approval, Booking, EventKind, Payer, PriceList, Registration,
+    Role, StandingState, User, UserStatus,
 };
 use crate::query;
 use crate::rules::authorization;
 use crate::rules::memberships::terms::default_plan;
-use crate::rules::statements::amounts::cost_of;
+use crate::rules::statements::amounts::{BookingCost, cost_of};
+use crate::rules::statements::extras;
 use crate::rules::statements::price_book::codes_of_plan;
 use crate::store::keys;
 use crate::store::keys::timer::{Timer, TimerKind};
@@ -73,15 +74,24 @@ impl Applier<'_> {
             || user.dates.is_some()
             || !keys::ASSIGNED_DESK.all_of(self.store, user.id).is_empty()
             || !query::desks_of_owner(self.store, user.id).is_empty()
-            || !keys::PASS.all_of(self.store, user.id).is_empty();
+            || !keys::PASS.all_of(self.store, user.id).is_empty()
+            || !extras::monthly(self.store, Payer::Member(user.id)).is_empty();
         let is_closed =
             keys::SETTINGS.get_or_default(self.store).registration != Registration::Open;
 
         user.role != Role::Member
             || has_terms
             || (is_closed && user.email_verified_at.is_some())
-            || !keys::identity_of_user::all(self.store, user.id).is_empty()
+            || self.has_admitting_provider(user.id)
             || self.was_invited_or_added(user.id)
+    }
+
+    fn has_admitting_provider(&self, id: UserId) -> bool {
+        let identities = keys::identity_of_user::all(self.store, id);
+        query::providers(self.store).iter().any(|provider| {
+            provider.settings.admits()
+                && identities.iter().any(|identity| identity.issuer == provider.settings.issuer)
+        })
     }
 
     /// An id holds the log index that made it, and so leads to the events of that entry.
@@ -104,7 +114,7 @@ impl Applier<'_> {
         price.is_some_and(|price| price.amount > Amount::ZERO)
     }
 
-    /// Whether staff have approved or made a booking of the person, or one was used and charged.
+    /// Whether staff have approved or made a booking of the person, or one was used and is paid for.
     fn has_booked_as_member(&self, user: &User) -> bool {
         let ids = keys::BOOKING_OF_USER.newest_of(self.store, user.id, None, MAX_BOOKINGS_READ);
         let mut bookings: Vec<Booking> =
@@ -113,8 +123,13 @@ impl Applier<'_> {
             return true;
         }
 
-        bookings.retain(|booking| booking.interval.starts() <= self.now());
-        cost_of(self.view(), &bookings).is_some_and(|cost| cost.amount > Amount::ZERO)
+        // An owner who has entered no price for a plan or for time may invoice it elsewhere.
+        bookings.retain(|booking| booking.is_active() && booking.interval.starts() <= self.now());
+        let is_paid = |cost: BookingCost| {
+            cost.amount > Amount::ZERO || cost.paid.iter().any(|paid| paid.unit_amount.is_none())
+        };
+        (!bookings.is_empty() && default_plan(self.store, self.month()).is_some())
+            || cost_of(self.view(), &bookings).is_some_and(is_paid)
     }
 
     fn has_consent_of_staff(&self, booking: &Booking) -> bool {

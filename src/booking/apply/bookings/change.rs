@@ -316,6 +316,7 @@ impl Applier<'_> {
         self.carry_over(old, &mut new);
         self.keep_unavailable_mark(old, &mut new);
         self.follow_approval(old, &mut new, admitted)?;
+        self.admit_for_charge(admitted, &new);
 
         // To move an offer from the waitlist is to accept it.
         let invitations = old.hold.map(|hold| self.confirm_hold_implicitly(hold, old.id));

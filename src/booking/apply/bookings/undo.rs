@@ -169,6 +169,7 @@ impl Applier<'_> {
         if booking.is_pending() {
             booking.checked_in_at = None;
         }
+        self.admit_for_charge(&admitted, &booking);
         self.accept_seat(&mut booking);
         self.restore_price(old, &mut booking);
 

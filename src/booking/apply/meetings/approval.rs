@@ -24,6 +24,7 @@ impl Applier<'_> {
             return Ok(Outcome::Booking(booking));
         }
         check_pending(&booking, expected_version)?;
+        self.check_may_approve_for(booking.user)?;
 
         let mut info = keys::booking_info::get(self.store, &booking);
         if info.approved_answers.take().is_some() {
@@ -118,6 +119,10 @@ impl Applier<'_> {
             .any(|booking| booking.is_pending() || booking.approval.get() == Some(wanted))
         {
             return Err(Refusal::NotPending);
+        }
+
+        if *decision == Decision::Approve {
+            self.check_may_approve_for(series.user)?;
         }
 
         chosen.retain(Booking::is_pending);

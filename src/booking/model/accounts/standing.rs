@@ -89,6 +89,12 @@ impl User {
         self.status != UserStatus::Erased && (self.role != Role::Member || !is_stranger)
     }
 
+    /// Whether staff have decided against the person, so that no member can bring them in.
+    pub fn is_turned_away(&self) -> bool {
+        !self.is_active()
+            || (!self.is_admitted() && self.standing_state() == Some(StandingState::TakenBack))
+    }
+
     /// When staff are told that the person has registered. If a program of theirs admits the account
     /// before that, nobody is told of either.
     pub fn announced_at(&self) -> Instant {
@@ -103,7 +109,9 @@ impl User {
     /// Whether a stranger holds a booking that was not confirmed by the rule for strangers, and so
     /// may have a price.
     pub(crate) fn has_lost_right_to(&self, booking: &Booking) -> bool {
-        let Some(standing) = self.standing.as_ref().filter(|_| !booking.is_pending()) else {
+        // A change that waits returns to its former place if nobody decides.
+        let is_request = booking.is_pending() && booking.approved_as.is_none();
+        let Some(standing) = self.standing.as_ref().filter(|_| !is_request) else {
             return false;
         };
         match standing.state {

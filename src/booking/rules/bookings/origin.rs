@@ -82,6 +82,8 @@ pub struct Policy {
     pub(crate) exceeds_allowances: bool,
     /// Whether it may ask to override rules.
     pub(crate) may_override: bool,
+    /// Whether neither staff make it nor can it wait for them. It then adds no charge to a stranger.
+    pub(crate) is_without_staff: bool,
 }
 
 impl Origin {
@@ -131,10 +133,12 @@ impl Origin {
         let exceeds_allowances =
             matches!(self, Self::StaffWithOverage | Self::Visit | Self::UndoOfTerms);
         let may_override = matches!(self, Self::Staff | Self::StaffWithOverage | Self::Visit);
+        let is_without_staff =
+            matches!(self, Self::Undo | Self::Latecomer { by_staff: false } | Self::Display);
 
         Policy {
             rules, running_slot, needs_approval, emails_guest, has_member_limits, must_answer,
-            is_history, exceeds_allowances, may_override,
+            is_history, exceeds_allowances, may_override, is_without_staff,
         }
     }
 }

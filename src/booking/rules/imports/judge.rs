@@ -12,7 +12,7 @@ use crate::rules::bookings::origin::Origin;
 use crate::rules::imports::member_dates::NewDates;
 use crate::rules::imports::needs_invitation;
 use crate::rules::memberships::anonymous;
-use crate::store::lookups::must_verify;
+use crate::store::lookups::{is_unproven, must_verify};
 use crate::store::{Store, View, keys};
 use crate::values::{Added, AddedChange, DAY_MS, Instant, Interval, SpaceId, UserId, gate};
 
@@ -102,9 +102,9 @@ pub(crate) fn member(
     }
     // Anybody can register an address without proving it, and would get the role that is meant for
     // its owner.
-    let is_unproven =
+    let is_claimed =
         || user.email_verified_at.is_none() && keys::CREDENTIAL.get(store, user.id).is_some();
-    if new_role.is_some_and(|role| role != Role::Member) && old_role != Role::Admin && is_unproven()
+    if new_role.is_some_and(|role| role != Role::Member) && old_role != Role::Admin && is_claimed()
     {
         return Err(Refusal::EmailUnverified);
     }
@@ -289,7 +289,11 @@ impl Importer {
 /// Refuses an account whose address is unproven. A row is meant for the owner of its address, and
 /// an importer cannot vouch for each account in a file.
 fn check_proven(view: View<'_>, user: &User) -> Result<(), Refusal> {
-    if gate::WITHHOLDS_FROM_UNPROVEN.is_enabled(view.format) && must_verify(view.store, user) {
+    let is_unvouched =
+        !user.is_admitted() && user.standing.is_some() && is_unproven(view.store, user);
+    if gate::WITHHOLDS_FROM_UNPROVEN.is_enabled(view.format)
+        && (is_unvouched || must_verify(view.store, user))
+    {
         return Err(Refusal::EmailUnverified);
     }
     Ok(())

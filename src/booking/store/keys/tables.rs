@@ -371,7 +371,7 @@ pub(crate) const IS_STAFF_INDEXED: Single<()> = Single::new(0xc4);
 /// How many of a user's requests staff were emailed about on the last UTC day with any.
 /// [`UserId::NOBODY`] is the public. For an administrator, it counts their emails about newcomers.
 pub(crate) const ANNOUNCED_REQUESTS: Table<UserId, (u32, u16)> = Table::new(0xc5);
-/// The strangers who wait to be admitted, and the people who have joined by a link.
+/// The people who wait to be admitted, have joined by a link, or were admitted or turned away by hand.
 pub(crate) const NEWCOMER: Index<((), UserId)> = Index::new(0xad);
 pub(crate) const ATTENDEE: Table<(BookingId, u16), Attendee> = Table::new(0xc6);
 /// The bookings that have an attendee with this account, in any state.

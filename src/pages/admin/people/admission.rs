@@ -9,10 +9,13 @@ use super::{PATH, link, name, path};
 use crate::PageResult;
 use crate::admin::context::StaffContext;
 use crate::admin::layout::sees_members;
+use crate::admin::meetings::requests;
 use crate::shared::{context::PageContext, dates, flash::Flash, form::Form, path::PathId};
 
 /// How many newcomers of each kind Today names.
 const MAX_NAMED: usize = 5;
+/// The same for the people about whom the visitor has just decided.
+const MAX_DECIDED: usize = 20;
 
 fn action(user: &User) -> String {
     format!("{}/admission", path(user))
@@ -31,12 +34,16 @@ fn button(ctx: &PageContext, user: &User) -> Html {
     }
 }
 
-/// For Today: who waits to be admitted, and who has joined by a link.
+/// For Today: who waits to be admitted, who has joined by a link, and what the visitor has decided.
 pub(in crate::admin) async fn newcomers(staff_ctx: &StaffContext) -> Result<Html, Failure> {
     let StaffContext { ctx, staff, .. } = staff_ctx;
     let locale = &ctx.locale;
     let all = ctx.service().newcomers(staff).await?;
     let count = |users: &[User]| [("count", users.len().into())];
+    let requests =
+        if all.waiting.is_empty() { Vec::new() } else { requests::pending(ctx, staff).await? };
+    let has_request =
+        |user: &User| requests.iter().any(|listed| listed.shown.details.booking.user == user.id);
 
     Ok(html! {
         @if !all.waiting.is_empty() {
@@ -49,7 +56,13 @@ pub(in crate::admin) async fn newcomers(staff_ctx: &StaffContext) -> Result<Html
                 }
                 ul.rows {
                     @for user in all.waiting.iter().take(MAX_NAMED) {
-                        li { (person(ctx, user)) (button(ctx, user)) }
+                        li {
+                            (person(ctx, user))
+                            @if has_request(user) {
+                                a href="/admin/requests" { (locale.t("newcomer-has-request")) }
+                            }
+                            (button(ctx, user))
+                        }
                     }
                 }
             }
@@ -61,6 +74,16 @@ pub(in crate::admin) async fn newcomers(staff_ctx: &StaffContext) -> Result<Html
                     @for user in all.joined.iter().take(MAX_NAMED) { li { (person(ctx, user)) } }
                 }
                 a href={ (PATH) "?sort=-joined" } { (locale.t("newcomers-all")) }
+            }
+        }
+        @if !all.decided.is_empty() {
+            details.card.newcomers #decided {
+                summary { (locale.t_with("newcomers-decided", &count(&all.decided))) }
+                ul.rows {
+                    @for user in all.decided.iter().take(MAX_DECIDED) {
+                        li { (person(ctx, user)) (button(ctx, user)) }
+                    }
+                }
             }
         }
     })

@@ -6,6 +6,7 @@ use mesto_api::{problem::Problem, statements::wire::statement::WaiveRequest};
 use mesto_booking::model::Booking;
 use mesto_booking::query::BookingDetails;
 use mesto_booking::values::{BookingId, gate};
+use mesto_service::Failure;
 
 use crate::{
     PageResult,
@@ -98,6 +99,7 @@ async fn confirmation_page(
 ) -> PageResult {
     let ctx = &staff_ctx.ctx;
     let locale = &ctx.locale;
+    ctx.service().offers_amounts_to(&staff_ctx.caller).ok_or(Failure::Forbidden)?;
     let confirmation = Confirmation::read(staff_ctx, id, back, sent).await?;
 
     let reason = Field::text("reason", locale.t("reason")).hint(locale.t("waive-reason-hint"));

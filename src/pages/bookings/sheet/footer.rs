@@ -11,6 +11,7 @@ use mesto_booking::values::gate;
 
 use super::whom::Whom;
 use super::{Sheet, view::Shown};
+use crate::bookings::arrival;
 use crate::{
     bookings::deadlines,
     memberships::{allowances, amounts, consent},
@@ -35,7 +36,8 @@ impl Sheet<'_> {
             old.desk == desk.id && present.from <= time.from && time.to <= present.to
         });
         let has_terms = old.is_none_or(|old| old.interval.starts() > day.now) && !only_shrinks;
-        let is_request = shown.asked.needs_approval && !only_shrinks;
+        let needs_admission = arrival::needs_admission(ctx, &shown.preview.costs);
+        let is_request = (shown.asked.needs_approval || needs_admission) && !only_shrinks;
         let approval = if old.is_some() { "approval-again" } else { "approval-needed" };
 
         let (plain, exact) = self.button_labels(shown, desk, *time, is_request);
@@ -67,7 +69,11 @@ impl Sheet<'_> {
                     @if has_terms && self.whom() != Whom::Customer {
                         (deadlines::before_booking(ctx, day.space.id, &[desk.id], Some(time.from)))
                     }
-                    @if is_request { (shown.asked.approval_note(ctx, approval)) }
+                    @if is_request && needs_admission {
+                        p.banner.waiting { (ctx.locale.t("approval-of-stranger")) }
+                    } @else if is_request {
+                        (shown.asked.approval_note(ctx, approval))
+                    }
                     (self.overage_box(shown))
                 }
                 // A refused booking can be tried again, but is not the step to take. `morph.js`

@@ -103,7 +103,7 @@ fn may_cause_email(kind: &EventKind) -> bool {
                 | AccountEvent::NoticeEmailDue { .. }
                 | AccountEvent::NewcomerEmailDue { .. }
                 | AccountEvent::TokenExpiring { .. }
-                | AccountEvent::AdmissionChanged { by: Some(AdmittedBy::Staff), .. }
+                | AccountEvent::AdmissionChanged { by: None | Some(AdmittedBy::Staff), .. }
         ) | EventKind::StaffEmailDue { .. }
             | EventKind::AttendeeArrived { .. }
             | EventKind::VisitorArrived { .. }

@@ -1,6 +1,6 @@
 //! Admitting strangers, and the list of newcomers that staff are shown.
 
-use mesto_booking::model::{AccountDetailsChange, StandingState, User};
+use mesto_booking::model::{AccountDetailsChange, AdmittedBy, StandingState, User};
 use mesto_booking::query;
 use mesto_booking::values::{Added, Change, DAY_MS, UserId};
 
@@ -23,6 +23,8 @@ pub struct Newcomers {
     pub waiting: Vec<User>,
     /// Those who have joined by a link, for staff who may see members.
     pub joined: Vec<User>,
+    /// Those whom the caller has admitted or turned away within a day.
+    pub decided: Vec<User>,
 }
 
 impl Service {
@@ -64,11 +66,14 @@ fn newcomers(view: &ReadView<'_>) -> Newcomers {
     let shows_members = sees_members(view);
     for user in query::newcomers(view.store, MAX_NEWCOMERS).filter(User::is_active) {
         let age_ms = user.standing.as_ref().map_or(0, |standing| view.now.ms_since(standing.at));
+        let by = user.standing.as_ref().map(|standing| standing.by);
+        let is_by_caller = by == view.caller.map(|caller| caller.actor());
         match user.standing_state() {
             Some(StandingState::Waiting) if age_ms < WAITING_MS => all.waiting.push(user),
-            Some(StandingState::Admitted(_)) if age_ms < JOINED_MS && shows_members => {
-                all.joined.push(user);
+            Some(StandingState::Admitted(AdmittedBy::JoinLink)) => {
+                all.joined.extend((age_ms < JOINED_MS && shows_members).then_some(user));
             }
+            _ if age_ms < DAY_MS && is_by_caller => all.decided.push(user),
             _ => {}
         }
     }

@@ -278,6 +278,7 @@ impl ReadView<'_> {
             must_verify: must_verify(self.store, &user),
             is_former_member: user.is_former_member(),
             is_admitted: user.is_admitted(),
+            is_taken_back: user.is_turned_away(),
         })
     }
 

@@ -121,7 +121,7 @@ impl RowResolver for Bookings {
                 return RowError::new(Field::Email, "member_suspended", "the member is suspended");
             }
             Refusal::EmailUnverified => {
-                let why = "somebody has registered this address and not verified it; import the row again once it is verified";
+                let why = "somebody has registered this address and not verified it; import the row again once it is verified, or you have admitted the account";
                 return RowError::new(Field::Email, "unverified_account", why);
             }
             Refusal::Invalid(why @ Invalid::AnonymousMonth) => {

@@ -230,7 +230,7 @@ impl RowResolver for MemberResolver {
             Refusal::EmailUnverified => RowError::new(
                 Field::Role,
                 "unverified_account",
-                "somebody has registered this address and not verified it; if the account is this person's, change it by hand",
+                "somebody has registered this address and not verified it; if the account is this person's, admit it or change it by hand",
             ),
             Refusal::NotFound(RecordKind::MembershipPlan) => {
                 RowError::new(Field::Plan, "unknown_plan", refusal.to_string())

@@ -1,4 +1,4 @@
-//! The emails about access: a newcomer, an admission, and an API token that is about to expire.
+//! The emails about a newcomer, an admission or its end, and an API token that expires soon.
 
 use mesto_booking::model::{AccountEvent, AdmittedBy, StandingState, User};
 use mesto_booking::query;
@@ -17,6 +17,7 @@ pub(crate) enum AccessEmail {
         state: StandingState,
     },
     Admitted,
+    TakenBack,
     TokenExpiring {
         name: Option<Quoted>,
         last_four: String,
@@ -39,6 +40,9 @@ impl AccessEmail {
             AccountEvent::AdmissionChanged { by: Some(AdmittedBy::Staff), .. } => {
                 let has_waited = user.standing.as_ref()?.at >= user.announced_at();
                 (has_waited && user.is_admitted()).then_some((user, Self::Admitted))
+            }
+            AccountEvent::AdmissionChanged { by: None, .. } => {
+                (!user.is_admitted()).then_some((user, Self::TakenBack))
             }
             AccountEvent::TokenExpiring { token, .. } => {
                 let token = query::api_token(view.store, token)?;
@@ -65,6 +69,7 @@ impl AccessEmail {
                 frame.render_link(id, public_url, &path, &[("address", address)])
             }
             Self::Admitted => frame.render_link("admitted", public_url, "/bookings", &[]),
+            Self::TakenBack => frame.render_link("taken-back", public_url, "/bookings", &[]),
             Self::TokenExpiring { name, last_four, on } => {
                 let token = format!("{} …{last_four}", name.as_ref().map_or("", Quoted::as_str));
                 let date = Texts::of(frame.language).date(*on);

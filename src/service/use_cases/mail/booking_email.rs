@@ -129,6 +129,8 @@ pub(super) enum EmailDetail {
     Description(Quoted),
     Address(String),
     ArrivalInstructions(Quoted),
+    /// The booking lets nobody in, because its user is a stranger.
+    NotAdmitted,
     /// How many attendees the daily limit has kept from being emailed.
     AttendeesNotEmailed(usize),
     /// The desk and the time that stay reserved.

@@ -1,7 +1,9 @@
 //! Chooses the rows of an email about a booking: the details that its recipient is told, in order.
 
 use mesto_booking::model::{Booking, Event, EventKind, Topic};
+use mesto_booking::query::Entry;
 use mesto_booking::rules::mail::notification::Addressee;
+use mesto_booking::values::gate;
 use mesto_booking::{Actor, query};
 
 use super::{
@@ -90,7 +92,16 @@ pub(super) fn rows(
     if !is_removal {
         rows.extend(date.description.clone().map(EmailDetail::Description));
     }
-    if !is_removal && (to_user || viewer.addressee == Addressee::Guest) {
+    let is_welcome_guest = viewer.addressee == Addressee::Guest
+        && !query::is_guest_turned_away(viewer.view.store, booking);
+    if !is_removal
+        && to_user
+        && query::entry(viewer.view.judged(), booking) == Entry::Stranger
+        && gate::STORES_ADMISSION.is_enabled(viewer.view.format)
+    {
+        rows.push(EmailDetail::NotAdmitted);
+    }
+    if !is_removal && (to_user || is_welcome_guest) {
         let text = query::instructions_for(viewer.view.judged(), booking);
         rows.extend(text.map(|text| EmailDetail::ArrivalInstructions(Quoted::trusted(text))));
     }

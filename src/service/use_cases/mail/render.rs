@@ -134,6 +134,7 @@ impl BookingEmail {
             EmailDetail::Title(text) => ("row-title", text.as_str().to_owned()),
             EmailDetail::Description(text) => ("row-description", text.as_str().to_owned()),
             EmailDetail::ArrivalInstructions(text) => ("row-arrival", text.as_str().to_owned()),
+            EmailDetail::NotAdmitted => ("row-arrival", texts.get("not-admitted")),
             EmailDetail::Address(text) => ("row-address", text.clone()),
             EmailDetail::AttendeesNotEmailed(count) => {
                 ("row-note", counted(texts, "attendees-not-emailed", *count))

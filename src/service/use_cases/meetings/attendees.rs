@@ -153,6 +153,7 @@ fn invitation(view: &ReadView<'_>, caller: &Caller, booking: &Booking) -> Invita
         response: own.as_ref().and_then(Attendee::response),
         arrived_at: own.and_then(|attendee| attendee.arrived_at),
         organiser: query::user(view.store, booking.user)
+            .filter(|_| !view.caller.is_some_and(|reader| reader.is_taken_back))
             .map(|organiser| organiser.name().to_owned()),
     }
 }

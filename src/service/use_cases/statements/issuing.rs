@@ -68,7 +68,7 @@ impl Service {
     /// Issues all that a payer owes in the open months up to that of the invoice's date.
     ///
     /// # Errors
-    /// Fails if nothing is due, or the date is in a closed month.
+    /// Fails if nothing is due, the date is in a closed month, or a stranger's request would be on it.
     #[boxed]
     pub async fn issue_invoice(
         &self,
@@ -120,6 +120,9 @@ impl Service {
         let Indexed { value: preview, index } = self.preview_invoice(admin, request).await?;
         if preview.document.lines.is_empty() {
             return Err(Failure::refused(Refusal::NothingToInvoice(Since), index));
+        }
+        if self.read_local(|view| query::has_strangers_request(view.store, request.payer))?.value {
+            return Err(Failure::refused(Refusal::ApprovalPending, index));
         }
         if request.shown_total.is_some_and(|shown| shown != preview.document.total()) {
             return Err(Failure::field(

@@ -42,7 +42,7 @@ async fn settings_are_read_changed_and_checked() {
         app.send(patch(SETTINGS).token(&admin).header("if-match", "\"v0\"").json(&change)).await;
     assert_eq!(
         changed.body,
-        json!({"allowed_origins": [], "registration": {"policy": "domains", "domains": ["example.net", "example.org"]}, "verify_email": false, "language": "ru", "refuse_common_passwords": true, "guest_retention_days": 30, "anonymize_after_days": null, "front_desk_sees_members": false, "default_plan": null, "invoice_names_days": 60, "privacy_url": null, "imprint_url": null, "house_rules_url": null, "version": 1})
+        json!({"allowed_origins": [], "registration": {"policy": "domains", "domains": ["example.net", "example.org"]}, "verify_email": false, "language": "ru", "refuse_common_passwords": true, "guest_retention_days": 30, "anonymize_after_days": null, "front_desk_sees_members": false, "front_desk_changes_amounts": true, "default_plan": null, "invoice_names_days": 60, "privacy_url": null, "imprint_url": null, "house_rules_url": null, "version": 1})
     );
     app.send(patch(SETTINGS).token(&admin).header("if-match", "\"v0\"").json(&change))
         .await

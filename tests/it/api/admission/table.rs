@@ -5,12 +5,14 @@
 
 use mesto_booking::model::{AdmittedBy, StandingState, UserStatus};
 use mesto_booking::query::Entry;
+use mesto_service::use_cases::Email;
 use serde_json::{Value, json};
 
 use super::{CODE, add_door, browser, club, join_by_link, opens, register};
 use crate::api::club::{Club, email, local, succeeded};
 use crate::api::fixture::{OPERATOR, PASSWORD, get, patch, post, put};
 use crate::api::memberships::id;
+use crate::pages::browser::Browser;
 use crate::pages::sso::sign_in_through_provider;
 
 /// The member whose name a stranger must not learn.
@@ -298,8 +300,26 @@ async fn read_everything(club: &Club, document: &Value, booking: &str) -> (Strin
     (api, pages)
 }
 
+/// All that needs no sign-in: the links in emails, Eve's calendar feed, and the room's display.
+async fn read_without_signing_in(club: &Club, emails: &[Email], feed: &str) -> String {
+    let mut anybody = Browser::new(&club.app);
+    let mut texts = club.app.send(get(feed)).await.text;
+    let words = emails.iter().flat_map(|sent| sent.text.split_whitespace());
+    for link in words.filter(|word| word.contains("token=")) {
+        texts += &anybody.open(link.trim_start_matches("https://mesto.example")).await.text;
+    }
+
+    let display =
+        json!({"name": "Tablet", "kind": "display", "space": "berlin", "desks": [club.room]});
+    let display = succeeded(club.admin_post("devices", &display).await);
+    let form = anybody.open("/display").await.form("/display");
+    anybody.submit(&form.fill("code", display["token"].as_str().expect("a token"))).await;
+    texts + &anybody.open("/display").await.text
+}
+
 async fn observe(club: &Club, state: State, document: &Value, booking: &str) -> Access {
     let door = add_door(club).await;
+    let feed = succeeded(club.call("eve", post("/api/v1/me/calendar-token")).await);
     state.enter(club).await;
 
     club.app.clock.advance_ms(61_000);
@@ -313,6 +333,8 @@ async fn observe(club: &Club, state: State, document: &Value, booking: &str) -> 
     let door_for_guest = opens(club, &door, "gil").await;
     club.go_to(DATE, 10).await;
     club.fire_all_timers().await;
+    let open = read_without_signing_in(club, &emails, feed["path"].as_str().expect("a path")).await;
+    assert!(!open.contains(CODE) && !open.contains(NAME), "{state:?}: {open}");
     let (api, pages) = if state.can_sign_in() {
         read_everything(club, document, booking).await
     } else {

@@ -146,6 +146,7 @@ async fn an_upgrade_raises_no_amount_of_an_earlier_booking() {
     assert_eq!(club.owed("03").await, ["Karin 25.00", "anna 65.00"]);
 
     club.app.replica.set_format(NEWEST);
+    club.set("anna", json!({"note": "The upgrade has made her a stranger"})).await;
     club.set("anna", json!({"admitted": true})).await;
     club.book("anna", &club.room, "03-11", (9, 10)).await;
 

@@ -33,6 +33,7 @@ async fn a_kept_price_is_a_thing_to_check_until_staff_set_the_amount() {
     let change = patch(&format!("/api/v1/bookings/{booking}")).json(&json!({"desk": board}));
     succeeded(club.call("anna", change).await);
     club.app.replica.set_format(NEWEST);
+    club.set("anna", json!({"note": "The upgrade has made her a stranger"})).await;
     club.set("anna", json!({"admitted": true})).await;
 
     club.app.admin(&email("root")).await;

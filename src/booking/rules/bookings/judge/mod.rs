@@ -62,7 +62,7 @@ pub(crate) use time::{MAX_BOOKING_MS, MAX_DAYS_TOUCHED, check_coherent};
 use super::origin::{Applies, Policy};
 use crate::model::{Booking, Desk, Overrides, Placement, Refusal, Rules, Space, ZoneRules};
 use crate::store::{Store, View, keys};
-use crate::values::{Amount, BookingId, Instant, Interval, SpaceId, UserId, gate};
+use crate::values::{Amount, BookingId, Instant, Interval, Since, SpaceId, UserId, gate};
 use rule::require;
 use std::{
     cell::{Cell, OnceCell},
@@ -120,6 +120,8 @@ pub(crate) struct Admitted {
     pub(crate) is_at_own_desk: bool,
     /// Whether staff must approve it.
     pub(crate) needs_approval: bool,
+    /// See [`Case::is_on_strangers_credit`].
+    pub(crate) is_on_strangers_credit: bool,
     /// The rules that it breaks, and was allowed to.
     pub(crate) overrides: Overrides,
     /// See [`Booking::agreed_amount`].
@@ -261,6 +263,12 @@ impl<'a> Case<'a> {
             return Err(Refusal::TooLong);
         }
 
+        let is_on_strangers_credit = !self.only_shrinks() && self.is_on_strangers_credit();
+        let is_request = self.moving_booking().is_some_and(Booking::is_pending);
+        if is_on_strangers_credit && self.candidate.policy.is_without_staff && !is_request {
+            return Err(Refusal::NotAdmitted(Since));
+        }
+
         let Candidate { user, host, policy, placement, .. } = self.candidate;
         Ok(Admitted {
             user: host.unwrap_or(user),
@@ -275,6 +283,7 @@ impl<'a> Case<'a> {
             is_charged: self.is_charged.get(),
             is_at_own_desk: self.is_at_own_desk(),
             needs_approval: self.needs_approval(),
+            is_on_strangers_credit,
             overrides,
             agreed_amount: self.candidate.agreed_amount,
             _judged: (),

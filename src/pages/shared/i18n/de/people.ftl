@@ -161,3 +161,7 @@ settings-front-desk-amounts = Der Empfang darf eine Buchung erlassen oder ihren 
 kind-admission-changed = Zulassung erteilt oder zurückgenommen
 kind-newcomer-email-due = Inhaber über Neuzugang informiert
 kind-api-token-expiring = API-Token läuft bald ab
+newcomers-decided = Ihre Entscheidungen zur Zulassung heute: { $count }
+newcomer-has-request = Hat eine Anfrage
+arrival-taken-back = Das Personal hat Ihre Zulassung zurückgenommen. Ihre Buchungen lassen Sie daher nicht hinein.
+approval-of-stranger = Sie sind nicht zugelassen, daher ist dies eine Anfrage. Die Zeit bleibt für Sie reserviert, bis das Personal entscheidet.

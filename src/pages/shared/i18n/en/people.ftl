@@ -161,3 +161,7 @@ settings-front-desk-amounts = Let the front desk waive a booking or agree its am
 kind-admission-changed = Admission given or taken back
 kind-newcomer-email-due = Owner told of a newcomer
 kind-api-token-expiring = API token about to expire
+newcomers-decided = Your decisions on admission today: { $count }
+newcomer-has-request = Has a request
+arrival-taken-back = Staff have taken back your admission, so your bookings do not let you in.
+approval-of-stranger = You are not admitted, so this is a request. The time is held for you until staff decide.

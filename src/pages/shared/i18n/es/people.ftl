@@ -161,3 +161,7 @@ settings-front-desk-amounts = Permitir que recepción exima una reserva o acuerd
 kind-admission-changed = Admisión concedida o retirada
 kind-newcomer-email-due = Propietario avisado de un alta
 kind-api-token-expiring = Token de API a punto de caducar
+newcomers-decided = Sus decisiones de admisión de hoy: { $count }
+newcomer-has-request = Tiene una solicitud
+arrival-taken-back = El personal ha retirado su admisión, así que sus reservas no le permiten entrar.
+approval-of-stranger = No tiene la admisión, así que esto es una solicitud. El horario queda retenido hasta que el personal decida.

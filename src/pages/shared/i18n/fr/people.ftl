@@ -161,3 +161,7 @@ settings-front-desk-amounts = Autoriser l’accueil à offrir une réservation o
 kind-admission-changed = Admission accordée ou retirée
 kind-newcomer-email-due = Gérant prévenu d’une inscription
 kind-api-token-expiring = Jeton d’API bientôt expiré
+newcomers-decided = Vos décisions d’admission du jour : { $count }
+newcomer-has-request = A une demande
+arrival-taken-back = Le personnel a retiré votre admission : vos réservations ne vous permettent pas d’entrer.
+approval-of-stranger = Sans admission, ceci est une demande. Le créneau vous est retenu jusqu’à la décision du personnel.

@@ -143,3 +143,7 @@ settings-front-desk-amounts = Разрешить ресепшену отменя
 kind-admission-changed = Допуск выдан или отозван
 kind-newcomer-email-due = Владельцу сообщено о новичке
 kind-api-token-expiring = Токен API скоро истечёт
+newcomers-decided = Ваши решения о допуске за сутки: { $count }
+newcomer-has-request = Есть заявка
+arrival-taken-back = Сотрудники отозвали ваш допуск, поэтому брони не дают права на вход.
+approval-of-stranger = У вас нет допуска, поэтому это заявка. До решения сотрудников время остаётся за вами.

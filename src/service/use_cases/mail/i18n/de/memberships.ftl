@@ -68,3 +68,10 @@ token-expiring =
 
     { $link }
 token-expiring-action = Meine Tokens öffnen
+taken-back-subject = Ihre Zulassung wurde zurückgenommen
+taken-back =
+    Das Personal hat Ihre Zulassung bei { $brand } zurückgenommen. Ihre kommenden Buchungen lassen Sie nicht mehr hinein und kosten nichts:
+
+    { $link }
+taken-back-action = Meine Buchungen öffnen
+not-admitted = Sie sind nicht zugelassen, daher lässt diese Buchung allein Sie nicht hinein. Fragen Sie das Personal.

@@ -68,3 +68,10 @@ token-expiring =
 
     { $link }
 token-expiring-action = Open my tokens
+taken-back-subject = Your admission was taken back
+taken-back =
+    Staff have taken back your admission to { $brand }. Your upcoming bookings no longer let you in, and cost nothing:
+
+    { $link }
+taken-back-action = Open my bookings
+not-admitted = You are not admitted, so this booking does not let you in by itself. Ask the staff.

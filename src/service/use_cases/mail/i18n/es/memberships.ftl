@@ -68,3 +68,10 @@ token-expiring =
 
     { $link }
 token-expiring-action = Abrir mis tokens
+taken-back-subject = Su admisión se ha retirado
+taken-back =
+    El personal ha retirado su admisión en { $brand }. Sus próximas reservas ya no le permiten entrar y no cuestan nada:
+
+    { $link }
+taken-back-action = Abrir mis reservas
+not-admitted = No tiene la admisión, así que esta reserva por sí sola no le permite entrar. Pregunte al personal.

@@ -68,3 +68,10 @@ token-expiring =
 
     { $link }
 token-expiring-action = Ouvrir mes jetons
+taken-back-subject = Votre admission a été retirée
+taken-back =
+    Le personnel de { $brand } a retiré votre admission. Vos réservations à venir ne vous permettent plus d’entrer et ne coûtent rien :
+
+    { $link }
+taken-back-action = Ouvrir mes réservations
+not-admitted = Sans admission, cette réservation ne suffit pas pour entrer. Adressez-vous au personnel.
