@@ -8,8 +8,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use mesto_booking::Instant;
 use mesto_booking::model::memberships::timeline::Step;
 use mesto_booking::model::{
-    AllowanceKey, AllowanceSource, Cover, DayCharges, Desk, Pass, Quantities, Team, TeamInvitation,
-    Unit, User,
+    Allowance, AllowanceKey, AllowanceSource, Cover, DayCharges, Desk, Grant, Pass, Quantities,
+    Team, TeamInvitation, Unit, User,
 };
 use mesto_booking::rules::memberships::settlement::audit::charges_of_sums;
 use mesto_booking::values::{Month, TeamId, UserId, codec};
@@ -21,6 +21,7 @@ const TEAM_INVITATION: u8 = 0xb5;
 const PASS: u8 = 0xb8;
 const CHARGED_DAY: u8 = 0xba;
 const TEAM_MONTH: u8 = 0xbb;
+const FORMER_TEAM: u8 = 0xbf;
 const ANONYMOUS_SUMS: u8 = 0xdd;
 
 /// The kinds of timers, as their keys say.
@@ -38,6 +39,8 @@ pub(crate) const EXPIRIES: [u8; 4] = [43, 44, 45, 52];
 #[derive(Default)]
 pub(crate) struct Charges {
     teams: Vec<Team>,
+    /// The terms that a team had until the end of a month.
+    former_teams: BTreeMap<(TeamId, Month), Grant>,
     members: BTreeSet<(TeamId, UserId)>,
     invitations: Vec<TeamInvitation>,
     passes: Vec<Pass>,
@@ -53,6 +56,10 @@ impl Charges {
         let number = |at: usize| u64::from_be_bytes(key[at..at + 8].try_into().unwrap_or_default());
         match key[0] {
             TEAM => self.teams.push(codec::decode(value)?),
+            FORMER_TEAM => {
+                let until = (TeamId::from_number(number(1)), month_of(&key[8..]));
+                self.former_teams.insert(until, codec::decode(value)?);
+            }
             MEMBER_OF_TEAM => {
                 self.members
                     .insert((TeamId::from_number(number(1)), UserId::from_number(number(9))));
@@ -101,16 +108,31 @@ impl Charges {
         if sums != self.team_sums {
             return Err("the sums of teams differ from the charges".to_owned());
         }
-        // No simulated team changes its allowances after a member has left, or after the month of
-        // its bookings.
-        for team in &self.teams {
-            for allowance in &team.allowances {
-                let key =
-                    (AllowanceKey::of(AllowanceSource::Team(team.id), allowance), Cover::Included);
-                let most = sums.iter().filter(|(it, _)| (it.1, it.2) == key).map(|it| *it.1).max();
-                if allowance.quantity().is_some_and(|amount| most > Some(amount)) {
-                    return Err(format!("{} includes more than its amount", team.id));
-                }
+        self.check_amounts_of_teams(users)
+    }
+
+    /// No month includes more than the team's amount for that month. The charges of former members
+    /// stay even if the amount is lowered; then the others get nothing.
+    fn check_amounts_of_teams(&self, users: &BTreeMap<UserId, User>) -> Result<(), String> {
+        for (&(month, key, cover), &quantity) in &self.team_sums {
+            let (AllowanceSource::Team(id), Cover::Included) = (key.source, cover) else {
+                continue;
+            };
+            let Some(team) = self.teams.iter().find(|team| team.id == id) else { continue };
+
+            let former = self.former_teams.range((id, month)..=(id, Month::LAST)).next();
+            let allowances = former.map_or(&team.allowances, |(_, grant)| &grant.allowances);
+            let allowance = allowances.iter().find(|it| AllowanceKey::of(key.source, it) == key);
+            let is_exceeded =
+                allowance.and_then(Allowance::quantity).is_some_and(|amount| quantity > amount);
+
+            let is_used_by_member = self.days.iter().any(|(user, day)| {
+                users.get(user).and_then(User::team) == Some(id)
+                    && Month::of(day.date) == month
+                    && day.charges.iter().any(|it| (it.allowance, it.cover) == (key, cover))
+            });
+            if is_exceeded && is_used_by_member {
+                return Err(format!("{id} includes more than its amount"));
             }
         }
         Ok(())

@@ -13,6 +13,7 @@ pub(crate) mod history;
 pub(crate) mod images;
 pub(crate) mod ledger;
 pub(crate) mod meetings;
+pub(crate) mod notices;
 mod removal;
 mod statistics;
 pub(crate) mod stored;
@@ -36,6 +37,7 @@ impl Stored {
         self.wait_details.check(self)?;
         self.ledger.check(&self.bookings)?;
         self.charges.check(&self.users)?;
+        notices::check(self)?;
         removal::check(&self.waits, self.bookings.values())?;
         statistics::check(&self.counts, self.bookings.values())
     }

@@ -28,6 +28,7 @@ const DESK_TIMETABLE: u8 = 0x22;
 pub(crate) const USER_TIMETABLE: u8 = 0x23;
 pub(crate) const USER_TIMETABLE_OF_ROOMS: u8 = 0x74;
 pub(crate) const USER_TIMETABLE_OF_PARKING: u8 = 0x75;
+const API_TOKEN: u8 = 0x08;
 const BLOCK: u8 = 0x24;
 const BLOCK_TIMETABLE: u8 = 0x25;
 const GROUP: u8 = 0x27;
@@ -74,6 +75,8 @@ pub(crate) struct Waits {
 pub(crate) struct Stored {
     pub(crate) settings: Settings,
     pub(crate) users: BTreeMap<UserId, User>,
+    /// The numbers of their ids.
+    pub(crate) api_tokens: BTreeSet<u64>,
     pub(crate) bookings: BTreeMap<BookingId, Booking>,
     pub(crate) of_users: BTreeSet<(UserId, BookingId)>,
     pub(crate) desk_timetables: BTreeSet<(DeskId, u32, u64, u64, BookingId)>,
@@ -124,6 +127,9 @@ impl Stored {
             USER => {
                 let user: User = codec::decode(value)?;
                 self.users.insert(user.id, user);
+            }
+            API_TOKEN => {
+                self.api_tokens.insert(number(1));
             }
             BOOKING => {
                 let booking: Booking = codec::decode(value)?;

@@ -36,6 +36,7 @@ def check(postfix: Postfix) -> None:
         for address in addresses:
             if address not in tokens:
                 call("/users", body={"email": address, "password": PASSWORD})
+                call(f"/admin/users/{address}", admin, {"admitted": True}, "PATCH")
                 tokens[address] = sign_in(address, PASSWORD)
             call("/bookings", tokens[address], {"desk": desk, "starts_at": f"{DAY}T{next(free_hours):02}:00:00Z"})
 

@@ -33,6 +33,7 @@ pub mod webhooks;
 pub(crate) mod write;
 
 pub use accounts::account::{AccountExport, NewAccount};
+pub use accounts::admission::Newcomers;
 pub use accounts::api_tokens::NewApiToken;
 pub use accounts::directory::{
     DirectoryRange, MemberDetails, MemberDirectory, SortKey, SuggestedPerson, UserSearch,

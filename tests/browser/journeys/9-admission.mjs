@@ -14,13 +14,14 @@ export const journeys = {
     assert.match(await newcomer.innerText("#not-admitted"), /Staff have yet to admit you/);
     await looked(newcomer, { language: "en", phone: true }, "home-of-a-stranger");
 
-    const booking = await taken(account, "A-1", day(27));
+    const booking = await taken(account, "A-01", day(27));
     await newcomer.goto(`/bookings/${booking.id}`);
     assert.doesNotMatch(await newcomer.innerText("main"), /4711/);
 
     const owner = await person({ phone: true });
     await signIn(owner, ADMIN);
     await owner.goto("/admin/today");
+    await owner.locator('#attention a[href="#waiting"]').click();
     await looked(owner, { language: "en", phone: true }, "today-with-a-newcomer");
     await owner.locator("#waiting li", { hasText: account[0] }).getByRole("button").click();
     await owner.getByText("is admitted.").waitFor();

@@ -141,7 +141,7 @@ pub(super) fn second_space(on: &BTreeSet<Feature>) -> Value {
     json!({
         "slug": "thames", "name": "Thames", "time_zone": "Europe/London", "slot_minutes": 60,
         "opening_hours": every_day("00:00", "24:00"), "open": !on.contains(&Feature::SecondSpaceClosed),
-        "rules": {"days_ahead": 60, "guests_per_member": 1},
+        "visibility": "public", "rules": {"days_ahead": 60, "guests_per_member": 1},
         "halls": [{"name": "Dock", "plan": {"width": 200, "height": 200}, "zones": [],
                    "desks": [{"label": "T-1", "x": 100, "y": 100}]}],
     })

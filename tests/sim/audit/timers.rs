@@ -15,7 +15,7 @@ use super::retention::ANONYMIZE;
 use crate::any_state::guests::GUEST_EXPIRES;
 use crate::any_state::images::IMAGE_EXPIRES;
 use crate::any_state::stored::Timers;
-use crate::any_state::{charges, meetings};
+use crate::any_state::{charges, meetings, notices};
 
 /// The kinds of timers, as their keys say.
 const NO_SHOW: u8 = 1;
@@ -112,8 +112,9 @@ impl Timers {
         }
         // These have audits of their own, or belong to no record.
         let others = [GUEST_EXPIRES, IMAGE_EXPIRES, ANONYMIZE, SWEEP_REPLIES, FORMER_TERMS_EXPIRE];
-        let others =
-            [&others[..], &charges::TIMERS, &charges::EXPIRIES, &meetings::TIMERS].concat();
+        let of_features =
+            [&charges::TIMERS[..], &charges::EXPIRIES, &meetings::TIMERS, &notices::TIMERS];
+        let others = [&others[..], &of_features.concat()].concat();
         wanted.extend(self.0.iter().filter(|(_, kind, _)| others.contains(kind)));
         if wanted != self.0 {
             let missing = Vec::from_iter(wanted.difference(&self.0));

@@ -4,6 +4,7 @@ use maud::{Html, html};
 use mesto_booking::model::{Actor, AdmittedBy, Role, StandingState, User, UserStatus};
 use mesto_booking::values::{TimeZoneName, UserId};
 use mesto_service::Failure;
+use mesto_service::use_cases::Newcomers;
 
 use super::{PATH, link, name, path};
 use crate::PageResult;
@@ -35,10 +36,12 @@ fn button(ctx: &PageContext, user: &User) -> Html {
 }
 
 /// For Today: who waits to be admitted, who has joined by a link, and what the visitor has decided.
-pub(in crate::admin) async fn newcomers(staff_ctx: &StaffContext) -> Result<Html, Failure> {
+pub(in crate::admin) async fn newcomers(
+    staff_ctx: &StaffContext,
+    all: &Newcomers,
+) -> Result<Html, Failure> {
     let StaffContext { ctx, staff, .. } = staff_ctx;
     let locale = &ctx.locale;
-    let all = ctx.service().newcomers(staff).await?;
     let count = |users: &[User]| [("count", users.len().into())];
     let requests =
         if all.waiting.is_empty() { Vec::new() } else { requests::pending(ctx, staff).await? };

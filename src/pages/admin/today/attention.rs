@@ -27,13 +27,14 @@ impl Item {
 }
 
 /// Renders the first item as a link, and the others in a fold beside it.
-pub(super) async fn show(staff_ctx: &StaffContext) -> Result<Html, Failure> {
+///
+/// The front desk sees only how many newcomers are `waiting`.
+pub(super) async fn show(staff_ctx: &StaffContext, waiting: usize) -> Result<Html, Failure> {
     let StaffContext { ctx, caller, .. } = staff_ctx;
-    if caller.role != Role::Admin {
-        return Ok(html! {});
-    }
-
-    let items = items(ctx, &Admin::User(*caller)).await?;
+    let items = match caller.role {
+        Role::Admin => items(ctx, &Admin::User(*caller), waiting).await?,
+        _ => Vec::from_iter(newcomers_item(ctx, waiting)),
+    };
     let Some((first, others)) = items.split_first() else {
         return Ok(html! {});
     };
@@ -58,7 +59,7 @@ pub(super) async fn show(staff_ctx: &StaffContext) -> Result<Html, Failure> {
 }
 
 /// The items, most urgent first. The page's own read has brought this node up to date.
-async fn items(ctx: &PageContext, admin: &Admin) -> Result<Vec<Item>, Failure> {
+async fn items(ctx: &PageContext, admin: &Admin, waiting: usize) -> Result<Vec<Item>, Failure> {
     let service = ctx.service();
     let locale = &ctx.locale;
     let findings = service.diagnosis(admin).findings;
@@ -67,6 +68,7 @@ async fn items(ctx: &PageContext, admin: &Admin) -> Result<Vec<Item>, Failure> {
     let problems = findings.iter().filter(|finding| finding.severity == Severity::Problem);
     let mut items: Vec<_> = problems.map(|finding| finding_item(ctx, &finding.kind)).collect();
 
+    items.extend(newcomers_item(ctx, waiting));
     if setup::is_unfinished(ctx, admin).await? {
         items.push(Item::new(locale.t("attention-setup"), setup::PATH));
     }
@@ -105,6 +107,11 @@ async fn items(ctx: &PageContext, admin: &Admin) -> Result<Vec<Item>, Failure> {
     // Several nodes may report the same problem.
     items.dedup_by(|one, other| one.text == other.text);
     Ok(items)
+}
+
+fn newcomers_item(ctx: &PageContext, waiting: usize) -> Option<Item> {
+    let text = ctx.locale.t_with("newcomers-waiting", &[("count", waiting.into())]);
+    (waiting > 0).then(|| Item::new(text, "#waiting"))
 }
 
 fn finding_item(ctx: &PageContext, kind: &str) -> Item {

@@ -181,7 +181,7 @@ async fn whole_page(
     let spaces = staff_ctx.spaces().await?;
     let mut ignored = IgnoredParams::default();
     let Some(space) = space_named(&spaces, &params.space, &mut ignored) else {
-        let attention = attention::show(staff_ctx).await?;
+        let attention = attention::show(staff_ctx, 0).await?;
         let main = html! { h1 { (locale.t("admin-today")) } (empty::no_spaces(ctx)) (attention) };
         return Ok(page(ctx, Section::Today, locale.t("admin-today"), &main).show(ctx));
     };
@@ -191,8 +191,9 @@ async fn whole_page(
     let Read { indexed, stale } = read_screen(staff_ctx, params).await?;
     let screen = &indexed.value;
     let today = &indexed.value.today;
-    let attention = attention::show(staff_ctx).await?;
-    let newcomers = super::people::admission::newcomers(staff_ctx).await?;
+    let newcomers = ctx.service().newcomers(&staff_ctx.staff).await?;
+    let attention = attention::show(staff_ctx, newcomers.waiting.len()).await?;
+    let newcomers = super::people::admission::newcomers(staff_ctx, &newcomers).await?;
 
     let title = date_bar::near(ctx, today.date, today.today);
     let main = html! {
@@ -203,13 +204,13 @@ async fn whole_page(
                     (head::add(screen, sent))
                 }
                 (attention)
-                (newcomers)
                 (ignored.show(locale))
                 @if today.halls.is_empty() { (empty::no_desks(ctx, slug)) }
             }
             (head::search(screen))
             div #today-live { (screen.live()) }
         }
+        (newcomers)
     };
 
     let problem = sent.map(|(_, problem)| problem);

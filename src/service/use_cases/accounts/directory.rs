@@ -325,7 +325,7 @@ impl Service {
     ) -> Result<Indexed<Vec<SuggestedPerson>>, Failure> {
         let Indexed { value: sees_all, index } = self
             .read_own(caller, consistency, |view| {
-                let caller = view.caller.filter(|caller| caller.sees_names())?;
+                let caller = view.caller.filter(Caller::sees_names)?;
                 Some(may_search(view, caller.role))
             })
             .await?;

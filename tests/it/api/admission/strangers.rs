@@ -72,11 +72,11 @@ async fn the_fee_of_the_default_plan_is_owed_for_the_admitted_days() {
 
     club.go_to("03-11", 9).await;
     club.set("eve", json!({"admitted": true})).await;
-    assert_eq!(club.totals("2026-03").await["eve"], 210_00);
+    assert_eq!(club.totals("2026-03").await["eve"], 21_000);
 
     club.go_to("03-21", 9).await;
     club.set("eve", json!({"admitted": false})).await;
-    assert_eq!(club.totals("2026-03").await["eve"], 100_00);
+    assert_eq!(club.totals("2026-03").await["eve"], 10_000);
 
     club.go_to("04-02", 9).await;
     assert_eq!(club.totals("2026-04").await.get("eve"), None);
@@ -105,7 +105,7 @@ async fn a_plan_of_their_own_is_owed_from_its_first_day() {
     club.go_to("03-21", 9).await;
     club.set("eve", json!({"plan": "Resident", "plan_from": "2026-03-12"})).await;
 
-    assert_eq!(club.totals("2026-03").await["eve"], 200_00);
+    assert_eq!(club.totals("2026-03").await["eve"], 20_000);
 }
 
 #[tokio::test]
