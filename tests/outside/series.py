@@ -53,7 +53,7 @@ def main():
         "halls": [{"name": "Hall", "plan": {"width": 10, "height": 10}, "desks": [{"label": "R-1", "x": 1, "y": 1}]}],
     }
     made = call("/admin/spaces", admin, space)
-    desk = call(f"/spaces/{made['slug']}")["halls"][0]["desks"][0]["id"]
+    desk = made["halls"][0]["desks"][0]["id"]
     dice = random.Random(2026)
     times = over_a_change = 0
     change = next_change()

@@ -35,7 +35,7 @@ make_space() {
       desks: [
         {label: "A-1", x: 10, y: 10, features: ["monitor"]}, {label: "A-2", x: 20, y: 10},
         {label: "A-3", x: 30, y: 10, rotation: 90}, {label: "静-1", x: 40, y: 10, zone: "Quiet"}]}]}')" >/dev/null
-  call "" GET "/spaces/$1" | jq -r '[.halls[0].desks[].id] | join(" ")'
+  call "$operator" GET "/spaces/$1" | jq -r '[.halls[0].desks[].id] | join(" ")'
 }
 
 # totp_code BASE32_SECRET: RFC 6238, at the node's time.

@@ -39,7 +39,8 @@ impl Load {
 
     pub(super) async fn run(self: Arc<Self>, nodes: Vec<NodeId>) {
         self.put_space(nodes[0], 0).await;
-        let space = self.send(nodes[0], Request::new("GET", "/api/v1/spaces/annex-0")).await;
+        let show = Request::new("GET", "/api/v1/spaces/annex-0").token(OPERATOR);
+        let space = self.send(nodes[0], show).await;
 
         // Only one node gets large writes, so the other must learn of their loss from it.
         let clients = nodes.iter().enumerate().map(|(number, node)| {
