@@ -23,7 +23,7 @@ async function makeSpace(slug) {
   const hours = Object.fromEntries(["mon", "tue", "wed", "thu", "fri", "sat", "sun"].map((name) => [name, [["00:00", "24:00"]]]));
   const desks = ["One", "Two"].map((label, number) => ({ label, x: 200 + 300 * number, y: 200 }));
   const halls = [{ name: "Hall", plan: { width: 800, height: 400 }, desks }];
-  const body = { slug, name: slug, time_zone: TIME_ZONE, slot_minutes: 60, opening_hours: hours, rules: { days_ahead: 30 }, halls };
+  const body = { slug, name: slug, visibility: "public", time_zone: TIME_ZONE, slot_minutes: 60, opening_hours: hours, rules: { days_ahead: 30 }, halls };
   const space = await api("PUT", `/admin/spaces/${slug}`, { token: await token(ADMIN), body });
   madeSpaces.push(slug);
   return space.halls[0].desks.map(({ id }) => id);
