@@ -18,6 +18,7 @@ async function large() {
     slug: "large",
     name: "A large hall",
     time_zone: "Europe/Moscow",
+    visibility: "public",
     opening_hours: hours,
     halls: [{ name: "Hangar", plan: { width: 3900, height: 2600, walls: [], labels: [] }, zones: [], desks }],
   };
