@@ -1,10 +1,12 @@
 //! Who may come in: admission, and the access that ends with its reason.
 
+mod addresses;
 mod ending;
 mod front_desk;
 mod owner;
 mod strangers;
 mod table;
+mod upgrade;
 
 use serde_json::{Value, json};
 

@@ -302,71 +302,18 @@ async fn the_list_of_accounts_is_filtered_by_admission() {
 }
 
 #[tokio::test]
-async fn the_upgrade_admits_those_whom_somebody_has_let_in_or_who_pay() {
-    let club = Club::in_format(12, &[]).await;
-    club.enter_price_list().await;
-    for name in ["eve", "planned", "payer", "later"] {
-        register(&club, name).await;
-    }
-    club.verify("eve").await;
-    club.set("planned", json!({"plan": "Lite"})).await;
-    super::join_by_link(&club, "linked").await;
-    club.import_members(&format!("email,name\n{},Ida\n", email("imported"))).await;
-    club.book("payer", &club.room, "03-03", (9, 10)).await;
-    club.book("later", &club.room, "03-10", (9, 10)).await;
-    let door = add_door(&club).await;
-    club.go_to("03-04", 9).await;
-
-    club.app.replica.set_format(13);
-    club.change("settings", json!({"registration": {"policy": "invitation"}})).await;
-
-    for name in ["planned", "payer", "linked", "imported"] {
-        assert!(is_admitted(&club, name).await, "{name}");
-    }
-    for name in ["eve", "later"] {
-        assert!(!is_admitted(&club, name).await, "{name}");
-    }
-    club.go_to("03-10", 9).await;
-    assert!(!opens(&club, &door, "later").await);
-    assert_eq!(club.totals("2026-03").await.get("later"), None);
-}
-
-#[tokio::test]
-async fn the_upgrade_admits_whoever_pays_for_the_default_plan() {
-    let club = Club::in_format(12, &["anna"]).await;
-    club.enter_price_list().await;
-    club.change("settings", json!({"default_plan": "Resident"})).await;
-    let before = club.totals("2026-03").await;
-
-    club.app.replica.set_format(13);
-    register(&club, "eve").await;
-
-    assert!(is_admitted(&club, "anna").await && !is_admitted(&club, "eve").await);
-    assert_eq!(club.totals("2026-03").await, before);
-}
-
-#[tokio::test]
-async fn the_upgrade_admits_those_who_use_a_default_plan_that_is_invoiced_elsewhere() {
-    let club = Club::in_format(12, &["anna", "eve"]).await;
-    club.add_plan("Basic", &[]).await;
-    club.change("settings", json!({"default_plan": "Basic"})).await;
-    club.book("anna", &club.desk, "03-03", (9, 10)).await;
-    club.go_to("03-04", 9).await;
-
-    club.app.replica.set_format(13);
-    club.change("settings", json!({"language": "de"})).await;
-
-    assert!(is_admitted(&club, "anna").await && !is_admitted(&club, "eve").await);
-}
-
-#[tokio::test]
-async fn the_upgrade_admits_verified_addresses_where_registration_is_closed() {
-    let club = Club::in_format(12, &["anna", "eve"]).await;
+async fn an_invitation_stops_naming_its_organiser_after_a_taking_back() {
+    let club = club().await;
+    super::join_by_link(&club, "anna").await;
+    super::join_by_link(&club, "eve").await;
     club.verify("anna").await;
-    club.change("settings", json!({"registration": {"policy": "invitation"}})).await;
+    club.verify("eve").await;
+    club.set("anna", json!({"display_name": "Anna Quokka"})).await;
+    club.meeting("anna", ("03-04", 9, 11), json!({"attendees": [{"email": email("eve")}]})).await;
+    let invitations = async || club.call("eve", get("/api/v1/me/invitations")).await.text;
+    assert!(invitations().await.contains("Quokka"));
 
-    club.app.replica.set_format(13);
-    club.change("settings", json!({"language": "de"})).await;
+    club.set("eve", json!({"admitted": false})).await;
 
-    assert!(is_admitted(&club, "anna").await && !is_admitted(&club, "eve").await);
+    assert!(!invitations().await.contains("Quokka"));
 }

@@ -1,5 +1,6 @@
 //! Races between features through all nodes of a real cluster: each has one winner.
 
+mod admission;
 mod allowances;
 mod closing;
 mod ending;
