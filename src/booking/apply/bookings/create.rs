@@ -232,6 +232,7 @@ impl Applier<'_> {
             is_shut_out: Added(None),
             has_one_price: Added(self.is_enabled(gate::HAS_ONE_PRICE).then_some(())),
             same_guest_as: Added(None),
+            charged_desk: Added(None),
         }
     }
 

@@ -29,6 +29,9 @@ impl Applier<'_> {
 
         if new.first_start() > self.now() {
             new.is_shut_out = Added(is_shut_out(self.view(), new).then_some(()));
+            if new.is_shut_out.is_some() && new.has_one_price.is_none() {
+                self.remember_charged_desk(new);
+            }
             return;
         }
         if new.is_shut_out.is_none() {
@@ -46,6 +49,18 @@ impl Applier<'_> {
                 let missed = passed_slots_minutes(new, self.now());
                 new.waived_minutes = Added(missed.max(new.waived_minutes.get()));
             }
+        }
+    }
+
+    /// See [`Booking::charged_desk`].
+    fn remember_charged_desk(&self, booking: &mut Booking) {
+        let month = Month::of(booking.local.date);
+        let records = keys::CHARGED_DAY.all_of(self.store, (month, booking.user));
+        let mut charged = records.iter().filter_map(|record| record.booking.as_ref());
+        if let Some(own) = charged.find(|charged| charged.id == booking.id)
+            && own.desk != Some(booking.desk)
+        {
+            booking.charged_desk = Added(own.desk);
         }
     }
 

@@ -91,6 +91,9 @@ pub struct Booking {
     pub has_one_price: AddedFlag<13>,
     /// The first booking of its guest on its date, which may be itself. Those share a day.
     pub same_guest_as: Added<13, BookingId>,
+    /// The former desk whose price an older booking had when it was shut out. Its charges, which
+    /// otherwise keep that desk, are deleted then.
+    pub charged_desk: Added<13, DeskId>,
 }
 
 /// An unconfirmed offer from the waitlist.

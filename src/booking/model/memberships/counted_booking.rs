@@ -44,6 +44,9 @@ pub struct CountedBooking {
     /// `None` once it is anonymous, since it is not stored.
     #[serde(skip)]
     pub desk: Option<DeskId>,
+    /// See [`Booking::charged_desk`]. It is not stored.
+    #[serde(skip)]
+    pub charged_desk: Option<DeskId>,
 }
 
 impl From<&Booking> for CountedBooking {
@@ -67,6 +70,7 @@ impl From<&Booking> for CountedBooking {
                 || booking.paid_for() != booking.interval,
             has_waiting_change: false,
             desk: Some(booking.desk),
+            charged_desk: booking.charged_desk.get(),
         }
     }
 }

@@ -145,6 +145,7 @@ fn a_booking() -> impl Strategy<Value = Booking> {
             is_shut_out: Added(None),
             has_one_price: Added(None),
             same_guest_as: Added(None),
+            charged_desk: Added(None),
             is_at_own_desk: Added(None),
         })
 }

@@ -387,6 +387,7 @@ impl Case<'_> {
             has_vacated_time: has_one_price && self.occupied() != self.interval(),
             has_waiting_change: false,
             desk: Some(self.desk.id),
+            charged_desk: old.and_then(|old| old.charged_desk.get()),
         };
         let used = old.zip(used_time).map(|(old, interval)| CountedBooking {
             id: PROPOSED,

@@ -141,6 +141,10 @@ pub(super) fn parts_to_charge(
             continue;
         }
 
+        let desk = match booking.charged_desk {
+            Some(former) if booking.has_one_price.is_none() => Some(former),
+            _ => booking.desk,
+        };
         let has_rate = prices.rate(booking.kind, booking.price_index()).is_some();
         let part = all.entry((booking.id, date, booking.kind, booking.desk)).or_insert(Part {
             booking: booking.id,
@@ -151,7 +155,7 @@ pub(super) fn parts_to_charge(
             date,
             person,
             kind: booking.kind,
-            desk: booking.desk,
+            desk,
             minutes: 0,
             rounding: 0,
             weight: charged.booking.charge_percent.get(),

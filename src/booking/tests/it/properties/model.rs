@@ -255,6 +255,7 @@ impl Model {
             is_shut_out: Added(None),
             has_one_price: Added(Some(())),
             same_guest_as: Added(None),
+            charged_desk: Added(None),
             is_at_own_desk: Added(None),
         }
     }
