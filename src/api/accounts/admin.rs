@@ -243,7 +243,7 @@ pub(crate) async fn show(
         (status = 200, description = "The account as it is now", body = UserBody),
         (
             status = 403,
-            description = "`email_unverified`: a plan or a team for an address that must be \
+            description = "`email_unverified`: a role, a plan or a team for an address that must be \
                 verified first",
         ),
         (status = 409, description = "`email_taken`, `month_closed`, `upgrade_pending`"),
@@ -304,6 +304,7 @@ pub(crate) async fn erase(
     params(path::User, IfMatch),
     responses(
         (status = 200, description = "The user as it is now", body = UserBody),
+        (status = 403, description = "`email_unverified`: the address must be verified first"),
         (status = 409, description = "`archived`: the space of a front desk"),
         (status = 412, description = "`version_mismatch`"),
     ),

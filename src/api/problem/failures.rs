@@ -43,7 +43,7 @@ impl From<Failure> for Problem {
             Failure::AddressUnproven => Self::new(
                 Code::EmailUnverified,
                 "somebody has registered this address and not verified it; if you know whose the \
-                 account is, name it by its id",
+                 account is, admit it or name it by its id",
             )
             .for_another_user(),
             Failure::NotFound(what) => {

@@ -129,8 +129,9 @@ pub use crate::store::keys::pending_work::{recount, recounts};
 pub use crate::store::keys::user_timetable::Stay;
 pub use crate::store::lookups::{
     attendees, booking, dates_of, dates_with, events_of_entry, failed_email, has_opted_out,
-    invite_by_token, is_history_indexed, is_proven_author, is_unproven, mail_outbox, must_verify,
-    recipient, series, series_attendee, series_guest, user, user_by_email,
+    invite_by_token, is_address_in_doubt, is_history_indexed, is_proven_author, is_unproven,
+    mail_outbox, must_verify, recipient, series, series_attendee, series_guest, user,
+    user_by_email,
 };
 
 use crate::model::{

@@ -15,7 +15,7 @@ use crate::rules::bookings::dry_run::DryRun;
 use crate::rules::memberships::access::{PlanAccess, no_membership, plan_access};
 use crate::rules::statements::amounts;
 use crate::store::keys;
-use crate::store::lookups::must_verify;
+use crate::store::lookups::{is_address_in_doubt, must_verify};
 use crate::values::{Amount, GroupId, Since, SpaceId, TeamId, UserId, gate};
 
 impl Applier<'_> {
@@ -205,7 +205,12 @@ impl Applier<'_> {
         }
 
         // A seat names an address, so even staff cannot know who has registered it.
-        if self.is_enabled(gate::WITHHOLDS_FROM_UNPROVEN) && must_verify(self.store, &guest) {
+        let is_in_doubt = if is_vouched_for && guest.id != organiser {
+            is_address_in_doubt(self.store, &guest)
+        } else {
+            must_verify(self.store, &guest)
+        };
+        if is_in_doubt && self.is_enabled(gate::WITHHOLDS_FROM_UNPROVEN) {
             return Err(unverified);
         }
         Ok(guest.id)

@@ -12,7 +12,7 @@ use crate::rules::bookings::origin::Origin;
 use crate::rules::imports::member_dates::NewDates;
 use crate::rules::imports::needs_invitation;
 use crate::rules::memberships::anonymous;
-use crate::store::lookups::{is_unproven, must_verify};
+use crate::store::lookups::is_address_in_doubt;
 use crate::store::{Store, View, keys};
 use crate::values::{Added, AddedChange, DAY_MS, Instant, Interval, SpaceId, UserId, gate};
 
@@ -289,10 +289,8 @@ impl Importer {
 /// Refuses an account whose address is unproven. A row is meant for the owner of its address, and
 /// an importer cannot vouch for each account in a file.
 fn check_proven(view: View<'_>, user: &User) -> Result<(), Refusal> {
-    let is_unvouched =
-        !user.is_admitted() && user.standing.is_some() && is_unproven(view.store, user);
     if gate::WITHHOLDS_FROM_UNPROVEN.is_enabled(view.format)
-        && (is_unvouched || must_verify(view.store, user))
+        && is_address_in_doubt(view.store, user)
     {
         return Err(Refusal::EmailUnverified);
     }

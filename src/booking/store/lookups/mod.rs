@@ -17,4 +17,4 @@ pub(crate) use meetings::{account_of, attendees_to_invite, dates_with_number, in
 pub use meetings::{
     attendees, dates_of, dates_with, has_opted_out, recipient, series_attendee, series_guest,
 };
-pub use unproven::{is_proven_author, is_unproven, must_verify};
+pub use unproven::{is_address_in_doubt, is_proven_author, is_unproven, must_verify};

@@ -21,6 +21,13 @@ pub fn must_verify(store: &dyn Store, user: &User) -> bool {
         && is_unproven(store, user)
 }
 
+/// Whether the account gets nothing that staff give to its address, because that is meant for the
+/// address's owner. Any such gift would admit a stranger.
+pub fn is_address_in_doubt(store: &dyn Store, user: &User) -> bool {
+    must_verify(store, user)
+        || (!user.is_admitted() && user.standing.is_some() && is_unproven(store, user))
+}
+
 fn is_unverified_member(user: &User) -> bool {
     user.role == Role::Member && user.email_verified_at.is_none()
 }

@@ -1,7 +1,7 @@
 //! User administration: details, roles, suspension, erasure and password resets by the operator.
 
 use mesto_booking::model::{AccountDetailsChange, AccountEvent, EventKind, User};
-use mesto_booking::query::must_verify;
+use mesto_booking::query::is_address_in_doubt;
 use mesto_booking::values::{Change, Email, UserId};
 use mesto_booking::{Command, Fingerprint, query};
 
@@ -89,7 +89,9 @@ impl Service {
         let found = self
             .read_as_admin(admin, |view| {
                 let user = user_named(view, name).ok_or(Failure::NotFound("user"))?;
-                if plan.is_set() || grants_membership(&membership) {
+                let gives_terms = plan.is_set() || grants_membership(&membership);
+                let gives_role = role.as_ref().is_some_and(|role| needs_proof(admin, role));
+                if (gives_terms || gives_role) && details.admitted.get() != Some(true) {
                     check_recipient(view, name, &user)?;
                 }
                 let resolved = membership.resolve(view, user.id, plan.as_ref())?;
@@ -218,7 +220,13 @@ impl Service {
         name: &str,
         role: &RequestedRole,
     ) -> Result<Indexed<User>, Failure> {
+        let checked = self.read_as_admin(admin, |view| match user_named(view, name) {
+            Some(user) if needs_proof(admin, role) => check_recipient(view, name, &user),
+            _ => Ok(()),
+        });
+        let checked = checked.await.and_then(Indexed::transpose);
         let command = self.role(admin, role).await.and_then(|role| {
+            checked?;
             let account = parse_account_name(name).ok_or(Failure::NotFound("user"))?;
             Ok(stored_command::set_role(account, role))
         });
@@ -232,6 +240,12 @@ fn parse_account_name(name: &str) -> Option<AccountName> {
         Ok(email) => Some(AccountName::Email(email)),
         Err(_) => name.trim().parse().ok().map(AccountName::Id),
     }
+}
+
+/// Whether a role goes to an address only if that is proven. The operator is exempt, because a new
+/// site has nobody who could admit its first administrator.
+fn needs_proof(admin: &Admin, role: &RequestedRole) -> bool {
+    admin.caller().is_some() && *role != RequestedRole::Member
 }
 
 /// Whether a request gives a team, a future plan or team, or the right to manage a team.
@@ -254,7 +268,7 @@ pub(crate) fn user_named(view: &ReadView<'_>, name: &str) -> Option<User> {
 /// need not be the person who registered it. An id denotes the account, so the giver vouches for
 /// it.
 pub(crate) fn check_recipient(view: &ReadView<'_>, name: &str, user: &User) -> Result<(), Failure> {
-    if name.trim().parse::<UserId>().is_err() && must_verify(view.store, user) {
+    if name.trim().parse::<UserId>().is_err() && is_address_in_doubt(view.store, user) {
         return Err(Failure::AddressUnproven);
     }
     Ok(())

@@ -5,7 +5,7 @@
 //! longer has an account.
 
 use mesto_booking::model::Role;
-use mesto_booking::query::{self, WaitlistPosition, must_verify};
+use mesto_booking::query::{self, WaitlistPosition, is_address_in_doubt};
 use mesto_booking::values::{Email, UserId};
 
 use super::booking::{NewBooking, NewDetails};
@@ -140,7 +140,7 @@ impl Service {
                 return Err(Failure::NotFound(kind));
             }
             let user = user.ok_or(Failure::NotFound("user"))?;
-            if !is_own && must_verify(view.store, &user) {
+            if !is_own && is_address_in_doubt(view.store, &user) {
                 return Err(Failure::AddressUnproven);
             }
             Ok(user.id)

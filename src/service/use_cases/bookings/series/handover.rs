@@ -10,6 +10,7 @@ use super::cancel::place_again;
 use super::change::own_series;
 use super::{ShownSeries, may_see_date, next_unbooked};
 use crate::shared::{Caller, Failure, Indexed, ReadView, WorkKind, Write, boxed};
+use crate::use_cases::accounts::user_list::{check_recipient, user_named};
 use crate::use_cases::{Channel, Service};
 
 impl Service {
@@ -37,7 +38,13 @@ impl Service {
             let (dates, mut parts) = place_again(view, &bookings)?;
 
             // An unknown member is refused by `apply`, like one who may not be chosen.
-            let user = user_named(view, successor).unwrap_or(UserId::NOBODY);
+            let named = user_named(view, successor);
+            if let Some(named) = &named
+                && caller.manages(record.space)
+            {
+                check_recipient(view, successor, named)?;
+            }
+            let user = named.map_or(UserId::NOBODY, |named| named.id);
             for part in &mut parts {
                 part.for_user = Some(user);
                 part.is_anothers = true;
@@ -93,9 +100,4 @@ fn blanks_events(view: &ReadView<'_>, series: &Series, upcoming: &[Booking], use
         (date.title.is_some() || date.description.is_some())
             && date.attendees.iter().any(is_outsider)
     })
-}
-
-fn user_named(view: &ReadView<'_>, name: &str) -> Option<UserId> {
-    let by_address = || query::user_by_email(view.store, &name.parse().ok()?).map(|user| user.id);
-    name.trim().parse().ok().or_else(by_address)
 }
