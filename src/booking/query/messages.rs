@@ -24,7 +24,11 @@ pub fn instructions_for(view: View<'_>, booking: &Booking) -> Option<Description
 
 /// Whether a booking is for a member's guest who has an account that staff have turned away.
 pub fn is_guest_turned_away(store: &dyn Store, booking: &Booking) -> bool {
-    let guest = keys::booking_info::get(store, booking).guest.filter(|_| !booking.has_no_host());
+    if booking.has_no_host() {
+        return false;
+    }
+
+    let guest = keys::booking_info::get(store, booking).guest;
     let account = guest.and_then(|guest| super::user_by_email(store, &guest.person.email?));
     account.is_some_and(|account| account.is_turned_away())
 }

@@ -467,11 +467,7 @@ impl UserBody {
             manages_team: user.team.is_some_and(|membership| membership.is_manager),
             email_verified: user.email_verified_at.is_some(),
             admitted: user.is_admitted(),
-            admitted_at: user
-                .standing
-                .as_ref()
-                .filter(|_| user.is_admitted())
-                .map(|standing| show_utc(standing.at)),
+            admitted_at: user.admitted_at().map(show_utc),
             show_on_plan: user.privacy().show_on_plan,
             bookable_by_others: user.privacy().bookable_by_others,
             status: status.to_owned(),

@@ -60,7 +60,7 @@ impl Applier<'_> {
             expires_at: self.now().plus_ms(draft.ttl_ms),
             last_used_at: Added(None),
         };
-        if let Some(timer) = expiry_notice(&token).filter(|_| is_tied) {
+        if is_tied && let Some(timer) = expiry_notice(&token) {
             self.arm(timer);
         }
         keys::API_TOKEN_OF_USER.insert(self.store, (user, token.id));

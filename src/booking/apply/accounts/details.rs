@@ -26,7 +26,7 @@ impl Applier<'_> {
             || disabled.is_some()
             || !plan.is_keep()
             || details != AccountDetailsChange::default();
-        if let Some(admitted) = admitted.filter(|_| !changes_more) {
+        if !changes_more && let Some(admitted) = admitted {
             return self.set_admitted(id, admitted, expected_version);
         }
         self.postpone_if_asked(id, &mut plan, &mut details.membership);

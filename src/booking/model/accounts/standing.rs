@@ -15,9 +15,10 @@ const ANNOUNCEMENT_DELAY_MS: u64 = 10_000;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Standing {
     pub state: StandingState,
-    /// Who has caused the state, when, and at which log index.
+    /// The person or program that made the latest change of `state`.
     pub by: Actor,
     pub at: Instant,
+    /// The log index of that change.
     pub(crate) index: u64,
     /// The default plan is not owed for these days. They are in order.
     pub(crate) days_as_stranger: Vec<Period>,
@@ -89,6 +90,12 @@ impl User {
         self.status != UserStatus::Erased && (self.role != Role::Member || !is_stranger)
     }
 
+    /// `None` for a stranger, and until format 13.
+    pub fn admitted_at(&self) -> Option<Instant> {
+        let standing = self.standing.as_ref()?;
+        self.is_admitted().then_some(standing.at)
+    }
+
     /// Whether staff have decided against the person, so that no member can bring them in.
     pub fn is_turned_away(&self) -> bool {
         !self.is_active()
@@ -110,8 +117,10 @@ impl User {
     /// may have a price.
     pub(crate) fn has_lost_right_to(&self, booking: &Booking) -> bool {
         // A change that waits returns to its former place if nobody decides.
-        let is_request = booking.is_pending() && booking.approved_as.is_none();
-        let Some(standing) = self.standing.as_ref().filter(|_| !is_request) else {
+        if booking.is_pending() && booking.approved_as.is_none() {
+            return false;
+        }
+        let Some(standing) = self.standing.as_ref() else {
             return false;
         };
         match standing.state {

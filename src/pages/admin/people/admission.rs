@@ -94,7 +94,7 @@ pub(in crate::admin) async fn newcomers(
 
 /// Anybody can type any name, so the address stands beside it.
 fn person(ctx: &PageContext, user: &User) -> Html {
-    let address = user.email.as_ref().filter(|_| user.display_name.is_some());
+    let address = user.display_name.as_ref().and(user.email.as_ref());
     html! {
         span.user-text {
             (link(ctx, user))
@@ -108,8 +108,10 @@ fn person(ctx: &PageContext, user: &User) -> Html {
 
 /// For a person's page: whether they are admitted, since when and how.
 pub(super) fn card(ctx: &PageContext, user: &User) -> Html {
-    let is_member = user.role == Role::Member && user.status != UserStatus::Erased;
-    let Some(standing) = user.standing.as_ref().filter(|_| is_member) else {
+    if user.role != Role::Member || user.status == UserStatus::Erased {
+        return html! {};
+    }
+    let Some(standing) = user.standing.as_ref() else {
         return html! {};
     };
 

@@ -148,13 +148,13 @@ fn meeting_of_attendee(
 
 fn invitation(view: &ReadView<'_>, caller: &Caller, booking: &Booking) -> Invitation {
     let own = query::own_attendee(view.store, booking, caller.user);
+    let is_taken_back = view.caller.is_some_and(|reader| reader.is_taken_back);
+    let organiser = if is_taken_back { None } else { query::user(view.store, booking.user) };
     Invitation {
         shown: view.show(booking, caller.actor()),
         response: own.as_ref().and_then(Attendee::response),
         arrived_at: own.and_then(|attendee| attendee.arrived_at),
-        organiser: query::user(view.store, booking.user)
-            .filter(|_| !view.caller.is_some_and(|reader| reader.is_taken_back))
-            .map(|organiser| organiser.name().to_owned()),
+        organiser: organiser.map(|organiser| organiser.name().to_owned()),
     }
 }
 

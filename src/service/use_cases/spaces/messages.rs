@@ -64,6 +64,10 @@ impl Service {
     /// The instructions of each space that the caller comes into without a booking, from this
     /// node's state.
     pub fn own_instructions(&self, caller: &Caller) -> Vec<(Space, Description)> {
+        if !caller.is_good_for(Some(Scope::Read)) {
+            return Vec::new();
+        }
+
         let read = self.read_local(|view| {
             let user = query::user(view.store, caller.user)?;
             let places = query::own_places(view.judged(), &user);
@@ -76,8 +80,7 @@ impl Service {
             Some(of_spaces.collect())
         });
 
-        let may_read = caller.is_good_for(Some(Scope::Read));
-        read.ok().filter(|_| may_read).and_then(|read| read.value).unwrap_or_default()
+        read.ok().and_then(|read| read.value).unwrap_or_default()
     }
 
     /// Why a confirmed booking lets nobody in.

@@ -140,7 +140,7 @@ async fn the_door_stays_shut_on_a_day_that_was_closed_after_the_booking() {
 #[tokio::test]
 async fn the_people_of_an_office_find_the_code_without_a_booking() {
     let club = club().await;
-    register(&club, "anna").await;
+    join_by_link(&club, "anna").await;
     let team = club.set("anna", json!({"team": "Acme"})).await["team"].take();
     let mut anna = browser(&club, "anna").await;
     assert!(!anna.open("/").await.text.contains(CODE));

@@ -101,6 +101,7 @@ async fn a_plan_of_their_own_is_owed_from_its_first_day() {
     let club = club().await;
     club.change("settings", json!({"default_plan": "Lite"})).await;
     register(&club, "eve").await;
+    club.verify("eve").await;
 
     club.go_to("03-21", 9).await;
     club.set("eve", json!({"plan": "Resident", "plan_from": "2026-03-12"})).await;
@@ -255,7 +256,7 @@ async fn nobody_undoes_a_taking_back_for_themselves() {
 #[tokio::test]
 async fn an_invitation_to_a_team_admits_only_the_owner_of_its_address() {
     let club = club_with_stranger().await;
-    register(&club, "boss").await;
+    super::join_by_link(&club, "boss").await;
     club.set("boss", json!({"team": "Acme", "manages_team": true})).await;
     let invite = post("/api/v1/me/team/invitations").json(&json!({"email": email("eve")}));
     let id = succeeded(club.call("boss", invite).await)["id"].take();
@@ -306,14 +307,12 @@ async fn an_invitation_stops_naming_its_organiser_after_a_taking_back() {
     let club = club().await;
     super::join_by_link(&club, "anna").await;
     super::join_by_link(&club, "eve").await;
-    club.verify("anna").await;
-    club.verify("eve").await;
     club.set("anna", json!({"display_name": "Anna Quokka"})).await;
     club.meeting("anna", ("03-04", 9, 11), json!({"attendees": [{"email": email("eve")}]})).await;
-    let invitations = async || club.call("eve", get("/api/v1/me/invitations")).await.text;
-    assert!(invitations().await.contains("Quokka"));
+    let mut eve = browser(&club, "eve").await;
+    assert!(eve.open("/bookings").await.text.contains("Quokka"));
 
     club.set("eve", json!({"admitted": false})).await;
 
-    assert!(!invitations().await.contains("Quokka"));
+    assert!(!eve.open("/bookings").await.text.contains("Quokka"));
 }

@@ -142,6 +142,12 @@ impl Way {
 
     async fn go_on(self, club: &Club) {
         let eve = email("eve");
+
+        // These name her by address, which she must have proven.
+        if matches!(self, Way::GivenPlan | Way::GivenTeam | Way::GivenDesk | Way::GivenPass) {
+            club.verify("eve").await;
+        }
+
         match self {
             Way::Verifies | Way::VerifiesAllowedDomain => club.verify("eve").await,
             Way::RegistersBeforeClosing => {

@@ -13,7 +13,10 @@ impl Case<'_> {
                 return false;
             }
             self.membership();
-            let Some(payer) = self.payer().filter(|_| self.is_stranger.get()) else {
+            if !self.is_stranger.get() {
+                return false;
+            }
+            let Some(payer) = self.payer() else {
                 return false;
             };
 
