@@ -280,7 +280,7 @@ const TABLE: &[(&str, &str, &str)] = &[
     ("POST", "/api/v1/cluster/transfer-leader", "----xx--x-"),
     ("POST", "/api/v1/cluster/snapshot", "----xx--x-"),
     ("POST", "/api/v1/cluster/upgrade", "----xx--x-"),
-    ("POST", "/api/v1/cluster/unfence", "-----x----"),
+    ("POST", "/api/v1/cluster/confirm", "-----x----"),
     ("POST", "/api/v1/cluster/join-tokens", "-----x----"),
     ("POST", "/api/v1/cluster/rotate/signing-key", "-----x----"),
     ("POST", "/api/v1/cluster/rotate/desk-codes", "-----x----"),

@@ -1,6 +1,5 @@
 //! Copies of a single node's machine that ship to its archive, and other slips with one node.
 
-use std::assert_matches;
 use std::fs;
 use std::os::unix::fs::{MetadataExt as _, chown};
 use std::path::{Path, PathBuf};
@@ -28,6 +27,7 @@ fn shipping() -> (Machine, TempDir) {
 fn folders(archive: &TempDir) -> Vec<PathBuf> {
     let entries = fs::read_dir(archive.path()).expect("our own folder");
     let mut folders = Vec::from_iter(entries.map(|it| it.expect("an entry").path()));
+    folders.retain(|folder| !folder.ends_with("heads"));
     folders.sort();
     folders
 }
@@ -67,14 +67,6 @@ impl Machine {
         self.members()
     }
 
-    /// The detail and the remedy of the alarm `cloned`, once there is one.
-    fn alarm(&self) -> String {
-        until("it raises the alarm", || self.doctor().contains("(cloned"));
-        let printed = self.doctor();
-        let lines = printed.lines().skip_while(|line| !line.contains("(cloned"));
-        lines.take(2).collect()
-    }
-
     /// The names of the members, once the node serves.
     fn members(&self) -> Vec<String> {
         until("it serves", || self.is_ready());
@@ -91,138 +83,30 @@ impl Machine {
 }
 
 #[test]
-fn a_copy_at_other_addresses_ships_to_a_folder_of_its_own_in_either_order() {
-    for is_copy_first in [false, true] {
-        let (mut original, archive) = shipping();
-        let mut copy = original.copy_to(Machine::new());
-        let mut order = [(&mut original, "original"), (&mut copy, "copy")];
-        order.rotate_left(is_copy_first.into());
-        for (machine, name) in order {
-            machine.serve();
-            machine.add_member(name);
-        }
-        until("both raise the alarm", || {
-            original.has_problem("cloned") && copy.has_problem("cloned")
-        });
-        copy.kill();
-        original.add_member("later");
-        let names = original.restored(archive.path(), "");
-        assert_eq!(names, ["first", "later", "original"]);
-    }
-}
-
-#[test]
-fn an_old_machine_that_was_only_switched_on_does_not_win_a_restore() {
-    let (mut old, archive) = shipping();
-    let mut new = old.copy_to(Machine::new());
-    new.serve();
-    new.add_member("moved");
-    old.serve();
-    until("it serves", || old.is_ready());
-    let applied = old.metric("mesto_raft_applied_index");
-    until("it has shipped its election", || old.metric("mesto_backup_index") >= applied);
-    old.kill();
-    let refusal = old.run(&format!("restore {}", archive.path().display()), 1);
-    assert!(refusal.contains("name the folder"), "{refusal}");
-}
-
-#[test]
-fn a_single_node_that_has_moved_goes_back_to_its_folder() {
-    let (old, archive) = shipping();
-    let mut new = old.copy_to(Machine::new());
-    new.serve();
-    new.add_member("moved");
-    let http = &new.http;
-    let peer = &new.peer;
-    new.run(&format!("cluster update-node --id 1 --http {http} --peer {peer}"), 0);
-    new.await_log("goes on in another folder");
-    until("it is back", || new.read("data/backup-branch").contains("\"origin\":null"));
-    new.add_member("recorded");
-    new.run("doctor", 0);
-    assert_eq!(new.restored(archive.path(), ""), ["first", "moved", "recorded"]);
-}
-
-#[test]
-fn a_directory_that_was_put_back_ships_on_and_leaves_the_later_history_whole() {
+fn a_copy_at_other_addresses_serves_nobody_while_its_original_answers() {
     let (mut original, archive) = shipping();
-    let mut copy = original.copy_to(original.successor());
+    let mut twin = original.copy_to(Machine::new());
     original.serve();
-    original.add_member("original");
-    original.kill();
-    let first = folders(&archive).remove(0);
-    let before = files(&first);
-    copy.serve();
-    copy.add_member("copy");
-    until("it raises the alarm", || copy.has_problem("cloned"));
-    copy.kill();
-    assert_eq!(files(&first), before);
 
-    original.serve();
-    until("so does the original", || original.has_problem("cloned"));
-    let root = archive.path().display();
-    let refusal = copy.run(&format!("restore {root}"), 1);
-    assert!(refusal.contains("name the folder"), "{refusal}");
-    let second = original.path("moved-away");
-    fs::rename(folders(&archive).remove(1), &second).expect("our own folder");
-    until("the alarm ends", || !original.has_problem("cloned"));
-    assert_eq!(original.restored(archive.path(), ""), ["first", "original"]);
-    assert_eq!(original.restored(&second, ""), ["copy", "first"]);
+    twin.spawn(twin.mesto("serve"));
+    until("the copy notices", || twin.has_problem("cloned"));
+
+    assert!(!twin.is_ready());
+    original.add_member("second");
+    original.kill();
+    assert_eq!(twin.restored(archive.path(), ""), ["first", "second"]);
 }
 
 #[test]
-fn a_rolled_back_server_says_what_it_lacks_and_how_to_get_it_back() {
-    let (mut server, _archive) = shipping();
-    let mut rolled_back = server.copy_to(server.successor());
-    server.serve();
-    let began = jiff::Timestamp::now();
-    server.add_member("night");
-    let end = server.metric("mesto_backup_index").expect("it ships");
-    server.kill();
+fn a_single_node_that_has_moved_ships_on_to_its_folder() {
+    let (original, archive) = shipping();
+    let mut moved = original.copy_to(Machine::new());
 
-    rolled_back.serve();
-    rolled_back.add_member("morning");
-    rolled_back.stop();
-    rolled_back.serve();
-    let alarm = rolled_back.alarm();
-    assert!(alarm.contains("was rolled back") && alarm.contains(&format!(" to {end})")), "{alarm}");
-    assert!(!alarm.contains("is a copy") && !alarm.contains("the real one"), "{alarm}");
-    let times: Vec<jiff::Timestamp> =
-        alarm.split(' ').filter_map(|word| word.parse().ok()).collect();
-    assert_matches!(times[..], [from, to] if from < began && began < to, "{alarm}");
+    moved.serve();
+    moved.add_member("second");
 
-    let commands = alarm.split('`').filter_map(|part| part.strip_prefix("mesto "));
-    let restores: Vec<&str> = commands.filter(|line| line.starts_with("restore ")).collect();
-    let mut drill = Machine::new();
-    drill.set_up("init", 0);
-    fs::copy(rolled_back.path("data.key"), drill.path("data.key")).expect("our own file");
-    drill.run(&restores[0].replace("/var/tmp/drill/", "mesto/"), 0);
-    drill.serve();
-    assert_eq!(drill.members(), ["first", "night"]);
-
-    rolled_back.stop();
-    rolled_back.wipe();
-    rolled_back.run(restores[1], 0);
-    rolled_back.serve();
-    assert_eq!(rolled_back.members(), ["first", "night"]);
-}
-
-#[test]
-fn a_rollback_is_blamed_on_a_copy_once_the_other_folder_grows() {
-    let (mut original, _archive) = shipping();
-    let mut twin = original.copy_to(original.successor());
-    original.serve();
-    original.add_member("night");
-    original.kill();
-    twin.serve();
-    assert!(twin.alarm().contains("was rolled back"));
-    twin.stop();
-
-    original.serve();
-    original.add_member("later");
-    original.kill();
-    twin.serve();
-    let alarm = twin.alarm();
-    assert!(alarm.contains("is a copy") && alarm.contains("the real one"), "{alarm}");
+    assert_eq!(folders(&archive).len(), 1);
+    assert_eq!(moved.restored(archive.path(), ""), ["first", "second"]);
 }
 
 /// Each writes to a copy of the archive, and the files are then put together, as if both had
@@ -249,7 +133,8 @@ fn two_writers_in_one_folder_are_told_apart_by_a_restore_and_by_the_writers() {
         fs::create_dir_all(place.parent().expect("a folder")).expect("our own folder");
         fs::copy(file, place).expect("our own files");
     }
-    until("the writer notices", || original.has_problem("cloned"));
+    until("the writer notices", || original.has_problem("held"));
+    original.run("cluster confirm --yes", 0);
     original.add_member("third");
     original.kill();
 

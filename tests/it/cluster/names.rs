@@ -102,7 +102,7 @@ async fn a_stale_name_that_leads_to_a_stranger_only_raises_the_alarm() {
     cluster.ready().await;
     let has_alarm = async || {
         let view = cluster.view(1).await.expect("a response");
-        view["problems"].to_string().contains("unrelated")
+        view["problems"].to_string().contains("another cluster")
     };
     cluster.until("the alarm is raised", has_alarm).await;
     assert!(cluster.book_day(1, &people, 1).await > 0);

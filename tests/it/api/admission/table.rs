@@ -111,6 +111,11 @@ impl Way {
         )
     }
 
+    /// Whether staff give something to her address, which she must have verified.
+    fn names_her_address(self) -> bool {
+        matches!(self, Way::GivenPlan | Way::GivenTeam | Way::GivenDesk | Way::GivenPass)
+    }
+
     /// Gives Eve her account, with a password.
     async fn take(self, club: &Club) {
         let eve = email("eve");
@@ -143,8 +148,7 @@ impl Way {
     async fn go_on(self, club: &Club) {
         let eve = email("eve");
 
-        // These name her by address, which she must have proven.
-        if matches!(self, Way::GivenPlan | Way::GivenTeam | Way::GivenDesk | Way::GivenPass) {
+        if self.names_her_address() {
             club.verify("eve").await;
         }
 
@@ -230,7 +234,9 @@ fn expected(way: Way, state: State) -> Access {
         code_on_pages: comes_in || has_own_desk,
         code_in_emails: comes_in,
         // Only a host with a verified address causes an email to a guest.
-        code_for_guest: comes_in && matches!(way, Way::VerifiesAllowedDomain | Way::Provider),
+        code_for_guest: comes_in
+            && (way.names_her_address()
+                || matches!(way, Way::VerifiesAllowedDomain | Way::Provider)),
         name_in_api: sees_names,
         name_on_pages: sees_names,
         is_charged: comes_in,

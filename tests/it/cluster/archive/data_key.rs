@@ -37,14 +37,12 @@ async fn verify_names_the_data_key_and_says_whether_it_is_there() {
         let safe = cluster.folder().join("safe.key");
         fs::copy(&key_file, &safe).expect("our own folder");
         fs::write(&safe, &old_keys).expect("our own file");
-        let printed = cluster.done(&["verify", source, "--data-key", text(&safe)]);
-        assert!(printed.contains("is missing") && !printed.contains("sound"), "{printed}");
+        let lack = format!("for lack of the data key {id}");
+        cluster.fails(&["verify", source, "--data-key", text(&safe)], &lack);
         cluster.fails(&["verify", source, "--data-key", "absent.key"], "absent.key is missing");
 
         fs::write(&key_file, &old_keys).expect("our own file");
-        let printed = cluster.done(&["verify", source]);
-        let line = format!("{id} is needed, and is missing");
-        assert!(printed.contains(&line) && !printed.contains("sound"), "{printed}");
+        cluster.fails(&["verify", source], &lack);
         cluster.fails(&["restore", source], &id.to_string());
 
         let mut elsewhere = cluster.mesto(&["verify", source]);

@@ -40,6 +40,13 @@ fn first_index(file: &Path) -> u64 {
 }
 
 impl Cluster {
+    /// Sets the clock of a lone node over a day ahead, and confirms that.
+    async fn leap_to(&self, ahead: jiff::SignedDuration) {
+        self.set_wall_clock(1, ahead);
+        self.until("it holds", || async { !self.detail_of("held").is_empty() }).await;
+        self.done(&["cluster", "confirm", "--yes"]);
+    }
+
     fn archive(&self) -> String {
         text(&self.folder().join("archive")).to_owned()
     }

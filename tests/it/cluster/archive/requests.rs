@@ -63,20 +63,24 @@ async fn start(size: u64, bucket: Bucket) -> (Cluster, Arc<Mutex<Bucket>>) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn an_idle_cluster_sends_at_most_two_requests_a_minute_and_still_finds_a_loss() {
+async fn an_idle_cluster_lists_twice_a_minute_reads_its_head_and_still_finds_a_loss() {
     let (cluster, bucket) = start(3, Bucket::default()).await;
     cluster.shipped().await;
     cluster.space("house", 1).await;
     cluster.known_to_be_shipped().await;
     let leader = cluster.leader().await;
     let applied = cluster.series(leader, "mesto_raft_applied_index").await;
+    cluster.until("there is a head", || async { !bucket.lock().names(".json").is_empty() }).await;
     bucket.lock().requests.clear();
     let began = Instant::now();
     cluster.pass(MINUTE).await;
     let has_checked = || async { !bucket.lock().requests.is_empty() };
     cluster.until("the leader checks", has_checked).await;
     let requests = bucket.lock().requests.clone();
-    assert!(requests.len() <= allowed_since(began), "{requests:?}");
+    let (reads, others): (Vec<_>, Vec<_>) = requests.iter().partition(|kind| **kind == "GET");
+    assert!(others.len() <= allowed_since(began), "{requests:?}");
+    // Each follower may still look for the head once.
+    assert!(reads.len() as u64 <= 3 + began.elapsed().as_secs() / 5, "{requests:?}");
     assert_eq!(cluster.series(leader, "mesto_raft_applied_index").await, applied);
 
     bucket.lock().objects.clear();
@@ -164,9 +168,6 @@ async fn killed_and_restored() -> (Cluster, Cluster, Arc<Mutex<Bucket>>) {
     let file = old.folder().join("backup");
     old.done(&["backup", super::text(&file)]);
 
-    // A node first records that it serves a quarter of a second into its life. Without that record,
-    // it cannot tell that it was down.
-    tokio::time::sleep(Duration::from_secs(2)).await;
     old.kill(1);
 
     let config = fs::read_to_string(old.config()).expect("our own file");
@@ -178,7 +179,7 @@ async fn killed_and_restored() -> (Cluster, Cluster, Arc<Mutex<Bucket>>) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_successor_leaves_its_notice_before_it_serves() {
+async fn the_restore_of_a_file_takes_the_head_before_it_serves() {
     let (mut old, mut new, bucket) = killed_and_restored().await;
     bucket.lock().refuses_bases = true;
     new.spawn_for_s3(1);
@@ -188,7 +189,7 @@ async fn a_successor_leaves_its_notice_before_it_serves() {
 
     old.spawn_for_s3(1);
     old.until("it answers", || async { old.view(1).await.is_some() }).await;
-    assert!(!old.answers(1, "/readyz").await);
+    assert!(old.detail_of("held").contains("took its place"));
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -201,21 +202,6 @@ async fn a_successor_that_cannot_leave_its_notice_serves() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_server_that_returns_finds_its_successor_in_the_bucket() {
-    let (mut old, mut new, bucket) = killed_and_restored().await;
-    new.spawn_for_s3(1);
-    new.ready().await;
-    new.person("boris").await;
-    new.until("it leaves a notice", || async { bucket.lock().names("notice.json").len() == 1 })
-        .await;
-    new.kill(1);
-
-    old.spawn_for_s3(1);
-    old.until("it replies", || async { bucket.lock().names("notice.json").len() == 2 }).await;
-    assert!(!old.answers(1, "/readyz").await);
-}
-
-#[tokio::test(flavor = "multi_thread")]
 #[cfg_attr(not(debug_assertions), ignore = "a release build has no test clock")]
 async fn an_ancestors_folder_is_named_until_the_credentials_may_delete_it() {
     let (mut cluster, bucket) =
@@ -225,7 +211,8 @@ async fn an_ancestors_folder_is_named_until_the_credentials_may_delete_it() {
     let file = cluster.folder().join("backup");
     cluster.done(&["backup", super::text(&file)]);
     cluster.destroy_disks();
-    let old: Vec<String> = bucket.lock().objects.keys().cloned().collect();
+    let mut old: Vec<String> = bucket.lock().objects.keys().cloned().collect();
+    old.retain(|name| !name.contains("heads/"));
 
     cluster.change_settings("[backup]\n", "[backup]\nkeep_days = 1\n");
     cluster.done(&["restore", super::text(&file)]);
@@ -233,7 +220,7 @@ async fn an_ancestors_folder_is_named_until_the_credentials_may_delete_it() {
     cluster.ready().await;
     cluster.shipped().await;
 
-    cluster.set_wall_clock(1, jiff::SignedDuration::from_hours(25));
+    cluster.leap_to(jiff::SignedDuration::from_hours(25)).await;
     let is_named = || async { cluster.detail_of("backup_not_pruned").contains("AccessDenied") };
     cluster.until("the folder is named", is_named).await;
     assert_eq!(cluster.detail_of("backup"), "");

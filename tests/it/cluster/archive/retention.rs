@@ -2,7 +2,6 @@
 
 use std::fs;
 use std::path::Path;
-use std::time::Duration;
 
 use jiff::SignedDuration;
 use mesto_testing::folders::copy;
@@ -18,9 +17,6 @@ async fn an_idle_cluster_removes_the_backups_of_two_ancestors() {
     cluster.shipped().await;
     let grandparent = cluster.own_archive().await;
 
-    // A node first records that it serves a quarter of a second into its life. Without that record,
-    // it cannot tell that it was down.
-    tokio::time::sleep(Duration::from_secs(2)).await;
     cluster.kill(1);
     let old_disk = cluster.folder().join("old-disk");
     copy(&cluster.data(1), &old_disk);
@@ -31,13 +27,13 @@ async fn an_idle_cluster_removes_the_backups_of_two_ancestors() {
     copy(&grandparent, &stranger);
 
     // A jump counts as one day. The advice shows that the leader has looked since.
-    cluster.set_wall_clock(1, SignedDuration::from_hours(60 * 24));
+    cluster.leap_to(SignedDuration::from_hours(60 * 24)).await;
     let is_named = || async { cluster.detail_of("backup_not_pruned").contains(&"7".repeat(32)) };
     cluster.until("the stranger's folder is named", is_named).await;
     cluster.bases_become(&own, 2).await;
     assert!(grandparent.join("bases").exists() && parent.join("bases").exists());
 
-    cluster.set_wall_clock(1, SignedDuration::from_hours(61 * 24 + 1));
+    cluster.leap_to(SignedDuration::from_hours(61 * 24 + 1)).await;
     let notice = [parent.join("notice/notice.json")];
     let are_removed = || async { !grandparent.exists() && !parent.join("log").exists() };
     cluster.until("the ancestors' backups are removed", are_removed).await;
@@ -57,11 +53,10 @@ async fn an_idle_cluster_removes_the_backups_of_two_ancestors() {
     let printed = cluster.done(&["restore", &cluster.archive()]);
     assert!(printed.contains(&format!("archive      {}", text(&own))), "{printed}");
 
-    // The first server still gives way.
+    // The first server still holds.
     cluster.destroy_disks();
     fs::rename(old_disk, cluster.data(1)).expect("our own folder");
     cluster.spawn(1);
-    let has_heard = || async { !cluster.detail_of("other_cluster").is_empty() };
+    let has_heard = || async { cluster.detail_of("held").contains("took its place") };
     cluster.until("it hears of its successor", has_heard).await;
-    cluster.until("it gives way", || async { !cluster.answers(1, "/readyz").await }).await;
 }

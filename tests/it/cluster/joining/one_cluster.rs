@@ -202,7 +202,7 @@ fn the_command_that_the_doctor_names_ends_fencing_by_a_successor() {
     restore_and_serve(first, &file);
     first.run("admin grant member@example.com --timeout-s 60", 0);
     old.iter_mut().for_each(Machine::serve);
-    until("the old nodes give way", || old[0].readiness().contains("unfence"));
+    until("the old nodes hold", || old[0].has_problem("held"));
 
     let said = old[0].mesto("doctor").output().expect("mesto runs").stdout;
     let said = String::from_utf8(said).expect("text");

@@ -39,7 +39,8 @@ async fn mail_backup_and_webhooks_are_set_once_and_outlive_the_leader() {
     let has_base =
         || async { cluster.json("doctor --json")["backup"]["base_time_ms"].as_u64() > Some(0) };
     cluster.until("a base is written", has_base).await;
-    assert_eq!(fs::read_dir(&archive).expect("it exists").count(), 1);
+    let folders = fs::read_dir(&archive).expect("it exists").flatten();
+    assert_eq!(folders.filter(|entry| entry.file_name() != "heads").count(), 1);
 
     cluster.typed("config unset backup.to mail.transport", "", 0);
     cluster.finding("no_backup").await;

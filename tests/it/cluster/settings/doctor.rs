@@ -33,10 +33,7 @@ async fn the_doctor_answers_with_all_some_or_no_nodes_up() {
     let mut cluster = Cluster::start("").await;
     let bears_one = || async { cluster.json("doctor --json")["failures_tolerated"] == 1 };
     cluster.until("one failure is tolerated", bears_one).await;
-    assert_eq!(
-        kinds(&cluster.json("doctor --json")),
-        ["mail_not_sent", "no_backup", "metrics_open"]
-    );
+    assert_eq!(kinds(&cluster.json("doctor --json")), ["mail_not_sent", "no_backup"]);
     assert!(cluster.typed("doctor", "", 0).contains("mesto config set backup.to"));
     assert!(cluster.typed("cluster status --check", "", 0).contains("no_backup"));
 

@@ -5,10 +5,11 @@ mod doctor;
 mod files;
 mod forwarding;
 mod handover;
+mod hold;
+mod hold_law;
 mod hung_mount;
+mod one_server;
 mod restore;
-mod restore_law;
-mod takeover;
 
 use std::fs;
 use std::io::Write as _;

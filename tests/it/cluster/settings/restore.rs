@@ -38,15 +38,8 @@ impl Cluster {
 }
 
 fn folders(archive: &str) -> usize {
-    fs::read_dir(archive).expect("it exists").count()
-}
-
-/// Restores beside the running old cluster. Also returns the printed command that takes over.
-fn restored_beside(archive: &str) -> (Cluster, String) {
-    let new = Cluster::prepare(1, "");
-    let printed = new.typed(&format!("restore {archive}"), "", 0);
-    let command = printed.split('`').find_map(|part| part.strip_prefix("mesto cluster unfence"));
-    (new, format!("cluster unfence{}", command.expect("it names the command")))
+    let entries = fs::read_dir(archive).expect("it exists").flatten();
+    entries.filter(|entry| entry.file_name() != "heads").count()
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -65,26 +58,17 @@ async fn mail_and_backup_return_with_a_restore() {
 
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "long; scripts/verify runs it"]
-async fn a_drill_reaches_nobody_with_or_without_the_flag() {
+async fn a_drill_reaches_nobody() {
     let server = MockServer::start().await;
     let (old, anna, archive) = production(&server).await;
     let (copy, _) = Cluster::restored(&format!("{archive} --copy")).await;
-    let (drill, printed) = Cluster::restored(&archive).await;
-    assert!(printed.contains("a copy, because the old cluster runs"), "{printed}");
-    for (cluster, kind) in [(&copy, "restored_copy"), (&drill, "old_cluster_alive")] {
-        cluster.finding(kind).await;
-        assert_eq!(cluster.find("copy_in_use"), None);
-        cluster.book_one(&anna).await;
-        cluster.finding("copy_in_use").await;
-        cluster.typed("mail test anna@example.org", "", 1);
-    }
-    // Without the flag, its bookings may be real ones, for desks that the old cluster books too.
-    drill.finding("other_cluster").await;
-    for (cluster, code) in [(&old, 0), (&copy, 0), (&drill, 1)] {
-        cluster.typed("cluster status --check", "", code);
-    }
+    copy.finding("restored_copy").await;
+    assert_eq!(copy.find("copy_in_use"), None);
+    copy.book_one(&anna).await;
+    copy.finding("copy_in_use").await;
+    old.typed("cluster status --check", "", 0);
 
-    // By the time that these have gone, the drills' emails would have too.
+    // By the time that these have gone, the drill's emails would have too.
     for sent in 2..=4 {
         old.book_one(&anna).await;
         old.await_emails(&server, "text/calendar", sent).await;
@@ -92,12 +76,10 @@ async fn a_drill_reaches_nobody_with_or_without_the_flag() {
     }
     assert_eq!((count(&server, "text/calendar"), folders(&archive)), (4, 1));
 
-    assert_eq!(drill.find("no_backup"), None);
-    for cluster in [&copy, &drill] {
-        let said = cluster.typed("config set mail.transport=smtp", "", 0);
-        assert!(said.contains("these are off"), "{said}");
-        cluster.typed("mail test anna@example.org", "", 1);
-    }
+    assert_eq!(copy.find("no_backup"), None);
+    let said = copy.typed("config set mail.transport=smtp", "", 0);
+    assert!(said.contains("these are off"), "{said}");
+    copy.typed("mail test anna@example.org", "", 1);
 
     let mut copy = copy;
     copy.terminate(1);
@@ -111,66 +93,7 @@ async fn a_drill_reaches_nobody_with_or_without_the_flag() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_restore_beside_the_old_server_takes_over_with_the_command_that_it_prints() {
-    let server = MockServer::start().await;
-    let (mut old, anna, archive) = production(&server).await;
-
-    // A stop records the sent email, which would otherwise be a write after the restore.
-    old.terminate(1);
-    old.spawn(1);
-    old.ready().await;
-    old.await_archive().await;
-    let (mut new, command) = restored_beside(&archive);
-
-    old.terminate(1);
-    new.spawn(1);
-    new.ready().await;
-    new.book_one(&anna).await;
-    new.finding("copy_in_use").await;
-    assert_eq!((count(&server, "text/calendar"), folders(&archive)), (1, 1));
-
-    new.typed(&command, "", 0);
-    new.await_emails(&server, "text/calendar", 2).await;
-    new.until("it ships", || async { folders(&archive) == 2 }).await;
-    new.no_finding("copy_in_use").await;
-    new.typed("doctor", "", 0);
-}
-
-#[tokio::test(flavor = "multi_thread")]
-async fn a_copy_that_lacks_a_booking_takes_over_only_with_the_flag() {
-    let server = MockServer::start().await;
-    let (mut old, anna, archive) = production(&server).await;
-    let (mut new, command) = restored_beside(&archive);
-    old.book_one(&anna).await;
-    old.terminate(1);
-    new.spawn(1);
-    new.ready().await;
-
-    let refusal = new.typed(&command, "", 1);
-    assert!(refusal.contains("that this copy lacks, from about 20"), "{refusal}");
-    let finding = new.finding("old_cluster_alive").await;
-    assert!(finding["detail"].as_str().expect("a detail").contains("restore again"), "{finding}");
-
-    new.typed(&format!("{command} --accept-double-bookings"), "", 0);
-    new.no_finding("old_cluster_alive").await;
-}
-
-#[tokio::test(flavor = "multi_thread")]
-async fn a_copy_without_its_archive_says_that_it_could_not_check() {
-    let server = MockServer::start().await;
-    let (mut old, _, archive) = production(&server).await;
-    let (mut new, command) = restored_beside(&archive);
-    old.terminate(1);
-    fs::remove_dir_all(&archive).expect("our own folder");
-    new.spawn(1);
-    new.ready().await;
-
-    let refusal = new.typed(&command, "", 1);
-    assert!(refusal.contains("could not check"), "{refusal}");
-}
-
-#[tokio::test(flavor = "multi_thread")]
-async fn a_restore_is_a_copy_if_only_the_archive_shows_that_the_old_server_runs() {
+async fn a_restore_holds_if_only_the_archive_shows_that_the_old_server_runs() {
     let server = MockServer::start().await;
     let (mut old, anna, archive) = production(&server).await;
 
@@ -204,7 +127,7 @@ async fn a_restore_is_a_copy_if_only_the_archive_shows_that_the_old_server_runs(
         printed = restore => printed.expect("the restore succeeds"),
     };
     assert!(printed.contains("its archive grows"), "{printed}");
-    assert!(printed.contains("a copy, because the old cluster runs"), "{printed}");
+    assert!(printed.contains("it holds, because the old cluster runs"), "{printed}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -222,29 +145,4 @@ async fn a_successor_without_the_archives_mount_raises_the_alarm() {
 
     new.finding("backup").await;
     assert!(!mount.join("archive").exists());
-}
-
-#[tokio::test(flavor = "multi_thread")]
-async fn a_restored_node_that_gives_way_leaves_no_archive() {
-    let mut cluster = Cluster::start("[backup]\nto = 'archive'").await;
-    let archive = cluster.folder().join("archive").display().to_string();
-    let file = cluster.folder().join("backup").display().to_string();
-    cluster.space("house", 1).await;
-    cluster.typed(&format!("backup {file}"), "", 0);
-    let has_base =
-        || async { cluster.json("doctor --json")["backup"]["base_time_ms"].as_u64() > Some(0) };
-    cluster.until("a base is written", has_base).await;
-    for id in [1, 2, 3] {
-        cluster.terminate(id);
-    }
-    fs::remove_dir_all(cluster.data(1)).expect("our own folder");
-    cluster.typed(&format!("restore {file} --node 1"), "", 0);
-    cluster.spawn(2);
-    cluster.spawn(3);
-    cluster.ready().await;
-    cluster.spawn(1);
-    cluster.finding("other_cluster").await;
-    cluster.typed("cluster wait --live", "", 0);
-    cluster.terminate(1);
-    assert_eq!(folders(&archive), 1);
 }

@@ -1,4 +1,4 @@
-//! Old nodes that come back after `mesto recover`.
+//! The old nodes of a recovered cluster hold once they meet it, also without an archive.
 
 use std::fs;
 
@@ -10,7 +10,7 @@ async fn problems(cluster: &Cluster, id: u64) -> String {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn old_nodes_that_start_first_give_way_for_good() {
+async fn old_nodes_that_start_first_hold_for_good() {
     let mut cluster = Cluster::start("").await;
     cluster.space("house", 1).await;
     let people = cluster.people("member", 2).await;
@@ -44,8 +44,6 @@ async fn old_nodes_that_start_first_give_way_for_good() {
     assert_eq!(book_again(&cluster, 2).await, 503);
     assert_eq!(book_again(&cluster, 3).await, 409);
 
-    let warns = async || problems(&cluster, 3).await.contains("holds writes");
-    cluster.until("the lost bookings are reported", warns).await;
     let saved = cluster.folder().join("saved").display().to_string();
     cluster.done(&["backup", &saved, "--local", "--server", &cluster.address(1)]);
 
@@ -55,9 +53,8 @@ async fn old_nodes_that_start_first_give_way_for_good() {
     cluster.spawn(1);
     cluster.spawn(2);
     for id in [1, 2] {
-        let is_fenced =
-            async || problems(&cluster, id).await.contains("has taken this one's place");
-        cluster.until("it remembers its successor", is_fenced).await;
+        let holds = async || problems(&cluster, id).await.contains("took its place");
+        cluster.until("it remembers its successor", holds).await;
         assert_eq!(book_again(&cluster, id).await, 503);
     }
 }
