@@ -178,6 +178,7 @@ tests:
       - { series: 'mesto_problem{job="mesto", instance="node-1", kind="directory_unwritable"}', values: 1x60 }
       - { series: 'mesto_problem{job="mesto", instance="node-1", kind="other_cluster"}', values: 1x60 }
       - { series: 'mesto_problem{job="mesto", instance="node-1", kind="cloned"}', values: 1x60 }
+      - { series: 'mesto_problem{job="mesto", instance="node-1", kind="held"}', values: 1x60 }
       - { series: 'mesto_problem{job="mesto", instance="node-1", kind="network"}', values: 1x60 }
       - { series: 'mesto_problem{job="mesto", instance="node-1", kind="disk_slow"}', values: 1x60 }
       - { series: 'mesto_problem{job="mesto", instance="node-1", kind="open_files"}', values: 1x60 }
@@ -197,6 +198,7 @@ tests:
           - { labels: '{alertname="MestoProblem", severity="ticket", job="mesto", instance="node-1", kind="directory_unwritable"}', value: 1 }
           - { labels: '{alertname="MestoProblem", severity="ticket", job="mesto", instance="node-1", kind="other_cluster"}', value: 1 }
           - { labels: '{alertname="MestoProblem", severity="ticket", job="mesto", instance="node-1", kind="cloned"}', value: 1 }
+          - { labels: '{alertname="MestoProblem", severity="ticket", job="mesto", instance="node-1", kind="held"}', value: 1 }
           - { labels: '{alertname="MestoProblem", severity="ticket", job="mesto", instance="node-1", kind="network"}', value: 1 }
           - { labels: '{alertname="MestoProblem", severity="ticket", job="mesto", instance="node-1", kind="disk_slow"}', value: 1 }
           - { labels: '{alertname="MestoProblem", severity="ticket", job="mesto", instance="node-1", kind="open_files"}', value: 1 }

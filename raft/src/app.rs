@@ -34,17 +34,10 @@ pub trait App: Send + Sync + 'static {
     /// Decides one command and returns the encoded reply.
     fn apply(&self, transaction: &mut Transaction, stamp: Stamp, command: &[u8]) -> Vec<u8>;
 
-    /// Whether the state has anything that a person would miss. A cluster without it gives way to
-    /// one that has.
+    /// Whether the state has anything that a person would miss. A lone node without it gives way
+    /// to a cluster that expects a member at its address.
     fn has_data(&self, state: &StateView<'_>) -> bool {
         let _ = state;
-        true
-    }
-
-    /// Whether a client, and not only a timer, has changed the state after the entry at `index`. A
-    /// restored cluster then comes before the one that it replaces.
-    fn is_used_after(&self, state: &StateView<'_>, index: u64) -> bool {
-        let _ = (state, index);
         true
     }
 
@@ -53,9 +46,10 @@ pub trait App: Send + Sync + 'static {
         let _ = (transaction, now_ms, format);
     }
 
-    /// Inspects or adjusts a restored state, once, before the new cluster starts.
-    fn finish_restore(&self, transaction: &mut Transaction) {
-        let _ = transaction;
+    /// Inspects or adjusts a restored state, once, before the new cluster starts. `stamp` has the
+    /// state's time and format, and the first of many indexes that no cluster gives to an entry.
+    fn finish_restore(&self, transaction: &mut Transaction, stamp: Stamp) {
+        let _ = (transaction, stamp);
     }
 }
 

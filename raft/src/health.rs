@@ -7,6 +7,7 @@ pub(crate) mod divergence;
 pub(crate) mod links;
 pub(crate) mod restarts;
 pub(crate) mod survey;
+pub(crate) mod trusted_time;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HealthProblem {
@@ -46,17 +47,19 @@ pub enum ProblemKind {
     OpenFiles,
     /// The disk is nearly full.
     DiskLow,
-    /// A copy of a member's machine runs, or has written to the archive.
+    /// A copy of a member's machine runs.
     Cloned,
     /// The files that this node has open are no longer in its data directory.
     DirectoryLost,
     /// No file can be written in the data directory.
     DirectoryUnwritable,
+    /// The cluster cannot know whether it may sell, and writes nothing.
+    Held,
 }
 
 impl ProblemKind {
     /// All kinds, each with its name in logs and metrics.
-    pub const ALL: [(Self, &'static str); 17] = [
+    pub const ALL: [(Self, &'static str); 18] = [
         (Self::Diverged, "diverged"),
         (Self::OtherCluster, "other_cluster"),
         (Self::ClockSkew, "clock_skew"),
@@ -74,6 +77,7 @@ impl ProblemKind {
         (Self::Cloned, "cloned"),
         (Self::DirectoryLost, "directory_lost"),
         (Self::DirectoryUnwritable, "directory_unwritable"),
+        (Self::Held, "held"),
     ];
 
     /// Its name in logs and metrics.

@@ -9,8 +9,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use mesto_storage::Log;
 use serde::{Deserialize, Serialize};
 
+use crate::generation::Family;
 use crate::log_store::{MetaError, get_meta, put_meta};
-use crate::types::{ClusterId, Member, NodeId};
+use crate::types::{ClusterId, Member, NodeId, StorageId};
 
 /// How far beyond the old state's index a restored cluster's log begins at the least: more than any cluster
 /// writes between two backups.
@@ -32,15 +33,6 @@ pub struct Ancestor {
     pub restored_at_ms: u64,
     /// Whether this cluster is a copy for a drill, which must not reach the outside.
     pub is_copy: bool,
-}
-
-/// Why a restored cluster is a copy, which must not reach the outside.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum CopyReason {
-    /// The operator has asked for one. It never takes over.
-    Requested,
-    /// The old cluster was running at the restore.
-    OldClusterRan,
 }
 
 /// An earlier cluster, and where its members were.
@@ -90,13 +82,22 @@ impl History {
         }
     }
 
-    /// The clusters that this one was restored from, or whose place it has taken. A cluster that
-    /// began empty has none.
-    pub(crate) fn descent(&self) -> Vec<ClusterId> {
-        if self.ancestor.is_none() {
-            return Vec::new();
-        }
-        self.predecessors.iter().map(|predecessor| predecessor.cluster).collect()
+    pub(crate) fn is_copy(&self) -> bool {
+        self.ancestor.as_ref().is_some_and(|ancestor| ancestor.is_copy)
+    }
+
+    /// The family of a cluster with this history and these `members`. A state keeps its
+    /// `first_disk` only from some format on, so until then a restore takes its ancestor's first.
+    pub(crate) fn family(
+        &self,
+        first_disk: Option<StorageId>,
+        members: &BTreeMap<NodeId, Member>,
+    ) -> Option<Family> {
+        let members = match (&self.ancestor, self.predecessors.first()) {
+            (Some(_), Some(ancestor)) => &ancestor.members,
+            _ => members,
+        };
+        first_disk.or(members.values().next().map(|member| member.storage)).map(Family)
     }
 
     fn to_json(&self) -> String {

@@ -36,6 +36,7 @@ mod codec;
 #[doc(hidden)]
 pub mod fuzzing;
 pub mod gate;
+mod generation;
 mod group_commit;
 mod health;
 mod history;
@@ -64,14 +65,15 @@ pub use app::{App, Clock, Stamp};
 pub use backup::{Backup, BackupInfo};
 pub use blocking::Blocking;
 
+pub use generation::{Family, Generation};
 pub use health::{HealthProblem, MemberFault, ProblemKind, Severity, describe_ms};
-pub use history::{Ancestor, CopyReason, INDEX_LEAP, MemberList};
+pub use history::{Ancestor, INDEX_LEAP, MemberList};
 pub use identity::describe_formats;
 pub use node::{
-    ClusterNotice, Decided, EntryMark, MAX_COMMAND_BYTES, MemberStatus, Node, NodeParts,
+    BREAK_TIME, Decided, EntryMark, MAX_COMMAND_BYTES, MemberStatus, Node, NodeParts,
     ObservedStatus, ProposeError, ReadError, SNAPSHOT_TIMEOUT, StartError, Status, Tuning, Vitals,
 };
-pub use peer::announcement::{Readiness, serving_cluster};
+pub use peer::announcement::serving_cluster;
 pub use peer::dns;
 pub use peer::join::{JoinError, JoinToken, Newcomer, Rejoin, Welcome};
 pub use peer::listener::serve_peers;
@@ -79,13 +81,12 @@ pub use peer::messages::ControlError;
 pub use peer::report::Build;
 pub use peer::tls::{SetupError, tls_provider};
 pub use peer::transport::{
-    HttpTransport, Lane, MAX_FRAME_BYTES, NoAnnouncement, Receive, Transport, TransportError,
-    http_client_builder,
+    HttpTransport, Lane, MAX_FRAME_BYTES, Receive, Transport, TransportError, http_client_builder,
 };
 pub use peer::wire::{ClusterKey, PeerRefusal};
 pub use restore::compact::compact;
 pub use restore::{
-    OldCluster, RestoreError, RestoreOptions, RestoreSource, RestoreTarget, Restored,
+    OldCluster, Place, RestoreError, RestoreOptions, RestoreSource, RestoreTarget, Restored,
     SurvivingDisk, SurvivingDiskInfo, restore,
 };
 pub use runtime::{random_u64, random_u128, seed_this_thread};

@@ -32,12 +32,14 @@ mod failover;
 mod failure;
 mod freshness;
 mod gossip;
+mod history;
+pub(crate) mod hold;
 mod inspect;
 mod join;
 mod membership;
 mod monitor;
 mod moving;
-mod other_clusters;
+mod neighbours;
 pub(crate) mod probes;
 mod propose;
 mod read;
@@ -54,8 +56,8 @@ mod tuning;
 mod upgrade;
 
 pub use errors::{ProposeError, ReadError, StartError};
+pub use hold::BREAK_TIME;
 pub use inspect::{EntryMark, Vitals};
-pub use other_clusters::ClusterNotice;
 pub use propose::{Decided, MAX_COMMAND_BYTES};
 pub use snapshots::SNAPSHOT_TIMEOUT;
 pub use status::{MemberStatus, ObservedStatus, Status};
@@ -66,6 +68,7 @@ use crate::app::{App, Clock};
 use crate::blocking::Blocking;
 use crate::gate;
 use crate::group_commit::Queue;
+use crate::history::History;
 use crate::log_compaction::LogRetention;
 use crate::log_store::completed;
 use crate::network::Followers;
@@ -150,7 +153,11 @@ pub(crate) struct Inner {
     /// The results of polling each other member for its status.
     answers: Mutex<BTreeMap<NodeId, status::Answers>>,
     monitor: monitor::Monitor,
-    others: Mutex<other_clusters::OtherClusters>,
+    history: Mutex<History>,
+    continuity: Mutex<hold::Continuity>,
+    /// How long this node was down before this start, as far as it knows.
+    downtime_ms: u64,
+    neighbours: Mutex<neighbours::Neighbours>,
     clones: clones::Clones,
     failover: failover::Failover,
     probes: Mutex<probes::Records>,
@@ -188,6 +195,11 @@ impl Node {
         self.inner.log.stats()
     }
 
+    #[cfg(test)]
+    pub(crate) fn log(&self) -> Log {
+        self.inner.log.clone()
+    }
+
     /// The last applied index, and a wake-up for every change of it.
     pub fn applied(&self) -> watch::Receiver<u64> {
         self.inner.progress.applied.subscribe()
@@ -222,6 +234,7 @@ impl Node {
 
     async fn shut_down(&self) {
         self.inner.barrier.write().take();
+        self.inner.note_stop().await;
 
         // The tasks end first, because none of them may ask consensus for anything once it has
         // ended.
@@ -306,6 +319,11 @@ impl Inner {
         // This node's own distance from a majority stands in for the leader's.
         let to_majority = round_trips.to_majority(self.membership().voter_ids());
         self.patience().window_round_trip(to_leader.unwrap_or_default() + to_majority)
+    }
+
+    fn members(&self) -> BTreeMap<NodeId, Member> {
+        let membership = self.membership();
+        membership.nodes().map(|(id, member)| (*id, member.clone())).collect()
     }
 
     fn member(&self, id: NodeId) -> Option<Member> {

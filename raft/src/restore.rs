@@ -31,10 +31,8 @@
 //! it would not be.
 //!
 //! # Not here
-//! Whether the old cluster is really gone, which nobody can know from one disk. The caller says
-//! whether it runs now, and that decides whether the new cluster is its successor or a copy. Each
-//! target also records the old cluster's addresses (see [`crate::history`]), and its node asks there
-//! before it serves.
+//! Whether the old cluster is really gone, which nobody can know from one disk. The caller decides
+//! the new cluster's [`Place`].
 
 pub(crate) mod compact;
 mod old_cluster;
@@ -56,8 +54,8 @@ use self::target::OpenTarget;
 use crate::app::App;
 use crate::backup::Provenance;
 use crate::blocking::Blocking;
-use crate::history::{Ancestor, CopyReason, History, INDEX_LEAP, MemberList, Predecessor};
-use crate::peer::announcement::{RestoreDecision, Takeover};
+use crate::generation::Family;
+use crate::history::{Ancestor, History, INDEX_LEAP, MemberList, Predecessor};
 use crate::runtime::random_u128;
 use crate::segment::LogSegment;
 use crate::state_machine::{AppliedRecord, StateMachine};
@@ -105,8 +103,20 @@ pub struct RestoreOptions {
     pub is_copy: bool,
     /// The lists that the targets' machines have kept. They may be newer than the source.
     pub member_lists: Vec<MemberList>,
-    /// Says whether the old cluster runs, in which case the new one is a copy too.
-    pub old_cluster_runs: Box<dyn FnOnce(OldCluster) -> BoxFuture<'static, bool> + Send>,
+    /// Decides the place of a new cluster that is no copy.
+    pub decide: Box<dyn FnOnce(OldCluster) -> BoxFuture<'static, Place> + Send>,
+}
+
+/// What a restore makes of the new cluster.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Place {
+    /// It takes the old cluster's place, with a generation of this number. `has_archive` says that
+    /// a later restore would leave its generation in an archive.
+    Successor { generation: u64, has_archive: bool },
+    /// It holds, because the old cluster runs.
+    Beside,
+    /// It is for a drill.
+    Copy,
 }
 
 /// Why no cluster was restored.
@@ -135,8 +145,10 @@ pub struct Restored {
     pub digest: String,
     /// The old cluster's time, in milliseconds since the epoch.
     pub old_time_ms: u64,
-    /// `None` if it is the successor. A cluster that is recovered from a copy is one too.
-    pub copy_reason: Option<CopyReason>,
+    /// A cluster that is recovered from a copy is one too.
+    pub place: Place,
+    /// `None` if the old cluster had no members.
+    pub family: Option<Family>,
     /// The peer addresses of earlier clusters that the new one claims and has no node at. Empty if
     /// it runs at other addresses.
     pub inherited_addresses: BTreeSet<String>,
@@ -147,8 +159,6 @@ struct SourceCluster {
     id: ClusterId,
     format: u32,
     history: History,
-    /// Only a surviving disk has one.
-    takeover: Takeover,
 }
 
 impl SourceCluster {
@@ -161,26 +171,14 @@ impl SourceCluster {
                     id: provenance.cluster.unwrap_or(ClusterId(0)),
                     format: provenance.format,
                     history: History { ancestor: None, predecessors },
-                    takeover: Takeover::default(),
                 })
             }
             RestoreSource::SurvivingDisk(survivor) => Ok(Self {
                 id: survivor.cluster.unwrap_or(ClusterId(0)),
                 format: survivor.format,
                 history: History::load(&survivor.log)?,
-                takeover: Takeover::load(&survivor.log)?,
             }),
         }
-    }
-
-    fn copy_reason(&self) -> Option<CopyReason> {
-        if self.history.ancestor.as_ref()?.is_copy {
-            return Some(CopyReason::Requested);
-        }
-
-        let Takeover { at_ms, decision, .. } = self.takeover;
-        let is_copy = at_ms.is_none() && decision == Some(RestoreDecision::Copy);
-        is_copy.then_some(CopyReason::OldClusterRan)
     }
 }
 
@@ -242,17 +240,17 @@ async fn restore_cluster(
         _ => None,
     };
     let mut history = History::default();
-    let mut copy_reason = None;
+    let mut place = Place::Copy;
+    let old_members = old_record.members();
+    let family = History::default().family(old_record.first_disk, &old_members.nodes);
     if let Some(options) = options {
-        let old_members = old_record.members();
         history = new_history(&options, &source_cluster, old_log_id.index, old_members, &members);
-        let old_cluster = OldCluster {
-            id: source_cluster.id,
-            index: old_log_id.index,
-            members: old_members.nodes.clone(),
-            is_replaced_in_place: !history.inherited_addresses(&members.nodes).is_empty(),
-        };
-        copy_reason = decide(options, &source_cluster, old_cluster).await;
+        if !history.is_copy()
+            && let Some(family) = family
+        {
+            let members = old_members.nodes.clone();
+            place = (options.decide)(OldCluster { id: source_cluster.id, family, members }).await;
+        }
     }
     let inherited_addresses = history.inherited_addresses(&members.nodes);
     machine.begin_new_cluster(begin, members, reset_time_ms).await?;
@@ -262,9 +260,9 @@ async fn restore_cluster(
     for target in targets {
         let other = OpenTarget::open(target, cluster, format, blocking).await?;
         other.import_snapshot(Arc::clone(&snapshot)).await?;
-        other.finish(begin, &history, copy_reason).await?;
+        other.finish(begin, &history, place).await?;
     }
-    first.finish(begin, &history, copy_reason).await?;
+    first.finish(begin, &history, place).await?;
 
     Ok(Restored {
         cluster: cluster.to_string(),
@@ -273,7 +271,8 @@ async fn restore_cluster(
         index: begin.index,
         digest,
         old_time_ms,
-        copy_reason,
+        place,
+        family,
         inherited_addresses,
     })
 }
@@ -326,23 +325,6 @@ fn log_beginning(
     Ok(StoredLogId { term: old.term.max(voted_term) + 1, index: old.index + INDEX_LEAP + spread })
 }
 
-/// Decides, once and for all, whether the new cluster is a copy. `None` makes it the successor.
-async fn decide(
-    options: RestoreOptions,
-    source: &SourceCluster,
-    old_cluster: OldCluster,
-) -> Option<CopyReason> {
-    if options.is_copy {
-        return Some(CopyReason::Requested);
-    }
-    if let Some(inherited) = source.copy_reason() {
-        return Some(inherited);
-    }
-
-    let old_cluster_runs = (options.old_cluster_runs)(old_cluster).await;
-    old_cluster_runs.then_some(CopyReason::OldClusterRan)
-}
-
 /// The history of a cluster of `new_members` that is restored from `source` at `old_index`.
 fn new_history(
     options: &RestoreOptions,
@@ -356,7 +338,7 @@ fn new_history(
             cluster: source.id.to_string(),
             index: old_index,
             restored_at_ms: options.now_ms,
-            is_copy: options.is_copy || source.copy_reason() == Some(CopyReason::Requested),
+            is_copy: options.is_copy || source.history.is_copy(),
         }),
         predecessors: vec![Predecessor { cluster: source.id, members: old_members.nodes.clone() }],
     };

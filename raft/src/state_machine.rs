@@ -40,6 +40,7 @@ use crate::app::{App, Stamp};
 use crate::blocking::Blocking;
 use crate::codec;
 use crate::health::divergence::{CHECKPOINT_ENTRIES, Digests};
+use crate::history::INDEX_LEAP;
 use crate::identity::OwnCluster;
 use crate::log_store::completed;
 use crate::types::{
@@ -224,7 +225,9 @@ impl StateMachine {
             batch.now_ms = reset_time_ms;
             self.app.reset_time(transaction, reset_time_ms, batch.record.format());
         }
-        self.app.finish_restore(transaction);
+        let index = self.state.applied().index + INDEX_LEAP / 2;
+        let stamp = Stamp { index, now_ms: batch.now_ms, format: batch.record.format() };
+        self.app.finish_restore(transaction, stamp);
 
         // The old members are forgotten first, or `change_members` would record them as removed.
         batch.record = batch.record.for_new_cluster();

@@ -144,7 +144,7 @@ fn table() -> Vec<Operation> {
 
         // Operators.
         cluster { show, init, transfer_leader, snapshot, upgrade }
-        cluster { add_node, remove_node, update_node, unfence }
+        cluster { add_node, remove_node, update_node, confirm }
         cluster::doctor { show }
         cluster::config { show, change, adopt, test_email }
         cluster::backup { take }

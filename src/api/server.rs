@@ -28,6 +28,8 @@ use tokio::{
 };
 use tower::Layer;
 
+use crate::extract::OtherMachine;
+
 use crate::problem::Problem;
 
 /// How long to wait before accepting again after the process has run out of resources for
@@ -102,6 +104,9 @@ pub async fn serve_with_limits(
         let tls = tls.clone();
         let watcher = connections.watcher();
         let mut handshakes_stopped = stop_handshakes.subscribe();
+        let is_local = address.ip().to_canonical().is_loopback()
+            || stream.local_addr().is_ok_and(|own| own.ip() == address.ip());
+        let origin = (!is_local).then_some(OtherMachine);
         tokio::spawn(async move {
             let opening = tokio::time::timeout(handshake_timeout, open(stream, tls, router));
             let opened = tokio::select! {
@@ -113,7 +118,9 @@ pub async fn serve_with_limits(
                 return;
             };
 
-            let service = TowerToHyperService::new(Extension(ConnectInfo(address)).layer(router));
+            let service = TowerToHyperService::new(
+                Extension(ConnectInfo(address)).layer(Extension(origin).layer(router)),
+            );
             let connection = server.serve_connection(TokioIo::new(stream), service);
             // An error here, such as a client that goes away, concerns only this connection.
             let _ = watcher.watch(connection).await;

@@ -1,14 +1,12 @@
-//! Branches: the folders of one cluster, when a copy of its machine has written to the same place.
+//! Branches: the folders of one cluster. Each holds one history.
 //!
 //! ```text
 //! CLUSTER                    the first history
-//! CLUSTER-fork-TAG           the history of a writer that found somebody else's entries in its folder
-//! CLUSTER-moved-INDEX-TAG    the history of a single node at other addresses than its recorded ones
+//! CLUSTER-fork-TAG           the history after an operator has given up the end of the folder before
+//! CLUSTER-moved-INDEX-TAG    up to version 0.7, that of a single node at other addresses
 //! ```
 //!
-//! A moved node cannot know whether it is a copy. `INDEX` is where the folder that it left ended,
-//! or 0 if that had other entries already. If that folder goes beyond `INDEX`, the node at the
-//! recorded addresses has written on.
+//! `INDEX` is where the folder that the node left ended, or 0 if that had other entries already.
 
 use std::fs::{self, File};
 use std::io::Write as _;
@@ -17,8 +15,6 @@ use std::path::Path;
 use anyhow::Context as _;
 use mesto_raft::random_u64;
 use serde::{Deserialize, Serialize};
-
-use super::foreign::ForeignEntries;
 
 const FILE: &str = "backup-branch";
 const CLUSTER_ID_CHARS: usize = 32;
@@ -52,13 +48,8 @@ pub(super) struct Branch {
     /// How often the folder has changed.
     changes: u32,
     pub(super) folder: String,
-    /// The folder that a moved node has left.
-    pub(super) origin: Option<String>,
-    /// The folders that it wrote to during earlier moves. They hold no other history.
+    /// The `moved` folders that it has left. They hold no other history.
     pub(super) earlier: Vec<String>,
-    /// The entries that made it leave a folder, as they were at that time.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(super) foreign: Option<ForeignEntries>,
 }
 
 impl Branch {
@@ -71,9 +62,7 @@ impl Branch {
         stored.unwrap_or_else(|| Self {
             changes: 0,
             folder: cluster.to_owned(),
-            origin: None,
             earlier: Vec::new(),
-            foreign: None,
         })
     }
 
@@ -94,53 +83,11 @@ impl Branch {
         FolderName::parse(&self.folder).is_some_and(|name| name.cluster == cluster)
     }
 
-    pub(super) fn moved_at(&self) -> Option<u64> {
-        FolderName::parse(&self.folder)?.moved_at
-    }
-
     /// The branch after this one, in a new folder with a random tag.
-    fn next(&self, kind: &str, origin: Option<String>) -> Self {
+    pub(super) fn forked(&self) -> Self {
         let cluster = &self.folder[..CLUSTER_ID_CHARS];
-        let tag = random_u64() >> 32;
-        Self {
-            changes: self.changes + 1,
-            folder: format!("{cluster}-{kind}-{tag:08x}"),
-            origin,
-            earlier: self.earlier.clone(),
-            foreign: self.foreign.clone(),
-        }
-    }
-
-    /// The branch for a writer that has found other entries in this one.
-    pub(super) fn forked(&self, foreign: Option<ForeignEntries>) -> Self {
-        match self.origin {
-            Some(_) => self.next("moved-0", self.origin.clone()),
-            None => Self { foreign, ..self.next("fork", None) },
-        }
-    }
-
-    /// The branch for a node that has moved while this one ends at `index`.
-    pub(super) fn moved(&self, index: u64) -> Self {
-        self.next(&format!("moved-{index}"), Some(self.folder.clone()))
-    }
-
-    /// The branch for a moved node whose addresses are recorded now, but which cannot go back. A
-    /// restore no longer takes it for a copy.
-    pub(super) fn settled(&self) -> Self {
-        let mut next = self.next("fork", None);
-        next.earlier.push(self.folder.clone());
-        next
-    }
-
-    /// The branch that a moved node has left.
-    pub(super) fn returned(&self) -> Option<Self> {
-        Some(Self {
-            changes: self.changes + 1,
-            folder: self.origin.clone()?,
-            origin: None,
-            earlier: [&self.earlier[..], std::slice::from_ref(&self.folder)].concat(),
-            foreign: self.foreign.clone(),
-        })
+        let folder = format!("{cluster}-fork-{:08x}", random_u64() >> 32);
+        Self { changes: self.changes + 1, folder, earlier: self.earlier.clone() }
     }
 }
 
@@ -153,14 +100,14 @@ mod tests {
         let data = tempfile::tempdir().expect("a folder");
         let cluster = "a".repeat(32);
         let first = Branch::load(data.path(), &cluster);
-        let moved = first.moved(17);
-        moved.store(data.path()).expect("it is writable");
-        assert_eq!(Branch::load(data.path(), &cluster), moved);
+        let forked = first.forked();
+        forked.store(data.path()).expect("it is writable");
+        assert_eq!(Branch::load(data.path(), &cluster), forked);
         assert_eq!(Branch::load(data.path(), &"b".repeat(32)).changes, 0);
-        let back = moved.returned().expect("it has an origin");
-        assert!(back > moved && back.folder == cluster && back.earlier == [&*moved.folder]);
-        let indexes = [first.forked(None), moved.forked(None), moved].map(|it| it.moved_at());
-        assert_eq!(indexes, [None, Some(0), Some(17)]);
+        let moved = format!("{cluster}-moved-17-0a");
+        let indexes =
+            [&forked.folder, &moved].map(|name| FolderName::parse(name).map(|it| it.moved_at));
+        assert_eq!(indexes, [Some(None), Some(Some(17))]);
         for other in [".old", "-copy", "-fork-../x", "0"] {
             assert_eq!(FolderName::parse(&format!("{cluster}{other}")), None);
         }

@@ -29,7 +29,7 @@ use super::{AgeRecipient, FolderName, Identities, Location, Object, S3Options};
 pub(super) const NAME_OFFSETS_MS: u64 = 32;
 const BASES: &str = "bases";
 const LOG: &str = "log";
-pub(super) const NOTICE: &str = "notice";
+const NOTICE: &str = "notice";
 const TRIAL_FILE: &str = ".mesto-write-test";
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -167,20 +167,12 @@ impl Archive {
         folders.iter().map(open).collect()
     }
 
-    /// The folders of one cluster, if this is the place that holds them.
-    pub(super) fn folders_of(&self, cluster: &str) -> anyhow::Result<Vec<String>> {
-        Ok(self.split_folders(cluster)?.0)
-    }
-
-    /// The folders of one cluster, and those of all others.
-    pub(super) fn split_folders(
-        &self,
-        cluster: &str,
-    ) -> anyhow::Result<(Vec<String>, Vec<String>)> {
+    /// The names of the clusters' folders, if this is the place that holds them.
+    pub(super) fn cluster_folders(&self) -> anyhow::Result<Vec<String>> {
         let mut folders = self.store.folders("")?;
         folders.retain(|name| FolderName::parse(name).is_some());
         folders.sort();
-        Ok(folders.into_iter().partition(|name| name.starts_with(cluster)))
+        Ok(folders)
     }
 
     /// The last index, and when the newest file was written. `None` if there is no file.

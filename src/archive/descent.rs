@@ -3,9 +3,9 @@
 //! Only a notice's first predecessor counts. The others merely ran at the same addresses, and may
 //! be siblings or unrelated.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
-use mesto_raft::ClusterNotice;
+use super::ClusterNotice;
 
 /// The ancestors of `cluster`, each with the time at which its child replaced it.
 pub(crate) fn ancestors_of(cluster: &str, notices: &[ClusterNotice]) -> BTreeMap<String, u64> {
@@ -35,17 +35,4 @@ pub(super) fn replaced_by(cluster: &str, notices: &[ClusterNotice]) -> BTreeMap<
     let standing: Vec<ClusterNotice> =
         notices.iter().filter(|notice| !is_overruled(notice)).cloned().collect();
     ancestors_of(cluster, &standing)
-}
-
-/// `cluster`, its ancestors, and all that descend from any of them.
-pub(crate) fn family_of(cluster: &str, notices: &[ClusterNotice]) -> BTreeSet<String> {
-    let mut line: BTreeSet<String> = ancestors_of(cluster, notices).into_keys().collect();
-    line.insert(cluster.to_owned());
-
-    let writers = notices.iter().map(ClusterNotice::cluster);
-    let descendants: Vec<String> = writers
-        .filter(|writer| ancestors_of(writer, notices).keys().any(|id| line.contains(id)))
-        .collect();
-    line.extend(descendants);
-    line
 }

@@ -126,6 +126,12 @@ impl ArchiveStore for DirectoryStore {
         Ok(piece.into())
     }
 
+    fn get(&self, name: &str) -> anyhow::Result<Option<Bytes>> {
+        let path = self.0.join(name);
+        let bytes = if_present(fs::read(&path));
+        Ok(bytes.with_context(|| format!("cannot read {}", path.display()))?.map(Bytes::from))
+    }
+
     fn create(&self, name: &str) -> anyhow::Result<Box<dyn Upload>> {
         let partial =
             self.begin(name).with_context(|| format!("cannot write to {}", self.0.display()))?;

@@ -8,6 +8,7 @@ use std::iter;
 use std::os::unix::fs::FileExt as _;
 use std::path::Path;
 
+use age::stream::StreamWriter;
 use age::{DecryptError, Decryptor, Encryptor, x25519};
 use anyhow::{Context as _, anyhow, bail, ensure};
 
@@ -37,14 +38,19 @@ impl AgeRecipient {
         format!(".{}.age", &key[key.len() - TAG_CHARS..])
     }
 
-    pub(super) fn encrypt(
+    /// What is written to the result goes to `output` encrypted. It must be finished.
+    pub(crate) fn wrap<W: Write>(&self, output: W) -> anyhow::Result<StreamWriter<BufWriter<W>>> {
+        let encryptor = Encryptor::with_recipients(iter::once(&self.0 as &dyn age::Recipient))?;
+        // age reports a failure to write its header in debug notation, so that goes to a buffer.
+        Ok(encryptor.wrap_output(BufWriter::new(output))?)
+    }
+
+    pub(crate) fn encrypt(
         &self,
         output: &mut dyn Write,
         fill: impl FnOnce(&mut dyn Write) -> anyhow::Result<()>,
     ) -> anyhow::Result<()> {
-        let encryptor = Encryptor::with_recipients(iter::once(&self.0 as &dyn age::Recipient))?;
-        // age reports a failure to write its header in debug notation, so that goes to a buffer.
-        let mut writer = encryptor.wrap_output(BufWriter::new(output))?;
+        let mut writer = self.wrap(output)?;
         fill(&mut writer)?;
         writer.finish()?.into_inner().map_err(IntoInnerError::into_error)?;
         Ok(())

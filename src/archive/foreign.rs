@@ -2,29 +2,31 @@
 //!
 //! A node cannot decrypt them, so it knows only their indexes and times.
 
-use anyhow::Context as _;
+use anyhow::{Context as _, ensure};
 use mesto_raft::Node;
-use serde::{Deserialize, Serialize};
 
-use super::Archive;
 use super::catalog::NAME_OFFSETS_MS;
-use super::view::differs;
+use super::view::{catch_up, differs};
+use super::{Archive, ArchiveSettings, Location};
 
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(super) struct ForeignEntries {
-    pub(super) folder: String,
+    folder: String,
     /// The file that begins here may begin with entries that the cluster has.
-    pub(super) first: u64,
-    pub(super) last: u64,
+    first: u64,
+    last: u64,
     /// The time of the last write before them.
-    pub(super) after_ms: u64,
+    after_ms: u64,
     /// The time of the folder's last write.
-    pub(super) until_ms: u64,
+    until_ms: u64,
 }
 
 impl ForeignEntries {
     /// Compares the end of `archive` with the node's log. `None` if the log has all of it.
     pub(super) fn find(archive: &Archive, node: &Node) -> anyhow::Result<Option<Self>> {
+        // All that was shipped is committed, so a sound node has it once it has caught up. What is
+        // shipped after this listing does not count.
+        let end = archive.end()?.map_or(0, |(index, _)| index);
+        ensure!(catch_up(node, end)?, "this node reaches no majority");
         let applied = *node.applied().borrow();
         let mut first = applied + 1;
 
@@ -34,7 +36,7 @@ impl ForeignEntries {
         for folder in archive.hour_folders()?.iter().rev() {
             let segments = archive.segments_in(folder, "")?;
             let mut is_shared = !segments.is_empty();
-            for segment in segments {
+            for segment in segments.into_iter().filter(|segment| segment.last <= end) {
                 if segment.last > applied
                     || differs(node, &segment).context("cannot read the log")?
                 {
@@ -48,7 +50,6 @@ impl ForeignEntries {
             }
         }
 
-        let last = ends.iter().map(|(index, _)| *index).max().unwrap_or(0);
         let until_ms = ends.iter().map(|(_, time_ms)| *time_ms).max().unwrap_or(0);
         let shared = ends.iter().filter(|(index, _)| *index < first);
         // The files that both had may be pruned by now.
@@ -56,11 +57,31 @@ impl ForeignEntries {
         let after_ms = after_ms.unwrap_or_else(|| node.state().applied().now_ms);
 
         let folder = archive.location.name().to_owned();
-        Ok((first <= last).then_some(Self { folder, first, last, after_ms, until_ms }))
+        Ok((first <= end).then_some(Self { folder, first, last: end, after_ms, until_ms }))
+    }
+
+    /// The cause of the hold, and how to get the entries back.
+    pub(super) fn describe(&self, settings: &ArchiveSettings) -> String {
+        let mut source = settings.location.join(&self.folder).to_string();
+        if let Location::Directory(_) = settings.location
+            && let Ok(path) = std::path::absolute(&source)
+        {
+            source = path.display().to_string();
+        }
+        let quote = if source.contains(' ') { "'" } else { "" };
+        let key = if settings.recipient.is_some() { " --identity backup-key.txt" } else { "" };
+
+        format!(
+            "its data is older than its backup, as after a rollback or beside a copy of its machine. \
+             It lacks {}. To get them back, stop it, move its data directory away, and run \
+             `mesto restore {quote}{source}{quote}{key}`. `mesto cluster confirm` goes on without \
+             them, so their desks can be booked twice",
+            self.describe_entries()
+        )
     }
 
     /// Says what the cluster lacks, as an object of "it lacks".
-    pub(super) fn describe(&self) -> String {
+    fn describe_entries(&self) -> String {
         let Self { first, last, after_ms, until_ms, .. } = *self;
         let entries = format!("up to {} log entries, {first} to {last}", last - first + 1);
         if after_ms.abs_diff(until_ms) <= NAME_OFFSETS_MS {
@@ -68,8 +89,7 @@ impl ForeignEntries {
         }
 
         format!(
-            "the bookings and other changes that were made between {} and {} ({entries}), so their \
-             desks can be booked again",
+            "the bookings and other changes that were made between {} and {} ({entries})",
             show_second(after_ms.min(until_ms) / 1_000),
             show_second(until_ms.div_ceil(1_000))
         )

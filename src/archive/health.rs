@@ -61,8 +61,6 @@ pub(super) struct ArchiveHealth {
     pub(super) base_written_ms: u64,
     /// Whether the archive is on the file system of this node's data.
     pub(super) is_on_data_disk: bool,
-    /// Whether other clusters have folders in the same place. Only a leader looks.
-    pub(super) has_neighbours: bool,
     /// What the leader's last pruning has left in the other folders.
     pub(super) other_folders: Outcome,
     /// Applied indexes after `index`, each with the time when it was first seen.
@@ -213,7 +211,6 @@ impl Run {
             health.begin_next_run(false);
             health.whole_to_at_stop = whole_to;
             node.set_backup_problem(None);
-            node.set_second_writer(None);
         });
     }
 
@@ -299,11 +296,6 @@ impl BackupMetrics {
     pub(crate) fn is_working(&self) -> bool {
         let health = self.0.lock();
         health.has_caught_up && health.failing.iter().all(Option::is_none)
-    }
-
-    /// Whether this node, as the leader, has seen the folder of another cluster beside its own.
-    pub(crate) fn has_neighbours(&self) -> bool {
-        self.0.lock().has_neighbours
     }
 
     /// After a stop, the index up to which the archive is known to be whole.

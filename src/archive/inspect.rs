@@ -6,7 +6,6 @@ use std::os::unix::fs::MetadataExt as _;
 use std::path::Path;
 
 use anyhow::{bail, ensure};
-use mesto_raft::ClusterNotice;
 
 use super::deadline::within_timeout;
 use super::{Archive, ArchiveSettings, Location, S3Options};
@@ -69,15 +68,6 @@ pub(crate) fn folder_ends(
         }
     }
     Ok(ends)
-}
-
-/// The notices in an archive's folders, as far as they can be read.
-pub(crate) fn notices_in(
-    location: &Location,
-    s3: &S3Options,
-) -> anyhow::Result<Vec<ClusterNotice>> {
-    let folders = Archive::find(location, s3)?;
-    Ok(folders.iter().filter_map(|archive| archive.notice().ok()?).collect())
 }
 
 /// The folder of any cluster that has shipped to the place.

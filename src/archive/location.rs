@@ -62,6 +62,16 @@ impl Location {
         .unwrap_or_default()
     }
 
+    pub(crate) fn parent(&self) -> Self {
+        match self {
+            Self::Directory(path) => Self::Directory(path.join("..")),
+            Self::S3 { bucket, prefix } => Self::S3 {
+                bucket: bucket.clone(),
+                prefix: prefix.rsplit_once('/').map_or("", |(parent, _)| parent).to_owned(),
+            },
+        }
+    }
+
     pub(crate) fn join(&self, name: &str) -> Self {
         match self {
             Self::Directory(path) => Self::Directory(path.join(name)),

@@ -29,7 +29,7 @@ const PRUNE_HANG: Duration = Duration::from_secs(6 * 3_600);
 const COPY_BYTES: usize = 256 << 10;
 
 /// The time that a write would get now; `None` while the clock is in doubt.
-pub(super) fn trusted_time_ms(node: &Node) -> Option<u64> {
+pub(crate) fn trusted_time_ms(node: &Node) -> Option<u64> {
     let clock_ms = SystemClock.now_ms();
     // This notices a jump of the clock at once.
     let is_ready = node.is_ready();

@@ -1,7 +1,7 @@
 //! Continuous backup: the archive in a directory or an S3 bucket, and the shipper that fills it.
 //!
 //! An archive holds bases, which are snapshot files, and log segments with the committed entries
-//! after them. A base and the segments up to the next base are a chain. No file is ever changed,
+//! after them. A base and the segments up to the next base are a chain. None of these is changed,
 //! and the listing is the only index, so any leader can resume from it.
 //!
 //! Calls to an archive block, so a node runs them on threads of its own. `mesto restore` and
@@ -10,6 +10,7 @@
 mod backoff;
 mod branch;
 mod catalog;
+mod continuity;
 mod continuous;
 mod credentials;
 mod deadline;
@@ -18,15 +19,15 @@ mod directory;
 mod encryption;
 mod foreign;
 mod forks;
+mod head;
 mod health;
 mod inspect;
 mod inventory;
-mod later_writes;
 mod location;
 mod maintenance;
 mod marker;
 mod moments;
-pub(crate) mod notices;
+mod notices;
 mod other_folders;
 mod peers;
 mod retention;
@@ -37,15 +38,18 @@ mod view;
 
 pub(crate) use branch::FolderName;
 pub(crate) use catalog::{Archive, Base, Catalog, Segment};
+pub(crate) use continuity::{ContinuityCheck, HeadState};
 pub(crate) use continuous::{ArchiveSettings, ContinuousBackup};
 pub(crate) use credentials::{S3Options, check_region, parse_endpoint};
-pub(crate) use descent::{ancestors_of, family_of};
+pub(crate) use descent::ancestors_of;
 pub(crate) use encryption::{AgeRecipient, Identities, is_encrypted};
 pub(crate) use foreign::show_second;
+pub(crate) use head::Head;
 pub(crate) use health::BackupMetrics;
-pub(crate) use inspect::{any_folder, check, folder_ends, notices_in};
-pub(crate) use later_writes::later_writes;
+pub(crate) use inspect::{any_folder, check, folder_ends};
 pub(crate) use location::Location;
+pub(crate) use maintenance::trusted_time_ms;
 pub(crate) use marker::SEEN_FILE;
 pub(crate) use moments::Stretch;
+pub(crate) use notices::ClusterNotice;
 pub(crate) use store::Object;

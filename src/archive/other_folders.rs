@@ -9,10 +9,10 @@
 use std::collections::BTreeMap;
 
 use anyhow::ensure;
-use mesto_raft::{Ancestor, ClusterNotice};
+use mesto_raft::Ancestor;
 
 use super::descent::replaced_by;
-use super::{Archive, ArchiveSettings, Base, FolderName, retention};
+use super::{Archive, ArchiveSettings, Base, ClusterNotice, FolderName, retention};
 
 /// How many folders the advice names. It travels with each status of the leader.
 const MAX_NAMED: usize = 8;

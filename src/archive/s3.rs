@@ -183,6 +183,18 @@ impl ArchiveStore for Bucket {
         self.call(&format!("read {name} in"), request)
     }
 
+    fn get(&self, name: &str) -> anyhow::Result<Option<Bytes>> {
+        let client = self.client.clone();
+        let path = self.path(name)?;
+        let request = async move {
+            match client.get(&path).await {
+                Err(object_store::Error::NotFound { .. }) => Ok(None),
+                found => found?.bytes().await.map(Some),
+            }
+        };
+        self.call(&format!("read {name} in"), request)
+    }
+
     fn create(&self, name: &str) -> anyhow::Result<Box<dyn Upload>> {
         Ok(Box::new(S3Upload {
             bucket: self.clone(),

@@ -251,7 +251,6 @@ impl Shipper {
         if !leads {
             self.run.report(Task::Base, None);
             self.run.report(Task::Pruning, None);
-            self.run.update(|_| self.node.set_second_writer(None));
             self.maintenance.forget_other_folders();
         }
     }
@@ -385,11 +384,10 @@ impl Shipper {
         ACCESS_INTERVAL + Duration::from_secs(self.id % 10 * 300)
     }
 
-    /// Makes the next listing. Every other one is of the cluster's folders, because a second writer
-    /// must raise the alarm within a minute.
+    /// Makes the next listing. Every other one is of the folders in the place.
     fn check_next(&mut self, archive: &Archive, peers: &ResponsiveVoters) -> anyhow::Result<()> {
         let requests = match self.checks % 4 {
-            1 | 3 => self.look_for_branches().map(|()| 1)?,
+            1 | 3 => self.list_folders().map(|()| 1)?,
             // The chain is known to be broken until its new base is written.
             _ if self.damage.is_some() => 1,
             0 => self.view.check_end(archive)?,
@@ -444,7 +442,7 @@ impl Shipper {
     /// Lists the cluster's folders and the newest chain again. The view stays stale if this node
     /// cannot catch up with the archive.
     fn refresh_view(&mut self, archive: &Archive) -> anyhow::Result<()> {
-        self.look_for_branches()?;
+        self.list_folders()?;
         let damage = self.view.list_all(archive, &self.node)?;
         if self.view.is_stale {
             return Ok(());
@@ -481,8 +479,10 @@ impl Shipper {
             self.maintenance.prune(archive, &self.view.bases, &self.branching.listed)?;
         }
 
-        let needs_base = matches!(shipped, Ok(false));
-        self.begin_base(archive, needs_base)?;
+        // A cluster that has been replaced only ships its last writes.
+        if !self.node.is_replaced() {
+            self.begin_base(archive, matches!(shipped, Ok(false)))?;
+        }
         shipped.map(drop)
     }
 
@@ -612,7 +612,7 @@ impl Shipper {
     /// Ships the remaining entries at a stop, even as a follower, if the archive is known to be
     /// sound.
     fn ship_the_rest(&mut self) -> anyhow::Result<()> {
-        if self.archive.is_none() || !is_voter(&self.node, self.id) || self.must_move_out() {
+        if self.archive.is_none() || !is_voter(&self.node, self.id) {
             return Ok(());
         }
 

@@ -28,6 +28,9 @@ pub(super) trait ArchiveStore: Send + Sync {
 
     fn read(&self, name: &str, range: Range<u64>) -> anyhow::Result<Bytes>;
 
+    /// The whole of a small file; `None` if there is none.
+    fn get(&self, name: &str) -> anyhow::Result<Option<Bytes>>;
+
     fn create(&self, name: &str) -> anyhow::Result<Box<dyn Upload>>;
 
     /// Removes files. One that is gone already is no error.

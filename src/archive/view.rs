@@ -212,12 +212,8 @@ impl ArchiveContents {
     /// be determined yet.
     fn check_history(&mut self, node: &Node, segments: &[&Segment]) -> anyhow::Result<bool> {
         let applied = || *node.applied().borrow();
-        if self.end() > applied() {
-            // All that was shipped is committed, so a node has it after a read barrier.
-            let node = node.clone();
-            if wait(async move { node.read_barrier(BARRIER_TIMEOUT).await })?.is_err() {
-                return Ok(false);
-            }
+        if !catch_up(node, self.end())? {
+            return Ok(false);
         }
 
         let mut is_foreign = self.end() > applied();
@@ -234,6 +230,16 @@ impl ArchiveContents {
         }
         Ok(true)
     }
+}
+
+/// Lets a node that has not applied the `shipped` index catch up, after which it has all that its
+/// cluster has committed. Returns `false` if it cannot.
+pub(super) fn catch_up(node: &Node, shipped: u64) -> anyhow::Result<bool> {
+    if shipped <= *node.applied().borrow() {
+        return Ok(true);
+    }
+    let node = node.clone();
+    Ok(wait(async move { node.read_barrier(BARRIER_TIMEOUT).await })?.is_ok())
 }
 
 /// Whether a segment has other entries than this node's log, as far as that still has them.

@@ -13,7 +13,7 @@ use super::bootstrap::bootstrap;
 use super::client::{ClientError, root_cause};
 use super::output::print_error;
 use super::remove_node::{self, RemoveNodeArgs};
-use super::{Client, ClusterArgs, Method, rotate, say, status, unfence, upgrade};
+use super::{Client, ClusterArgs, Method, confirm, rotate, say, status, upgrade};
 use crate::config::{Address, create_secret_file};
 
 /// How often a waiting command looks again.
@@ -52,11 +52,10 @@ pub(super) enum ClusterCommand {
     RemoveNode(RemoveNodeArgs),
     /// Change the addresses of a node; it must be running at the new ones, with its data
     UpdateNode(UpdateNodeArgs),
-    /// Keep this cluster in place of another: a rival that outranks it, or the one that it was restored from
+    /// End a hold: go on with this cluster, although it cannot know that it is the only one
     ///
-    /// Run it on a machine of the cluster that you want to keep; `mesto doctor` there prints the whole command. It needs no
-    /// majority. If you can, stop the other cluster first.
-    Unfence(unfence::UnfenceArgs),
+    /// It prints what will be lost or booked twice, and asks. It needs no majority. If another cluster runs, stop that first.
+    Confirm(confirm::ConfirmArgs),
     /// Finish an upgrade: raise the format to the highest that every member can run
     ///
     /// Refused while a member is down or has an older build. Afterwards older builds no longer start
@@ -188,7 +187,7 @@ pub(super) async fn run(command: ClusterCommand) -> anyhow::Result<ExitCode> {
         ClusterCommand::AddNode(args) => add_node(&args).await?,
         ClusterCommand::RemoveNode(args) => remove_node::run(&args).await?,
         ClusterCommand::UpdateNode(args) => update_node(&args).await?,
-        ClusterCommand::Unfence(args) => unfence::run(&args).await?,
+        ClusterCommand::Confirm(args) => confirm::run(&args).await?,
         ClusterCommand::Upgrade(args) => upgrade::run(&args.client()?).await?,
         ClusterCommand::Rotate(command) => rotate::run(command).await?,
     }

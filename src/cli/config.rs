@@ -164,7 +164,7 @@ async fn change(cluster: &ClusterArgs, changes: Map<String, Value>) -> anyhow::R
 async fn warn_of_copy(client: &Client) {
     let diagnosis = client.expect(Method::GET, "/api/v1/cluster/doctor", None).await;
     for finding in diagnosis.unwrap_or_default()["findings"].as_array().into_iter().flatten() {
-        if finding["kind"] == "restored_copy" || finding["kind"] == "old_cluster_alive" {
+        if finding["kind"] == "restored_copy" {
             say(&format!("warning: {}", text(&finding["detail"])));
         }
     }

@@ -19,6 +19,7 @@ mod cluster;
 mod command_lock;
 mod compact;
 mod config;
+mod confirm;
 pub mod demo;
 mod dev;
 mod doctor;
@@ -41,7 +42,6 @@ mod status;
 #[cfg(test)]
 mod tests;
 mod tls_flags;
-mod unfence;
 mod upgrade;
 mod verify;
 

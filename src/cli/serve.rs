@@ -105,6 +105,7 @@ pub(super) fn run(args: &ServeArgs) -> anyhow::Result<ExitCode> {
         tracing::warn!("{warning}");
     }
     budget_open_files(&mut config);
+    config.trusts_clock = args.parent.is_some();
 
     let consensus = ConsensusThread::start()?;
     let serving = crate::node::serve(config, id, &consensus.handle, reloader);

@@ -91,7 +91,7 @@ fn invalid_arguments_are_refused() {
         "mesto load --mix availability=80,sleep=20",
         "mesto load --rate 0",
         "mesto backup",
-        "mesto restore",
+        "mesto restore backup --bring-back",
         "mesto restore file --node one",
         "mesto recover data/node-1",
         "mesto recover data/node-1 --node 2 --yes",

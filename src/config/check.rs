@@ -33,11 +33,6 @@ pub(super) fn problems(config: &Config) -> Vec<ConfigProblem> {
     sign_in(config, &mut found);
 
     found.0.extend(shared_problems(config));
-    found.unless(
-        config.backup.recipient.is_none() || config.backup.to.is_some(),
-        "backup.recipient",
-        "needs backup.to: it encrypts only the continuous backup",
-    );
 
     found.unless(
 are_log_directives(&config.log.level),

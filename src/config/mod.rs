@@ -96,6 +96,9 @@ const RENAMED_KEYS: [(&str, &str); 4] = [
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Config {
+    /// Set for the nodes of `mesto dev`, whose machine may sleep for days. It is no key.
+    #[serde(skip)]
+    pub trusts_clock: bool,
     #[serde(default)]
     pub cluster: ClusterSettings,
     /// Every node of the cluster, at least one, ids unique.

@@ -28,6 +28,13 @@ impl BookingApp {
         remove_unreadable(&mut Writing(transaction), |id| !keys.contains(id))
     }
 
+    /// Whether a client, and not only a timer, has changed the state after the entry at `index`.
+    pub(super) fn is_used_after(self, state: &StateView<'_>, index: u64) -> bool {
+        let search = || query::is_used_after(&FallibleView(state), index);
+        // A state that cannot be read ends its node.
+        catch_unwind(AssertUnwindSafe(search)).unwrap_or(false)
+    }
+
     /// Reads a restored state.
     pub fn read<T>(self, transaction: &mut Transaction, read: impl FnOnce(&dyn Store) -> T) -> T {
         read(&Writing(transaction))
@@ -52,12 +59,6 @@ impl App for BookingApp {
         let has_account = || !query::users(&FallibleView(state), None, 1).items.is_empty();
         // A state that cannot be read is not empty.
         catch_unwind(AssertUnwindSafe(has_account)).unwrap_or(true)
-    }
-
-    fn is_used_after(&self, state: &StateView<'_>, index: u64) -> bool {
-        let search = || query::is_used_after(&FallibleView(state), index);
-        // A state that cannot be read ends its node, and must not fence another cluster first.
-        catch_unwind(AssertUnwindSafe(search)).unwrap_or(false)
     }
 
     fn reset_time(&self, transaction: &mut Transaction, now_ms: u64, format: u32) {

@@ -69,8 +69,9 @@ pub(super) async fn email_alerts(
         alerts.note_backups(&view, &reports);
 
         let mut findings = service.diagnosis(&Admin::Operator).findings;
-        // Both clusters raise this alarm, with the same node ids and from the same sender.
-        for finding in findings.iter_mut().filter(|finding| finding.kind == "other_cluster") {
+        // Related clusters have the same node ids, and send from the same address.
+        let of_relatives = |kind: &str| matches!(kind, "held" | "other_cluster");
+        for finding in findings.iter_mut().filter(|finding| of_relatives(&finding.kind)) {
             finding.detail = format!("{}: {}", describe_sender(&node, &view), finding.detail);
         }
 

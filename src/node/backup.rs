@@ -6,12 +6,11 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use mesto_booking::values::gate;
-use mesto_raft::Node;
+use mesto_raft::{Node, ProblemKind, Severity};
 use mesto_service::Service;
 use mesto_service::shared::ticks::tick;
 use tokio::sync::{oneshot, watch};
 
-use super::restored;
 use super::settings::LiveSettings;
 use super::supervisor::{CHECK_INTERVAL, supervise};
 use crate::archive::{BackupMetrics, ContinuousBackup};
@@ -36,9 +35,13 @@ impl Backup {
             if self.node.has_lost_directory() {
                 return None;
             }
-            let current = settings.current();
-            let backup = current.backup()?;
-            if restored::may_ship(&self.node) { Some(backup.clone()) } else { None }
+
+            // A clone, or a node in another cluster's place, must not write to the archive.
+            let refusal = self.node.problem(Severity::Refusing).map(|problem| problem.kind);
+            if matches!(refusal, Some(ProblemKind::Cloned | ProblemKind::OtherCluster)) {
+                return None;
+            }
+            settings.current().backup().cloned()
         };
 
         supervise(wanted, |backup, stop| self.clone().run_with(backup, stop), stop).await;
@@ -86,7 +89,7 @@ impl Backup {
 }
 
 /// Makes the applied state durable. After a crash, a node without a majority knows only that, and
-/// looks for a successor in the archive that it names.
+/// reads the head of the archive that it names.
 async fn store_state(node: &Node) {
     let (done, written) = oneshot::channel();
     node.state().persist(Box::new(|result| drop(done.send(result))));

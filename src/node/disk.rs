@@ -31,7 +31,7 @@ impl DiskSpace {
 
     /// The alarm ends only an eighth above its threshold, so that log segments that come and go do
     /// not toggle it.
-    fn is_low(self, low_disk_mb: Option<u64>, was_low: bool) -> bool {
+    pub(super) fn is_low(self, low_disk_mb: Option<u64>, was_low: bool) -> bool {
         let default = (self.size_bytes / 10).clamp(MIN_THRESHOLD_BYTES, MAX_THRESHOLD_BYTES);
         let threshold = low_disk_mb.map_or(default, |mb| mb << 20);
         let margin = if was_low { threshold / 8 } else { 0 };

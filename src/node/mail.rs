@@ -6,8 +6,10 @@
 //!
 //! A node that has a mail server forwards the emails with a token that it fails to send.
 
+mod erased;
 mod forwarding;
 
+use std::path::PathBuf;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
@@ -20,7 +22,7 @@ use mesto_service::shared::ticks::tick;
 use mesto_service::shared::{Clock as _, MAIL_QUEUE_EMAILS, MailRoute, Replica, SystemClock};
 use mesto_service::tasks::mail::mailer::Mailer;
 use mesto_service::use_cases::{
-    Email, FolderKind, MailQueue, QueueHost, SendError, TokenEmail, Transport,
+    Email, FileTransport, FolderKind, MailQueue, QueueHost, SendError, TokenEmail, Transport,
 };
 use tokio::sync::watch;
 
@@ -126,11 +128,26 @@ impl Mail {
             {
                 Err(SendError::unavailable(OutageCause::Folder))
             }
-            (Route::Files { tokens, .. }, FolderKind::Tokens) => tokens.send(email).await,
-            (Route::Files { bookings, .. }, FolderKind::Bookings) => bookings.send(email).await,
+            (Route::Files { tokens, .. }, FolderKind::Tokens) => self.write_to(tokens, email).await,
+            (Route::Files { bookings, .. }, FolderKind::Bookings) => {
+                self.write_to(bookings, email).await
+            }
             (Route::Broken(_), _) => Err(SendError::unavailable(OutageCause::Login)),
-            (Route::Off | Route::Paused, _) => Err(SendError::unavailable(OutageCause::Connection)),
+            (Route::Off, _) => Err(SendError::unavailable(OutageCause::Connection)),
         }
+    }
+
+    async fn write_to(&self, folder: &FileTransport, email: &Email) -> Result<(), SendError> {
+        let mut accounts = Vec::new();
+        let read = self.replica.view(&mut |store, _| accounts = erased::accounts_in(store, email));
+        read.map_err(|_| SendError::unavailable(OutageCause::Folder))?;
+        folder.write(email, &accounts).await
+    }
+
+    /// See [`erased::sweep`].
+    pub(super) async fn forget_erased(self: Arc<Self>, data_dir: PathBuf) {
+        let folder = self.settings.current().config.mail_folder(&data_dir);
+        erased::sweep(folder, Arc::clone(&self.replica)).await;
     }
 
     /// Runs the mailer with the current settings until it is stopped.
@@ -141,7 +158,7 @@ impl Mail {
     ) {
         let wanted = || {
             let current = self.settings.current();
-            let runs = !self.is_off(&current) && !matches!(current.route, Route::Paused);
+            let runs = !self.is_off(&current);
             runs.then(|| (current.origin.clone(), current.config.mail.max_emails_per_second))
         };
 
@@ -221,7 +238,7 @@ impl Mail {
 impl QueueHost for Mail {
     fn public_url(&self) -> Option<String> {
         let current = self.settings.current();
-        let waits = matches!(current.route, Route::Paused) || self.defers(&current);
+        let waits = self.defers(&current);
         if waits { None } else { Some(current.origin.public_url.clone()) }
     }
 

@@ -12,8 +12,6 @@ use mesto_raft::{Node, dns};
 use parking_lot::{Mutex, MutexGuard};
 use serde::{Deserialize, Serialize};
 
-use super::restored::AncestorSigns;
-
 const FILE: &str = "notes.json";
 
 #[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -24,7 +22,6 @@ pub(super) struct Notes {
     pub(super) mail_servers: BTreeMap<u64, bool>,
     /// The counters of [`Alerts`](mesto_service::use_cases::Alerts).
     pub(super) alerts: BTreeMap<String, u32>,
-    pub(super) ancestor: AncestorSigns,
     /// The last good addresses of the peers' names, for a start while the resolver is down.
     pub(super) addresses: dns::Known,
 }

@@ -6,19 +6,20 @@ use std::sync::atomic::AtomicBool;
 use std::time::Duration;
 
 use futures_util::future::join_all;
-use mesto_api::MetricsToken;
-use mesto_raft::Node;
+use mesto_raft::{INDEX_LEAP, Node};
 use mesto_service::Service;
 use mesto_service::shared::{BackupReport, Clock as _, DataKeys, NodeReport, SystemClock};
 use mesto_service::use_cases::MailQueue;
-use tokio::sync::watch;
+use mesto_service::use_cases::doctor::COPY_IN_USE;
+use tokio::sync::{oneshot, watch};
 use tokio::task::JoinHandle;
 
+use super::continuity::{CHECK_TIME, HeadWatch};
+use super::daily_backup::DailyBackup;
 use super::last_stop::LastStop;
-use super::notices::NoticeExchange;
 use super::replica::ClusterReplica;
 use super::settings::LiveSettings;
-use super::{alerts, backup::Backup, mail::Mail, notes::NotesFile, restored, webhooks};
+use super::{BookingApp, alerts, backup::Backup, mail::Mail, notes::NotesFile, webhooks};
 use crate::archive::BackupMetrics;
 use crate::config::{Config, NodeSettings, Replacement};
 
@@ -50,7 +51,6 @@ impl Outbound {
         node: &Node,
         replica: Arc<ClusterReplica>,
         keys: Arc<DataKeys>,
-        metrics_token: MetricsToken,
     ) -> anyhow::Result<Self> {
         let notes = NotesFile::open(data_dir);
         let backup = Backup {
@@ -61,8 +61,7 @@ impl Outbound {
             differs: Arc::new(AtomicBool::new(true)),
         };
 
-        let details =
-            report_details(&backup, Arc::clone(&notes), own.http.to_string(), metrics_token);
+        let details = report_details(&backup, Arc::clone(&notes), own.http.to_string());
         let settings = LiveSettings::new(
             config,
             own.http.clone(),
@@ -103,18 +102,15 @@ impl Outbound {
         self.settings.current().origin.public_url.clone()
     }
 
-    pub(super) fn notices(&self) -> NoticeExchange {
-        NoticeExchange::new(
-            self.backup.node.clone(),
-            Arc::clone(&self.settings),
-            self.backup_metrics(),
-        )
-    }
+    /// Begins to read the archive's head. A lone voter waits a moment for the first answer, so that
+    /// its first client finds it either ready or held.
+    pub(super) async fn watch_head(&mut self) {
+        let Backup { node, id, data_dir, .. } = self.backup.clone();
+        let watch = HeadWatch::new(node, id, data_dir, Arc::clone(&self.settings));
 
-    /// See [`restored::decide_at_start`].
-    pub(super) async fn decide_at_start(&self) {
-        let signs = self.notes.lock().ancestor.clone();
-        restored::decide_at_start(&self.backup.node, &signs).await;
+        let (first_round, ended) = oneshot::channel();
+        self.watchers.push(tokio::spawn(watch.run(first_round)));
+        let _ = tokio::time::timeout(CHECK_TIME, ended).await;
     }
 
     /// Starts the tasks that need the service.
@@ -126,8 +122,10 @@ impl Outbound {
         let node = || self.backup.node.clone();
 
         service().set_configurator(settings());
-        self.watchers = vec![
-            tokio::spawn(self.notices().run()),
+        let data_dir = &self.backup.data_dir;
+        let watchers = [
+            tokio::spawn(DailyBackup::new(node(), data_dir).run(settings())),
+            tokio::spawn(mail().forget_erased(data_dir.clone())),
             tokio::spawn(self.backup.clone().compare_settings(service())),
             tokio::spawn(mail().pass_on(node(), service())),
             tokio::spawn(super::handover::watch(node(), service(), self.backup_metrics())),
@@ -140,6 +138,7 @@ impl Outbound {
             tokio::spawn(mail().run_mailer(service(), stop.subscribe())),
             tokio::spawn(webhooks::run(settings(), service(), stop.subscribe())),
         ];
+        self.watchers.extend(watchers);
     }
 
     /// Stops mail and webhooks. Only this node knows what it has sent, so it must record that
@@ -183,7 +182,6 @@ fn report_details(
     backup: &Backup,
     notes: Arc<NotesFile>,
     address: String,
-    metrics_token: MetricsToken,
 ) -> impl Fn(&mut NodeReport) + use<> {
     let node = backup.node.clone();
     let metrics = backup.metrics.clone();
@@ -206,11 +204,28 @@ fn report_details(
         report.unpruned_folders = metrics.unpruned_folders();
         report.is_backup_unproven = report.backup.is_some() && !metrics.is_working();
 
-        restored::report_copy(&node, report);
+        report_copy(&node, report);
         report.repaired =
             replacement.as_ref().and_then(|replacement| describe_repair(replacement, &address));
-        report.has_open_metrics = !metrics_token.is_set();
         report.alerts.clone_from(&notes.lock().alerts);
+    }
+}
+
+/// A copy sends no email or webhook and ships no backup, so it raises an alarm once people use it.
+fn report_copy(node: &Node, report: &mut NodeReport) {
+    let Some(ancestor) = node.ancestor().filter(|ancestor| ancestor.is_copy) else {
+        return;
+    };
+
+    let detail = "this cluster was restored with --copy, so these are off: mail, backup, webhooks";
+    report.paused = Some(("restored_copy".to_owned(), detail.to_owned()));
+
+    // The restore itself may have repeated withdrawals, at indexes before the copy's own.
+    let restored_to = ancestor.index + INDEX_LEAP;
+    if node.state().read(|view| BookingApp.is_used_after(view, restored_to)) {
+        let detail =
+            "people have made changes on this copy, which has no backup and sends them no email";
+        report.problems.push((COPY_IN_USE.to_owned(), detail.to_owned()));
     }
 }
 

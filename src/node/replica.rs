@@ -22,7 +22,6 @@ use tokio::sync::watch;
 
 use super::adapter::{FallibleSnapshot, FallibleView};
 use super::https::Https;
-use super::restored;
 use super::rotation::data_key::{self, DataKeyFile};
 use super::rotation::{Secrets, Which, rotate, unfinished::UnfinishedRotations};
 use super::settings::LiveSettings;
@@ -162,7 +161,7 @@ impl Replica for ClusterReplica {
 
     fn leads(&self) -> bool {
         // A node that refuses clients or writes must not run leader tasks, such as sending email.
-        self.node.vitals().leads && self.refuses_clients().is_none() && !self.has_lost_directory()
+        self.node.vitals().leads && self.refuses_clients().is_none() && self.node.may_write()
     }
 
     fn has_lost_directory(&self) -> bool {
@@ -295,23 +294,12 @@ impl Control for ClusterReplica {
         async move { updated.await.map_err(control_error) }.boxed()
     }
 
-    fn unfence(
-        &self,
-        rival: String,
-        accepts_double_bookings: bool,
-    ) -> BoxFuture<'_, Result<(), ControlError>> {
-        async move {
-            if !accepts_double_bookings
-                && let Some(settings) = self.settings.get().and_then(Weak::upgrade)
-                && let Some(why) =
-                    restored::objection_to_takeover(&self.node, &settings, &rival).await
-            {
-                return Err(ControlError::Refused(why));
-            }
+    fn confirm(&self) -> BoxFuture<'_, Result<(), ControlError>> {
+        async move { self.node.confirm().await.map_err(control_error) }.boxed()
+    }
 
-            self.node.unfence(rival, accepts_double_bookings).await.map_err(control_error)
-        }
-        .boxed()
+    fn backup_recipient(&self) -> Option<String> {
+        self.settings.get()?.upgrade()?.current().config.backup.recipient.clone()
     }
 
     fn new_data_key(&self) -> BoxFuture<'_, Result<DataKeyId, ControlError>> {
@@ -370,6 +358,7 @@ fn propose_error(error: mesto_raft::ProposeError) -> ProposeError {
         mesto_raft::ProposeError::Overloaded => ProposeError::Overloaded,
         mesto_raft::ProposeError::TooLarge => ProposeError::TooLarge,
         mesto_raft::ProposeError::DirectoryLost => ProposeError::DirectoryLost,
+        mesto_raft::ProposeError::Held => ProposeError::Held,
         mesto_raft::ProposeError::Unknown => ProposeError::Unknown,
     }
 }

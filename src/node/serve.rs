@@ -83,7 +83,7 @@ pub async fn serve(
 
     // Continuous backup starts at once, because it keeps the log from being compacted.
     let replica = local.build_replica(https.clone());
-    let mut outbound = local.start_outbound(&replica, http_settings.metrics_token.clone())?;
+    let mut outbound = local.start_outbound(&replica)?;
     watch_for_loss(&local.data).context("cannot start a thread")?;
 
     // Bind both ports. Signals are caught before anybody can see that this node is up: one that
@@ -97,12 +97,10 @@ pub async fn serve(
     let newcomer_setup =
         joining::setup(&local.config, &reloader.started_with, &local.secrets, &local.folder)?;
     let peers = PeerServer::start(consensus, peer_listener, &local, newcomer_setup);
-    progress.step("looking in the backup archive for a cluster that has replaced this one");
-    outbound.notices().read_at_start().await;
     let membership = Membership::establish(&local, &progress).await?;
     warn_if_without_cluster(&membership);
-    outbound.decide_at_start().await;
-    outbound.notices().write_at_start().await;
+    progress.step("looking in the backup archive for a cluster that has replaced this one");
+    outbound.watch_head().await;
 
     // Build the service. The three futures run only once the node serves.
     let service = local.start_service(&replica, &mut outbound);

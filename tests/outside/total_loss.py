@@ -67,7 +67,7 @@ def book(postfix: Postfix, desk: str, hour: int) -> str:
 
 
 def await_doctor(machine: Machine) -> None:
-    until("the doctor finds only open metrics", lambda: [it["kind"] for it in machine.diagnosis()["findings"] if it["kind"] != "stalling"] == ["metrics_open"])
+    until("the doctor finds nothing", lambda: [it["kind"] for it in machine.diagnosis()["findings"] if it["kind"] != "stalling"] == [])
 
 
 def last_archived(machine: Machine, folder: str, key: pathlib.Path) -> int:

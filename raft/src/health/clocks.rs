@@ -20,6 +20,7 @@ use std::time::Duration;
 use tokio::time::Instant;
 
 use crate::health::describe_ms;
+use crate::health::trusted_time::TrustedTime;
 use crate::types::NodeId;
 
 /// How long a reading of another node's clock counts.
@@ -57,6 +58,10 @@ pub(crate) struct Clocks {
     others: BTreeMap<NodeId, (Instant, Option<ClockReading>)>,
     /// The median at the last comparison that included a majority or another node's clock.
     reference: Option<(Instant, u64)>,
+    /// Takes the place of the other voters' clocks if there are none.
+    pub(crate) trusted: TrustedTime,
+    /// See [`Tuning::trusts_clock`](crate::Tuning::trusts_clock).
+    pub(crate) is_trusted: bool,
 }
 
 impl Clocks {
@@ -69,6 +74,8 @@ impl Clocks {
             has_jumped: false,
             others: BTreeMap::new(),
             reference: None,
+            trusted: TrustedTime::after(clock_ms),
+            is_trusted: false,
         }
     }
 
@@ -128,6 +135,19 @@ impl Clocks {
         cluster_ms: u64,
     ) -> Option<Comparison> {
         let own = self.read_own(clock_ms);
+        if voters.iter().all(|voter| *voter == self.node) && !self.is_trusted {
+            self.trusted.follow(clock_ms);
+        } else {
+            self.trusted.accept(clock_ms);
+        }
+
+        // The cluster holds, and its reads go on by the trusted time.
+        if self.trusted.leap_ms().is_some() {
+            let now_ms = self.trusted.now_ms();
+            self.reference = Some((Instant::now(), now_ms));
+            return Some(Comparison { now_ms, median_ms: now_ms, skew_ms: 0, is_skewed: false });
+        }
+
         let answers = self.recent_answers(voters, own);
         let is_majority = |count: usize| count * 2 > voters.len();
         let has_majority = is_majority(answers.len());

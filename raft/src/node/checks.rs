@@ -13,7 +13,7 @@ use crate::types::NodeId;
 
 /// A node is not ready once the cluster's time is this far ahead of the clock. Below that, most
 /// bookings can still be made.
-pub(super) const DAY_MS: u64 = 86_400_000;
+const DAY_MS: u64 = 86_400_000;
 
 impl Inner {
     /// Runs all checks, and publishes the problems that they find.
@@ -32,6 +32,7 @@ impl Inner {
             self.clone_problem(),
             self.directory_problem(),
             self.diverged(),
+            self.hold_problem(),
             self.other_cluster(),
             clocks.and_then(|clocks| self.clock_skew(clocks)),
             clocks.and_then(|clocks| self.time_ahead(clocks)),
@@ -112,8 +113,9 @@ impl Inner {
             kind: ProblemKind::TimeAhead,
             severity: if ahead_ms >= DAY_MS { Severity::NotReady } else { Severity::Warning },
             message: format!(
-                "the cluster's time is {} ahead of the clock, so earlier slots count as past: if \
-                 the clock is right, wait, or take a backup and run `mesto restore --reset-time`",
+                "the clock is {} behind the cluster's time, so earlier slots count as past: correct \
+                 the clock. Only if it is right, wait, or take a backup and run \
+                 `mesto restore --reset-time`",
                 describe_ms(ahead_ms)
             ),
         })

@@ -20,8 +20,8 @@ use futures_util::future::join_all;
 use parking_lot::Mutex;
 use tokio::time::Instant;
 
+use super::Inner;
 use super::checks::name_nodes;
-use super::{Inner, Node};
 use crate::gate;
 use crate::health::{HealthProblem, ProblemKind, Severity};
 use crate::peer::incoming_calls::Reachability;
@@ -44,26 +44,11 @@ pub(super) struct Clones {
     pub(super) incarnation: u64,
     /// The members of which a clone has called, each with the time of its last call.
     heard: Mutex<BTreeMap<NodeId, Instant>>,
-    /// See [`Node::set_second_writer`].
-    second_writer: Mutex<Option<String>>,
 }
 
 impl Clones {
     pub(super) fn new() -> Self {
-        Self { incarnation: random_u64(), heard: Mutex::default(), second_writer: Mutex::default() }
-    }
-}
-
-impl Node {
-    /// Raises the problem `cloned` because the archive has another history of this cluster, or ends
-    /// it with `None`.
-    pub fn set_second_writer(&self, message: Option<String>) {
-        *self.inner.clones.second_writer.lock() = message;
-    }
-
-    /// Whether this node is configured with other addresses than its cluster has recorded.
-    pub fn has_other_addresses(&self) -> bool {
-        self.inner.address_changed().is_some()
+        Self { incarnation: random_u64(), heard: Mutex::default() }
     }
 }
 
@@ -156,39 +141,24 @@ impl Inner {
         self.peers.status((from.node, &member), self.small_timeout()).await.is_ok()
     }
 
-    /// Whether this process is a clone of a member of a larger cluster, and so takes no part in it.
+    /// Whether this process is a clone, and so takes no part in its cluster.
     pub(super) fn is_shut_out(&self) -> bool {
-        self.peers.incoming.verdict() == Reachability::Clone && !self.is_alone()
+        self.peers.incoming.verdict() == Reachability::Clone
     }
 
     /// Reports that this process is a clone, or else that it knows of one.
     pub(super) fn clone_problem(&self) -> Option<HealthProblem> {
-        let (severity, message) = self.own_clone_problem().or_else(|| {
-            let second_writer = self.clones.second_writer.lock().clone();
-            let causes = Vec::from_iter(self.heard_clones().into_iter().chain(second_writer));
-            (!causes.is_empty()).then(|| (Severity::Warning, causes.join(". Also, ")))
-        })?;
-        Some(HealthProblem { kind: ProblemKind::Cloned, severity, message })
-    }
-
-    fn own_clone_problem(&self) -> Option<(Severity, String)> {
-        if self.peers.incoming.verdict() != Reachability::Clone {
-            return None;
-        }
-
-        let (severity, effect) = if self.is_alone() {
-            let effect = "Both serve, and can book the same desks";
-            (Severity::Warning, effect)
+        let (severity, message) = if self.is_shut_out() {
+            let id = self.id();
+            let peer = self.member(id)?.peer;
+            let message = format!(
+                "this machine is a copy of node {id}, which has answered at {peer} from another process. It gets no vote, and does not serve. Stop this node"
+            );
+            (Severity::Refusing, message)
         } else {
-            (Severity::Refusing, "It gets no vote, and does not serve")
+            (Severity::Warning, self.heard_clones()?)
         };
-
-        let id = self.id();
-        let peer = self.member(self.id())?.peer;
-        let message = format!(
-            "this machine is a copy of node {id}, which has answered at {peer} from another process. {effect}. Stop this node"
-        );
-        Some((severity, message))
+        Some(HealthProblem { kind: ProblemKind::Cloned, severity, message })
     }
 
     /// Describes the clones that have called lately, and forgets the others.

@@ -45,6 +45,9 @@ pub enum ProposeError {
     /// It is longer than [`MAX_COMMAND_BYTES`](super::MAX_COMMAND_BYTES). Certainly not applied.
     #[error("the command is too long")]
     TooLarge,
+    /// The cluster holds. Certainly not applied.
+    #[error("the cluster holds")]
+    Held,
     /// This node has lost its data directory. Certainly not applied.
     #[error("this node has lost its data directory")]
     DirectoryLost,

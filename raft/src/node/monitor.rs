@@ -10,11 +10,11 @@ use parking_lot::{Mutex, RwLock};
 use tokio::sync::Notify;
 use tokio::time::Instant;
 
-use super::checks::DAY_MS;
 use super::{Inner, Node, RETRY_PAUSE, Tuning};
 use crate::app::Clock;
 use crate::health::clocks::{ClockReading, Clocks, Comparison};
-use crate::health::{HealthProblem, Severity, describe_ms};
+use crate::health::trusted_time::TrustedTime;
+use crate::health::{HealthProblem, Severity};
 use crate::patience::SlowInstant;
 use crate::runtime::random_u64;
 use crate::types::{Address, NodeId};
@@ -57,12 +57,17 @@ impl Monitor {
     pub(super) fn new(
         node: NodeId,
         clock: Arc<dyn Clock>,
+        last_run_ms: u64,
         configured: BTreeMap<NodeId, Address>,
         tuning: &Tuning,
     ) -> Self {
         let max_skew_ms = tuning.max_clock_skew_ms;
+        let mut clocks = Clocks::new(node, max_skew_ms, clock.now_ms());
+        clocks.trusted = TrustedTime::after(last_run_ms);
+        clocks.is_trusted = tuning.trusts_clock;
+
         Self {
-            clocks: Mutex::new(Clocks::new(node, max_skew_ms, clock.now_ms())),
+            clocks: Mutex::new(clocks),
             clock,
             max_skew_ms,
             skew_ms: AtomicI64::new(0),
@@ -131,10 +136,9 @@ impl Node {
         let inner = &self.inner;
         let monitor = &self.inner.monitor;
 
-        // Until the next check, a request would be served by the wrong time, or beside a cluster
-        // that began during a pause.
+        // Until the next check, a request would be served by the wrong time.
         let has_jumped = monitor.clocks.lock().take_jump(monitor.clock.now_ms());
-        if has_jumped || inner.must_ask_again() {
+        if has_jumped {
             inner.update_problems(inner.compare_clocks());
         }
         monitor.problem(severity)
@@ -183,7 +187,7 @@ impl Inner {
     }
 
     /// Compares this node's clock with the voters'. `None` while too few of theirs are known.
-    fn compare_clocks(&self) -> Option<Comparison> {
+    pub(super) fn compare_clocks(&self) -> Option<Comparison> {
         let membership = self.membership();
         let voters: Vec<NodeId> = membership.voter_ids().collect();
         let cluster_ms = self.progress.now_ms.load(Ordering::Relaxed);
@@ -226,7 +230,6 @@ impl Inner {
 
 /// Runs the health checks again and again, and decides each time whether this node may lead.
 pub(super) async fn run(inner: Arc<Inner>) {
-    warn_of_time_passed(&inner);
     let mut stall = Stall::default();
     let mut unfit_since = None;
 
@@ -275,19 +278,6 @@ pub(super) async fn run(inner: Arc<Inner>) {
             let percent = 100 - (random_u64() % 75) as u32;
             tokio::time::sleep(CHECK_INTERVAL * percent / 100).await;
         }
-    }
-}
-
-/// A cluster of one has no other clock to compare with, so it can only point out a long step.
-fn warn_of_time_passed(inner: &Inner) {
-    let cluster_ms = inner.progress.now_ms.load(Ordering::Relaxed);
-    let passed_ms = inner.monitor.clock.now_ms().saturating_sub(cluster_ms);
-    if inner.membership().voter_ids().count() == 1 && cluster_ms > 0 && passed_ms >= DAY_MS {
-        tracing::warn!(
-            "the clock is {} ahead of the last write, and no other node can confirm it: if the \
-             clock is wrong, stop this node, because the cluster's time never runs backwards",
-            describe_ms(passed_ms)
-        );
     }
 }
 

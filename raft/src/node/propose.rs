@@ -77,6 +77,9 @@ impl Node {
             if self.has_lost_directory() {
                 break ProposeError::DirectoryLost;
             }
+            if self.is_held() {
+                break ProposeError::Held;
+            }
 
             // The vote is read before the attempt, so that an election during it is not missed.
             let vote = self.inner.vote();
@@ -246,9 +249,8 @@ fn log_decided(commands: &[TracedCommand], outcomes: &[ForwardOutcome]) {
 
 /// Writes a batch into the log of this node, the leader, and answers each command as it is applied.
 pub(super) async fn write_batch(inner: Arc<Inner>, batch: Vec<Submission>) {
-    // A fenced node must not make its data look newer than its rival's. And nothing that is written
-    // to a lost directory survives a restart.
-    if inner.is_fenced() || inner.directory.is_lost() {
+    // Nothing that is written to a lost directory survives a restart.
+    if inner.is_shut_out() || inner.directory.is_lost() {
         return answer_all(batch, &ForwardOutcome::NotLeader);
     }
 
@@ -258,6 +260,11 @@ pub(super) async fn write_batch(inner: Arc<Inner>, batch: Vec<Submission>) {
     let Some(clocks) = inner.await_clocks().await else {
         return answer_all(batch, &ForwardOutcome::NotLeader);
     };
+
+    // This comes after the comparison, which notices a leap of the clock.
+    if !inner.may_write() {
+        return answer_all(batch, &ForwardOutcome::NotLeader);
+    }
 
     // The entries carry the time and the format, so that every replica applies them alike.
     let format = inner.peers.identity.format();

@@ -15,18 +15,16 @@ use tokio::time::Instant;
 use super::clones::{Clones, watch_own_address};
 use super::failover::{Failover, watch_leader};
 use super::freshness::keep_fresh;
+use super::hold::{Continuity, last_served_ms, store_continuity};
 use super::join::promote_newcomers;
 use super::monitor::{self, Monitor};
-use super::other_clusters::{
-    OtherClusters, load_overruled, load_superseded, record_serving, watch_ancestor_http,
-};
+use super::neighbours::watch_neighbours;
 use super::probes;
 use super::propose::{answer_all, write_batch};
 use super::receiver::Receiver;
 use super::stalls::watch_stalls;
 use super::tasks::{
-    compact_log, flush_periodically, keep_pipelines_open, poll_status, watch_addresses,
-    watch_consensus,
+    compact_log, flush_periodically, keep_pipelines_open, poll_status, watch_consensus,
 };
 use super::ticks::last_full_second;
 use super::upgrade::finish_raises;
@@ -38,7 +36,6 @@ use crate::log_compaction::LogRetention;
 use crate::log_store::{LogStore, get_vote};
 use crate::log_throttle::LogThrottle;
 use crate::network::{Followers, Network};
-use crate::peer::announcement::Takeover;
 use crate::peer::client::Peers;
 use crate::peer::messages::ForwardOutcome;
 use crate::read_barrier::{Barrier, NoIndex, barrier};
@@ -93,9 +90,13 @@ impl Node {
         let highest_term = get_vote(&log)?.map_or(0, |vote| vote.leader_id.term);
         let history = History::load(&log).map_err(std::io::Error::from)?;
         snapshots.predecessors.lock().clone_from(&history.predecessors);
-        let overruled = load_overruled(&log).map_err(std::io::Error::from)?;
-        let takeover = Takeover::load(&log).map_err(std::io::Error::from)?;
-        let superseded = load_superseded(&log).map_err(std::io::Error::from)?;
+        let now_ms = parts.clock.now_ms();
+        let continuity = Continuity::load(&log, &history, now_ms).map_err(std::io::Error::from)?;
+        let served_ms = last_served_ms(&log, &history).map_err(std::io::Error::from)?;
+        let last_run_ms = match served_ms.max(state.applied().now_ms) {
+            0 => now_ms,
+            known_ms => known_ms,
+        };
 
         // Start consensus.
         let followers = Arc::new(Followers::default());
@@ -156,8 +157,17 @@ impl Node {
             fresh_at: Mutex::new(None),
             member_since: Mutex::new(Instant::now()),
             answers: Mutex::default(),
-            monitor: Monitor::new(parts.id, parts.clock, parts.configured, &parts.tuning),
-            others: Mutex::new(OtherClusters::new(history, overruled, superseded, takeover)),
+            monitor: Monitor::new(
+                parts.id,
+                parts.clock,
+                last_run_ms,
+                parts.configured,
+                &parts.tuning,
+            ),
+            history: Mutex::new(history),
+            continuity: Mutex::new(continuity),
+            downtime_ms: now_ms.saturating_sub(last_run_ms),
+            neighbours: Mutex::default(),
             clones,
             probes: Mutex::new(records),
             failover: Failover::new(&parts.tuning, patience),
@@ -227,9 +237,8 @@ fn spawn_background_tasks(inner: &Arc<Inner>, tuning: &Tuning) -> Vec<JoinHandle
         tokio::spawn(probes::run(Arc::clone(inner))),
         tokio::spawn(watch_stalls(Arc::clone(inner))),
         tokio::spawn(watch_leader(Arc::clone(inner))),
-        tokio::spawn(watch_addresses(Arc::clone(inner))),
-        tokio::spawn(record_serving(Arc::clone(inner))),
-        tokio::spawn(watch_ancestor_http(Arc::clone(inner))),
+        tokio::spawn(watch_neighbours(Arc::clone(inner))),
+        tokio::spawn(store_continuity(Arc::clone(inner))),
         tokio::spawn(watch_own_address(Arc::clone(inner))),
         tokio::spawn(finish_raises(Arc::clone(inner))),
         tokio::spawn(promote_newcomers(Arc::clone(inner))),

@@ -13,7 +13,6 @@ use super::{Inner, Node};
 use crate::codec;
 use crate::health::clocks::ClockReading;
 use crate::health::{MemberFault, Severity};
-use crate::peer::announcement::Standing;
 use crate::peer::client::CallError;
 use crate::peer::messages::PeerStatus;
 use crate::peer::poll::{PollAnswer, Polled};
@@ -69,26 +68,16 @@ pub struct ObservedStatus {
     pub stall_ms: u64,
     pub(super) is_refusing: bool,
     pub(super) stalled: bool,
-    pub(super) standing: Standing,
-    pub(super) has_data: bool,
 }
 
 impl ObservedStatus {
     fn new(status: PeerStatus, report: Option<NodeReport>) -> Self {
-        // An older build reports no standing, and serves whenever it leads.
-        let assumed = match status.state.as_str() {
-            "leader" => Standing::Serving,
-            _ => Standing::Yielded,
-        };
-
         Self {
-            standing: report.as_ref().and_then(|report| report.standing).unwrap_or(assumed),
             state: status.state,
             applied: status.applied,
             digest: status.digest,
             build: Build::of(report.as_ref()),
             is_refusing: report.as_ref().is_some_and(|report| report.refusing),
-            has_data: report.as_ref().is_some_and(|report| report.has_data),
             stalled: report.as_ref().is_some_and(|report| report.stalled),
             stall_ms: report.as_ref().map_or(0, |report| report.stall_ms),
             notes: report.as_ref().map_or_default(|report| report.notes.clone()),
@@ -246,13 +235,10 @@ impl Inner {
                 .as_ref()
                 .is_some_and(|problem| problem.severity == Severity::Refusing),
             problem: problem.map(|problem| problem.message),
-            standing: Some(self.own_standing()),
             history: self.history(),
             incarnation: Some(self.clones.incarnation),
-            has_data: self.has_data(),
-            overruled: self.overruled(),
-            superseded: self.superseded(),
-            takeover: self.takeover(),
+            hold: self.record(),
+            is_checked: self.is_checked(),
             notes: self.gossip.notes(),
             stall_ms: self.stall_ms.load(Ordering::Relaxed),
         }
@@ -324,7 +310,7 @@ impl Inner {
         let answer = match answer {
             Ok(Polled { status, report, staleness, .. }) => {
                 if let Some(report) = &report {
-                    self.learn_from_report(report).await;
+                    self.learn_from_report(report, began).await;
                 }
                 self.record_clock(id, began, report.as_ref());
                 self.compare_status(id, position, &status, report.as_ref());
@@ -340,21 +326,18 @@ impl Inner {
         answer
     }
 
-    /// Stores what members pass on outside the log: the cluster's history, and the decisions about
-    /// other clusters.
-    async fn learn_from_report(&self, report: &NodeReport) {
-        // This comes first, because a node that has a history without a decision makes its own.
-        self.learn_takeover(&report.takeover).await;
+    /// Takes what members pass on outside the log, from an answer to a call that began at `began`.
+    async fn learn_from_report(&self, report: &NodeReport, began: Instant) {
         if let Some(history) = &report.history
             && let Err(error) = self.learn_history(history).await
         {
             tracing::warn!(%error, "cannot store the history of the cluster");
         }
-        if let Err(error) = self.learn_overruled(&report.overruled).await {
-            tracing::warn!(%error, "cannot store which clusters the operator has overruled");
-        }
-        if let Some(record) = report.superseded {
-            self.learn_superseded(record).await;
+
+        // The record comes first, because the member's check may have found a cause to hold.
+        self.learn_record(&report.hold);
+        if report.is_checked {
+            self.pass_check(began);
         }
     }
 

@@ -8,7 +8,6 @@ use mesto_storage::State;
 use openraft::async_runtime::watch::WatchReceiver;
 
 use super::Inner;
-use super::other_clusters::ROUND_INTERVAL;
 use crate::log_compaction::compaction_limit;
 use crate::log_store::completed;
 use crate::peer::messages::PeerStatus;
@@ -130,14 +129,6 @@ pub(super) async fn keep_pipelines_open(inner: Arc<Inner>) {
             }
         }
         join_all(calls).await;
-    }
-}
-
-/// Looks for other clusters at this one's addresses, round after round.
-pub(super) async fn watch_addresses(inner: Arc<Inner>) {
-    loop {
-        inner.tick(ROUND_INTERVAL).await;
-        inner.look_for_other_clusters().await;
     }
 }
 

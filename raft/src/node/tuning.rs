@@ -27,6 +27,8 @@ pub struct Tuning {
     pub quorum_loss_probe_ms: u64,
     /// How far this node's clock may be from the voters' median.
     pub max_clock_skew_ms: u64,
+    /// Whether a lone voter follows any step of its clock, as on a laptop that sleeps for days.
+    pub trusts_clock: bool,
     pub append_timeout_ms: u64,
     /// How long a whole snapshot may take to be sent and installed.
     pub snapshot_timeout_ms: u64,
@@ -63,6 +65,7 @@ impl Default for Tuning {
             election_max_ms: 400,
             quorum_loss_probe_ms: 800,
             max_clock_skew_ms: 5_000,
+            trusts_clock: false,
             append_timeout_ms: 1_000,
             snapshot_timeout_ms: 60_000,
             max_append_entries: 300,

@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::codec;
 use crate::history::History;
-use crate::peer::announcement::{Overruled, Standing, Superseded, Takeover};
+use crate::node::hold::Record;
 use crate::types::{FIRST_FORMAT, NodeId};
 
 /// The only version that sends no report.
@@ -59,25 +59,18 @@ pub(crate) struct NodeReport {
     /// Why it cannot serve.
     pub(crate) problem: Option<String>,
     pub(crate) refusing: bool,
-    /// Its own claim to the cluster's addresses.
-    #[serde(default)]
-    pub(crate) standing: Option<Standing>,
     /// The clusters before this one, for members that have joined since.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) history: Option<History>,
     /// Tells two processes with one disk id apart.
     #[serde(default)]
     pub(crate) incarnation: Option<u64>,
-    /// See [`App::has_data`](crate::App::has_data).
+    /// Its cluster's generation, and what holds that.
     #[serde(default)]
-    pub(crate) has_data: bool,
-    /// The rivals that the operator has overruled.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub(crate) overruled: Vec<Overruled>,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(crate) superseded: Option<Superseded>,
-    #[serde(default, skip_serializing_if = "Takeover::is_empty")]
-    pub(crate) takeover: Takeover,
+    pub(crate) hold: Record,
+    /// Whether it has been running since it last checked the backup archive.
+    #[serde(default)]
+    pub(crate) is_checked: bool,
     /// See [`Node::set_notes`](crate::Node::set_notes).
     #[serde(default)]
     pub(crate) notes: String,

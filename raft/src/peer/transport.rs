@@ -26,7 +26,6 @@ use tokio::sync::{oneshot, watch};
 use tokio::time::Instant;
 
 use crate::gate;
-use crate::peer::announcement::Readiness;
 pub(crate) use crate::peer::frames::Frames;
 pub use crate::peer::frames::MAX_FRAME_BYTES;
 use crate::peer::pipeline::Pipeline;
@@ -83,17 +82,6 @@ pub enum TransportError {
     Lost(String),
 }
 
-/// Why an address has made no announcement.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum NoAnnouncement {
-    /// Nothing listens there.
-    Gone,
-    /// No answer came in time: a node may be paused or cut off.
-    Silent,
-    /// Something listens, and does not know the question.
-    Unsupported,
-}
-
 /// Carries a frame to the node at `address` (`host:port`) and its answer back.
 pub trait Transport: Send + Sync + 'static {
     /// Ends within `timeout`. On a pipelined lane, that counts from when the connection is open and
@@ -120,16 +108,7 @@ pub trait Transport: Send + Sync + 'static {
 
     /// Carries a question to [`Receive::announce`] at `address`, whatever secret the node there
     /// has. Ends within a second.
-    fn ask<'a>(
-        &'a self,
-        _address: &'a str,
-        _question: Bytes,
-    ) -> BoxFuture<'a, Result<Bytes, NoAnnouncement>> {
-        Box::pin(async { Err(NoAnnouncement::Unsupported) })
-    }
-
-    /// Asks whether a node is ready for clients at `http`. Ends within a second.
-    fn readiness<'a>(&'a self, _http: &'a str) -> BoxFuture<'a, Option<Readiness>> {
+    fn ask<'a>(&'a self, _address: &'a str, _question: Bytes) -> BoxFuture<'a, Option<Bytes>> {
         Box::pin(async { None })
     }
 }
@@ -202,8 +181,6 @@ impl HttpTransport {
     pub fn new(key: ClusterKey) -> Result<Self, SetupError> {
         let authority = CertificateAuthority::derive(&key)?;
         let client = http_client_builder()
-            // Its only use of HTTPS is to ask another cluster's `/readyz`, which is sent no secret.
-            .tls_danger_accept_invalid_certs(true)
             .tcp_nodelay(true)
             .dns_resolver(Arc::new(dns::Resolver))
             .connect_timeout(TCP_TIMEOUT)
@@ -481,19 +458,8 @@ impl Transport for HttpTransport {
         }
     }
 
-    fn ask<'a>(
-        &'a self,
-        address: &'a str,
-        question: Bytes,
-    ) -> BoxFuture<'a, Result<Bytes, NoAnnouncement>> {
+    fn ask<'a>(&'a self, address: &'a str, question: Bytes) -> BoxFuture<'a, Option<Bytes>> {
         Box::pin(async move { announcement::ask(address, &question).await })
-    }
-
-    fn readiness<'a>(&'a self, http: &'a str) -> BoxFuture<'a, Option<Readiness>> {
-        Box::pin(async move {
-            let asking = announcement::readiness(&self.client, http);
-            tokio::time::timeout(announcement::ANSWER_TIMEOUT, asking).await.ok()?
-        })
     }
 }
 

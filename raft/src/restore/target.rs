@@ -10,13 +10,13 @@ use mesto_storage::{
 use openraft::storage::RaftLogStorage;
 use tokio::task::JoinHandle;
 
-use super::{PIECE_BYTES, RestoreError, RestoreTarget};
+use super::{PIECE_BYTES, Place, RestoreError, RestoreTarget};
 use crate::app::App;
 use crate::blocking::Blocking;
-use crate::history::{CopyReason, History};
+use crate::history::History;
 use crate::identity::{Identity, IdentityError, set_state_format};
 use crate::log_store::{LogStore, completed};
-use crate::peer::announcement::{RestoreDecision, Takeover};
+use crate::node::hold::{Record, store_has_head};
 use crate::state_machine::StateMachine;
 use crate::types::{ClusterId, StoredLogId, Vote};
 use crate::writers::run_writer;
@@ -110,16 +110,19 @@ impl OpenTarget {
         self,
         begin: StoredLogId,
         history: &History,
-        copy_reason: Option<CopyReason>,
+        place: Place,
     ) -> Result<(), RestoreError> {
         history.store(&self.log).await.map_err(io::Error::from)?;
 
-        let decision = match copy_reason {
-            Some(_) => RestoreDecision::Copy,
-            None => RestoreDecision::Successor,
+        let record = match (place, &history.ancestor) {
+            (Place::Successor { generation, has_archive }, _) => {
+                store_has_head(&self.log, has_archive).await.map_err(io::Error::from)?;
+                Record::of_successor(generation)
+            }
+            (Place::Beside, Some(ancestor)) => Record::beside(ancestor.cluster.clone()),
+            (Place::Beside | Place::Copy, _) => Record::default(),
         };
-        let takeover = Takeover { decision: Some(decision), ..Takeover::default() };
-        takeover.store(&self.log).await.map_err(io::Error::from)?;
+        record.store(&self.log).await.map_err(io::Error::from)?;
 
         // The vote tells the node its term. A purge beyond the end of a log makes it go on from
         // there.

@@ -149,17 +149,19 @@ async fn a_leader_that_nobody_can_call_any_more_stays() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_single_node_and_its_copy_serve_and_both_raise_the_alarm() {
+async fn the_copy_of_a_single_node_does_not_serve_while_that_answers() {
     let mut cluster = cluster_of(1).await;
     let copy = cluster.copy_machine(1);
     cluster.start_copy(copy, true).await;
     sleep(A_WHILE).await;
-    for machine in [1, copy] {
-        assert!(cluster.nodes[&machine].is_ready());
-        assert_eq!(cluster.cloned(machine), Some(Severity::Warning));
-    }
+    assert!(cluster.nodes[&1].is_ready());
+    assert_eq!(
+        [1, copy].map(|id| cluster.cloned(id)),
+        [Some(Severity::Warning), Some(Severity::Refusing)]
+    );
     assert_refused(cluster.record_move(copy, copy).await, "is a copy");
     cluster.kill(1).await;
+    sleep(A_WHILE).await;
     assert_eq!(cluster.record_move(copy, copy).await, Ok(()));
     sleep(A_WHILE).await;
     assert_eq!(cluster.nodes[&copy].problems(), []);

@@ -16,7 +16,7 @@ use parking_lot::Mutex;
 use crate::app::{App, Clock, Stamp};
 use crate::blocking::Blocking;
 use crate::node::{Decided, Node, NodeParts, StartError, Tuning};
-use crate::peer::transport::{Lane, NoAnnouncement, Receive, Transport, TransportError};
+use crate::peer::transport::{Lane, Receive, Transport, TransportError};
 use crate::peer::wire::ClusterKey;
 use crate::types::{Address, NodeId, StorageId};
 
@@ -42,10 +42,6 @@ pub(crate) const NEW: Register = Register { newest_format: 7, node: 0 };
 pub(crate) const CALLS_BACK: Register =
     Register { newest_format: crate::gate::REQUIRES_CALLBACK.format(), node: 0 };
 
-/// The register of a build whose voters probe each other.
-pub(crate) const PROBES: Register =
-    Register { newest_format: crate::gate::HAS_PROBES.format(), node: 0 };
-
 /// The register of a build that has all of this package's features.
 pub(crate) const NEWEST: Register =
     Register { newest_format: crate::gate::HAS_SHORT_POLLS.format(), node: 0 };
@@ -54,14 +50,6 @@ impl App for Register {
     fn has_data(&self, state: &StateView<'_>) -> bool {
         let answers = state.scan(b"answer/", b"answer0", Order::Ascending, 1);
         !answers.is_ok_and(|it| it.is_empty())
-    }
-
-    fn is_used_after(&self, state: &StateView<'_>, index: u64) -> bool {
-        let answers = state.scan(b"answer/", b"answer0", Order::Ascending, 10_000);
-        answers.expect("a sound disk").iter().any(|(_, answer)| {
-            let answer = String::from_utf8_lossy(answer);
-            answer.rsplit('@').next().and_then(|at| at.parse().ok()) > Some(index)
-        })
     }
 
     fn formats(&self) -> RangeInclusive<u32> {
@@ -218,24 +206,20 @@ impl Transport for Endpoint {
         })
     }
 
-    fn ask<'a>(
-        &'a self,
-        address: &'a str,
-        question: Bytes,
-    ) -> BoxFuture<'a, Result<Bytes, NoAnnouncement>> {
+    fn ask<'a>(&'a self, address: &'a str, question: Bytes) -> BoxFuture<'a, Option<Bytes>> {
         Box::pin(async move {
             let network = &self.network;
             let link = (self.from, address.to_owned());
             if network.cut.lock().contains(&link) {
                 tokio::time::sleep(Duration::from_secs(1)).await;
-                return Err(NoAnnouncement::Silent);
+                return None;
             }
             tokio::time::sleep(Duration::from_millis(2)).await;
             let receiver = network.receivers.lock().get(address).cloned();
             let receiver = receiver.filter(|_| !network.refused.lock().contains(&link));
             let answer = receiver.and_then(|receiver| receiver.announce(&question));
             tokio::time::sleep(Duration::from_millis(2)).await;
-            answer.ok_or(NoAnnouncement::Gone)
+            answer
         })
     }
 }

@@ -157,7 +157,10 @@ async fn a_time_that_most_clocks_have_moved_is_named() {
     cluster.clock.set(NOW_MS);
     sleep(A_WHILE).await;
     let (_, message) = problem(&cluster, leader, ProblemKind::TimeAhead).expect("it knows");
-    assert!(message.contains("3 days ahead") && message.contains("--reset-time"), "{message}");
+    assert!(
+        message.contains("3 days behind") && message.contains("correct the clock"),
+        "{message}"
+    );
     assert_eq!(ready(&cluster), [0; 0]);
 }
 

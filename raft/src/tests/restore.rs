@@ -14,7 +14,8 @@ use crate::blocking::Blocking;
 use crate::history::INDEX_LEAP;
 use crate::node::Tuning;
 use crate::restore::{
-    RestoreError, RestoreOptions, RestoreSource, RestoreTarget, Restored, SurvivingDisk, restore,
+    Place, RestoreError, RestoreOptions, RestoreSource, RestoreTarget, Restored, SurvivingDisk,
+    restore,
 };
 use crate::runtime::{random_u128, seed_this_thread};
 use crate::segment::LogSegment;
@@ -296,7 +297,9 @@ async fn a_new_cluster_keeps_the_format_and_may_have_its_time_set_back() {
                 reset_time: true,
                 is_copy: false,
                 member_lists: Vec::new(),
-                old_cluster_runs: Box::new(|_| Box::pin(async { false })),
+                decide: Box::new(|_| {
+                    Box::pin(async { Place::Successor { generation: 1, has_archive: false } })
+                }),
             }),
         );
         assert_eq!(restored.await.expect("it is restored").old_time_ms, 900_000);

@@ -106,5 +106,5 @@ async fn a_minority_with_raised_timeouts_stops_claiming_to_serve_as_soon_as_any_
     cluster.kill(2).await;
     cluster.kill(3).await;
     sleep(Duration::from_millis(4_500)).await;
-    assert_eq!(standing(&cluster), Standing::Stalled);
+    assert_eq!(standing(&cluster), Standing::Waiting);
 }

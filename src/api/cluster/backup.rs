@@ -39,7 +39,8 @@ const CHUNKS_AHEAD: usize = 2;
     responses(
         (
             status = 200,
-            description = "The backup; `Mesto-Index` is an index that it contains",
+            description = "The backup, in clear. `Mesto-Index` is an index that it contains, and \
+                `Mesto-Recipient` the cluster's `backup.recipient`, if it has one",
             body = Vec<u8>,
             content_type = "application/octet-stream",
         ),
@@ -59,6 +60,8 @@ pub(crate) async fn take(
     // The read returns nothing. It waits until this node is as current as `consistency` asks.
     let reached = app.service.read(None, query.consistency, |_| ()).await?;
 
+    let recipient = control.backup_recipient().and_then(|key| HeaderValue::try_from(key).ok());
+
     // The task holds the permit until it has sent the last chunk, or given up.
     let (sender, mut receiver) = mpsc::channel(CHUNKS_AHEAD);
     tokio::spawn(async move {
@@ -70,6 +73,9 @@ pub(crate) async fn take(
     let content_type = HeaderValue::from_static("application/octet-stream");
     let mut response =
         (StatusCode::OK, [(header::CONTENT_TYPE, content_type)], body).into_response();
+    if let Some(recipient) = recipient {
+        response.headers_mut().insert("mesto-recipient", recipient);
+    }
     response.extensions_mut().insert(ResponseIndex(reached.index));
     Ok(response)
 }

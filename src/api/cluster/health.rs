@@ -9,7 +9,7 @@ use axum::{
     response::{IntoResponse, Response},
     routing::get,
 };
-use mesto_service::shared::{ClusterView, ReadError};
+use mesto_service::shared::{ClusterView, ProposeError, ReadError};
 use serde::Serialize;
 use tokio::sync::watch;
 use utoipa::ToSchema;
@@ -86,14 +86,14 @@ pub(crate) async fn livez() -> Response {
 /// Readiness
 ///
 /// This node can serve a booking: it knows of nothing that prevents it, and a linearizable read goes through now. Otherwise the
-/// status is 503, with the cause in `detail`. Either way `problems` names the kinds of problems that the node has.
+/// status is 503, with the cause in `detail`, or with the code `held`. Either way `problems` names the kinds of problems that the node has.
 #[utoipa::path(
     get,
     path = "/readyz",
     tag = "health",
     operation_id = "check_ready",
     security(()),
-    responses((status = 200, description = "The node is ready", body = ReadinessBody)),
+    responses((status = 200, description = "The node is ready", body = ReadinessBody), (status = 503, description = "`held`")),
 )]
 pub(crate) async fn readyz(State(app): State<Arc<App>>) -> Result<Response, Problem> {
     let replica = app.service.replica();
@@ -115,6 +115,8 @@ pub(crate) async fn readyz(State(app): State<Arc<App>>) -> Result<Response, Prob
     let causes = without_addresses(&messages.join(". Also, "));
 
     let problem = match read {
+        // The cause may name the archive, so only an operator gets it.
+        _ if kinds.contains(&"held") => ProposeError::Held.into(),
         // A blocking problem makes the node unready even if the read went through.
         _ if problems.iter().any(|problem| problem.blocking) => {
             Problem::new(Code::Unavailable, causes)
@@ -151,14 +153,14 @@ fn without_addresses(text: &str) -> String {
 }
 
 /// Refuses a client's request while this node's responses could be wrong. An operator may still ask
-/// for this node's own view and data, and end its fencing.
+/// for this node's own view and data.
 pub(crate) fn check_serving(app: &App, uri: &Uri) -> Result<(), Problem> {
     let Some(kind) = app.service.replica().refuses_clients() else {
         return Ok(());
     };
 
     let is_allowed = match uri.path() {
-        "/api/v1/cluster" | "/api/v1/cluster/doctor" | "/api/v1/cluster/unfence" => true,
+        "/api/v1/cluster" | "/api/v1/cluster/doctor" => true,
         "/api/v1/cluster/backup" => uri.query() == Some("consistency=local"),
         path => is_probe(path) || path.starts_with("/assets/"),
     };

@@ -4,7 +4,7 @@ use std::{fmt, sync::Arc};
 
 use axum::{
     extract::State,
-    http::{HeaderMap, HeaderValue, header},
+    http::{HeaderValue, header, request::Parts},
     response::{IntoResponse, Response},
 };
 use parking_lot::RwLock;
@@ -12,20 +12,18 @@ use parking_lot::RwLock;
 use crate::{
     App,
     auth::bearer,
+    extract::is_from_this_machine,
     problem::{Code, Problem},
 };
 
-/// The bearer token that `/metrics` asks for; without one it is open. Clones share the token.
+/// The bearer token that `/metrics` asks for. Without one, it is open to the node's own machine.
+/// Clones share the token.
 ///
 /// It is no API token, because those need a majority to be checked, and metrics matter most when there is none.
 #[derive(Clone, Default)]
 pub struct MetricsToken(Arc<RwLock<Option<blake3::Hash>>>);
 
 impl MetricsToken {
-    pub fn is_set(&self) -> bool {
-        self.0.read().is_some()
-    }
-
     /// Replaces the token, and returns whether that changed it.
     pub fn set(&self, token: Option<&str>) -> bool {
         let new = token.map(digest);
@@ -44,13 +42,17 @@ fn digest(token: &str) -> blake3::Hash {
     blake3::hash(token.as_bytes())
 }
 
-/// Requires the metrics token or the operator's token, if a metrics token is set.
-fn authorize(app: &App, headers: &HeaderMap) -> Result<(), Problem> {
-    let Some(wanted) = *app.settings.metrics_token.0.read() else {
+/// Requires the metrics token or the operator's, unless there is no metrics token and the request
+/// comes from this machine.
+fn authorize(app: &App, request: &Parts) -> Result<(), Problem> {
+    let wanted = *app.settings.metrics_token.0.read();
+    if wanted.is_none() && is_from_this_machine(request) {
         return Ok(());
-    };
-    match bearer(headers)? {
-        Some(token) if digest(token) == wanted || app.service.is_operator_token(token) => Ok(()),
+    }
+    match bearer(&request.headers)? {
+        Some(token) if Some(digest(token)) == wanted || app.service.is_operator_token(token) => {
+            Ok(())
+        }
         _ => Err(Problem::new(
             Code::Unauthenticated,
             "send the metrics token or the operator's token as a bearer token",
@@ -67,8 +69,8 @@ pub fn exposition(app: &App) -> Response {
 
 /// Metrics
 ///
-/// In the text format of OpenMetrics, for Prometheus. If the node is configured with a metrics token, send that or the operator's
-/// token as a bearer token.
+/// In the text format of OpenMetrics, for Prometheus. Send the metrics token or the operator's as a bearer token. A node without
+/// a metrics token asks none of its own machine.
 #[utoipa::path(
     get,
     path = "/metrics",
@@ -85,10 +87,7 @@ pub fn exposition(app: &App) -> Response {
         (status = 401, description = "`unauthenticated`"),
     ),
 )]
-pub(crate) async fn show(
-    State(app): State<Arc<App>>,
-    headers: HeaderMap,
-) -> Result<Response, Problem> {
-    authorize(&app, &headers)?;
+pub(crate) async fn show(State(app): State<Arc<App>>, request: Parts) -> Result<Response, Problem> {
+    authorize(&app, &request)?;
     Ok(exposition(&app))
 }

@@ -74,17 +74,6 @@ pub struct NodeChange {
     pub peer: Option<String>,
 }
 
-/// The rival to overrule.
-#[derive(Debug, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct Unfence {
-    /// The id of the other cluster, which the problem `other_cluster` names.
-    pub rival: String,
-    /// Needed while the rival serves and has accounts.
-    #[serde(default)]
-    pub accept_double_bookings: bool,
-}
-
 /// The result of an upgrade.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct FormatBody {
@@ -294,32 +283,26 @@ pub(super) async fn update_node(
     Ok(respond(&app, Confirmation { done: true }))
 }
 
-/// End fencing
+/// End a hold
 ///
-/// Lets this cluster serve although another one at its addresses outranks it. It needs the operator token but no majority, and the
-/// other members learn it from this node. The problem `other_cluster` stays for as long as the rival runs.
+/// The cluster takes the next generation, and goes on in spite of what the problem `held` says. It needs the operator token but no
+/// majority. A related cluster that hears of it holds instead.
 #[utoipa::path(
     post,
-    path = "/api/v1/cluster/unfence",
+    path = "/api/v1/cluster/confirm",
     tag = "cluster",
-    operation_id = "unfence_cluster",
-    request_body = Unfence,
+    operation_id = "confirm_cluster",
     responses(
-        (
-            status = 200,
-            description = "The rival no longer fences this cluster",
-            body = Confirmation,
-        ),
-        (status = 409, description = "`cluster_refused`: there is no such rival, or it can book"),
+        (status = 200, description = "The hold ends within a few seconds", body = Confirmation),
+        (status = 409, description = "`cluster_refused`: the cluster does not hold"),
     ),
 )]
-pub(super) async fn unfence(
+pub(super) async fn confirm(
     State(app): State<Arc<App>>,
     _: Operator,
-    request: Json<Unfence>,
+    _: NoBody,
 ) -> Result<JsonResponse<Confirmation>, Problem> {
-    let Unfence { rival, accept_double_bookings } = request.value;
-    control(&app)?.unfence(rival, accept_double_bookings).await?;
+    control(&app)?.confirm().await?;
     Ok(respond(&app, Confirmation { done: true }))
 }
 

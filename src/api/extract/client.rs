@@ -63,11 +63,26 @@ impl FromRequestParts<Arc<App>> for ClientAddress {
     }
 }
 
-/// Tells the doctor of a request that has a proxy's headers, and comes from no trusted proxy.
-pub(crate) fn note_untrusted_proxy(app: &App, parts: &Parts) {
+/// Marks a connection that comes from another machine.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct OtherMachine;
+
+/// Whether a request has a proxy's headers.
+fn is_proxied(parts: &Parts) -> bool {
     let names_client = CLIENT_HEADERS.iter().any(|name| parts.headers.contains_key(name));
     let ends_tls = is_forwarded_https(&parts.headers) && parts.extensions.get::<OwnTls>().is_none();
-    if !names_client && !ends_tls {
+    names_client || ends_tls
+}
+
+/// Whether a program on this machine has made a request for itself.
+pub(crate) fn is_from_this_machine(parts: &Parts) -> bool {
+    let is_remote = matches!(parts.extensions.get(), Some(Some(OtherMachine)));
+    !is_remote && !is_proxied(parts) && !parts.headers.contains_key(header::VIA)
+}
+
+/// Tells the doctor of a request that has a proxy's headers, and comes from no trusted proxy.
+pub(crate) fn note_untrusted_proxy(app: &App, parts: &Parts) {
+    if !is_proxied(parts) {
         return;
     }
 

@@ -29,7 +29,6 @@ use self::{
     headers::idempotency_key,
     json::{bounded, canonical, is_json, json_body, malformed, parse},
 };
-pub(crate) use self::{client::note_untrusted_proxy, path::InPath, query::split_query};
 pub use self::{
     client::{ClientAddress, ClientName, OwnTls, host_of, is_forwarded_https},
     headers::{IDEMPOTENCY_KEY, IfMatch, log_index},
@@ -37,6 +36,11 @@ pub use self::{
         LOG_INDEXES, NoParameters, PageOf, Paging, Parameters, Query, RawQuery, address_in_query,
         bad_query, time_in_query,
     },
+};
+pub(crate) use self::{
+    client::{OtherMachine, is_from_this_machine, note_untrusted_proxy},
+    path::InPath,
+    query::split_query,
 };
 pub use crate::auth::{
     Administrator, Anyone, AtDevice, Operator, SignedIn, SigningOut, StaffMember,

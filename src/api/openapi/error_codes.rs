@@ -46,6 +46,9 @@ pub(super) fn common_codes(
     // Authentication and authorization.
     let token = token_of(operation);
     let is_read = only_reads(path, method);
+    if !is_read {
+        codes.insert(Code::Held);
+    }
     if token != Token::Ignored {
         codes.extend([Code::Unauthenticated, Code::TokenExpired]);
     }

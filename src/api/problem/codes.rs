@@ -218,6 +218,7 @@ codes! {
         "This node has not reached the requested index";
     /// The node cannot read its state.
     Unavailable = "unavailable", SERVICE_UNAVAILABLE, true, "The node cannot serve";
+    Held = "held", SERVICE_UNAVAILABLE, false, "The cluster takes no changes for now";
     TimedOut = "timed_out", GATEWAY_TIMEOUT, true, "The request took too long";
     Internal = "internal", INTERNAL_SERVER_ERROR, true, "Something went wrong on our side";
 }

@@ -148,6 +148,11 @@ impl From<ProposeError> for Problem {
             ProposeError::Overloaded => {
                 Self::new(Code::Overloaded, "too many writes wait; nothing was changed, ask again")
             }
+            ProposeError::Held => Self::new(
+                Code::Held,
+                "the cluster holds, because it cannot be sure that a desk is free; nothing was \
+                 changed, and `mesto doctor` tells an operator why",
+            ),
             ProposeError::DirectoryLost => Self::new(
                 Code::Unavailable,
                 "this node has lost its data directory, so nothing was changed; an operator must \

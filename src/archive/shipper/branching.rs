@@ -1,16 +1,11 @@
 //! The shipper's choice of a folder, so that each folder holds one history.
 //!
-//! See [`crate::archive::branch`].
-//!
-//! A writer that finds somebody else's entries leaves the folder to them, and begins another with a
-//! new base. So neither spoils or stops the other's backup. Both raise the alarm for as long as the
-//! other's folder is there.
+//! A cluster that finds entries in its folder which it never made holds. If an operator gives those
+//! up, it leaves the folder whole, and begins a [branch](crate::archive::branch) with a new base.
 
-use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use mesto_service::shared::clock;
-use mesto_service::use_cases::doctor::ROLLED_BACK;
 
 use super::{HEARING, Shipper};
 use crate::archive::branch::Branch;
@@ -26,112 +21,22 @@ pub(super) struct Branching {
     cluster: String,
     data_dir: PathBuf,
     pub(super) branch: Branch,
-    /// The place that holds the folders.
-    root: Option<Archive>,
-    /// All folders there but the one that this node ships to.
+    /// All folders in the place but the one that this node ships to.
     pub(super) listed: OtherFolders,
-    /// The folders with other histories of this cluster, each with its last index when this node
-    /// first saw it.
-    others: BTreeMap<String, u64>,
 }
 
 impl Branching {
     pub(super) fn load(cluster: String, data_dir: &Path) -> Self {
-        Self {
-            branch: Branch::load(data_dir, &cluster),
-            cluster,
-            data_dir: data_dir.to_owned(),
-            root: None,
-            listed: OtherFolders::default(),
-            others: BTreeMap::new(),
-        }
+        let branch = Branch::load(data_dir, &cluster);
+        Self { branch, cluster, data_dir: data_dir.to_owned(), listed: OtherFolders::default() }
     }
 
     pub(super) fn location(&self, settings: &ArchiveSettings) -> Location {
         settings.location.join(&self.branch.folder)
     }
-
-    /// Whether somebody else has written on in the folder that this node has left.
-    fn is_origin_taken(&self) -> bool {
-        let origin = self.branch.origin.as_ref();
-        origin.is_some_and(|origin| self.others.contains_key(origin))
-    }
-
-    /// The message of the alarm about the other histories, which now end at the indexes in `ends`.
-    /// `None` if there are none.
-    fn alarm(&self, ends: &BTreeMap<String, u64>, settings: &ArchiveSettings) -> Option<String> {
-        if ends.is_empty() {
-            return None;
-        }
-
-        // Only a folder that has grown shows that another machine writes.
-        let folders: Vec<&str> = ends.keys().map(String::as_str).collect();
-        if let Some(foreign) = &self.branch.foreign
-            && ends.get(&foreign.folder).is_some_and(|end| *end <= foreign.last)
-            && *ends == self.others
-            && self.branch.origin.is_none()
-        {
-            return Some(self.rollback_alarm(foreign, &folders, settings));
-        }
-
-        let cause = match (&self.branch.origin, self.branch.folder == self.cluster) {
-            (None, true) => "a copy of this machine has written to the archive",
-            (None, false) => {
-                "this node has found entries there that it never made, so it is a copy, or was put back from one, or a copy wrote first"
-            }
-            (Some(_), _) => "this node is not at its recorded addresses, so it may be a copy",
-        };
-        Some(format!(
-            "the backup archive has another history of this cluster, in the folder {}: {cause}. This node ships to the folder {}",
-            folders.join(" and "),
-            self.branch.folder
-        ))
-    }
-
-    /// Says which writes are only in the archive, and how to get them back.
-    fn rollback_alarm(
-        &self,
-        foreign: &ForeignEntries,
-        folders: &[&str],
-        settings: &ArchiveSettings,
-    ) -> String {
-        let mut source = settings.location.join(&foreign.folder).to_string();
-        if let Location::Directory(_) = settings.location
-            && let Ok(path) = std::path::absolute(&source)
-        {
-            source = path.display().to_string();
-        }
-        let quote = if source.contains(' ') { "'" } else { "" };
-        let key = if settings.recipient.is_some() { " --identity backup-key.txt" } else { "" };
-        let restore = format!("mesto restore {quote}{source}{quote}{key}");
-
-        let mut message = format!(
-            "{ROLLED_BACK}. It lacks {}. The archive has them in the folder {}, and this node now \
-             ships to {}. To look at them, run `{restore} --config /var/tmp/drill/cluster.toml --copy`. To \
-             go back to them, run `{restore}`",
-            foreign.describe(),
-            foreign.folder,
-            self.branch.folder
-        );
-        for folder in folders.iter().filter(|folder| **folder != foreign.folder) {
-            message += &format!(". The folder {folder} has yet another history");
-        }
-        message
-    }
 }
 
 impl Shipper {
-    /// Whether this is the only voter, at other addresses than its recorded ones. It may be a copy.
-    fn has_moved(&self) -> bool {
-        let is_only_voter = self.node.voters().iter().all(|voters| voters.len() == 1);
-        self.has_links() && is_only_voter && self.node.has_other_addresses()
-    }
-
-    /// Whether this node has moved, and is still in the folder of its recorded addresses.
-    pub(super) fn must_move_out(&self) -> bool {
-        self.has_moved() && self.branching.branch.origin.is_none()
-    }
-
     /// Takes over a later branch from another voter.
     pub(super) fn follow_branch(&mut self, peers: &ResponsiveVoters) -> anyhow::Result<()> {
         let Branching { branch, cluster, .. } = &self.branching;
@@ -142,56 +47,23 @@ impl Shipper {
         }
     }
 
-    /// Lists the cluster's folders, and raises or ends the alarm.
-    pub(super) fn look_for_branches(&mut self) -> anyhow::Result<()> {
-        let settings = &self.settings;
-        let branching = &mut self.branching;
-        let root = match &branching.root {
-            Some(root) => root.clone(),
-            None => Archive::open(settings.location.clone(), &settings.s3)?,
-        };
-        let (mut folders, neighbours) =
-            branching.root.insert(root).split_folders(&branching.cluster)?;
-        self.run.update(|health| health.has_neighbours = !neighbours.is_empty());
+    /// Lists the folders in the place, for pruning.
+    pub(super) fn list_folders(&mut self) -> anyhow::Result<()> {
+        let root = Archive::open(self.settings.location.clone(), &self.settings.s3)?;
+        let mut names = root.cluster_folders()?;
 
         // If this node's own folder has vanished, the archive must be listed again.
-        let branch = &branching.branch;
-        let is_gone = !self.view.bases.is_empty() && !folders.contains(&branch.folder);
+        let branch = &self.branching.branch;
+        let is_gone = !self.view.bases.is_empty() && !names.contains(&branch.folder);
         self.view.is_stale |= is_gone && self.damage.is_none();
 
-        folders.retain(|folder| *folder != branch.folder);
-        let names = [&folders[..], &neighbours].concat();
-        branching.listed = OtherFolders { names, earlier: branch.earlier.clone() };
-
-        // Find the folders with another history. One with only a notice has none, and the one that a
-        // moved node has left has one only if it has grown since.
-        let mut ends = BTreeMap::new();
-        for folder in folders.into_iter().filter(|folder| !branch.earlier.contains(folder)) {
-            let end = match Archive::open(settings.location.join(&folder), &settings.s3)?.end() {
-                Ok(end) => end.map(|(index, _)| index),
-                Err(error) if branch.origin.as_ref() == Some(&folder) => return Err(error),
-                // It may be another user's, and must not stop this node's backup.
-                Err(_) => Some(branching.others.get(&folder).copied().unwrap_or(0)),
-            };
-            let is_as_left = branch.origin.as_ref() == Some(&folder)
-                && !branching.is_origin_taken()
-                && end <= branch.moved_at();
-            if let Some(end) = end.filter(|_| !is_as_left) {
-                ends.insert(folder, end);
-            }
-        }
-
-        branching.others.retain(|folder, _| ends.contains_key(folder));
-        for (folder, end) in &ends {
-            branching.others.entry(folder.clone()).or_insert(*end);
-        }
-        let message = branching.alarm(&ends, settings);
-        self.run.update(|_| self.node.set_second_writer(message));
+        names.retain(|folder| *folder != branch.folder);
+        self.branching.listed = OtherFolders { names, earlier: branch.earlier.clone() };
         Ok(())
     }
 
-    /// Changes the folder if this leader must not write on in it, or may go back. Returns whether a
-    /// change was due, even if it must still wait.
+    /// Holds the cluster if its folder has other entries, and leaves the folder once an operator
+    /// has confirmed. Returns whether the folder has such entries.
     pub(super) fn leave_folder(
         &mut self,
         archive: &Archive,
@@ -199,28 +71,27 @@ impl Shipper {
     ) -> anyhow::Result<bool> {
         // Another voter may have begun a branch already.
         let is_early = !peers.is_alone && clock::since(self.hearing_since) < HEARING;
-        if !self.has_links() || is_early {
+        if is_early || !self.view.inventory.is_foreign() {
             return Ok(false);
         }
 
-        let branch = self.branching.branch.clone();
-        let is_foreign = self.view.inventory.is_foreign();
-        let next = if self.must_move_out() {
-            branch.moved(if is_foreign { 0 } else { self.view.end() })
-        } else if is_foreign {
-            branch.forked(ForeignEntries::find(archive, &self.node)?)
-        } else if let Some(origin) = branch.returned()
-            && !self.has_moved()
-        {
-            self.look_for_branches()?;
-            if self.branching.is_origin_taken() { branch.settled() } else { origin }
-        } else {
+        let is_given_up = self.node.note_missing_writes(&self.branching.branch.folder, || {
+            match ForeignEntries::find(archive, &self.node) {
+                Ok(Some(missing)) => missing.describe(&self.settings),
+                _ => format!(
+                    "{} has entries that it never made. Restore that folder to get them. \
+                     `mesto cluster confirm` goes on without them, so their desks can be booked twice",
+                    self.location
+                ),
+            }
+        });
+        if !self.has_links() {
             return Ok(false);
-        };
+        }
 
         // A new folder has no base that would keep a node without the key from writing in clear.
-        if self.may_write(peers)? {
-            self.switch_to(next)?;
+        if is_given_up && self.may_write(peers)? {
+            self.switch_to(self.branching.branch.forked())?;
             // The folder before was there, so the volume is mounted.
             if let Some(marker) = &mut self.marker {
                 marker.check(true)?;
@@ -237,7 +108,6 @@ impl Shipper {
         branch.store(&data_dir)?;
         self.branching.branch = branch;
         self.branching.listed = OtherFolders::default();
-        self.branching.others = BTreeMap::new();
 
         self.location = self.branching.location(&self.settings);
         tracing::warn!(archive = %self.location, "continuous backup goes on in another folder");

@@ -1,50 +1,23 @@
 //! The data key in `mesto verify`: which keys a restore needs, and whether this machine has them.
 
 use std::collections::BTreeSet;
-use std::ops::RangeInclusive;
 use std::path::{Path, PathBuf};
+use std::process::ExitCode;
 
 use anyhow::ensure;
 use mesto_booking::model::DataKeyId;
 use mesto_booking::query;
-use mesto_raft::{App, Stamp};
+use mesto_booking::store::Store;
 use mesto_service::shared::DataKeys;
-use mesto_storage::Transaction;
-use parking_lot::Mutex;
 
 use super::local_config;
 use crate::cli::output::{chain, say};
 use crate::config::read_data_keys;
-use crate::node::BookingApp;
 
-/// The booking application, which also notes the data keys of a restored state.
-#[derive(Default)]
-pub(super) struct KeyNotingApp(Mutex<BTreeSet<DataKeyId>>);
-
-impl KeyNotingApp {
-    pub(super) fn needed(&self) -> BTreeSet<DataKeyId> {
-        self.0.lock().clone()
-    }
-}
-
-impl App for KeyNotingApp {
-    fn formats(&self) -> RangeInclusive<u32> {
-        BookingApp.formats()
-    }
-
-    fn apply(&self, transaction: &mut Transaction, stamp: Stamp, command: &[u8]) -> Vec<u8> {
-        BookingApp.apply(transaction, stamp, command)
-    }
-
-    fn reset_time(&self, transaction: &mut Transaction, now_ms: u64, format: u32) {
-        BookingApp.reset_time(transaction, now_ms, format);
-    }
-
-    fn finish_restore(&self, transaction: &mut Transaction) {
-        let values =
-            BookingApp.read(transaction, |store| query::stored_keys(store, None, usize::MAX));
-        *self.0.lock() = values.iter().filter_map(|(_, value)| value.data_key()).collect();
-    }
+/// The data keys that a state needs.
+pub(super) fn needed_keys(store: &dyn Store) -> BTreeSet<DataKeyId> {
+    let values = query::stored_keys(store, None, usize::MAX);
+    values.iter().filter_map(|(_, value)| value.data_key()).collect()
 }
 
 /// Compares the data keys that backups need with this machine's.
@@ -94,17 +67,16 @@ impl KeyReport {
         }
     }
 
-    /// The last line for a backup without damage. A missing key is no failure: backups are often
-    /// checked away from the keys.
-    pub(super) fn verdict(&self) -> String {
-        if self.missing.is_empty() {
-            return "sound".to_owned();
-        }
+    /// Ends the check of a backup without damage. It fails if a key file was found, and lacks a key.
+    pub(super) fn verdict(&self) -> anyhow::Result<ExitCode> {
         let ids: Vec<String> = self.missing.iter().map(ToString::to_string).collect();
-        format!(
+        ensure!(
+            ids.is_empty(),
             "undamaged, but `mesto restore` would refuse it here for lack of the data key {}: copy the key file from a node again",
             ids.join(" and ")
-        )
+        );
+        say("sound");
+        Ok(ExitCode::SUCCESS)
     }
 }
 

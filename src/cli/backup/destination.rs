@@ -1,14 +1,17 @@
 //! The destination of a backup: a file that is replaced atomically, or a stream written once.
 
 use std::fs::{self, File, Metadata, OpenOptions};
-use std::io::{self, ErrorKind, IsTerminal as _, Write as _};
+use std::io::{self, BufWriter, ErrorKind, IsTerminal as _, Write as _};
 use std::os::fd::AsFd as _;
 use std::os::unix::fs::{FileTypeExt as _, MetadataExt as _, OpenOptionsExt as _};
 use std::path::{Path, PathBuf};
 
+use age::stream::StreamWriter;
 use anyhow::{Context as _, ensure};
 use mesto_raft::BackupInfo;
 use mesto_storage::snapshot::StreamCheck;
+
+use crate::archive::AgeRecipient;
 
 pub(super) struct Destination {
     /// The destination's name in messages.
@@ -16,6 +19,10 @@ pub(super) struct Destination {
     /// How many bytes were written.
     pub(super) bytes: u64,
     file: File,
+    /// Takes the pieces in place of `file`, if the backup is encrypted.
+    encrypting: Option<StreamWriter<BufWriter<File>>>,
+    /// Checks a backup on its way, if it cannot be read again.
+    check: Box<StreamCheck>,
     kind: DestinationKind,
 }
 
@@ -23,7 +30,7 @@ enum DestinationKind {
     /// A regular file: written under another name, checked, then renamed.
     File(PartialFile),
     /// Standard output, a pipe or a device: checked as it is written.
-    Stream(Box<StreamCheck>),
+    Stream,
 }
 
 impl Destination {
@@ -53,12 +60,7 @@ impl Destination {
             }
             _ => {
                 let partial = PartialFile::beside(path)?;
-                Ok(Self {
-                    name,
-                    bytes: 0,
-                    file: partial.create()?,
-                    kind: DestinationKind::File(partial),
-                })
+                Ok(Self::new(name, partial.create()?, DestinationKind::File(partial)))
             }
         }
     }
@@ -68,20 +70,40 @@ impl Destination {
             !file.is_terminal(),
             "{name} is a terminal, and a backup is binary and holds secrets: redirect it, or name a file"
         );
-        Ok(Self { name, bytes: 0, file, kind: DestinationKind::Stream(Box::default()) })
+        Ok(Self::new(name, file, DestinationKind::Stream))
+    }
+
+    fn new(name: String, file: File, kind: DestinationKind) -> Self {
+        Self { name, bytes: 0, file, encrypting: None, check: Box::default(), kind }
+    }
+
+    /// Encrypts the backup that is about to be written.
+    pub(super) fn encrypt_to(&mut self, recipient: &AgeRecipient) -> anyhow::Result<()> {
+        // A stream may have the header of an attempt that broke off before its first piece.
+        if self.encrypting.is_none() {
+            self.encrypting = Some(recipient.wrap(self.file.try_clone()?)?);
+        }
+        Ok(())
+    }
+
+    pub(super) fn is_encrypted(&self) -> bool {
+        self.encrypting.is_some()
     }
 
     pub(super) fn is_stream(&self) -> bool {
-        matches!(self.kind, DestinationKind::Stream(_))
+        matches!(self.kind, DestinationKind::Stream)
     }
 
     pub(super) fn write(&mut self, piece: &[u8]) -> anyhow::Result<()> {
-        if let DestinationKind::Stream(check) = &mut self.kind {
-            check.push(piece).with_context(|| invalid(&self.name))?;
+        if self.is_stream() || self.is_encrypted() {
+            self.check.push(piece).with_context(|| invalid(&self.name))?;
         }
-        self.file
-            .write_all(piece)
-            .with_context(|| format!("cannot write the backup to {}", self.name))?;
+
+        let written = match &mut self.encrypting {
+            Some(encrypting) => encrypting.write_all(piece),
+            None => self.file.write_all(piece),
+        };
+        written.with_context(|| format!("cannot write the backup to {}", self.name))?;
         self.bytes += piece.len() as u64;
         Ok(())
     }
@@ -90,8 +112,12 @@ impl Destination {
     /// impossible for a stream.
     pub(super) fn restart(&mut self) -> anyhow::Result<()> {
         match &self.kind {
-            DestinationKind::File(partial) => self.file = partial.create()?,
-            DestinationKind::Stream(_) => ensure!(
+            DestinationKind::File(partial) => {
+                self.encrypting = None;
+                self.check = Box::default();
+                self.file = partial.create()?;
+            }
+            DestinationKind::Stream => ensure!(
                 self.bytes == 0,
                 "the {} bytes written to {} are an incomplete backup; discard them",
                 self.bytes,
@@ -104,24 +130,30 @@ impl Destination {
 
     /// Syncs and checks the backup, and gives a file its name. Returns the backup's header and its
     /// number of pairs.
-    pub(super) fn finish(self) -> anyhow::Result<(BackupInfo, u64)> {
+    pub(super) fn finish(mut self) -> anyhow::Result<(BackupInfo, u64)> {
+        let is_readable = !self.is_stream() && !self.is_encrypted();
+        if let Some(encrypting) = self.encrypting.take() {
+            let finished = encrypting.finish().and_then(|mut buffer| buffer.flush());
+            finished.with_context(|| format!("cannot write the backup to {}", self.name))?;
+        }
         match self.file.sync_all() {
             Err(error) if self.is_stream() && lacks_sync(&self.file, &error) => {}
             synced => synced.with_context(|| format!("cannot sync {}", self.name))?,
         }
 
-        match self.kind {
-            DestinationKind::File(partial) => {
-                let checked = super::check(&partial.path)?;
-                partial.keep()?;
-                Ok(checked)
+        let checked = match &self.kind {
+            DestinationKind::File(partial) if is_readable => super::check(&partial.path)?,
+            _ => {
+                let summary = self.check.finish().with_context(|| invalid(&self.name))?;
+                let info =
+                    BackupInfo::read(self.check.head()).with_context(|| invalid(&self.name))?;
+                (info, summary.entries)
             }
-            DestinationKind::Stream(mut check) => {
-                let summary = check.finish().with_context(|| invalid(&self.name))?;
-                let info = BackupInfo::read(check.head()).with_context(|| invalid(&self.name))?;
-                Ok((info, summary.entries))
-            }
+        };
+        if let DestinationKind::File(partial) = self.kind {
+            partial.keep()?;
         }
+        Ok(checked)
     }
 }
 

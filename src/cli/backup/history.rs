@@ -3,15 +3,14 @@
 use std::ops::RangeInclusive;
 
 use anyhow::{Context as _, bail, ensure};
-use mesto_raft::ClusterNotice;
 
 use super::choice::{self, Span};
 use super::show_time;
 use super::source::fetch_segment;
 use super::until::Until;
 use crate::archive::{
-    Archive, Base, Catalog, FolderName, Identities, Location, S3Options, Segment, Stretch,
-    ancestors_of,
+    Archive, Base, Catalog, ClusterNotice, FolderName, Identities, Location, S3Options, Segment,
+    Stretch, ancestors_of,
 };
 use crate::cli::say;
 
@@ -24,6 +23,8 @@ pub(super) struct Place {
     pub(super) spans: Vec<Span>,
     /// Also those of folders that have nothing else left.
     notices: Vec<ClusterNotice>,
+    /// The position of the folder of the highest generation, if the place has a head.
+    present: Option<usize>,
 }
 
 /// One folder of an archive.
@@ -55,13 +56,32 @@ impl Place {
         );
 
         found.sort_by_key(|(_, span)| span.times_ms.0);
-        let (folders, spans) = found.into_iter().unzip();
-        Ok(Self { location: location.clone(), folders, spans, notices })
+        let (folders, spans): (Vec<ArchiveFolder>, _) = found.into_iter().unzip();
+
+        let head = Archive::open(location.clone(), s3)?.only_head()?;
+        let mut names =
+            head.into_iter().flat_map(|head| [Some(head.folder), head.previous_folder]).flatten();
+        let present = names.find_map(|name| {
+            folders.iter().position(|folder| folder.archive.location.name() == name)
+        });
+        Ok(Self { location: location.clone(), folders, spans, notices, present })
     }
 
     /// The position of the folder whose history was the cluster's at that moment. It fails if the
     /// operator must choose, as with a test copy beside a live cluster.
     pub(super) fn choose(&self, until: Option<Until>) -> anyhow::Result<usize> {
+        let reaches = |at: &usize| match until {
+            None => true,
+            Some(Until::Time(time_ms)) => {
+                self.spans[*at].times_ms.0 <= time_ms && *at + 1 == self.spans.len()
+            }
+            Some(Until::Index(_)) => false,
+        };
+        if let Some(present) = self.present.filter(reaches) {
+            self.folders[present].check_has_base()?;
+            return Ok(present);
+        }
+
         let chosen = choice::choose(&self.spans, until).with_context(|| {
             format!(
                 "{} has the archives of several clusters, or of copies of one; name the folder to restore:{}",
@@ -72,12 +92,12 @@ impl Place {
 
         // The operator may have gone back to an earlier cluster, which need not have written since.
         let cluster = self.spans[chosen].cluster.as_deref().unwrap_or_default();
-        for (earlier, span) in self.folders.iter().zip(&self.spans[..chosen]) {
+        for (at, (earlier, span)) in self.folders.iter().zip(&self.spans[..chosen]).enumerate() {
             let mut theirs =
                 self.notices.iter().filter(|notice| Some(notice.cluster()) == span.cluster);
             ensure!(
-                !theirs.any(|notice| notice.overrules(cluster)),
-                "`mesto cluster unfence` has kept {} in place of a later cluster; name the folder to restore:{}",
+                self.present != Some(at) && !theirs.any(|notice| notice.overrules(cluster)),
+                "an operator has kept {} in place of a later cluster; name the folder to restore:{}",
                 earlier.archive.location,
                 self.describe_folders()
             );

@@ -7,6 +7,7 @@ mod history;
 pub(super) mod listing;
 pub(super) mod progress;
 pub(super) mod source;
+pub(super) mod trial;
 mod until;
 pub(super) mod verify;
 
@@ -24,7 +25,7 @@ pub(super) use self::until::Until;
 use super::client::{LONG_TRY_TIMEOUT, NodeFailure, RequestAttempts};
 use super::output::print_error;
 use super::{Client, ClusterArgs, Method, say};
-use crate::archive::{Identities, S3Options};
+use crate::archive::{AgeRecipient, Identities, S3Options};
 use crate::config::{Address, Config};
 
 const PATH: &str = "/api/v1/cluster/backup";
@@ -62,11 +63,16 @@ pub(super) async fn run(args: &BackupArgs) -> anyhow::Result<ExitCode> {
     let print = if destination.is_stream() { print_error } else { say };
     let name = destination.name.clone();
     let bytes = destination.bytes;
+    let is_encrypted = destination.is_encrypted();
     let (info, entries) = destination.finish()?;
 
     print(&format!("{name}: {entries} entries, {bytes} bytes, from {node}"));
     print_summary(&info, print);
-    print("it holds password hashes and the keys that sign access tokens: store it securely");
+    print(if is_encrypted {
+        "it is encrypted to backup.recipient, so a restore needs --identity"
+    } else {
+        "it holds password hashes and the keys that sign access tokens: store it securely"
+    });
     print(
         "if the cluster has a data key, those keys are encrypted, and a restore needs the key file too",
     );
@@ -139,6 +145,10 @@ async fn copy(
     mut response: reqwest::Response,
     destination: &mut Destination,
 ) -> anyhow::Result<Result<(), NodeFailure>> {
+    if let Some(recipient) = response.headers().get("mesto-recipient") {
+        destination.encrypt_to(&AgeRecipient::parse(recipient.to_str()?)?)?;
+    }
+
     let bar = progress::stream("fetching");
     loop {
         bar.set_position(destination.bytes);

@@ -1,21 +1,19 @@
 //! Verification of a backup file, and of an archive by a trial restore of each chain.
 
 use std::collections::BTreeSet;
-use std::fs::Permissions;
-use std::os::unix::fs::PermissionsExt as _;
 use std::path::Path;
 use std::process::ExitCode;
-use std::sync::Arc;
 
-use anyhow::{Context as _, bail, ensure};
+use anyhow::{bail, ensure};
 use mesto_booking::model::DataKeyId;
 use mesto_booking::values::gate;
-use mesto_raft::{Address, Blocking, RestoreTarget, Restored, StorageId};
-use mesto_storage::{DataDir, DataDirOptions};
+use mesto_raft::Restored;
+use mesto_storage::DataDir;
 
-use super::data_key::{KeyNotingApp, KeyReport};
+use super::data_key::{KeyReport, needed_keys};
 use super::history::Place;
-use super::source::{Source, check_format, no_room, read_identities};
+use super::source::{Source, check_format, read_identities};
+use super::trial::try_restore;
 use super::{local_s3_options, print_summary, show_time};
 use crate::archive::{Archive, Base, Catalog, Identities, Location, S3Options};
 use crate::cli::client_runtime;
@@ -38,15 +36,14 @@ pub(in crate::cli) fn file(
         // The file is sound even where this machine has no room for the trial, or this build is too
         // old for it.
         let tried = check_format(&name, &source.info)
-            .and_then(|()| client_runtime()?.block_on(Box::pin(try_restore(source))));
+            .and_then(|()| client_runtime()?.block_on(Box::pin(try_restore(source, needed_keys))));
         match tried {
             Ok((_, needed)) => keys.print(needed),
             Err(error) => say(&format!("data key  unknown: {}", chain(&error))),
         }
     }
 
-    say(&keys.verdict());
-    Ok(ExitCode::SUCCESS)
+    keys.verdict()
 }
 
 /// Whether a directory has the archive of a continuous backup.
@@ -75,8 +72,7 @@ pub(in crate::cli) async fn archive(
     }
 
     ensure!(failed == 0, "{failed} of {count} chains cannot be restored");
-    say(&keys.verdict());
-    Ok(ExitCode::SUCCESS)
+    keys.verdict()
 }
 
 /// The files of one writer in one folder of an archive.
@@ -176,30 +172,5 @@ async fn try_chain(
     }
     source.add_segments(archive, &replay.segments, identities, None)?;
     source.last = last;
-    try_restore(source).await
-}
-
-/// Restores into a temporary directory. Also returns the data keys that the state needs.
-async fn try_restore(source: Source) -> anyhow::Result<(Restored, BTreeSet<DataKeyId>)> {
-    let scratch = tempfile::Builder::new()
-        .prefix("mesto-verify-")
-        .permissions(Permissions::from_mode(0o700))
-        .tempdir()
-        .with_context(no_room)?;
-    let data = DataDir::begin(&scratch.path().join("data"), &DataDirOptions::default())?;
-
-    let target = RestoreTarget {
-        id: 1,
-        address: Address { peer: String::new(), http: String::new() },
-        storage_id: StorageId(data.storage_id()),
-        engine: data.engine(),
-        snapshots: data.snapshots(),
-    };
-
-    let source = source.into_restore_source()?;
-    let app = Arc::new(KeyNotingApp::default());
-    let restored =
-        mesto_raft::restore(source, vec![target], Arc::clone(&app) as _, Blocking::Threads, None)
-            .await?;
-    Ok((restored, app.needed()))
+    try_restore(source, needed_keys).await
 }

@@ -2,6 +2,7 @@
 
 use std::ops::RangeInclusive;
 use std::path::PathBuf;
+use std::sync::Arc;
 
 use mesto_booking::model::Lost;
 use mesto_raft::{App, Stamp};
@@ -10,6 +11,7 @@ use mesto_storage::Transaction;
 use parking_lot::Mutex;
 
 use super::settings::RestoredSettings;
+use super::withdrawals::Access;
 use crate::config::{Config, Secret, add_data_keys, read_data_keys};
 use crate::node::BookingApp;
 
@@ -19,6 +21,12 @@ pub(super) struct RestoringApp {
     keys: DataKeys,
     lost: Mutex<Option<Lost>>,
     pub(super) settings: Mutex<RestoredSettings>,
+    /// The access that the archive ends with, for a restore to an earlier moment.
+    pub(super) later: Option<Arc<Access>>,
+    /// Whether what was withdrawn since is only named.
+    pub(super) brings_back: bool,
+    /// A line about each of those things.
+    pub(super) withdrawals: Mutex<Vec<String>>,
 }
 
 impl RestoringApp {
@@ -28,7 +36,15 @@ impl RestoringApp {
         for key in read_data_keys(&file)? {
             keys.add(key.expose());
         }
-        Ok(Self { file, keys, lost: Mutex::default(), settings: Mutex::default() })
+        Ok(Self {
+            file,
+            keys,
+            lost: Mutex::default(),
+            settings: Mutex::default(),
+            later: None,
+            brings_back: false,
+            withdrawals: Mutex::default(),
+        })
     }
 
     /// The new cluster activates the last key in the file. The keys there were retired, perhaps
@@ -87,7 +103,10 @@ impl App for RestoringApp {
         BookingApp.reset_time(transaction, now_ms, format);
     }
 
-    fn finish_restore(&self, transaction: &mut Transaction) {
+    fn finish_restore(&self, transaction: &mut Transaction, stamp: Stamp) {
+        if let Some(later) = &self.later {
+            *self.withdrawals.lock() = later.repeat_in(transaction, stamp, self.brings_back);
+        }
         *self.lost.lock() = BookingApp.remove_unreadable_keys(transaction, &self.keys);
         *self.settings.lock() = BookingApp.read(transaction, RestoredSettings::read);
     }

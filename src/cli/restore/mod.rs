@@ -1,42 +1,50 @@
 //! `mesto restore` and `mesto recover`: create a new cluster from an old one's state.
 //!
-//! Both work on the disks of stopped nodes. Their only requests check whether the old cluster
-//! still runs. The restore module of `mesto_raft` explains what differs in the new cluster, and
+//! Both work on the disks of stopped nodes. Their only requests to nodes check whether the old
+//! cluster still runs. The restore module of `mesto_raft` explains what differs in the new cluster, and
 //! why.
 
 mod data_key;
-mod decision;
 mod settings;
+mod takeover;
+mod withdrawals;
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::sync::Arc;
 
 use anyhow::{Context as _, bail, ensure};
 use clap::Args;
 use mesto_raft::{
-    Address, App as _, Blocking, RestoreOptions, RestoreSource, RestoreTarget, Restored, StorageId,
-    SurvivingDisk, SurvivingDiskInfo,
+    Address, App as _, Blocking, Place, RestoreOptions, RestoreSource, RestoreTarget, Restored,
+    StorageId, SurvivingDisk, SurvivingDiskInfo,
 };
 use mesto_service::shared::{Clock as _, SystemClock};
 use mesto_storage::{DataDir, DataDirOptions};
 
 use self::data_key::RestoringApp;
-use self::decision::ArchiveWatch;
+use self::takeover::SourceArchive;
+use self::withdrawals::Access;
+use super::backup::trial::try_restore;
+use super::output::chain;
 use super::{NodeResponse, backup, client::probe, owner, say, setup::empty_dir};
 use crate::{
     config::{Config, DATA_DIR_VARIABLE, NodeSettings},
-    node::BookingApp,
+    node::{BookingApp, daily_backup},
 };
 
 #[derive(Debug, Args)]
 pub(super) struct RestoreArgs {
-    /// A backup file, - for standard input, or the archive of a continuous backup: a directory or s3://BUCKET/PREFIX
+    /// A backup file, - for standard input, or the archive of a continuous backup: a directory or s3://BUCKET/PREFIX. Defaults
+    /// to the newest daily backup on this machine
     #[arg(value_name = "FILE")]
-    file: PathBuf,
+    file: Option<PathBuf>,
     /// Restore an archive up to this moment, and not to its end: a time such as 2026-11-30T14:05:00+03:00, or a log index
     #[arg(long, value_name = "TIME|INDEX")]
     until: Option<backup::Until>,
+    /// With --until: bring back the accounts, roles and tokens that were erased or withdrawn after that moment too
+    #[arg(long, requires = "until")]
+    bring_back: bool,
     /// Which history to restore, if a machine and its copy have written to one folder; without it, the command lists them
     #[arg(long, value_name = "N")]
     branch: Option<usize>,
@@ -49,7 +57,7 @@ pub(super) struct RestoreArgs {
     node: Vec<u64>,
     /// Make a copy for a drill: it emails no member, calls no webhook and ships no backup, whatever its settings say
     ///
-    /// Without this flag, the new cluster takes the old one's place, unless that one is running.
+    /// Without this flag, the new cluster takes the old one's place, or holds if that one is running.
     #[arg(long)]
     copy: bool,
     #[command(flatten)]
@@ -90,9 +98,40 @@ struct TargetArgs {
 
 pub(super) async fn restore(args: &RestoreArgs) -> anyhow::Result<ExitCode> {
     let config = Config::load(&args.target.config)?;
-    let archive = ArchiveWatch::begin(&args.file);
-    let source =
-        backup::Source::fetch(&args.file, args.until, args.branch, args.identity.as_deref())?;
+    let file = source_file(args, &config)?;
+
+    // The old cluster may ship its last writes while it is told to hold. It then writes no more.
+    for _ in 0..2 {
+        if restore_once(args, &config, &file).await? {
+            return Ok(ExitCode::SUCCESS);
+        }
+        say("old cluster  has shipped more meanwhile, so the restore begins again");
+    }
+    bail!("the old cluster goes on writing to its archive: stop it, and restore again");
+}
+
+/// The source that was named, or else the newest of the daily backups.
+fn source_file(args: &RestoreArgs, config: &Config) -> anyhow::Result<PathBuf> {
+    let folders = match &args.file {
+        Some(named) => vec![named.clone()],
+        None => {
+            let data_dirs = config.nodes.iter().map(|node| config.data_dir(node));
+            data_dirs.map(|path| daily_backup::folder_beside(&path)).collect()
+        }
+    };
+
+    let newest = folders.iter().flat_map(|folder| daily_backup::list(folder)).max();
+    if let Some((_, file)) = newest {
+        say(&format!("daily backup {}", file.display()));
+        return Ok(file);
+    }
+    args.file.clone().context("this machine has no daily backup: name a backup file or an archive")
+}
+
+/// Returns `false`, and leaves the directories empty, if the archive has grown meanwhile.
+async fn restore_once(args: &RestoreArgs, config: &Config, file: &Path) -> anyhow::Result<bool> {
+    let archive = SourceArchive::open(file);
+    let source = backup::Source::fetch(file, args.until, args.branch, args.identity.as_deref())?;
     let digest = source.digest();
 
     let ids = if args.node.is_empty() {
@@ -100,26 +139,69 @@ pub(super) async fn restore(args: &RestoreArgs) -> anyhow::Result<ExitCode> {
     } else {
         args.node.clone()
     };
-    refuse_if_nodes_serve(&config, &ids).await?;
+    refuse_if_nodes_serve(config, &ids).await?;
 
-    let app = Arc::new(RestoringApp::new(&config)?);
-    let mut targets = Targets::begin(&config, &ids)?;
+    let mut app = RestoringApp::new(config)?;
+    app.later = later_access(args, file).await.map(Arc::new);
+    app.brings_back = args.bring_back;
+    let app = Arc::new(app);
+
+    let mut targets = Targets::begin(config, &ids)?;
     let origin = source.into_restore_source()?;
-    let options =
-        RestoreOptions { is_copy: args.copy, ..targets.options(&config, &args.target, archive) };
+    let options = targets.options(config, &args.target, archive.clone());
+    let options = RestoreOptions { is_copy: args.copy, ..options };
     let restored = targets.restore(origin, &app, options, &args.target).await?;
     if let Some(digest) = digest
         && digest != restored.digest
     {
         bail!("the restored state has the digest {}, but the backup {digest}", restored.digest);
     }
+
+    // Only a restore that is known to work may stop the old cluster.
+    if let (Place::Successor { .. }, Some(archive)) = (restored.place, archive) {
+        archive.take_over(&restored).await;
+        if archive.has_grown(&restored.old_cluster) {
+            targets.discard()?;
+            return Ok(false);
+        }
+    }
     targets.finish()?;
 
-    let settings = app.settings.lock().describe(&config);
+    let settings = app.settings.lock().describe(config);
     print_summary(&restored, &targets, &settings);
-    print_time(&restored, &args.target, &config);
-    warn_of_serving_nodes(&restored).await;
-    Ok(ExitCode::SUCCESS)
+    print_withdrawals(&app, args.until.is_some() || SourceArchive::open(file).is_none());
+    print_time(&restored, &args.target, config);
+    Ok(true)
+}
+
+/// For a restore to an earlier moment: the access that the archive ends with.
+async fn later_access(args: &RestoreArgs, file: &Path) -> Option<Access> {
+    args.until?;
+    say("later        reading the end of the archive, for what was withdrawn since");
+    let reading = async {
+        let source = backup::Source::fetch(file, None, args.branch, args.identity.as_deref())?;
+        try_restore(source, Access::read).await
+    };
+    match Box::pin(reading).await {
+        Ok((_, access)) => Some(access),
+        Err(error) => {
+            say(&format!("warning: the end of the archive cannot be read: {}", chain(&error)));
+            None
+        }
+    }
+}
+
+/// Names what was withdrawn after the restored moment, or says that this is not known.
+fn print_withdrawals(app: &RestoringApp, is_earlier_moment: bool) {
+    if app.later.is_none() && is_earlier_moment {
+        say("access       as it was then: repeat every later suspension, revocation and erasure");
+    }
+
+    let lines = app.withdrawals.lock();
+    if !lines.is_empty() {
+        say("since that moment, these were withdrawn; see to those that are UNDONE:");
+        lines.iter().for_each(|line| say(line));
+    }
 }
 
 pub(super) async fn recover(args: &RecoverArgs) -> anyhow::Result<ExitCode> {
@@ -161,7 +243,6 @@ pub(super) async fn recover(args: &RecoverArgs) -> anyhow::Result<ExitCode> {
     let settings = app.settings.lock().describe(&config);
     print_summary(&restored, &targets, &settings);
     print_time(&restored, &args.target, &config);
-    warn_of_serving_nodes(&restored).await;
     say(&format!(
         "{} is unchanged; keep it until you have checked the new cluster",
         survivor.display()
@@ -220,7 +301,7 @@ impl Targets {
         &self,
         config: &Config,
         args: &TargetArgs,
-        archive: Option<ArchiveWatch>,
+        archive: Option<SourceArchive>,
     ) -> RestoreOptions {
         let lists = self.nodes.iter().map(|node| node.settings.read_member_list(config));
         RestoreOptions {
@@ -228,7 +309,7 @@ impl Targets {
             reset_time: args.reset_time,
             is_copy: false,
             member_lists: lists.flatten().collect(),
-            old_cluster_runs: Box::new(|old| Box::pin(decision::old_cluster_runs(old, archive))),
+            decide: Box::new(|old| Box::pin(takeover::decide(old, archive))),
         }
     }
 
@@ -270,18 +351,23 @@ impl Targets {
                 );
             }
             Some(loss) => {
-                // Only the whole state tells which keys it needs. The directories were empty
-                // before.
-                for Target { path, data, .. } in self.nodes.drain(..) {
-                    drop(data);
-                    empty_dir(&path).with_context(|| format!("cannot empty {}", path.display()))?;
-                }
+                // Only the whole state tells which keys it needs.
+                self.discard()?;
                 bail!(
                     "{loss}\nNothing was restored. Put the key file back, or give --without-data-key"
                 );
             }
         }
         Ok(restored)
+    }
+
+    /// Empties the directories, as they were before.
+    fn discard(&mut self) -> anyhow::Result<()> {
+        for Target { path, data, .. } in self.nodes.drain(..) {
+            drop(data);
+            empty_dir(&path).with_context(|| format!("cannot empty {}", path.display()))?;
+        }
+        Ok(())
     }
 
     fn finish(&self) -> anyhow::Result<()> {
@@ -318,10 +404,8 @@ fn print_summary(restored: &Restored, targets: &Targets, settings: &[String]) {
     say(
         "keys         as they were then: repeat any `mesto cluster rotate` of a key that came later",
     );
-    for line in decision::describe(restored) {
-        say(&line);
-    }
-    if restored.copy_reason.is_none() {
+    say(takeover::describe(restored.place));
+    if restored.place != Place::Copy {
         for line in settings {
             say(line);
         }
@@ -335,21 +419,6 @@ fn print_summary(restored: &Restored, targets: &Targets, settings: &[String]) {
         } else {
             "a single node tolerates no failure: run mesto rejoin on the other machines, or add nodes with mesto cluster token and mesto join, or with mesto cluster add-node"
         });
-    }
-}
-
-/// Names the nodes to which the new cluster will give way.
-async fn warn_of_serving_nodes(restored: &Restored) {
-    let addresses = &restored.inherited_addresses;
-    let asked = addresses.iter().map(|address| mesto_raft::serving_cluster(address));
-    for (address, cluster) in addresses.iter().zip(futures_util::future::join_all(asked).await) {
-        if let Some(cluster) = cluster {
-            say(&format!(
-                "warning: cluster {cluster} serves at {address}, an address of the old cluster. \
-                 The restored node will not serve until that cluster is stopped; to make this \
-                 machine a member of it instead, run mesto rejoin"
-            ));
-        }
     }
 }
 

@@ -73,7 +73,10 @@ fn node_parts(
         configured: initial_members(config),
         clock: Arc::new(LeaderClock),
         app: Arc::new(BookingApp),
-        tuning: tuning(&config.cluster.name, &config.raft),
+        tuning: Tuning {
+            trusts_clock: config.trusts_clock,
+            ..tuning(&config.cluster.name, &config.raft)
+        },
     }
 }
 

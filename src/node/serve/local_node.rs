@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use axum::Router;
-use mesto_api::{MetricsToken, ServerSettings};
+use mesto_api::ServerSettings;
 use mesto_raft::Node;
 use mesto_service::shared::{SystemClock, SystemEntropy};
 use mesto_service::use_cases::PasswordCost;
@@ -48,11 +48,7 @@ impl LocalNode {
     }
 
     /// Starts continuous backup and the mail queue.
-    pub(super) fn start_outbound(
-        &self,
-        replica: &Arc<ClusterReplica>,
-        metrics_token: MetricsToken,
-    ) -> anyhow::Result<Outbound> {
+    pub(super) fn start_outbound(&self, replica: &Arc<ClusterReplica>) -> anyhow::Result<Outbound> {
         Outbound::start(
             &self.config,
             &self.settings,
@@ -60,7 +56,6 @@ impl LocalNode {
             &self.node,
             Arc::clone(replica),
             Arc::clone(&self.data_keys.keys),
-            metrics_token,
         )
     }
 

@@ -7,7 +7,6 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use mesto_booking::model::{ConfigSecret, ConfigValue};
-use mesto_raft::CopyReason;
 use mesto_service::FieldError;
 use mesto_service::shared::MAIL_FOLDER_EMAILS;
 use mesto_service::use_cases::cluster_config::pointer;
@@ -61,8 +60,6 @@ impl Local {
 /// The route of an email under this node's own settings.
 pub(in crate::node) enum Route {
     Off,
-    /// Emails wait, because this cluster is a copy that may yet take over.
-    Paused,
     Files {
         bookings: FileTransport,
         tokens: FileTransport,
@@ -84,8 +81,8 @@ pub(in crate::node) struct Effective {
     pub(super) deviations: BTreeMap<String, String>,
     pub(in crate::node) route: Route,
     pub(in crate::node) origin: StatedOrigin,
-    /// Why the cluster is a copy, whose mail, backup and webhooks are off.
-    pub(super) copy_reason: Option<CopyReason>,
+    /// Whether the cluster is a copy, whose mail, backup and webhooks are off.
+    is_copy: bool,
     /// The mail server through which a copy tells the administrators that people use it.
     pub(in crate::node) copy_alarm_server: Option<Box<SmtpTransport>>,
 }
@@ -97,11 +94,7 @@ struct Layers<'a> {
 }
 
 impl Effective {
-    pub(super) fn new(
-        local: &Local,
-        stored: &StoredConfig,
-        copy_reason: Option<CopyReason>,
-    ) -> Arc<Self> {
+    pub(super) fn new(local: &Local, stored: &StoredConfig, is_copy: bool) -> Arc<Self> {
         let layers = Layers { local, stored };
         let (settings, deviations) = layers.settings();
         let (config, problems) = layers.config();
@@ -122,16 +115,15 @@ impl Effective {
         };
 
         let mut copy_alarm_server = None;
-        let route = match copy_reason {
-            None => own_route(),
-            Some(reason) => {
-                if config.mail.transport == MailTransport::Smtp
-                    && let Route::Server(server) = own_route()
-                {
-                    copy_alarm_server = Some(server);
-                }
-                if reason == CopyReason::Requested { Route::Off } else { Route::Paused }
+        let route = if is_copy {
+            if config.mail.transport == MailTransport::Smtp
+                && let Route::Server(server) = own_route()
+            {
+                copy_alarm_server = Some(server);
             }
+            Route::Off
+        } else {
+            own_route()
         };
 
         Arc::new(Self {
@@ -142,13 +134,13 @@ impl Effective {
             deviations,
             route,
             origin,
-            copy_reason,
+            is_copy,
             copy_alarm_server,
         })
     }
 
     pub(in crate::node) fn is_copy(&self) -> bool {
-        self.copy_reason.is_some()
+        self.is_copy
     }
 
     /// Whether the cluster's own settings name a mail server, whatever this node's file says.

@@ -97,19 +97,19 @@ impl LiveSettings {
     pub(super) fn current(&self) -> Arc<Effective> {
         let mut cached = self.cached.lock();
         let stored = self.stored();
-        let copy_reason = self.node.as_ref().and_then(Node::copy_reason);
+        let is_copy = self.node.as_ref().is_some_and(Node::is_copy);
 
         // A node whose state cannot be read is about to end, and keeps its settings until then.
         if let Some((known, effective)) = &*cached
             && stored
                 .as_ref()
-                .is_none_or(|stored| stored == known && copy_reason == effective.copy_reason)
+                .is_none_or(|stored| stored == known && is_copy == effective.is_copy())
         {
             return Arc::clone(effective);
         }
 
         let stored = stored.unwrap_or_default();
-        let effective = Effective::new(&self.local, &stored, copy_reason);
+        let effective = Effective::new(&self.local, &stored, is_copy);
         if let Some((known, ..)) = cached.as_ref()
             && known.config != stored.config
         {
@@ -265,7 +265,7 @@ impl Configurator for LiveSettings {
                 new.config.values.contains_key(key)
                     || new.secrets.keys().any(|secret| secret.key() == key)
             });
-            let effective = Effective::new(&self.local.without(&set), new, None);
+            let effective = Effective::new(&self.local.without(&set), new, false);
 
             let mut errors = malformed_values(&effective, changed);
             if errors.is_empty() {
@@ -304,7 +304,7 @@ impl Configurator for LiveSettings {
                 Route::Files { .. } => "mail.transport is \"file\"".to_owned(),
                 Route::Broken(why) => describe(why),
                 _ if current.is_copy() => "its cluster is a restored copy".to_owned(),
-                Route::Off | Route::Paused => "mail.transport is \"off\"".to_owned(),
+                Route::Off => "mail.transport is \"off\"".to_owned(),
             };
 
             Err(format!("node {node} sends no email: {why}"))
@@ -330,7 +330,7 @@ impl Configurator for LiveSettings {
                 report.mail = MailRoute::Incomplete;
                 report.problems.push((MAIL_OUTAGE.to_owned(), describe(why)));
             }
-            Route::Off | Route::Paused => {}
+            Route::Off => {}
         }
 
         if let Some(mistake) = current.backup_mistake() {

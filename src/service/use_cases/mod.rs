@@ -85,9 +85,9 @@ pub use imports::one_member::NewMember;
 pub use imports::{Import, ImportFailure, ImportProgress, ImportReport, PreviewValue, StoredRow};
 pub use mail::outbox::{MailState, MailStatus, ShownEmail};
 pub use mail::{
-    Email, EmailKind, EmailText, ExampleEmail, FileTransport, FolderKind, MailQueue, QueueHost,
-    SendError, Sender, SmtpLogin, SmtpOptions, SmtpProblem, SmtpTls, SmtpTransport, StatedOrigin,
-    TokenEmail, Transport,
+    ACCOUNTS_HEADER, Email, EmailKind, EmailText, ExampleEmail, FileTransport, FolderKind,
+    MailQueue, QueueHost, SendError, Sender, SmtpLogin, SmtpOptions, SmtpProblem, SmtpTls,
+    SmtpTransport, StatedOrigin, TokenEmail, Transport,
 };
 pub use meetings::attendees::{Invitation, MeetingOfAttendee};
 pub use meetings::customer_link::{CustomerDate, CustomerPage};

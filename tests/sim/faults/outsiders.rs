@@ -99,14 +99,13 @@ impl World {
             self.shared.count(Event::StrangerServes);
         }
         for (id, running) in self.machines.iter().filter_map(|(id, it)| Some((id, it.running()?))) {
-            let problems = running.node.problems().into_iter();
-            let mut fences = problems.filter(|it| {
-                (it.kind, it.severity) == (ProblemKind::OtherCluster, Severity::Refusing)
-            });
-            // A node may wait for the stranger to give way, but never gives way itself.
-            if let Some(problem) = fences.find(|it| it.message.contains("unfence")) {
+            if let Some(problem) = running.node.problems().iter().find(|it| {
+                it.kind == ProblemKind::Held
+                    || (it.kind, it.severity) == (ProblemKind::OtherCluster, Severity::Refusing)
+                        && !it.message.contains("removed")
+            }) {
                 let why = format!("node {id}: {}", problem.message);
-                self.shared.fail("an empty cluster fences none that has data", why);
+                self.shared.fail("an empty cluster stops none that has data", why);
             }
         }
     }

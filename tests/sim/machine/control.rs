@@ -65,12 +65,12 @@ impl Control for SimControl {
         self.cluster.update_node(id, http, peer)
     }
 
-    fn unfence(
-        &self,
-        rival: String,
-        accepts_double_bookings: bool,
-    ) -> BoxFuture<'_, Result<(), ControlError>> {
-        self.cluster.unfence(rival, accepts_double_bookings)
+    fn confirm(&self) -> BoxFuture<'_, Result<(), ControlError>> {
+        self.cluster.confirm()
+    }
+
+    fn backup_recipient(&self) -> Option<String> {
+        self.cluster.backup_recipient()
     }
 
     fn upgrade(&self) -> BoxFuture<'_, Result<(), ControlError>> {

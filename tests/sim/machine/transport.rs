@@ -7,7 +7,7 @@ use std::time::Duration;
 use bytes::Bytes;
 use futures_util::FutureExt;
 use futures_util::future::BoxFuture;
-use mesto_raft::{Lane, NoAnnouncement, Transport, TransportError};
+use mesto_raft::{Lane, Transport, TransportError};
 use parking_lot::Mutex;
 use tokio::sync::oneshot;
 
@@ -80,17 +80,8 @@ impl Transport for SimTransport {
         self.exchange(address, payload, timeout).boxed()
     }
 
-    fn ask<'a>(
-        &'a self,
-        address: &'a str,
-        question: Bytes,
-    ) -> BoxFuture<'a, Result<Bytes, NoAnnouncement>> {
+    fn ask<'a>(&'a self, address: &'a str, question: Bytes) -> BoxFuture<'a, Option<Bytes>> {
         let payload = move |call| Payload::Ask { call, question };
-        let answer = self.exchange(address, payload, Duration::from_secs(1));
-        let cause = |error| match error {
-            TransportError::Unreachable(_) => NoAnnouncement::Gone,
-            TransportError::Lost(_) => NoAnnouncement::Silent,
-        };
-        answer.map(move |answer| answer.map_err(cause)).boxed()
+        self.exchange(address, payload, Duration::from_secs(1)).map(Result::ok).boxed()
     }
 }

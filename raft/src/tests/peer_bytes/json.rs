@@ -7,9 +7,8 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
-use super::key;
 use crate::codec;
-use crate::peer::announcement::{self, AskingNode, Standing};
+use crate::peer::announcement;
 use crate::peer::join::{JoinAnswer, JoinRequest};
 use crate::peer::report;
 
@@ -20,16 +19,9 @@ const RELEASED: &str = include_str!("../../../tests/golden/peer-json.txt");
 fn every_released_field_is_read_and_written_again() {
     for line in RELEASED.lines() {
         let (name, text) = line.split_once(' ').expect("a name and its text");
-        let (mac, text) = match name {
-            "caller" => text.split_once(' ').expect("a MAC and its text"),
-            _ => ("", text),
-        };
-
         let written = match name {
             "report" => rewrite_report(text),
             "announcement" => to_json(&announcement::decode(text.as_bytes())),
-            "caller" => rewrite_caller(mac, text),
-            "standing" => rewrite::<Standing>(text),
             "join_request" => rewrite::<JoinRequest>(text),
             "join_answer" => rewrite::<JoinAnswer>(text),
             _ => panic!("{name} is not a message"),
@@ -58,17 +50,6 @@ fn rewrite_report(text: &str) -> Vec<u8> {
 
     let sent = report::encode(&report::request(), &7_u64, || decoded.expect("a report"));
     sent.strip_prefix(&answer[..]).expect("the answer comes first").to_vec()
-}
-
-/// A caller travels directly behind its MAC.
-fn rewrite_caller(mac: &str, text: &str) -> Vec<u8> {
-    let mac = blake3::Hash::from_hex(mac).expect("a MAC");
-    let question = [mac.as_bytes(), text.as_bytes()].concat();
-    let caller = AskingNode::read(&question).expect("the released question decodes");
-    let has_secret = AskingNode::is_sealed_with(&question, &key());
-    assert!(has_secret, "the MAC has changed");
-
-    caller.seal(&key())[blake3::OUT_LEN..].to_vec()
 }
 
 fn assert_kept(path: &str, released: &Value, written: &Value) {

@@ -181,12 +181,11 @@ pub trait Control: Send + Sync + 'static {
         peer: Option<String>,
     ) -> BoxFuture<'_, Result<(), ControlError>>;
 
-    /// Lets this cluster serve although the cluster with the id `rival` outranks it.
-    fn unfence(
-        &self,
-        rival: String,
-        accepts_double_bookings: bool,
-    ) -> BoxFuture<'_, Result<(), ControlError>>;
+    /// Ends a hold on the operator's word.
+    fn confirm(&self) -> BoxFuture<'_, Result<(), ControlError>>;
+
+    /// The public key to which backups are to be encrypted.
+    fn backup_recipient(&self) -> Option<String>;
 
     /// Makes a data key, and has every member store it durably. Refused, naming the member, if one
     /// does not.
@@ -254,6 +253,9 @@ pub enum ProposeError {
     /// This node has lost its data directory. Not applied.
     #[error("this node has lost its data directory")]
     DirectoryLost,
+    /// The cluster cannot know whether it may sell. Not applied.
+    #[error("the cluster holds")]
+    Held,
     /// It may or may not have taken effect, or may yet do so.
     #[error("the outcome of the command is unknown")]
     Unknown,

@@ -37,8 +37,6 @@ pub struct NodeReport {
     /// The detail of the advice `repaired`. It is not among the problems, because an older build
     /// would take it for one.
     pub repaired: Option<String>,
-    /// Whether `/metrics` asks for no token.
-    pub has_open_metrics: bool,
     /// A proxy that has lately forwarded a request, and is not in `http.trusted_proxies`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub untrusted_proxy: Option<IpAddr>,

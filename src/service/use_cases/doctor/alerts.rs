@@ -21,8 +21,9 @@ use crate::shared::{ClusterView, Failure, NodeReport};
 use crate::use_cases::{Email, Service, StatedOrigin};
 
 /// Problems that several nodes report for one cause. Each makes one alert, whichever nodes have it.
-const SHARED_KINDS: [&str; 11] = [
+const SHARED_KINDS: [&str; 12] = [
     COPY_IN_USE,
+    "held",
     "cloned",
     "no_majority",
     "writes_stalled",
@@ -35,7 +36,7 @@ const SHARED_KINDS: [&str; 11] = [
     "unfinished_rotation",
 ];
 /// Problems that a node may know only from the archive.
-const ARCHIVE_KINDS: [&str; 3] = ["backup", "cloned", "other_cluster"];
+const ARCHIVE_KINDS: [&str; 1] = ["backup"];
 /// How many users are read at a time.
 const PAGE_USERS: usize = 500;
 

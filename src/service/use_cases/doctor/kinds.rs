@@ -3,7 +3,7 @@
 use super::{COPY_IN_USE, MAIL_OUTAGE, REPAIRED, Severity, WAITING_TO_JOIN, WAITING_TO_REPAIR};
 
 /// Each kind of finding, with its severity and its remedy.
-pub const KINDS: [(&str, Severity, &str); 43] = {
+pub const KINDS: [(&str, Severity, &str); 42] = {
     use Severity::{Advice, Problem};
     [
         (
@@ -37,21 +37,30 @@ pub const KINDS: [(&str, Severity, &str); 43] = {
             "Stop the node that refuses requests, and run `mesto rejoin` there. It keeps the old directory for an inquiry.",
         ),
         (
+            "held",
+            Problem,
+            "Remove the cause that the finding names. Run `mesto cluster confirm` only if this is the cluster that your members use, and you accept what the finding says will be lost.",
+        ),
+        (
             "other_cluster",
             Problem,
-            "Check first that every node has its own volume mounted. Keep the cluster that has your members and their newest bookings; `mesto backup --local` saves the data of either. Stop the other's nodes, and run `mesto rejoin TOKEN` on their machines, each with a token from `mesto cluster token`. If you cannot stop a cluster that keeps yours from serving, run `mesto cluster unfence` on a machine of yours.",
+            "Check first that every node has its own volume mounted. Keep the cluster that has your members and their newest bookings; `mesto backup --local` saves the data of either. Stop the other's nodes, and run `mesto rejoin TOKEN` on their machines, each with a token from `mesto cluster token`.",
         ),
         (
             "cloned",
             Problem,
-            "Decide which machine is the real one, and stop the node on the other. If `mesto doctor` on the real one then still names folders of the backup archive, move those out of the archive, and keep them: they may have earlier backups. For a trial, use `mesto restore --copy`; to move a node, stop it before you copy it.",
+            "Decide which machine is the real one, and stop the node on the other. For a trial, use `mesto restore --copy`; to move a node, stop it before you copy it.",
         ),
         (
             "clock_skew",
             Problem,
             "Set the machine's clock right, and turn on time synchronization. No restart is needed.",
         ),
-        ("time_ahead", Problem, "Wait, or take a backup and run `mesto restore --reset-time`."),
+        (
+            "time_ahead",
+            Problem,
+            "Correct the clock. Only if it is right, wait, or take a backup and run `mesto restore --reset-time`.",
+        ),
         (
             "address_changed",
             Problem,
@@ -103,7 +112,7 @@ pub const KINDS: [(&str, Severity, &str); 43] = {
         (
             "backup",
             Problem,
-            "Make the archive reachable and writable for every voter. `mesto config show` shows its settings, and `mesto verify` checks it.",
+            "Make the archive reachable and writable for every voter. `mesto config show` shows its settings, and `mesto verify` checks it. For the daily backup, make room on the disk.",
         ),
         (
             "settings_differ",
@@ -186,19 +195,9 @@ pub const KINDS: [(&str, Severity, &str); 43] = {
             "If that address is your reverse proxy, have it set X-Forwarded-For, list it in http.trusted_proxies on every node, and restart the nodes. Otherwise do nothing: this advice ends a day after the last such request.",
         ),
         (
-            "metrics_open",
-            Advice,
-            "Name a token file in security.metrics_token_file on every node, and send SIGHUP.",
-        ),
-        (
             "restored_copy",
             Advice,
             "Nothing, if this is a drill. For the real cluster, restore again without --copy.",
-        ),
-        (
-            "old_cluster_alive",
-            Problem,
-            "For a drill, restore with --copy. To make this the real cluster, stop the old one, and restore again, which brings its last bookings but drops any that were made here. The `mesto cluster unfence` command that this finding names keeps this copy instead.",
         ),
         (
             COPY_IN_USE,
@@ -208,19 +207,12 @@ pub const KINDS: [(&str, Severity, &str); 43] = {
     ]
 };
 
-/// The remedy of `cloned` if its detail begins with [`ROLLED_BACK`](super::ROLLED_BACK).
-pub(super) const ROLLED_BACK_REMEDY: &str = "To keep what was booked after the rollback, look at a copy: run `mesto init --dir /var/tmp/drill --http 127.0.0.1:9101 --peer 127.0.0.1:9201`, copy data.key into that directory, run the restore with --copy, and then `mesto serve --config /var/tmp/drill/cluster.toml`. Enter the missing bookings again, and move that folder out of the archive, which ends this alarm. To go back instead, save the newer bookings with `mesto backup FILE`, stop the node, move its data directory away, run the restore without --copy, and start the node.";
-
 /// The remedies that differ for a cluster of one node, which has no other member to copy from or to
 /// wait for.
-pub(super) const SINGLE_NODE_REMEDIES: [(&str, &str); 6] = [
+pub(super) const SINGLE_NODE_REMEDIES: [(&str, &str); 5] = [
     (
         "member_down",
         "Start the node, or restart it if it hangs. If it does not come up, run `mesto doctor` on its machine again, which then names the cause, or read its log with `journalctl -u mesto`.",
-    ),
-    (
-        "other_cluster",
-        "Keep the server that has the newest bookings, and point the site's name at it. On the other, save the data with `mesto backup FILE --local`, then stop and disable the service. If the alarm stays, run the `mesto cluster unfence` command that it names.",
     ),
     ("no_majority", "Check this machine's disk and its load."),
     ("writes_stalled", "Check this machine's disk."),

@@ -29,10 +29,6 @@ pub const MAIL_OUTAGE: &str = "mail_outage";
 /// no report.
 pub const WAITING_TO_JOIN: &str = "waiting_to_join";
 pub const WAITING_TO_REPAIR: &str = "waiting_to_repair";
-/// How the detail of `cloned` begins if the archive has writes that the cluster has lost, and
-/// nobody else writes there.
-pub const ROLLED_BACK: &str =
-    "the data is older than its backup, as after a virtual machine or a disk was rolled back";
 /// The only advice that is emailed.
 const REPAIRED: &str = "repaired";
 
@@ -72,10 +68,7 @@ impl Finding {
         let other = ("", Severity::Problem, "See the node's log.");
         let (_, severity, remedy) = *known.unwrap_or(&other);
 
-        let detail: String = detail.into();
-        let is_rolled_back = detail.starts_with(ROLLED_BACK);
-        let remedy = if is_rolled_back { kinds::ROLLED_BACK_REMEDY } else { remedy };
-        Self { kind: kind.to_owned(), severity, node, detail, remedy }
+        Self { kind: kind.to_owned(), severity, node, detail: detail.into(), remedy }
     }
 
     /// The same finding, with the remedy for a cluster of one node.
@@ -247,8 +240,7 @@ fn differences(view: &ClusterView, reports: &BTreeMap<u64, NodeReport>) -> Vec<F
     findings
 }
 
-/// Returns the findings about missing safeguards: mail, backup, a spare voter and a token for the
-/// metrics.
+/// Returns the findings about missing safeguards: mail, backup and a spare voter.
 fn advice(
     reports: &BTreeMap<u64, NodeReport>,
     needs_every_voter: bool,
@@ -272,8 +264,7 @@ fn advice(
         findings.push(Finding::new("mail_not_sent", None, detail));
     }
     if !has_backup {
-        let detail =
-            "continuous backup is off, so a mistake or the loss of all machines cannot be undone";
+        let detail = "continuous backup is off. Each node keeps only a daily backup on its own disk, which lacks the day's bookings and is lost with the machine";
         findings.push(Finding::new("no_backup", None, detail));
     }
     if needs_every_voter {
@@ -289,16 +280,6 @@ fn advice(
             name_nodes(&exposed)
         );
         findings.push(Finding::new("backup_on_data_disk", None, detail));
-    }
-
-    let open = reports.iter().filter(|(_, report)| report.has_open_metrics);
-    let open: Vec<u64> = open.map(|(id, _)| *id).collect();
-    if !open.is_empty() {
-        let detail = format!(
-            "anybody who reaches {} can read /metrics, which counts users and bookings",
-            name_nodes(&open)
-        );
-        findings.push(Finding::new("metrics_open", None, detail));
     }
 
     findings.extend(paused);

@@ -15,9 +15,14 @@ use std::{
 
 use futures_util::{FutureExt, future::BoxFuture};
 use mesto_booking::model::OutageCause;
+use mesto_booking::values::UserId;
 use parking_lot::Mutex;
 
 use super::{Email, SendError, Sender, Transport, mime};
+
+/// The first header of a file names the accounts whose addresses it has, so that it can be removed
+/// when one of them is erased.
+pub const ACCOUNTS_HEADER: &str = "Mesto-Accounts:";
 
 /// The kind of emails that a folder holds.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -61,33 +66,40 @@ impl FileTransport {
             Arc::new(Folder { path: path.to_owned(), kind, capacity, files: Mutex::new(files) });
         Ok(Self { from, folder })
     }
+
+    /// Writes an email that has the addresses of these accounts.
+    pub async fn write(&self, email: &Email, accounts: &[UserId]) -> Result<(), SendError> {
+        let (name, message) = match self.folder.kind {
+            FolderKind::Tokens => {
+                let id = email.id.split('@').next().unwrap_or_default();
+                let name = format!("{:015}-{id}", email.at.as_ms());
+                (name, mime::text_message(email, &self.from)?)
+            }
+            FolderKind::Bookings => (email.id.clone(), mime::message(email, &self.from)?),
+        };
+
+        let mut bytes = message.formatted();
+        if !accounts.is_empty() {
+            let ids: Vec<String> = accounts.iter().map(UserId::to_string).collect();
+            bytes.splice(..0, format!("{ACCOUNTS_HEADER} {}\r\n", ids.join(" ")).into_bytes());
+        }
+
+        let folder = Arc::clone(&self.folder);
+        match tokio::task::spawn_blocking(move || folder.write(&sanitize(&name), &bytes)).await {
+            Ok(Ok(())) => Ok(()),
+            Ok(Err(error)) => {
+                let folder = self.folder.path.display();
+                tracing::warn!(%error, %folder, "cannot write an email");
+                Err(SendError::unavailable(OutageCause::Folder))
+            }
+            Err(_) => Err(SendError::unavailable(OutageCause::Folder)),
+        }
+    }
 }
 
 impl Transport for FileTransport {
     fn send<'a>(&'a self, email: &'a Email) -> BoxFuture<'a, Result<(), SendError>> {
-        async move {
-            let (name, message) = match self.folder.kind {
-                FolderKind::Tokens => {
-                    let id = email.id.split('@').next().unwrap_or_default();
-                    let name = format!("{:015}-{id}", email.at.as_ms());
-                    (name, mime::text_message(email, &self.from)?)
-                }
-                FolderKind::Bookings => (email.id.clone(), mime::message(email, &self.from)?),
-            };
-
-            let folder = Arc::clone(&self.folder);
-            let write = move || folder.write(&sanitize(&name), &message.formatted());
-            match tokio::task::spawn_blocking(write).await {
-                Ok(Ok(())) => Ok(()),
-                Ok(Err(error)) => {
-                    let folder = self.folder.path.display();
-                    tracing::warn!(%error, %folder, "cannot write an email");
-                    Err(SendError::unavailable(OutageCause::Folder))
-                }
-                Err(_) => Err(SendError::unavailable(OutageCause::Folder)),
-            }
-        }
-        .boxed()
+        self.write(email, &[]).boxed()
     }
 }
 

@@ -57,7 +57,7 @@ use booking_email::BookingEmail;
 pub(crate) use booking_event::has_proven_authors;
 pub use brand::Brand;
 pub use example::{ExampleEmail, mark_as_example};
-pub use file::{FileTransport, FolderKind};
+pub use file::{ACCOUNTS_HEADER, FileTransport, FolderKind};
 pub use i18n::languages;
 pub use lettre::message::Mailbox as Sender;
 pub use mime_reader::EmailText;

@@ -4,24 +4,22 @@
 
 use std::collections::BTreeMap;
 
+use super::{Inner, Node};
 use crate::admissions::LearnerRole;
 use crate::history::{Ancestor, History, MemberList};
 use crate::log_store::MetaError;
-use crate::node::{Inner, Node};
 use crate::types::{ClusterId, Member, NodeId};
 
 impl Node {
     /// The cluster that this one was restored or recovered from. A node that joins later knows it
     /// once it has asked a member for its status, which is before it can lead.
     pub fn ancestor(&self) -> Option<Ancestor> {
-        self.inner.others.lock().history.ancestor.clone()
+        self.inner.history.lock().ancestor.clone()
     }
 
-    /// Whether the ancestor, or another cluster restored from it, has lately served at an address
-    /// of the ancestor's members. A drill does not count. This is known after
-    /// [`Node::check_health`].
-    pub fn ancestor_serves(&self) -> bool {
-        self.inner.others.lock().serving_ancestor().is_some()
+    /// Whether this cluster is a copy for a drill, which must not reach the outside.
+    pub fn is_copy(&self) -> bool {
+        self.inner.is_copy()
     }
 
     /// The list to keep outside the data directory; `None` while this node knows no members.
@@ -40,7 +38,7 @@ impl Node {
             cluster,
             read_only: role == Some(LearnerRole::ReadOnly),
             members,
-            predecessors: inner.others.lock().history.predecessors.clone(),
+            predecessors: inner.history.lock().predecessors.clone(),
         })
     }
 
@@ -48,7 +46,7 @@ impl Node {
     pub fn former_cluster(&self) -> Option<ClusterId> {
         let inner = &self.inner;
         let own = inner.monitor.configured.get(&inner.id())?;
-        let list = inner.others.lock().remembered.clone()?;
+        let list = inner.remembered()?;
         let was_here = list.members.values().any(|member| member.peer == own.peer);
         (was_here && inner.peers.identity.cluster().is_none()).then_some(list.cluster)
     }
@@ -56,38 +54,34 @@ impl Node {
     /// Gives the node the list that this machine has kept. With an empty disk, it asks those
     /// members before it bootstraps a cluster.
     pub fn remember(&self, list: MemberList) {
-        self.inner.others.lock().remembered = Some(list);
+        self.inner.neighbours.lock().remembered = Some(list);
     }
 }
 
 impl Inner {
-    /// The cluster that this one was restored from, unless this one is a drill.
-    pub(super) fn real_ancestor(&self) -> Option<ClusterId> {
-        let history = &self.others.lock().history;
-        let is_drill = history.ancestor.as_ref()?.is_copy;
-        if is_drill { None } else { Some(history.predecessors.first()?.cluster) }
+    pub(super) fn remembered(&self) -> Option<MemberList> {
+        self.neighbours.lock().remembered.clone()
     }
 
     /// The cluster's history, unless it is empty.
-    pub(in crate::node) fn history(&self) -> Option<History> {
-        Some(self.others.lock().history.clone()).filter(|history| !history.is_empty())
+    pub(super) fn history(&self) -> Option<History> {
+        Some(self.history.lock().clone()).filter(|history| !history.is_empty())
     }
 
     /// Stores the cluster's history, unless this node has it.
-    pub(in crate::node) async fn learn_history(&self, history: &History) -> Result<(), MetaError> {
-        if history.is_empty() || !self.others.lock().history.is_empty() {
+    pub(super) async fn learn_history(&self, history: &History) -> Result<(), MetaError> {
+        if history.is_empty() || !self.history.lock().is_empty() {
             return Ok(());
         }
-        self.others.lock().history.clone_from(history);
+        self.history.lock().clone_from(history);
         self.snapshots.predecessors.lock().clone_from(&history.predecessors);
         history.store(&self.log).await
     }
 
     /// The history of a cluster of `members` that is bootstrapped on this machine.
-    pub(in crate::node) fn history_for(&self, members: &BTreeMap<NodeId, Member>) -> History {
-        let remembered = self.others.lock().remembered.clone();
+    pub(super) fn history_for(&self, members: &BTreeMap<NodeId, Member>) -> History {
         let mut history = History::default();
-        history.inherit(remembered.into_iter().flat_map(MemberList::into_clusters), members);
+        history.inherit(self.remembered().into_iter().flat_map(MemberList::into_clusters), members);
         history
     }
 }

@@ -1,0 +1,137 @@
+//! Decides a restore's place, and takes the old cluster's through the head of its archive.
+
+use std::collections::BTreeMap;
+use std::path::Path;
+use std::time::Duration;
+
+use mesto_raft::{Generation, OldCluster, Place, Restored};
+use mesto_service::shared::{Clock as _, SystemClock};
+
+use crate::archive::{Archive, FolderName, Head, Location, folder_ends};
+use crate::cli::backup::local_s3_options;
+use crate::cli::output::chain;
+use crate::cli::say;
+
+/// An archive that was written to within this time may belong to a cluster that is busy now.
+const RECENT_MS: u64 = 60_000;
+/// How long such an archive is watched. A cluster ships its writes once a second.
+const WATCH_TIME: Duration = Duration::from_millis(2_500);
+
+/// The archive that a restore reads.
+#[derive(Clone)]
+pub(super) struct SourceArchive {
+    /// The place that holds the clusters' folders, even if one folder was named.
+    root: Archive,
+    /// The last index of each folder when the restore began, and the time of its last write.
+    ends: BTreeMap<String, (u64, u64)>,
+}
+
+impl SourceArchive {
+    /// `None` if `source` is no archive. The restore itself reports one that cannot be read.
+    pub(super) fn open(source: &Path) -> Option<Self> {
+        if !Location::is_url(source) && !source.is_dir() {
+            return None;
+        }
+
+        let s3 = local_s3_options();
+        let location = Location::parse(source).ok()?;
+        let is_folder = FolderName::parse(location.name()).is_some();
+        let root = if is_folder { location.parent() } else { location };
+        let ends = folder_ends(&root, &s3).ok()?;
+        Some(Self { root: Archive::open(root, &s3).ok()?, ends })
+    }
+
+    /// Whether a folder of `cluster` has grown since the restore began.
+    pub(super) fn has_grown(&self, cluster: &str) -> bool {
+        let ends = folder_ends(&self.root.location, &local_s3_options()).unwrap_or_default();
+        ends.iter().any(|(folder, (index, _))| {
+            folder.starts_with(cluster)
+                && self.ends.get(folder).is_none_or(|known| *index > known.0)
+        })
+    }
+
+    async fn is_growing(&self, cluster: &str) -> bool {
+        let now_ms = SystemClock.now_ms();
+        let mut own = self.ends.iter().filter(|(folder, _)| folder.starts_with(cluster));
+        if own.any(|(_, (_, written_ms))| written_ms.abs_diff(now_ms) < RECENT_MS) {
+            tokio::time::sleep(WATCH_TIME).await;
+        }
+        self.has_grown(cluster)
+    }
+
+    /// The last folder with data, if the head's cluster was restored and never started.
+    fn newest_folder(&self, head: Head) -> Option<String> {
+        if self.ends.contains_key(&head.folder) { Some(head.folder) } else { head.previous_folder }
+    }
+
+    /// Raises the generation in the head, and waits until a running old cluster has stopped and
+    /// shipped its last writes.
+    pub(super) async fn take_over(&self, restored: &Restored) {
+        let (Place::Successor { generation, has_archive: true }, Some(family)) =
+            (restored.place, restored.family)
+        else {
+            return;
+        };
+
+        let cluster = restored.cluster.clone();
+        let generation = Generation { number: generation, cluster: cluster.clone() };
+        let written = self.root.head(family).and_then(|previous| {
+            let previous_folder = previous.and_then(|previous| self.newest_folder(previous));
+            self.root.write_head(family, &Head { generation, folder: cluster, previous_folder })
+        });
+        match written {
+            Ok(()) => {
+                let time = Head::takeover_time(&self.root.location);
+                say(&format!(
+                    "old cluster  is told to hold; waiting {} s for its last writes",
+                    time.as_secs()
+                ));
+                tokio::time::sleep(time).await;
+            }
+            Err(error) => say(&format!(
+                "warning: the old cluster is told to hold only when the new one starts, so keep it stopped: {}",
+                chain(&error)
+            )),
+        }
+    }
+}
+
+/// The new cluster is the successor, unless the old one visibly runs. A drill that lacks its flag
+/// must not stop the real cluster.
+pub(super) async fn decide(old: OldCluster, archive: Option<SourceArchive>) -> Place {
+    if let Some(address) = old.serving_address().await {
+        say(&format!("old cluster  serves at {address}"));
+        return Place::Beside;
+    }
+
+    let mut head = None;
+    if let Some(archive) = archive {
+        if archive.is_growing(&old.id.to_string()).await {
+            say("old cluster  runs, because its archive grows");
+            return Place::Beside;
+        }
+        // The new cluster reads a head that cannot be read now before it sells.
+        head = archive.root.head(old.family).transpose();
+    }
+
+    let has_archive = head.is_some();
+    let highest = head.and_then(Result::ok).map_or(0, |head| head.generation.number);
+    Place::Successor {
+        generation: Generation::next_number(highest, SystemClock.now_ms()),
+        has_archive,
+    }
+}
+
+/// A line for the summary of a restore.
+pub(super) fn describe(place: Place) -> &'static str {
+    match place {
+        Place::Successor { .. } => {
+            "decision     the successor: it takes the old cluster's place. For a drill, restore with --copy"
+        }
+        Place::Beside => {
+            "decision     it holds, because the old cluster runs. To take over, stop that one, and restore \
+             again into an empty directory, which brings its last bookings. For a drill, restore with --copy"
+        }
+        Place::Copy => "decision     a copy: it sends no email or webhook, and ships no backup",
+    }
+}
