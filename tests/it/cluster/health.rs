@@ -95,20 +95,17 @@ async fn of_clusters_that_were_restored_side_by_side_one_takes_writes() {
         }
         ready
     };
-    cluster.until("one serves", async || !ready().await.is_empty()).await;
+    cluster.until("one serves", async || ready().await.len() == 1).await;
     let [winner] = ready().await[..] else { panic!("several serve") };
     let losers: Vec<u64> = (1..=3).filter(|id| *id != winner).collect();
     for &id in &losers {
-        let cause = cause_of(&cluster, id, "other_cluster").await;
-        assert!(cause.contains("add-node"), "{cause}");
+        let cause = cause_of(&cluster, id, "held").await;
+        assert!(cause.contains("holds"), "{cause}");
         let user = serde_json::json!({"email": "anna@example.com", "password": "a-long-password"});
-        assert_eq!(cluster.post(id, "/users", OPERATOR, &user).await.code(), "unavailable");
+        assert_eq!(cluster.post(id, "/users", OPERATOR, &user).await.code(), "held");
     }
     let loser = cluster.address(losers[0]);
-    let words = ["backup", file, "--server", &loser, "--timeout-s", "1"];
-    assert!(!cluster.mesto(&words).output().expect("mesto runs").status.success());
     cluster.done(&["backup", file, "--server", &loser, "--local"]);
-    // Following the advice in the message repairs the cluster.
     for &id in &losers {
         cluster.kill(id);
         fs::remove_dir_all(cluster.data(id)).expect("its folder");

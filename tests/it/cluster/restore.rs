@@ -243,8 +243,11 @@ async fn the_survivor_of_a_lost_majority_is_restored_into_a_cluster_that_grows_a
     for id in [1, 3] {
         cluster.spawn(id);
         cluster.done(&["cluster", "wait", "--live", "--node", &id.to_string()]);
-        let refusal = cluster.get(id, "/spaces", &people[0].token).await;
-        assert_eq!(refusal.code(), "unavailable");
+        let refusal =
+            cluster.post(id, "/me/email/verification", &people[0].token, &json!({})).await;
+        assert!(refusal.status == 503, "{refusal:?}");
+        let problems = cluster.view(id).await.expect("a response")["problems"].to_string();
+        assert!(problems.contains("took its place"), "{problems}");
     }
     let old = cluster.view(1).await.expect("a response");
     assert_eq!(old["cluster"], before["cluster"]);

@@ -140,3 +140,32 @@ async fn one_request_can_admit_an_address_and_give_it_a_plan() {
 
     assert!(eve["admitted"] == true && !eve["plan"].is_null(), "{eve}");
 }
+
+#[tokio::test]
+async fn an_extra_billing_details_and_a_visitor_do_not_go_to_such_an_address_either() {
+    let club = club().await;
+    register(&club, "eve").await;
+    club.price("LOCKER", "12").await;
+    let eve = email("eve");
+
+    let sale = json!({"user": eve, "code": "LOCKER"});
+    let billing = json!({"billing": {"name": "Real Co"}});
+    let visitor = json!({"name": "Vis", "expected_at": local("03-04", 9), "host": eve});
+    for call in [
+        post("/api/v1/admin/sales").json(&sale),
+        patch(&format!("/api/v1/admin/users/{eve}")).json(&billing),
+        post("/api/v1/spaces/berlin/visitors").json(&visitor),
+    ] {
+        club.call("olga", call).await.is_problem(403, "email_unverified");
+    }
+}
+
+#[tokio::test]
+async fn whoever_has_typed_an_address_into_a_link_to_join_gets_no_role_by_it() {
+    for gift in [Gift::Role, Gift::RoleInChange] {
+        let club = club().await;
+        super::join_by_link(&club, "eve").await;
+
+        gift.give(&club, &email("eve")).await.is_problem(403, "email_unverified");
+    }
+}

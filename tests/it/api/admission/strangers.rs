@@ -262,11 +262,11 @@ async fn an_invitation_to_a_team_admits_only_the_owner_of_its_address() {
     let id = succeeded(club.call("boss", invite).await)["id"].take();
 
     let accept = format!("/api/v1/me/team/invitations/{}/accept", id.as_str().expect("an id"));
-    succeeded(club.call("eve", post(&accept)).await);
-    assert!(!is_admitted(&club, "eve").await);
+    club.call("eve", post(&accept)).await.is_problem(403, "email_unverified");
 
     while club.app.take_email().is_some() {}
     club.verify("eve").await;
+    succeeded(club.call("eve", post(&accept)).await);
     assert!(is_admitted(&club, "eve").await);
 }
 
@@ -315,4 +315,16 @@ async fn an_invitation_stops_naming_its_organiser_after_a_taking_back() {
     club.set("eve", json!({"admitted": false})).await;
 
     assert!(!eve.open("/bookings").await.text.contains("Quokka"));
+}
+
+#[tokio::test]
+async fn a_suspended_person_gets_no_code_as_an_outside_customer() {
+    let club = club_with_stranger().await;
+    club.set("eve", json!({"status": "disabled"})).await;
+
+    let guest = json!({"without_host": true, "guest": {"name": "Eve", "email": email("eve")}});
+    succeeded(club.staff_books(&club.room, "03-04", (9, 11), guest).await);
+
+    let emails = emails_to(&club, "eve").await.concat();
+    assert!(!emails.is_empty() && !emails.contains(CODE), "{emails}");
 }

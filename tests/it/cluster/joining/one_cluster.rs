@@ -41,8 +41,7 @@ fn a_restore_on_each_machine_leaves_one_cluster_and_the_others_rejoin_it() {
     machines.sort_by_key(|machine| !machine.is_ready());
     let [winner, losers @ ..] = &mut machines;
     for loser in losers {
-        assert!(loser.readiness().contains("mesto rejoin"));
-        assert!(loser.get("/api/v1/spaces").contains("other_cluster"));
+        assert!(loser.has_problem("held") && loser.doctor().contains("mesto rejoin"));
         loser.kill();
         loser.run("rejoin --timeout-s 60", 0);
         loser.serve();
@@ -107,14 +106,22 @@ fn old_nodes_give_way_to_a_new_machine_that_was_restored_at_one_of_their_address
 
 #[test]
 #[ignore = "long; scripts/verify runs it"]
-fn a_paused_majority_goes_on_and_the_node_that_was_restored_meanwhile_stops() {
+fn a_paused_majority_holds_for_the_node_that_was_restored_meanwhile() {
     let [mut first, others @ ..] = three_machines();
     let file = backup(&first);
     first.kill();
-    meet_after_a_pause(&others, || {
-        restore_and_serve(&mut first, &file);
-        first
-    });
+    for other in &others {
+        Cluster::signal_pid(other.pid(), "STOP");
+    }
+    restore_and_serve(&mut first, &file);
+    until("silence does not block", || first.is_ready());
+
+    for other in &others {
+        Cluster::signal_pid(other.pid(), "CONT");
+    }
+
+    until("the majority holds", || others.iter().all(|it| it.has_problem("held")));
+    assert!(first.is_ready());
 }
 
 #[test]
@@ -194,7 +201,7 @@ fn a_drill_at_other_addresses_serves_beside_its_ancestor() {
 
 #[test]
 #[ignore = "long; scripts/verify runs it"]
-fn the_command_that_the_doctor_names_ends_fencing_by_a_successor() {
+fn the_command_that_the_doctor_names_ends_the_hold_for_a_successor() {
     let mut machines = three_machines();
     let file = backup(&machines[0]);
     machines.iter_mut().for_each(Machine::kill);
@@ -204,14 +211,9 @@ fn the_command_that_the_doctor_names_ends_fencing_by_a_successor() {
     old.iter_mut().for_each(Machine::serve);
     until("the old nodes hold", || old[0].has_problem("held"));
 
-    let said = old[0].mesto("doctor").output().expect("mesto runs").stdout;
-    let said = String::from_utf8(said).expect("text");
-    let command = said.split('`').find(|words| words.ends_with("--accept-double-bookings"));
-    let command = &command.expect(&said)["mesto ".len()..];
-    let (without_flag, _) = command.rsplit_once(' ').expect("a flag");
-    assert!(old[0].run(without_flag, 1).contains("--accept-double-bookings"));
-    assert!(first.run(command, 1).contains("cluster to keep"));
-    old[0].run(command, 0);
+    assert!(old[0].doctor().contains("`mesto cluster confirm`"));
+    assert!(first.run("cluster confirm --yes", 1).contains("does not hold"));
+    old[0].run("cluster confirm --yes", 0);
     until("they serve, and the alarm stays", || {
         old.iter().all(|it| it.is_ready() && it.has_problem("other_cluster"))
     });

@@ -132,6 +132,8 @@ async fn a_server_that_boots_before_its_restore_has_started_holds_and_says_so_on
     let ready =
         site.old.call(1, Method::GET, "/readyz", None, None, None).await.expect("it answers");
     assert_eq!((ready.status.as_u16(), ready.code()), (503, "held"));
+    let page = site.old.http.get(site.old.url(1, "/sign-in")).send().await.expect("it answers");
+    assert!(page.text().await.expect("a page").contains("nothing can be booked"));
     assert!(site.old.typed("doctor", "", 1).contains("took its place"));
     site.old.await_emails(&site.server, "held (node", 1).await;
 
@@ -214,6 +216,43 @@ async fn a_confirmation_takes_the_place_back_and_a_later_restore_follows_it() {
     site.old.kill_all();
     let (last, _) = Cluster::restored(&site.archive).await;
     assert_eq!(last.book(1, &site.anna, &cell, None).await.expect("it answers").status, 409);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn three_confirmed_nodes_sell_only_once_the_other_has_stopped() {
+    let mut site = Production::start(3).await;
+    let cell = site.free_cell().await;
+    site.old.kill_all();
+    let mut new = site.restore();
+    new.start_all().await;
+    new.ready().await;
+    site.old.start_all().await;
+    site.old.leader().await;
+    site.old.cause_of_hold().await;
+
+    // Only the archive tells the other, and not the nodes' peer ports.
+    let began = tokio::time::Instant::now();
+    site.old.typed("cluster confirm --yes", "", 0);
+
+    assert!(began.elapsed().as_secs() >= 5, "the confirmation has not waited");
+    site.assert_sells(&site.old, &cell).await;
+    site.assert_holds(&new, &cell).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_restore_does_not_take_the_head_of_an_unrelated_cluster_for_its_own() {
+    let mut site = Production::start(1).await;
+    site.old.kill_all();
+    fs::remove_dir_all(format!("{}/heads", site.archive)).expect("our own folder");
+    let mut fresh = Cluster::prepare(1, "").begin().await;
+    fresh.typed(&format!("config set backup.to={}", site.archive), "", 0);
+    let has_head = || async { fs::exists(format!("{}/heads", site.archive)).is_ok_and(|it| it) };
+    fresh.until("the archive has a head", has_head).await;
+    fresh.terminate(1);
+
+    let printed = lone_server().typed(&format!("restore {}", site.archive), "", 1);
+
+    assert!(printed.contains("name the folder"), "{printed}");
 }
 
 #[tokio::test(flavor = "multi_thread")]

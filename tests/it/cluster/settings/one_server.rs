@@ -48,8 +48,9 @@ async fn a_new_installation_keeps_a_week_of_daily_backups_which_restore_finds() 
     let first = server.daily_backups().remove(0);
     server.person("bert").await;
 
-    // A server that is off for three days at a time does not hold.
-    for days in [3, 6, 9] {
+    // However long the server was off, the seven newest stay.
+    for days in [1, 2, 3, 4, 5, 15, 25] {
+        assert!(first.exists());
         let newest = server.daily_backups().pop();
         server.terminate(1);
         server.set_wall_clock(1, SignedDuration::from_hours(24 * days));
@@ -57,12 +58,14 @@ async fn a_new_installation_keeps_a_week_of_daily_backups_which_restore_finds() 
         server.until("another is made", || async { server.daily_backups().pop() > newest }).await;
     }
     server.until("the first has expired", || async { !first.exists() }).await;
-    assert_eq!(server.daily_backups().len(), 3);
+    assert_eq!(server.daily_backups().len(), 7);
     assert!(server.finding("no_backup").await["detail"].to_string().contains("daily backup"));
 
     server.terminate(1);
     fs::remove_dir_all(server.data(1)).expect("our own folder");
-    server.typed("restore", "", 0);
+    fs::write(first.with_file_name("2999-01-01.backup"), "of a wrong clock")
+        .expect("our own folder");
+    assert!(server.typed("restore", "", 0).contains("can be booked again"));
     server.spawn(1);
     server.ready().await;
     server.as_operator(Method::GET, "/admin/users/bert@example.org", None).await;
@@ -176,4 +179,29 @@ async fn a_restore_to_an_earlier_moment_repeats_or_names_what_was_withdrawn_sinc
         let proof = new.as_operator(Method::GET, "/admin/audit/proof", None).await;
         assert_eq!(proof["complete"], true, "{proof}");
     }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_second_restore_to_a_moment_compares_with_the_history_of_that_moment() {
+    let mut old = Cluster::prepare(1, "").begin().await;
+    let archive = old.folder().join("archive").display().to_string();
+    old.typed(&format!("config set backup.to={archive}"), "", 0);
+    let applied = async || old.view(1).await.expect("it answers")["nodes"][0]["applied"].take();
+    old.await_archive().await;
+    let too_early = applied().await;
+    let vera = old.person("vera").await;
+    let wanted = applied().await;
+    let suspension = Some(json!({"status": "disabled"}));
+    old.as_operator(Method::PATCH, &format!("/admin/users/{}", vera.id), suspension).await;
+    old.await_archive().await;
+    old.terminate(1);
+
+    let (mut first, _) = Cluster::restored(&format!("{archive} --until {too_early}")).await;
+    first.person("bert").await;
+    first.await_archive().await;
+    first.terminate(1);
+    let (second, printed) = Cluster::restored(&format!("{archive} --until {wanted}")).await;
+
+    assert_eq!(second.get(1, "/me", &vera.token).await.status, 401, "{printed}");
+    assert!(printed.contains("repeat every later suspension"), "{printed}");
 }

@@ -12,11 +12,27 @@ mod surface;
 
 use super::{Release, releases};
 
+/// What was removed on purpose, and its upgrade step in the changelog.
+const REPLACED: [(&str, &str); 2] = [
+    ("gone: mesto cluster unfence", "`mesto cluster confirm` replaces `mesto cluster unfence`"),
+    (
+        "gone: post /api/v1/cluster/unfence",
+        "`POST /cluster/confirm` replaces `POST /cluster/unfence`",
+    ),
+];
+
 /// Asserts that `breaks` finds nothing for any release.
 #[track_caller]
 fn assert_compatible_with_all(breaks: impl Fn(Release) -> Vec<String>) {
+    let changelog = include_str!("../../../../CHANGELOG.md");
+    for (_, step) in REPLACED {
+        assert!(changelog.contains(step), "the changelog lacks {step}");
+    }
+
     for release in releases() {
-        assert_compatible(&breaks(release));
+        let mut found = breaks(release);
+        found.retain(|line| !REPLACED.iter().any(|(gone, _)| line.starts_with(gone)));
+        assert_compatible(&found);
     }
 }
 
