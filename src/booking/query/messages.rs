@@ -22,13 +22,12 @@ pub fn instructions_for(view: View<'_>, booking: &Booking) -> Option<Description
     (is_booked && is_shown).then_some(instructions)
 }
 
-/// Whether a booking is for a member's guest who has an account that staff have turned away.
+/// Whether the door refuses a booking's guest, because staff have turned their account away. Staff
+/// can still book for a stranger as an outside customer.
 pub fn is_guest_turned_away(store: &dyn Store, booking: &Booking) -> bool {
-    if booking.has_no_host() {
-        return false;
-    }
-
     let guest = keys::booking_info::get(store, booking).guest;
     let account = guest.and_then(|guest| super::user_by_email(store, &guest.person.email?));
-    account.is_some_and(|account| account.is_turned_away())
+    account.is_some_and(|account| {
+        if booking.has_no_host() { !account.is_active() } else { account.is_turned_away() }
+    })
 }

@@ -129,19 +129,16 @@ impl Applier<'_> {
             return;
         }
 
-        // Anybody can accept an invitation to a team by registering its address.
-        let is_verified = new.email_verified_at.is_some();
-        let is_given = is_verified || self.actor != Actor::Member(new.id);
         let has_new_terms =
             !plans_of(new).is_subset(&plans_of(old)) || !teams_of(new).is_subset(&teams_of(old));
-        let is_newly_verified = is_verified && old.email_verified_at != new.email_verified_at;
-        let is_invited_address = new.team().is_some() && old.email == new.email;
+        let is_newly_verified =
+            new.email_verified_at.is_some() && old.email_verified_at != new.email_verified_at;
 
         if new.role != Role::Member {
             self.admit(new, AdmittedBy::Role);
-        } else if has_new_terms && is_given {
+        } else if has_new_terms {
             self.admit(new, AdmittedBy::Terms);
-        } else if is_newly_verified && (is_invited_address || self.is_of_allowed_domain(new)) {
+        } else if is_newly_verified && self.is_of_allowed_domain(new) {
             self.admit(new, AdmittedBy::Address);
         }
     }

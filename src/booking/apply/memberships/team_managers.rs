@@ -8,7 +8,7 @@ use crate::model::{
 use crate::rules::authorization::managed_team;
 use crate::store::keys;
 use crate::store::keys::timer::{Timer, TimerKind};
-use crate::store::lookups::must_verify;
+use crate::store::lookups::{is_address_in_doubt, must_verify};
 use crate::values::{Change, Email, TeamId, TeamInvitationId, UserId, gate};
 
 impl Applier<'_> {
@@ -62,7 +62,7 @@ impl Applier<'_> {
         id: TeamInvitationId,
     ) -> Result<Outcome, Refusal> {
         let mut user = self.caller()?;
-        if must_verify(self.store, &user) {
+        if is_address_in_doubt(self.store, &user) {
             return Err(Refusal::EmailUnverified);
         }
 

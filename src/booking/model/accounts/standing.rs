@@ -41,7 +41,7 @@ pub enum AdmittedBy {
     Invitation,
     JoinLink,
     Provider,
-    /// Verifying an address of an allowed domain, or one that a team has invited.
+    /// Verifying an address of an allowed domain.
     Address,
     Role,
     /// A plan, a team, a desk or a pass.

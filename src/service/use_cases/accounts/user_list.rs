@@ -1,7 +1,9 @@
 //! User administration: details, roles, suspension, erasure and password resets by the operator.
 
-use mesto_booking::model::{AccountDetailsChange, AccountEvent, EventKind, User};
-use mesto_booking::query::is_address_in_doubt;
+use mesto_booking::model::{
+    AccountDetailsChange, AccountEvent, AdmittedBy, EventKind, StandingState, User,
+};
+use mesto_booking::query::{is_address_in_doubt, is_unproven};
 use mesto_booking::values::{Change, Email, UserId};
 use mesto_booking::{Command, Fingerprint, query};
 
@@ -90,9 +92,12 @@ impl Service {
             .read_as_admin(admin, |view| {
                 let user = user_named(view, name).ok_or(Failure::NotFound("user"))?;
                 let gives_terms = plan.is_set() || grants_membership(&membership);
-                let gives_role = role.as_ref().is_some_and(|role| needs_proof(admin, role));
-                if (gives_terms || gives_role) && details.admitted.get() != Some(true) {
+                let gives_details = details.billing.is_some() || details.phone.is_set();
+                if details.admitted.get() != Some(true) && (gives_terms || gives_details) {
                     check_recipient(view, name, &user)?;
+                }
+                if role.as_ref().is_some_and(|role| needs_proof(admin, role)) {
+                    check_recipient_of_role(view, name, &user)?;
                 }
                 let resolved = membership.resolve(view, user.id, plan.as_ref())?;
                 Ok((user, resolved))
@@ -221,7 +226,7 @@ impl Service {
         role: &RequestedRole,
     ) -> Result<Indexed<User>, Failure> {
         let checked = self.read_as_admin(admin, |view| match user_named(view, name) {
-            Some(user) if needs_proof(admin, role) => check_recipient(view, name, &user),
+            Some(user) if needs_proof(admin, role) => check_recipient_of_role(view, name, &user),
             _ => Ok(()),
         });
         let checked = checked.await.and_then(Indexed::transpose);
@@ -280,4 +285,14 @@ fn user_erased_at(view: &ReadView<'_>, index: u64) -> Option<UserId> {
         EventKind::Identity(AccountEvent::Erased { user }) => Some(user),
         _ => None,
     })
+}
+
+/// As [`check_recipient`]. A link to join admits whatever address is typed into it, which is too
+/// little for a role.
+fn check_recipient_of_role(view: &ReadView<'_>, name: &str, user: &User) -> Result<(), Failure> {
+    let is_by_link = user.standing_state() == Some(StandingState::Admitted(AdmittedBy::JoinLink));
+    if is_by_link && name.trim().parse::<UserId>().is_err() && is_unproven(view.store, user) {
+        return Err(Failure::AddressUnproven);
+    }
+    check_recipient(view, name, user)
 }

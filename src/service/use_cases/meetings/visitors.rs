@@ -9,7 +9,7 @@ use crate::shared::{
 };
 use crate::use_cases::Service;
 use crate::use_cases::accounts::directory::sees_members;
-use crate::use_cases::accounts::user_list::user_named;
+use crate::use_cases::accounts::user_list::{check_recipient, user_named};
 use crate::use_cases::write::outcome;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -47,6 +47,13 @@ impl Service {
                 Some(host) if is_staff => Some(host.ok_or(Failure::NotFound("user"))?),
                 Some(host) => Some(host.filter(|id| *id == caller.user).ok_or(Failure::Forbidden)?),
             };
+
+            if is_staff
+                && let Some(name) = &wanted.host
+                && let Some(named) = user_named(view, name)
+            {
+                check_recipient(view, name, &named)?;
+            }
 
             let person = wanted.person.clone();
             let expected_at = wanted.expected_at;

@@ -17,6 +17,7 @@ use mesto_booking::values::{
 use super::prices::{Prices, codes_of_plans_and_teams};
 use crate::shared::{Consistency, Failure, Indexed, ReadView, Staff, Write, boxed, money};
 use crate::use_cases::accounts::directory::{member_named, require_directory, sees_members};
+use crate::use_cases::accounts::user_list::check_recipient;
 use crate::use_cases::memberships::all_spaces;
 use crate::use_cases::memberships::balances::today_for;
 use crate::use_cases::memberships::teams::team_named;
@@ -169,6 +170,9 @@ impl Service {
         let today = self.latest_date();
         let prepared = self.read(staff, Consistency::Linearizable, |view| {
             let (buyer, usual_date) = resolve(view, &request.buyer, today)?;
+            if let NamedBuyer::User(name) = &request.buyer {
+                check_recipient(view, name, &member_named(view, name)?)?;
+            }
 
             let dates = request.dates.unwrap_or(ExtraDates::Once(usual_date));
             let extra = new_extra(&Prices::read(view), request, buyer, dates)?;
