@@ -8,7 +8,6 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::peer::wire::ClusterKey;
 use crate::types::{ClusterId, StorageId};
 
 const SEAL_CONTEXT: &str = "mesto 2027 generations";
@@ -42,7 +41,7 @@ pub struct Family(pub(crate) StorageId);
 impl Family {
     /// A name for it that tells nothing of the secret.
     pub fn name(self) -> String {
-        let hash = blake3::Hash::from(self.key().derive(NAME_CONTEXT));
+        let hash = blake3::Hash::from(self.key(NAME_CONTEXT));
         hash.to_hex()[..32].to_owned()
     }
 
@@ -50,10 +49,10 @@ impl Family {
     /// generation is never given back.
     pub(crate) fn seal(self, cluster: ClusterId, number: u64) -> blake3::Hash {
         let claim = format!("{cluster} {number}");
-        blake3::keyed_hash(&self.key().derive(SEAL_CONTEXT), claim.as_bytes())
+        blake3::keyed_hash(&self.key(SEAL_CONTEXT), claim.as_bytes())
     }
 
-    fn key(self) -> ClusterKey {
-        ClusterKey::from_secret(&self.0.0.to_le_bytes())
+    fn key(self, context: &str) -> [u8; 32] {
+        blake3::derive_key(context, &self.0.0.to_le_bytes())
     }
 }

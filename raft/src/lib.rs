@@ -40,6 +40,7 @@ mod generation;
 mod group_commit;
 mod health;
 mod history;
+mod hold_record;
 mod identity;
 mod log_compaction;
 mod log_store;

@@ -46,21 +46,22 @@ impl ContinuityCheck {
 
         let root = Archive::open(settings.location.clone(), &settings.s3)?;
         let found = root.head(family)?;
+        let archive = Archive::open(settings.location.join(&folder), &settings.s3)?;
         match &found {
             Some(head) => node.hear_of(head.generation.clone()),
-            // The shipper makes the folder, once it knows that the volume is mounted.
+            // The shipper writes a base only where it knows that the volume is mounted.
             None => ensure!(
-                !is_missing(&settings.location.join(&folder)),
-                "{} has no folder of this cluster, so it may not be mounted",
+                archive.bases().is_ok_and(|bases| !bases.is_empty()),
+                "{} has no backup of this cluster, so it may not be mounted",
                 settings.location
             ),
         }
 
-        if self.is_thorough && !is_missing(&settings.location.join(&folder)) {
-            let archive = Archive::open(settings.location.join(&folder), &settings.s3)?;
-            if let Some(missing) = ForeignEntries::find(&archive, node)? {
-                node.note_missing_writes(&folder, || missing.describe(settings));
-            }
+        if self.is_thorough
+            && !is_missing(&archive.location)
+            && let Some(missing) = ForeignEntries::find(&archive, node)?
+        {
+            node.note_missing_writes(&folder, || missing.describe(settings));
         }
 
         if node.is_replaced() {
@@ -87,7 +88,10 @@ impl ContinuityCheck {
             return Ok(HeadState::Current);
         }
 
-        let was_anothers = found.is_some_and(|head| head.generation.cluster != own.cluster);
+        // A copy of a machine has the same cluster id. Confirming beside one makes a check due.
+        let was_anothers = found.is_some_and(|head| {
+            head.generation.cluster != own.cluster || (!is_own && node.is_check_due())
+        });
         root.write_head(family, &Head { generation: own, folder, previous_folder: None })?;
         Ok(if was_anothers { HeadState::Taken } else { HeadState::Current })
     }

@@ -207,6 +207,11 @@ impl Shipper {
         // build would restore it without the linked segments.
         self.view.has_older_base |= !self.has_links() && !self.view.bases.is_empty();
 
+        // The restore that has replaced this cluster waits only a moment for its last writes.
+        if self.node.is_replaced() {
+            self.ship_at = clock::monotonic();
+        }
+
         if is_voter(&self.node, self.id) {
             self.note_role();
             if self.maintenance.has_finished() {

@@ -75,11 +75,11 @@ impl HeadWatch {
         let archive = self.settings.current().config.backup.for_shipper();
         match archive {
             Ok(Some(archive)) if is_voter && !self.node.is_copy() => {
-                self.check(&archive, began).await
+                self.check(&archive, began).await;
             }
             Err(error) => self.node.fail_check(format!("{error:#}")),
             Ok(_) if self.node.has_head() && self.is_in_step().await => {
-                self.forget_head(began).await
+                self.forget_head(began).await;
             }
             Ok(_) => {}
         }

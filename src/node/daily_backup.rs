@@ -12,6 +12,7 @@ use futures_util::StreamExt as _;
 use jiff::{Timestamp, ToSpan as _, civil::Date, tz::TimeZone};
 use mesto_raft::{App as _, BackupInfo, Node};
 use mesto_service::shared::ticks::tick;
+use mesto_service::shared::{Clock as _, SystemClock};
 use mesto_storage::snapshot::{self, StreamCheck};
 use tokio::runtime::Handle;
 
@@ -20,6 +21,8 @@ use super::disk::DiskSpace;
 use super::settings::LiveSettings;
 use crate::archive::{AgeRecipient, is_encrypted, trusted_time_ms};
 
+const KEPT_FILES: usize = 7;
+/// How long they stay once there is an archive.
 const KEPT_DAYS: i32 = 7;
 const EXTENSION: &str = "backup";
 const PARTIAL_FILE: &str = "partial";
@@ -32,15 +35,17 @@ pub(crate) fn folder_beside(data_dir: &Path) -> PathBuf {
     data_dir.with_added_extension("backups")
 }
 
-/// The daily backups in a folder, oldest first, each with its date in UTC.
-pub(crate) fn list(folder: &Path) -> Vec<(Date, PathBuf)> {
-    let paths = fs::read_dir(folder).into_iter().flatten().flatten().map(|entry| entry.path());
+/// The daily backups in some folders, oldest first, each with its date in UTC. One that a wrong clock has
+/// dated after `now_ms` counts as older than all others.
+pub(crate) fn list(folders: &[PathBuf], now_ms: u64) -> Vec<(Date, PathBuf)> {
+    let paths = folders.iter().flat_map(fs::read_dir).flatten().flatten().map(|entry| entry.path());
     let backups = paths.filter(|path| path.extension().is_some_and(|found| found == EXTENSION));
 
     let mut dated: Vec<_> = backups
         .filter_map(|path| Some((path.file_stem()?.to_str()?.parse().ok()?, path)))
         .collect();
-    dated.sort();
+    let today = date_in_utc(now_ms);
+    dated.sort_by_key(|(date, _)| (Some(*date) <= today, *date));
     dated
 }
 
@@ -108,14 +113,21 @@ impl DailyBackup {
             }
         }
 
-        // An empty node may have lost its data, and these are then all that is left of it.
+        // They are counted and not aged, so a long stop or a wrong clock removes one at most. An
+        // empty node may have lost its data, and these are then all that is left of it.
+        let backups = self.list();
         let last_expired = today.checked_sub(KEPT_DAYS.days())?;
-        for (date, path) in list(&self.folder) {
-            if date <= last_expired && self.has_data() {
+        for (position, (date, path)) in backups.iter().rev().enumerate() {
+            let is_expired = if is_wanted { position >= KEPT_FILES } else { *date <= last_expired };
+            if is_expired && self.has_data() {
                 fs::remove_file(path)?;
             }
         }
         Ok(())
+    }
+
+    fn list(&self) -> Vec<(Date, PathBuf)> {
+        list(std::slice::from_ref(&self.folder), SystemClock.now_ms())
     }
 
     fn is_disk_low(&self) -> bool {
@@ -124,7 +136,7 @@ impl DailyBackup {
 
     /// Removes the oldest backups while the disk is nearly full, but never the newest.
     fn make_room(&self) -> io::Result<()> {
-        let mut backups = list(&self.folder);
+        let mut backups = self.list();
         backups.pop();
         let removed = backups.into_iter().take_while(|_| self.is_disk_low());
         removed.map(|(_, path)| path).try_for_each(fs::remove_file)

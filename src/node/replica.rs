@@ -177,6 +177,10 @@ impl Replica for ClusterReplica {
         Some(problem.kind.name())
     }
 
+    fn is_held(&self) -> bool {
+        self.node.is_held()
+    }
+
     fn member_reports(&self) -> BTreeMap<u64, NodeReport> {
         let status = self.node.status();
         let others = status.members.into_iter().filter(|member| member.id != status.node);

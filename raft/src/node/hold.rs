@@ -13,8 +13,6 @@
 //! and tells this module what it finds.
 
 mod checks;
-mod record;
-mod released;
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -25,13 +23,12 @@ use mesto_storage::Log;
 pub use self::checks::BREAK_TIME;
 use self::checks::Checks;
 pub(crate) use self::checks::store_has_head;
-use self::record::MissingWrites;
-pub(crate) use self::record::Record;
 use super::errors::broken;
 use super::{Inner, Node};
 use crate::generation::{Family, Generation};
 use crate::health::{HealthProblem, ProblemKind, Severity, describe_ms};
 use crate::history::History;
+use crate::hold_record::{MissingWrites, Record};
 use crate::log_store::{MetaError, get_meta, put_meta};
 use crate::peer::messages::{ControlAnswer, ControlError};
 
@@ -52,9 +49,9 @@ impl Continuity {
     }
 
     /// Ends the causes that a confirmation ends on each member.
-    fn end_hold(&mut self, was_replaced: bool) {
-        // The replaced cluster must be told through the archive before this one sells.
-        if was_replaced {
+    fn end_hold(&mut self, has_rival: bool) {
+        // The other cluster must be told through the archive before this one sells.
+        if has_rival {
             self.checks.note_break();
             self.checks.fail("it has just been confirmed, and tells the other cluster".to_owned());
         } else {
@@ -166,10 +163,12 @@ impl Inner {
         let was_replaced = self.replaced_by().is_some();
         let mut continuity = self.continuity.lock();
         let is_confirmed = theirs.generation > continuity.record.generation;
+        // Missing writes may be those of a copy that still runs.
+        let has_rival = was_replaced || continuity.record.missing_writes().is_some();
         continuity.record.merge(theirs);
 
         if is_confirmed {
-            continuity.end_hold(was_replaced);
+            continuity.end_hold(has_rival);
             self.monitor.clocks.lock().trusted.accept(self.monitor.now_ms());
         }
     }
@@ -194,13 +193,16 @@ impl Inner {
         let leap_ms = self.monitor.clocks.lock().trusted.leap_ms();
         let missing = self.continuity.lock().record.missing_writes().map(str::to_owned);
         let causes = [
+            leap_ms.map(describe_leap),
             self.replaced_by().map(|newest| self.describe_replacement(&newest)),
             missing,
-            self.failed_check().map(|why| describe_failed_check(&why)),
-            leap_ms.map(describe_leap),
         ];
 
-        let causes: Vec<String> = causes.into_iter().flatten().collect();
+        // The check matters only once the others are over, and a wrong clock makes S3 refuse it.
+        let mut causes: Vec<String> = causes.into_iter().flatten().collect();
+        if causes.is_empty() {
+            causes.extend(self.failed_check().as_deref().map(describe_failed_check));
+        }
         (!causes.is_empty()).then(|| HealthProblem {
             kind: ProblemKind::Held,
             severity: Severity::NotReady,
@@ -213,8 +215,8 @@ impl Inner {
         let is_restored = self.history.lock().ancestor.is_some();
         if is_restored && self.record().generation == 0 {
             return format!(
-                "the cluster {other} was running when this one was restored. To take over, stop it \
-                 and restore again, which brings its last bookings. `mesto cluster confirm` takes \
+                "the old cluster ({other}) was running when this one was restored. To take over, stop \
+                 the old one and restore again, which brings its last bookings. `mesto cluster confirm` takes \
                  over without them, so their desks can be booked twice"
             );
         }
@@ -222,8 +224,8 @@ impl Inner {
         let age = describe_ms(self.monitor.now_ms().saturating_sub(newest.number));
         format!(
             "a restore or a confirmed copy of it (cluster {other}) took its place {age} ago. If \
-             that one is in use, stop this server for good. `mesto cluster confirm` takes the place \
-             back: the other then holds, and the desks that were booked there can be booked twice"
+             that one is in use, stop this server for good, or add it to that one with `mesto rejoin`. \
+             `mesto cluster confirm` takes the place back: the other then holds, and the desks that were booked there can be booked twice"
         )
     }
 }

@@ -337,7 +337,7 @@ impl Inner {
         // The record comes first, because the member's check may have found a cause to hold.
         self.learn_record(&report.hold);
         if report.is_checked {
-            self.pass_check(began);
+            self.learn_checked(&report.hold, began);
         }
     }
 

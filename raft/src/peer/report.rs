@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::codec;
 use crate::history::History;
-use crate::node::hold::Record;
+use crate::hold_record::Record;
 use crate::types::{FIRST_FORMAT, NodeId};
 
 /// The only version that sends no report.

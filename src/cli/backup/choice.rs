@@ -49,6 +49,14 @@ impl Span {
         other.cluster.as_ref().is_some_and(|cluster| self.ancestors.contains(cluster))
     }
 
+    /// Whether the notices show that both are of one family.
+    pub(super) fn is_related_to(&self, other: &Self) -> bool {
+        self.is_same_cluster(other)
+            || self.descends_from(other)
+            || other.descends_from(self)
+            || self.ancestors.iter().any(|id| other.ancestors.contains(id))
+    }
+
     /// Whether both were restored from one ancestor, and `other` has the later write. This one may
     /// then be a drill that was not declared, beside a quiet cluster.
     fn lacks_writes_of_sibling(&self, other: &Self) -> bool {

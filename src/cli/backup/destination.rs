@@ -114,7 +114,7 @@ impl Destination {
         match &self.kind {
             DestinationKind::File(partial) => {
                 self.encrypting = None;
-                self.check = Box::default();
+                *self.check = StreamCheck::default();
                 self.file = partial.create()?;
             }
             DestinationKind::Stream => ensure!(

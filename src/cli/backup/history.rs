@@ -56,13 +56,21 @@ impl Place {
         );
 
         found.sort_by_key(|(_, span)| span.times_ms.0);
-        let (folders, spans): (Vec<ArchiveFolder>, _) = found.into_iter().unzip();
+        let (folders, spans): (Vec<ArchiveFolder>, Vec<Span>) = found.into_iter().unzip();
 
         let head = Archive::open(location.clone(), s3)?.only_head()?;
         let mut names =
             head.into_iter().flat_map(|head| [Some(head.folder), head.previous_folder]).flatten();
         let present = names.find_map(|name| {
             folders.iter().position(|folder| folder.archive.location.name() == name)
+        });
+
+        // An unrelated cluster of an earlier release has no head of its own.
+        let present = present.filter(|at| {
+            spans
+                .iter()
+                .enumerate()
+                .all(|(other, span)| other == *at || span.is_related_to(&spans[*at]))
         });
         Ok(Self { location: location.clone(), folders, spans, notices, present })
     }
@@ -123,7 +131,7 @@ impl Place {
             self.check_moment(chosen, until)?;
         }
 
-        if self.folders.len() > 1 {
+        if self.folders.len() > 1 && self.present != Some(chosen) {
             say(&format!(
                 "{} has the archives of several clusters, or of copies of one:{}",
                 self.location,

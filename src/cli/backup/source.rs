@@ -37,6 +37,8 @@ pub(in crate::cli) struct Source {
     segments: Option<File>,
     /// The last index to restore.
     pub(super) last: u64,
+    /// Its folder, if it is from an archive.
+    pub(in crate::cli) folder: Option<Location>,
 }
 
 impl Source {
@@ -92,7 +94,7 @@ impl Source {
     fn of_base(base: Arc<dyn SnapshotReader>) -> anyhow::Result<Self> {
         let (info, entries) =
             BackupInfo::check(&*progress::reading("checking", Arc::clone(&base)))?;
-        Ok(Self { base, last: info.index, info, entries, segments: None })
+        Ok(Self { base, last: info.index, info, entries, segments: None, folder: None })
     }
 
     fn of_archive(
@@ -129,6 +131,7 @@ impl Source {
         let has_later_entry =
             source.add_segments(archive, &replay.segments, identities, time_ms)?;
         source.last = source.last.min(target);
+        source.folder = Some(location.clone());
 
         // A gap after the requested time does no harm.
         let has_moment = has_later_entry || time_ms == Some(base.time_ms);

@@ -29,6 +29,7 @@ use super::backup::trial::try_restore;
 use super::output::chain;
 use super::{NodeResponse, backup, client::probe, owner, say, setup::empty_dir};
 use crate::{
+    archive::Location,
     config::{Config, DATA_DIR_VARIABLE, NodeSettings},
     node::{BookingApp, daily_backup},
 };
@@ -120,8 +121,7 @@ fn source_file(args: &RestoreArgs, config: &Config) -> anyhow::Result<PathBuf> {
         }
     };
 
-    let newest = folders.iter().flat_map(|folder| daily_backup::list(folder)).max();
-    if let Some((_, file)) = newest {
+    if let Some((_, file)) = daily_backup::list(&folders, SystemClock.now_ms()).pop() {
         say(&format!("daily backup {}", file.display()));
         return Ok(file);
     }
@@ -132,7 +132,9 @@ fn source_file(args: &RestoreArgs, config: &Config) -> anyhow::Result<PathBuf> {
 async fn restore_once(args: &RestoreArgs, config: &Config, file: &Path) -> anyhow::Result<bool> {
     let archive = SourceArchive::open(file);
     let source = backup::Source::fetch(file, args.until, args.branch, args.identity.as_deref())?;
+    let archive = archive.context("cannot list the archive")?;
     let digest = source.digest();
+    let folder = source.folder.clone();
 
     let ids = if args.node.is_empty() {
         config.nodes.iter().map(|node| node.id).collect()
@@ -142,7 +144,7 @@ async fn restore_once(args: &RestoreArgs, config: &Config, file: &Path) -> anyho
     refuse_if_nodes_serve(config, &ids).await?;
 
     let mut app = RestoringApp::new(config)?;
-    app.later = later_access(args, file).await.map(Arc::new);
+    app.later = later_access(args, folder.as_ref()).await.map(Arc::new);
     app.brings_back = args.bring_back;
     let app = Arc::new(app);
 
@@ -158,10 +160,13 @@ async fn restore_once(args: &RestoreArgs, config: &Config, file: &Path) -> anyho
     }
 
     // Only a restore that is known to work may stop the old cluster.
-    if let (Place::Successor { .. }, Some(archive)) = (restored.place, archive) {
+    if let (Place::Successor { .. }, Some(archive)) = (restored.place, &archive) {
         archive.take_over(&restored).await;
-        if archive.has_grown(&restored.old_cluster) {
+        let has_grown = archive.has_grown(&restored.old_cluster);
+        if !matches!(has_grown, Ok(false)) {
             targets.discard()?;
+            has_grown
+                .context("nothing was restored, because writes may be missing: restore again")?;
             return Ok(false);
         }
     }
@@ -169,17 +174,19 @@ async fn restore_once(args: &RestoreArgs, config: &Config, file: &Path) -> anyho
 
     let settings = app.settings.lock().describe(config);
     print_summary(&restored, &targets, &settings);
-    print_withdrawals(&app, args.until.is_some() || SourceArchive::open(file).is_none());
+    let is_last_history =
+        archive.zip(folder).is_some_and(|(archive, folder)| !archive.goes_on_after(folder.name()));
+    print_undone(&app, args.until.is_some(), is_last_history);
     print_time(&restored, &args.target, config);
     Ok(true)
 }
 
-/// For a restore to an earlier moment: the access that the archive ends with.
-async fn later_access(args: &RestoreArgs, file: &Path) -> Option<Access> {
-    args.until?;
+/// For a restore to an earlier moment: the access that its history ends with.
+async fn later_access(args: &RestoreArgs, folder: Option<&Location>) -> Option<Access> {
+    let folder = PathBuf::from(args.until.and(folder)?.to_string());
     say("later        reading the end of the archive, for what was withdrawn since");
     let reading = async {
-        let source = backup::Source::fetch(file, None, args.branch, args.identity.as_deref())?;
+        let source = backup::Source::fetch(&folder, None, args.branch, args.identity.as_deref())?;
         try_restore(source, Access::read).await
     };
     match Box::pin(reading).await {
@@ -191,17 +198,19 @@ async fn later_access(args: &RestoreArgs, file: &Path) -> Option<Access> {
     }
 }
 
-/// Names what was withdrawn after the restored moment, or says that this is not known.
-fn print_withdrawals(app: &RestoringApp, is_earlier_moment: bool) {
-    if app.later.is_none() && is_earlier_moment {
-        say("access       as it was then: repeat every later suspension, revocation and erasure");
+/// Says what the restore has undone, as far as that is known.
+fn print_undone(app: &RestoringApp, is_earlier_moment: bool, is_last_history: bool) {
+    if is_earlier_moment || !is_last_history {
+        say(
+            "bookings     later ones are lost, so their desks can be booked again: tell your members",
+        );
     }
-
-    let lines = app.withdrawals.lock();
-    if !lines.is_empty() {
-        say("since that moment, these were withdrawn; see to those that are UNDONE:");
-        lines.iter().for_each(|line| say(line));
+    if !is_last_history || (is_earlier_moment && app.later.is_none()) {
+        say(
+            "access       repeat every later suspension, revocation and erasure that is not named here",
+        );
     }
+    app.withdrawals.lock().iter().for_each(|line| say(line));
 }
 
 pub(super) async fn recover(args: &RecoverArgs) -> anyhow::Result<ExitCode> {
@@ -405,6 +414,9 @@ fn print_summary(restored: &Restored, targets: &Targets, settings: &[String]) {
         "keys         as they were then: repeat any `mesto cluster rotate` of a key that came later",
     );
     say(takeover::describe(restored.place));
+    if restored.place == Place::Beside {
+        return;
+    }
     if restored.place != Place::Copy {
         for line in settings {
             say(line);

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::path::Path;
 use std::time::Duration;
 
+use anyhow::ensure;
 use mesto_raft::{Generation, OldCluster, Place, Restored};
 use mesto_service::shared::{Clock as _, SystemClock};
 
@@ -27,27 +28,39 @@ pub(super) struct SourceArchive {
 }
 
 impl SourceArchive {
-    /// `None` if `source` is no archive. The restore itself reports one that cannot be read.
-    pub(super) fn open(source: &Path) -> Option<Self> {
+    /// `None` if `source` is no archive.
+    pub(super) fn open(source: &Path) -> anyhow::Result<Option<Self>> {
         if !Location::is_url(source) && !source.is_dir() {
-            return None;
+            return Ok(None);
         }
 
         let s3 = local_s3_options();
-        let location = Location::parse(source).ok()?;
+        let location = Location::parse(source)?;
         let is_folder = FolderName::parse(location.name()).is_some();
         let root = if is_folder { location.parent() } else { location };
-        let ends = folder_ends(&root, &s3).ok()?;
-        Some(Self { root: Archive::open(root, &s3).ok()?, ends })
+        let ends = folder_ends(&root, &s3)?;
+        Ok(Some(Self { root: Archive::open(root, &s3)?, ends }))
     }
 
     /// Whether a folder of `cluster` has grown since the restore began.
-    pub(super) fn has_grown(&self, cluster: &str) -> bool {
-        let ends = folder_ends(&self.root.location, &local_s3_options()).unwrap_or_default();
-        ends.iter().any(|(folder, (index, _))| {
-            folder.starts_with(cluster)
-                && self.ends.get(folder).is_none_or(|known| *index > known.0)
-        })
+    pub(super) fn has_grown(&self, cluster: &str) -> anyhow::Result<bool> {
+        let mut ends = folder_ends(&self.root.location, &local_s3_options())?;
+        ends.retain(|folder, _| folder.starts_with(cluster));
+
+        let mut known = self.ends.keys().filter(|folder| folder.starts_with(cluster));
+        ensure!(
+            known.all(|folder| ends.contains_key(folder)),
+            "cannot list the old cluster's folder again"
+        );
+        Ok(ends
+            .iter()
+            .any(|(folder, end)| self.ends.get(folder).is_none_or(|known| end.0 > known.0)))
+    }
+
+    /// Whether another folder has a later write than this one.
+    pub(super) fn goes_on_after(&self, folder: &str) -> bool {
+        let last_write_ms = self.ends.get(folder).map_or(0, |(_, written_ms)| *written_ms);
+        self.ends.values().any(|(_, written_ms)| *written_ms > last_write_ms)
     }
 
     async fn is_growing(&self, cluster: &str) -> bool {
@@ -56,7 +69,8 @@ impl SourceArchive {
         if own.any(|(_, (_, written_ms))| written_ms.abs_diff(now_ms) < RECENT_MS) {
             tokio::time::sleep(WATCH_TIME).await;
         }
-        self.has_grown(cluster)
+        // The restore looks again after its takeover, and then reports an error.
+        self.has_grown(cluster).unwrap_or(false)
     }
 
     /// The last folder with data, if the head's cluster was restored and never started.

@@ -210,7 +210,9 @@ pub(crate) fn document(
             body data-words=(script_messages(locale)) data-user=[user] {
                 a.skip href="#main" { (locale.t("skip")) }
                 (top_bar(locale, ctx, page.place, &branding))
-                @if page.stale {
+                @if ctx.is_some_and(|ctx| ctx.service().replica().is_held()) {
+                    p.banner role="status" { (locale.t("problem-held-why")) }
+                } @else if page.stale {
                     p.banner.stale role="status" { (locale.t("stale")) }
                 }
 

@@ -10,6 +10,7 @@ use futures_util::future::BoxFuture;
 use mesto_storage::Log;
 use tokio::time::Instant;
 
+use crate::hold_record::Record;
 use crate::log_store::{MetaError, get_meta, put_meta};
 use crate::node::{Inner, Node};
 
@@ -32,6 +33,8 @@ struct DueCheck {
     since: Instant,
     /// Why the last attempt has failed.
     failure: Option<String>,
+    /// Whether this node waits for another cluster to stop, which no other voter can end.
+    is_takeover: bool,
 }
 
 impl Checks {
@@ -55,8 +58,9 @@ impl Checks {
 
     pub(super) fn note_break(&mut self) {
         if self.has_head {
-            let failure = self.due.take().and_then(|due| due.failure);
-            self.due = Some(DueCheck { since: Instant::now(), failure });
+            let since = Instant::now();
+            self.due.get_or_insert(DueCheck { since, failure: None, is_takeover: false }).since =
+                since;
         }
     }
 
@@ -87,9 +91,9 @@ impl Node {
         self.inner.continuity.lock().checks.has_head
     }
 
-    /// Keeps this cluster from writing until the archive is checked again, for this reason.
+    /// Keeps this node from writing until it has itself checked the archive again, for this reason.
     pub fn require_check(&self, why: String) {
-        let due = DueCheck { since: Instant::now(), failure: Some(why) };
+        let due = DueCheck { since: Instant::now(), failure: Some(why), is_takeover: true };
         self.inner.continuity.lock().checks.due = Some(due);
     }
 
@@ -129,8 +133,19 @@ impl Inner {
         is_voter && !self.is_check_due() && self.continuity.lock().checks.has_head
     }
 
+    /// Takes the word of a voter that was asked at `began`, and [is checked](Self::is_checked) for
+    /// the generation in its `record`.
+    pub(in crate::node) fn learn_checked(&self, record: &Record, began: Instant) {
+        let is_current = record.generation == self.record().generation;
+        let is_takeover =
+            self.continuity.lock().checks.due.as_ref().is_some_and(|due| due.is_takeover);
+        if is_current && !is_takeover {
+            self.pass_check(began);
+        }
+    }
+
     /// Ends the check that is due, unless the break came after `began`.
-    pub(in crate::node) fn pass_check(&self, began: Instant) {
+    fn pass_check(&self, began: Instant) {
         let checks = &mut self.continuity.lock().checks;
         checks.note_running(self.monitor.now_ms());
         checks.due.take_if(|due| due.since <= began);

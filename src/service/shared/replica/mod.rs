@@ -123,6 +123,11 @@ pub trait Replica: Send + Sync + 'static {
     fn refuses_clients(&self) -> Option<&'static str> {
         None
     }
+
+    /// Whether the cluster refuses every write, because it cannot know whether it may sell.
+    fn is_held(&self) -> bool {
+        false
+    }
 }
 
 /// The state as of one log entry.

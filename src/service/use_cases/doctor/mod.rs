@@ -264,7 +264,7 @@ fn advice(
         findings.push(Finding::new("mail_not_sent", None, detail));
     }
     if !has_backup {
-        let detail = "continuous backup is off. Each node keeps only a daily backup on its own disk, which lacks the day's bookings and is lost with the machine";
+        let detail = "continuous backup is off. Each node keeps only a daily backup on its own disk, which lacks the day's bookings and is lost with the machine. A rollback of the data is not noticed either";
         findings.push(Finding::new("no_backup", None, detail));
     }
     if needs_every_voter {

@@ -3,10 +3,11 @@
 //! It is log metadata that members pass on in their reports, so it needs neither a majority nor a
 //! format.
 
+mod released;
+
 use mesto_storage::Log;
 use serde::{Deserialize, Serialize};
 
-use super::released;
 use crate::generation::Generation;
 use crate::history::History;
 use crate::log_store::{MetaError, get_meta, put_meta};
@@ -17,19 +18,19 @@ const RECORD_META: &str = "hold";
 #[serde(default)]
 pub(crate) struct Record {
     /// The number of this cluster's generation.
-    pub(super) generation: u64,
+    pub(crate) generation: u64,
     /// The highest generation of any relative that this cluster has heard of.
-    pub(super) newest: Option<Generation>,
-    pub(super) missing: Option<MissingWrites>,
+    pub(crate) newest: Option<Generation>,
+    pub(crate) missing: Option<MissingWrites>,
 }
 
 /// Writes that are in the archive, and not in the cluster's log.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub(super) struct MissingWrites {
+pub(crate) struct MissingWrites {
     /// The cluster's generation when it found them. A later one has given them up.
-    pub(super) generation: u64,
-    pub(super) folder: String,
-    pub(super) message: String,
+    pub(crate) generation: u64,
+    pub(crate) folder: String,
+    pub(crate) message: String,
 }
 
 impl Record {
@@ -43,7 +44,7 @@ impl Record {
         Self { newest: Some(Generation { number: 1, cluster }), ..Self::default() }
     }
 
-    pub(super) fn load(log: &Log, history: &History) -> Result<Self, MetaError> {
+    pub(crate) fn load(log: &Log, history: &History) -> Result<Self, MetaError> {
         let text: Option<String> = get_meta(log, RECORD_META)?;
         match text.and_then(|text| serde_json::from_str(&text).ok()) {
             Some(record) => Ok(record),
@@ -58,14 +59,14 @@ impl Record {
     }
 
     /// Every field only grows, so members agree in whatever order they hear each other.
-    pub(super) fn merge(&mut self, other: &Self) {
+    pub(crate) fn merge(&mut self, other: &Self) {
         self.generation = self.generation.max(other.generation);
         self.newest = self.newest.take().max(other.newest.clone());
         self.missing = self.missing.take().max(other.missing.clone());
     }
 
     /// The message about writes that are missing, and that no operator has given up.
-    pub(super) fn missing_writes(&self) -> Option<&str> {
+    pub(crate) fn missing_writes(&self) -> Option<&str> {
         let missing = self.missing.as_ref()?;
         (missing.generation >= self.generation).then_some(&missing.message)
     }
