@@ -27,7 +27,7 @@ pub(crate) struct Record {
 /// Writes that are in the archive, and not in the cluster's log.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(crate) struct MissingWrites {
-    /// The cluster's generation when it found them. A later one has given them up.
+    /// The generation that lacks them. A later generation gives them up.
     pub(crate) generation: u64,
     pub(crate) folder: String,
     pub(crate) message: String,

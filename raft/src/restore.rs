@@ -107,7 +107,7 @@ pub struct RestoreOptions {
     pub decide: Box<dyn FnOnce(OldCluster) -> BoxFuture<'static, Place> + Send>,
 }
 
-/// What a restore makes of the new cluster.
+/// The place of a restored cluster beside the old one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Place {
     /// It takes the old cluster's place, with a generation of this number. `has_archive` says that

@@ -22,7 +22,7 @@ pub(crate) struct ContinuityCheck {
     pub(crate) is_thorough: bool,
 }
 
-/// What the head says of the cluster after a check.
+/// The state of the archive's head after a check.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum HeadState {
     /// It names this cluster, or one that has replaced it.

@@ -38,7 +38,7 @@ impl AgeRecipient {
         format!(".{}.age", &key[key.len() - TAG_CHARS..])
     }
 
-    /// What is written to the result goes to `output` encrypted. It must be finished.
+    /// Returns a writer that encrypts into `output`. The caller must finish it.
     pub(crate) fn wrap<W: Write>(&self, output: W) -> anyhow::Result<StreamWriter<BufWriter<W>>> {
         let encryptor = Encryptor::with_recipients(iter::once(&self.0 as &dyn age::Recipient))?;
         // age reports a failure to write its header in debug notation, so that goes to a buffer.

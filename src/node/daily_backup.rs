@@ -81,12 +81,18 @@ impl DailyBackup {
             };
             self = own;
 
-            // Continuous backup has the same alarm.
-            let problem = kept.err().filter(|_| is_wanted);
-            if std::mem::replace(&mut has_failed, problem.is_some()) || has_failed {
-                let message =
-                    problem.map(|error| format!("there is no backup of today: {error:#}"));
-                self.node.set_backup_problem(message);
+            // Continuous backup has the same alarm, so this clears only one that it has raised.
+            match kept {
+                Err(error) if is_wanted => {
+                    let problem = format!("there is no backup of today: {error:#}");
+                    self.node.set_backup_problem(Some(problem));
+                    has_failed = true;
+                }
+                _ if has_failed => {
+                    self.node.set_backup_problem(None);
+                    has_failed = false;
+                }
+                _ => {}
             }
         }
     }

@@ -37,7 +37,7 @@ const SERVED_AT_META: &str = "hint.served_at";
 const SERVED_INTERVAL_MS: u64 = 60_000;
 const STORE_INTERVAL: Duration = Duration::from_millis(250);
 
-/// What a node knows of the breaks in its cluster's continuity.
+/// A node's record of the breaks in its cluster's continuity, and its checks for new ones.
 pub(super) struct Continuity {
     record: Record,
     checks: Checks,

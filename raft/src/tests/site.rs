@@ -61,7 +61,7 @@ impl Site {
     /// Starts these machines at the same moment.
     pub(super) async fn start(&mut self, ids: &[NodeId]) {
         for id in ids {
-            let listed = (1..=3).filter(|_| self.lists_all && *id <= 3).chain([*id]);
+            let listed = if self.lists_all && *id <= 3 { 1..=3 } else { *id..=*id };
             self.cluster.configured = listed.map(|id| (id, place(id))).collect();
             self.cluster.secret = self.secrets.get(id).copied().unwrap_or(b"secret");
             let node = self.cluster.start(*id).await;

@@ -160,7 +160,9 @@ async fn restore_once(args: &RestoreArgs, config: &Config, file: &Path) -> anyho
     }
 
     // Only a restore that is known to work may stop the old cluster.
-    if let (Place::Successor { .. }, Some(archive)) = (restored.place, &archive) {
+    if let Some(archive) = &archive
+        && matches!(restored.place, Place::Successor { .. })
+    {
         archive.take_over(&restored).await;
         let has_grown = archive.has_grown(&restored.old_cluster);
         if !matches!(has_grown, Ok(false)) {

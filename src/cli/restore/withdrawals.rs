@@ -256,10 +256,10 @@ fn erased_customers(store: &dyn Store) -> BTreeSet<CustomerId> {
                 erased.insert(customer);
             }
         }
-        let (Some(()), Some(last)) = (page.next, passed) else {
-            return erased;
-        };
-        after = (last.event.index, last.event.ordinal);
+        match passed {
+            Some(last) if page.next.is_some() => after = (last.event.index, last.event.ordinal),
+            _ => return erased,
+        }
     }
 }
 

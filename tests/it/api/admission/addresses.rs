@@ -40,7 +40,8 @@ impl Gift {
     /// Olga gives it to the person with this address or id.
     async fn give(self, club: &Club, to: &str) -> Response {
         let account = format!("/api/v1/admin/users/{to}");
-        let (starts_at, ends_at) = (local("03-04", 9), local("03-04", 11));
+        let starts_at = local("03-04", 9);
+        let ends_at = local("03-04", 11);
         let mut booking = json!({"desk": club.room, "starts_at": starts_at, "ends_at": ends_at});
         let mut series = booking.clone();
         (series["every"], series["until"]) = ("week".into(), "2026-03-11".into());

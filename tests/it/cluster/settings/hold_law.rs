@@ -129,7 +129,7 @@ impl Run {
         sellers
     }
 
-    /// What a server has not shipped dies with it, so the law waits for that.
+    /// Waits until the sellers have shipped their writes, because the others die with a server.
     async fn await_shipping(&self, sellers: BTreeSet<usize>) {
         for at in sellers {
             self.servers[at].cluster.await_archive().await;

@@ -12,7 +12,7 @@ mod surface;
 
 use super::{Release, releases};
 
-/// What was removed on purpose, and its upgrade step in the changelog.
+/// Interfaces that were removed on purpose, each with its upgrade step in the changelog.
 const REPLACED: [(&str, &str); 2] = [
     ("gone: mesto cluster unfence", "`mesto cluster confirm` replaces `mesto cluster unfence`"),
     (
