@@ -129,6 +129,43 @@ async fn an_erased_members_address_leaves_the_mail_folder() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn an_erased_customers_address_leaves_the_mail_folder() {
+    let server = Cluster::prepare(1, "").begin().await;
+    let anna = server.with_member().await;
+    server.book_one(&anna).await;
+    let cell = server.cells("house", 0, &anna.token).await.pop().expect("a free cell");
+    let guest = json!({"name": "Gil", "email": "gil@example.org"});
+    let booking = json!({
+        "desk": cell.desk, "starts_at": cell.starts_at, "without_host": true, "guest": guest
+    });
+    server.as_operator(Method::POST, "/bookings", Some(booking)).await;
+    let has_mail =
+        |name: &str| files(&server.data(1).join("mail")).iter().any(|file| has_text(file, name));
+    server.until("both have an email", || async { has_mail("anna@") && has_mail("gil@") }).await;
+
+    let customers = server.as_operator(Method::GET, "/admin/customers", None).await;
+    let id = customers["items"][0]["id"].as_str().expect("a customer");
+    server.as_operator(Method::DELETE, &format!("/admin/customers/{id}"), None).await;
+
+    server.until("his are gone", || async { !has_mail("gil@") }).await;
+    assert!(has_mail("anna@"));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn an_erasure_removes_an_email_that_an_earlier_release_has_written() {
+    let server = Cluster::prepare(1, "").begin().await;
+    let anna = server.with_member().await;
+    let email = server.data(1).join("mail/000000000000001-welcome.eml");
+    fs::create_dir_all(server.data(1).join("mail")).expect("our own folder");
+    fs::write(&email, "To: anna@example.org\r\nSubject: Welcome\r\n\r\nHello\r\n").expect("ours");
+
+    let erased = server.call(1, Method::DELETE, "/me", Some(&anna.token), None, None).await;
+    assert!(erased.expect("it answers").status.is_success());
+
+    server.until("it is gone", || async { !email.exists() }).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn the_metrics_need_a_token_through_a_proxy() {
     let server = Cluster::prepare(1, "").begin().await;
     let metrics = || server.http.get(server.url(1, "/metrics"));
