@@ -1,17 +1,18 @@
-//! Removes the emails of erased accounts from a node's mail folder.
+//! Removes the emails of erased people from a node's mail folder.
 //!
 //! An erased account no longer has its address, so each file names the accounts whose addresses it
-//! has, in its first header.
+//! has, in its first header. A file with another address, such as a customer's, names none. It goes
+//! at the next erasure of anybody.
 
 use std::collections::BTreeMap;
 use std::fs::{self, File};
 use std::io::{BufRead as _, BufReader};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
-use std::time::Duration;
+use std::time::{Duration, SystemTime};
 
-use mesto_booking::model::UserStatus;
-use mesto_booking::query;
+use mesto_booking::model::{AccountEvent, EventKind, UserStatus};
+use mesto_booking::query::{self, AuditFilter, LedgerPosition};
 use mesto_booking::store::Store;
 use mesto_booking::values::UserId;
 use mesto_service::shared::Replica;
@@ -20,17 +21,57 @@ use mesto_service::use_cases::{ACCOUNTS_HEADER, Email};
 
 const SWEEP_INTERVAL: Duration = Duration::from_secs(2);
 
-/// The accounts in each file.
-type Files = BTreeMap<PathBuf, Vec<UserId>>;
+type Files = BTreeMap<PathBuf, Mentions>;
 
-/// The accounts whose addresses an email has.
+/// The people whose addresses a file has.
+enum Mentions {
+    Accounts(Vec<UserId>),
+    Unknown { written: SystemTime },
+}
+
+/// A reader of the ledger that remembers the time of the last erasure.
+#[derive(Default)]
+struct Erasures {
+    after: LedgerPosition,
+    last: Option<SystemTime>,
+}
+
+impl Erasures {
+    async fn catch_up(&mut self, replica: &dyn Replica) {
+        let mut has_more = true;
+        while std::mem::take(&mut has_more) {
+            // A state that cannot be read ends the node.
+            let _ = replica.view(&mut |store, _| has_more = self.read_page(store));
+            tokio::task::yield_now().await;
+        }
+    }
+
+    /// Returns whether the ledger goes on.
+    fn read_page(&mut self, store: &dyn Store) -> bool {
+        let (page, _) = query::audit_after(store, &AuditFilter::default(), self.after, usize::MAX);
+        for event in page.items.iter().map(|record| &record.event) {
+            self.after = (event.index, event.ordinal);
+            if let EventKind::Identity(
+                AccountEvent::Erased { .. } | AccountEvent::CustomerErased { .. },
+            ) = event.kind
+            {
+                self.last = Some(SystemTime::UNIX_EPOCH + Duration::from_millis(event.at.as_ms()));
+            }
+        }
+        page.next.is_some()
+    }
+}
+
+/// The accounts whose addresses an email has, or none if one of its addresses is no account's.
 pub(super) fn accounts_in(store: &dyn Store, email: &Email) -> Vec<UserId> {
     let texts = [&email.to, &email.subject, &email.text].into_iter().chain(&email.reply_to);
     let words = texts.flat_map(|text| text.split_whitespace()).filter(|word| word.contains('@'));
-    let addresses = words.map(|word| word.trim_matches(|letter| "<>()\",.:;".contains(letter)));
+    let trimmed = words.map(|word| word.trim_matches(|letter| "<>()\",.:;".contains(letter)));
+    let addresses = trimmed.filter_map(|text| text.parse().ok());
 
-    let accounts = addresses.filter_map(|text| query::user_by_email(store, &text.parse().ok()?));
-    let mut ids: Vec<UserId> = accounts.map(|account| account.id).collect();
+    let accounts: Option<Vec<UserId>> =
+        addresses.map(|address| Some(query::user_by_email(store, &address)?.id)).collect();
+    let mut ids = accounts.unwrap_or_default();
     ids.sort();
     ids.dedup();
     ids
@@ -39,6 +80,7 @@ pub(super) fn accounts_in(store: &dyn Store, email: &Email) -> Vec<UserId> {
 /// Sweeps the folder whenever the state has changed. That goes on after a mail server is set up.
 pub(super) async fn sweep(folder: PathBuf, replica: Arc<dyn Replica>) {
     let mut known = Files::new();
+    let mut erasures = Erasures::default();
     let mut swept_index = None;
     loop {
         tick(SWEEP_INTERVAL).await;
@@ -48,13 +90,17 @@ pub(super) async fn sweep(folder: PathBuf, replica: Arc<dyn Replica>) {
         }
 
         let folder = folder.clone();
-        let replica = Arc::clone(&replica);
-        let work = move || {
-            let files = read_files(&folder, known);
-            remove_erased(&files, &*replica);
-            files
-        };
-        known = tokio::task::spawn_blocking(work).await.unwrap_or_default();
+        let listing = tokio::task::spawn_blocking(move || read_files(&folder, known));
+        known = listing.await.unwrap_or_default();
+        if known.values().any(|mentions| matches!(mentions, Mentions::Unknown { .. })) {
+            erasures.catch_up(&*replica).await;
+        }
+
+        for path in erased_files(&known, erasures.last, &*replica) {
+            if let Err(error) = fs::remove_file(path) {
+                tracing::warn!(%error, "cannot remove an email of an erased person");
+            }
+        }
     }
 }
 
@@ -65,32 +111,44 @@ fn read_files(folder: &Path, mut known: Files) -> Files {
     let paths = entries.map(|entry| entry.path());
 
     let emails = paths.filter(|path| path.extension().is_some_and(|found| found == "eml"));
-    let files = emails.map(|path| {
-        let accounts = known.remove(&path).unwrap_or_else(|| read_accounts(&path));
-        (path, accounts)
+    let files = emails.filter_map(|path| {
+        let mentions = known.remove(&path).or_else(|| read_mentions(&path))?;
+        Some((path, mentions))
     });
     files.collect()
 }
 
-fn read_accounts(path: &Path) -> Vec<UserId> {
-    let line = File::open(path).ok().and_then(|file| BufReader::new(file).lines().next()?.ok());
-    let ids = line.as_deref().and_then(|line| line.strip_prefix(ACCOUNTS_HEADER)).unwrap_or("");
-    ids.split_whitespace().filter_map(|id| id.parse().ok()).collect()
+fn read_mentions(path: &Path) -> Option<Mentions> {
+    let file = File::open(path).ok()?;
+    let written = file.metadata().ok()?.modified().ok()?;
+    let line = BufReader::new(file).lines().next()?.ok()?;
+
+    let Some(ids) = line.strip_prefix(ACCOUNTS_HEADER) else {
+        return Some(Mentions::Unknown { written });
+    };
+    Some(Mentions::Accounts(ids.split_whitespace().filter_map(|id| id.parse().ok()).collect()))
 }
 
-fn remove_erased(files: &Files, replica: &dyn Replica) {
+fn erased_files(
+    files: &Files,
+    last_erasure: Option<SystemTime>,
+    replica: &dyn Replica,
+) -> Vec<PathBuf> {
     let mut erased = Vec::new();
     // A state that cannot be read ends the node.
     let _ = replica.view(&mut |store, _| {
         let is_erased = |id: &UserId| {
             query::user(store, *id).is_some_and(|user| user.status == UserStatus::Erased)
         };
-        erased = files.iter().filter(|(_, accounts)| accounts.iter().any(is_erased)).collect();
-    });
-
-    for (path, _) in erased {
-        if let Err(error) = fs::remove_file(path) {
-            tracing::warn!(%error, "cannot remove an email of an erased account");
+        for (path, mentions) in files {
+            let goes = match mentions {
+                Mentions::Accounts(accounts) => accounts.iter().any(is_erased),
+                Mentions::Unknown { written } => last_erasure.is_some_and(|at| *written <= at),
+            };
+            if goes {
+                erased.push(path.clone());
+            }
         }
-    }
+    });
+    erased
 }
