@@ -42,18 +42,22 @@ fn has_text(file: &PathBuf, text: &str) -> bool {
 #[tokio::test(flavor = "multi_thread")]
 #[cfg_attr(not(debug_assertions), ignore = "a release build has no test clock")]
 async fn a_new_installation_keeps_a_week_of_daily_backups_which_restore_finds() {
-    let mut server = Cluster::prepare(1, "").begin().await;
+    // The story ends today, because `mesto restore` has the real clock.
+    let ago = |days: i64| SignedDuration::from_hours(-24 * days);
+    let server = Cluster::prepare(1, "");
+    server.set_wall_clock(1, ago(25));
+    let mut server = server.begin().await;
     server.person("anna").await;
     server.until("there is a backup", || async { server.daily_backups().len() == 1 }).await;
     let first = server.daily_backups().remove(0);
     server.person("bert").await;
 
     // However long the server was off, the seven newest stay.
-    for days in [1, 2, 3, 4, 5, 15, 25] {
+    for days in [24, 23, 22, 21, 20, 10, 0] {
         assert!(first.exists());
         let newest = server.daily_backups().pop();
         server.terminate(1);
-        server.set_wall_clock(1, SignedDuration::from_hours(24 * days));
+        server.set_wall_clock(1, ago(days));
         server.spawn(1);
         server.until("another is made", || async { server.daily_backups().pop() > newest }).await;
     }
@@ -138,13 +142,16 @@ async fn an_erased_customers_address_leaves_the_mail_folder() {
     let booking = json!({
         "desk": cell.desk, "starts_at": cell.starts_at, "without_host": true, "guest": guest
     });
-    server.as_operator(Method::POST, "/bookings", Some(booking)).await;
+    server.typed("admin grant anna@example.org", "", 0);
+    let booked =
+        server.call(1, Method::POST, "/bookings", Some(&anna.token), Some("gil"), Some(&booking));
+    let booked = booked.await.expect("it answers");
+    assert_eq!(booked.status, 201, "{booked:?}");
     let has_mail =
         |name: &str| files(&server.data(1).join("mail")).iter().any(|file| has_text(file, name));
     server.until("both have an email", || async { has_mail("anna@") && has_mail("gil@") }).await;
 
-    let customers = server.as_operator(Method::GET, "/admin/customers", None).await;
-    let id = customers["items"][0]["id"].as_str().expect("a customer");
+    let id = booked.body["customer"].as_str().expect("a customer");
     server.as_operator(Method::DELETE, &format!("/admin/customers/{id}"), None).await;
 
     server.until("his are gone", || async { !has_mail("gil@") }).await;
