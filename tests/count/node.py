@@ -10,11 +10,18 @@ import time
 import uuid
 from collections.abc import Iterator
 from contextlib import contextmanager
-from datetime import UTC, date, datetime
+from datetime import UTC, date, datetime, timedelta
 from pathlib import Path
 from typing import Any
 
 PASSWORD = "a password for counting"
+# A single server holds after a step of over a day.
+CLOCK_STEP = timedelta(hours=20)
+
+
+def morning_of(day: date) -> datetime:
+    """A time at which every slot of the day is still ahead."""
+    return datetime(day.year, day.month, day.day, 4, tzinfo=UTC)
 
 
 class Refused(Exception):
@@ -28,19 +35,26 @@ class Refused(Exception):
 class Node:
     """Calls are the owner's unless they name another token."""
 
-    def __init__(self, folder: Path, port: int) -> None:
+    def __init__(self, folder: Path, port: int, day: date) -> None:
         self.clock = folder / "clock"
         self.port = port
         self.token = ""
         self.requests = 0
+        self.set_clock(morning_of(day))
 
     def wake_on(self, day: date) -> None:
-        """Sets the clock to the early morning, when every slot of the day is still ahead."""
-        morning = datetime(day.year, day.month, day.day, 4, tzinfo=UTC)
+        """Moves the clock to the early morning. A write after each step makes the node follow it."""
+        morning = morning_of(day)
+        while self.now != morning:
+            self.set_clock(min(morning, self.now + CLOCK_STEP))
+            self.call("PATCH", "/admin/users/owner@example.com", {"note": self.now.isoformat()})
+
+    def set_clock(self, now: datetime) -> None:
+        self.now = now
 
         # The node reads the file all the time, and must never see half of it.
         draft = self.clock.with_suffix(".new")
-        draft.write_text(f"{round(morning.timestamp() - time.time()):+d}\n")
+        draft.write_text(f"{round(now.timestamp() - time.time()):+d}\n")
         draft.replace(self.clock)
 
     def fetch(self, method: str, path: str, body: object = None, token: str | None = None) -> bytes:
@@ -102,8 +116,7 @@ def running(binary: str, day: date) -> Iterator[Node]:
     with tempfile.TemporaryDirectory(prefix="mesto-count-") as name:
         folder = Path(name)
         port, peer = free_ports()
-        node = Node(folder, port)
-        node.wake_on(day)
+        node = Node(folder, port, day)
         environment = with_clock(node.clock) | {"MESTO_CONFIG": str(folder / "node" / "cluster.toml")}
 
         def command(*arguments: str, text: str = "") -> None:

@@ -243,15 +243,16 @@ async fn the_survivor_of_a_lost_majority_is_restored_into_a_cluster_that_grows_a
     for id in [1, 3] {
         cluster.spawn(id);
         cluster.done(&["cluster", "wait", "--live", "--node", &id.to_string()]);
-        let refusal =
-            cluster.post(id, "/me/email/verification", &people[0].token, &json!({})).await;
+        let user = json!({"email": "anna@example.com", "password": "a-long-password"});
+        let refusal = cluster.post(id, "/users", &people[0].token, &user).await;
         assert!(refusal.status == 503, "{refusal:?}");
         let problems = cluster.view(id).await.expect("a response")["problems"].to_string();
         assert!(problems.contains("took its place"), "{problems}");
     }
     let old = cluster.view(1).await.expect("a response");
     assert_eq!(old["cluster"], before["cluster"]);
-    assert_eq!(old["problems"][0]["kind"], "other_cluster");
+    let mut problems = old["problems"].as_array().expect("a list").iter();
+    assert!(problems.any(|problem| problem["kind"] == "held"), "{old}");
     assert_eq!(cluster.get(2, "/spaces", &people[0].token).await.status, 200);
     let new = cluster.view(2).await.expect("a response");
     assert_ne!(new["digest"], old["digest"]);

@@ -97,12 +97,12 @@ async fn club_with(person: Person) -> Club {
     club.set("anna", json!({"plan": "Flex"})).await;
 
     if person.has_account() {
-        club.app.register_stranger(&email("pat")).await;
+        let id = club.app.register_stranger(&email("pat")).await;
         if !matches!(person, Person::Stranger | Person::Invited) {
             club.verify("pat").await;
         }
         if person != Person::Stranger {
-            club.set("pat", json!({"plan": "Flex"})).await;
+            club.change(&format!("users/{id}"), json!({"plan": "Flex"})).await;
         }
     }
     club

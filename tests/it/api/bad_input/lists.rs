@@ -24,7 +24,7 @@ async fn no_call_takes_a_list_for_its_object() {
             let is_operators = path.ends_with("{user}/password")
                 || path.ends_with("/join-tokens")
                 || path.ends_with("/test-email")
-                || path.ends_with("/confirm")
+                || path.ends_with("/cluster/confirm")
                 || path.contains("/cluster/config")
                 || path.contains("/rotate/");
             let token = match path.as_str() {

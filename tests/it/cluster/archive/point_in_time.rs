@@ -157,7 +157,8 @@ async fn a_bulk_cancellation_is_undone_and_the_two_histories_stay_apart() {
     ] {
         cluster.destroy_disks();
         let printed = cluster.restore_archive(flags).await;
-        assert!(printed.contains("several clusters"), "{printed}");
+        // The others are listed unless the head names the folder.
+        assert_eq!(printed.contains("several clusters"), !flags.is_empty(), "{printed}");
         assert_eq!(cluster.active(1, &people[0]).await.len(), active);
     }
     cluster.terminate(1);

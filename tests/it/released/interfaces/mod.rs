@@ -13,7 +13,8 @@ mod surface;
 use super::{Release, releases};
 
 /// Interfaces that were removed on purpose, each with its upgrade step in the changelog.
-const REPLACED: [(&str, &str); 2] = [
+const REPLACED: [(&str, &str); 3] = [
+    ("gone: schema Unfence", "`POST /cluster/confirm` replaces `POST /cluster/unfence`"),
     ("gone: mesto cluster unfence", "`mesto cluster confirm` replaces `mesto cluster unfence`"),
     (
         "gone: post /api/v1/cluster/unfence",
