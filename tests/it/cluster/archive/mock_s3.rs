@@ -17,7 +17,8 @@ pub(super) struct Bucket {
     /// one with it.
     pub(super) wants_checksum: Option<bool>,
     pub(super) refuses_puts: bool,
-    pub(super) refuses_bases: bool,
+    /// The end of the names that cannot be written.
+    pub(super) refused_suffix: Option<&'static str>,
     pub(super) refuses_deletes: bool,
     /// The only access key that works, if not all do.
     pub(super) access_key: Option<&'static str>,
@@ -58,7 +59,7 @@ impl Bucket {
         match kind {
             "LIST" => self.list(&query).into_response(),
             "PUT" if self.refuses_puts => refuse(StatusCode::FORBIDDEN, "AccessDenied"),
-            "PUT" if self.refuses_bases && uri.path().ends_with(".base") => {
+            "PUT" if self.refused_suffix.is_some_and(|suffix| uri.path().ends_with(suffix)) => {
                 refuse(StatusCode::FORBIDDEN, "AccessDenied")
             }
             "PUT" if self.wants_checksum == Some(!has_checksum) => {

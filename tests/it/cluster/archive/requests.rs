@@ -181,7 +181,7 @@ async fn killed_and_restored() -> (Cluster, Cluster, Arc<Mutex<Bucket>>) {
 #[tokio::test(flavor = "multi_thread")]
 async fn the_restore_of_a_file_takes_the_head_before_it_serves() {
     let (mut old, mut new, bucket) = killed_and_restored().await;
-    bucket.lock().refuses_bases = true;
+    bucket.lock().refused_suffix = Some(".base");
     new.spawn_for_s3(1);
     new.ready().await;
     assert_eq!(bucket.lock().names("notice.json").len(), 1);
@@ -195,10 +195,22 @@ async fn the_restore_of_a_file_takes_the_head_before_it_serves() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_successor_that_cannot_leave_its_notice_serves() {
     let (_old, mut new, bucket) = killed_and_restored().await;
-    bucket.lock().refuses_puts = true;
+    bucket.lock().refused_suffix = Some("notice.json");
     new.spawn_for_s3(1);
     new.ready().await;
     assert!(new.logged(1).contains("has no notice in the backup archive yet"));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_successor_holds_until_it_can_tell_the_old_server_through_the_head() {
+    let (_old, mut new, bucket) = killed_and_restored().await;
+    bucket.lock().refuses_puts = true;
+    new.spawn_for_s3(1);
+    new.until("it holds", || async { new.logged(1).contains("takes no bookings") }).await;
+    assert!(!new.answers(1, "/readyz").await);
+
+    bucket.lock().refuses_puts = false;
+    new.ready().await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
