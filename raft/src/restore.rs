@@ -110,9 +110,9 @@ pub struct RestoreOptions {
 /// The place of a restored cluster beside the old one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Place {
-    /// It takes the old cluster's place, with a generation of this number. `has_archive` says that
-    /// a later restore would leave its generation in an archive.
-    Successor { generation: u64, has_archive: bool },
+    /// It takes the old cluster's place, with a generation of this number. With `must_check`, it
+    /// writes nothing until the application has [checked](crate::Node::pass_check) its archive.
+    Successor { generation: u64, must_check: bool },
     /// It holds, because the old cluster runs.
     Beside,
     /// It is for a drill.

@@ -270,7 +270,7 @@ impl Inner {
     }
 
     /// An empty cluster or a drill would answer another cluster's clients, and loses nothing by
-    /// believing its caller.
+    /// believing its caller. Among other relatives, the generation decides.
     fn in_place_of_member(&self) -> Option<(Severity, String)> {
         let Caller { cluster, is_relative, .. } = self.recent_caller()?;
         let is_empty = self.is_alone() && !self.state.read(|view| self.app.has_data(view));
@@ -278,7 +278,8 @@ impl Inner {
             "another cluster ({cluster}) expects a member at the address of this node, so this \
              node does not serve. Stop it, and run `mesto rejoin`"
         );
-        (is_empty || (is_relative && self.is_copy())).then_some((Severity::Refusing, message))
+        let gives_way = if is_relative { self.is_copy() } else { is_empty };
+        gives_way.then_some((Severity::Refusing, message))
     }
 
     fn stranger_in_place(&self) -> Option<(Severity, String)> {

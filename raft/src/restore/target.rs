@@ -116,8 +116,8 @@ impl OpenTarget {
         history.store(&self.log).await.map_err(io::Error::from)?;
 
         let record = match (place, &history.ancestor) {
-            (Place::Successor { generation, has_archive }, _) => {
-                store_has_head(&self.log, has_archive).await.map_err(io::Error::from)?;
+            (Place::Successor { generation, must_check }, _) => {
+                store_has_head(&self.log, must_check).await.map_err(io::Error::from)?;
                 Record::of_successor(generation)
             }
             (Place::Beside, Some(ancestor)) => Record::beside(ancestor.cluster.clone()),

@@ -298,7 +298,7 @@ async fn a_new_cluster_keeps_the_format_and_may_have_its_time_set_back() {
                 is_copy: false,
                 member_lists: Vec::new(),
                 decide: Box::new(|_| {
-                    Box::pin(async { Place::Successor { generation: 1, has_archive: false } })
+                    Box::pin(async { Place::Successor { generation: 1, must_check: false } })
                 }),
             }),
         );

@@ -98,7 +98,7 @@ impl Site {
         let generation = self.restores;
         let decide = move |old: OldCluster| {
             let runs = old.members.keys().any(|id| ready.contains(id));
-            let successor = Place::Successor { generation, has_archive: false };
+            let successor = Place::Successor { generation, must_check: false };
             Box::pin(async move { if runs { Place::Beside } else { successor } }) as _
         };
         let options = RestoreOptions {

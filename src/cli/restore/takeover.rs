@@ -81,16 +81,19 @@ impl SourceArchive {
     /// Raises the generation in the head, and waits until a running old cluster has stopped and
     /// shipped its last writes.
     pub(super) async fn take_over(&self, restored: &Restored) {
-        let (Place::Successor { generation, has_archive: true }, Some(family)) =
-            (restored.place, restored.family)
+        let (Place::Successor { generation, .. }, Some(family)) = (restored.place, restored.family)
         else {
             return;
         };
 
         let cluster = restored.cluster.clone();
         let generation = Generation { number: generation, cluster: cluster.clone() };
-        let written = self.root.head(family).and_then(|previous| {
-            let previous_folder = previous.and_then(|previous| self.newest_folder(previous));
+        // The cluster of an earlier release has no head, and would read none.
+        let Some(previous) = self.root.head(family).transpose() else {
+            return;
+        };
+        let written = previous.and_then(|previous| {
+            let previous_folder = self.newest_folder(previous);
             self.root.write_head(family, &Head { generation, folder: cluster, previous_folder })
         });
         match written {
@@ -125,14 +128,13 @@ pub(super) async fn decide(old: OldCluster, archive: Option<SourceArchive>) -> P
             return Place::Beside;
         }
         // The new cluster reads a head that cannot be read now before it sells.
-        head = archive.root.head(old.family).transpose();
+        head = archive.root.head(old.family).ok().flatten();
     }
 
-    let has_archive = head.is_some();
-    let highest = head.and_then(Result::ok).map_or(0, |head| head.generation.number);
+    let highest = head.map_or(0, |head| head.generation.number);
     Place::Successor {
         generation: Generation::next_number(highest, SystemClock.now_ms()),
-        has_archive,
+        must_check: true,
     }
 }
 
