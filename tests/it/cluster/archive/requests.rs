@@ -94,6 +94,7 @@ async fn an_idle_cluster_lists_twice_a_minute_reads_its_head_and_still_finds_a_l
 async fn a_write_every_ten_seconds_costs_few_listings_and_refused_puts_back_off() {
     let (cluster, bucket) = start(3, Bucket::default()).await;
     cluster.known_to_be_shipped().await;
+    cluster.until("there is a head", || async { !bucket.lock().names(".json").is_empty() }).await;
     bucket.lock().requests.clear();
     let began = Instant::now();
     for number in 0..6 {
@@ -112,10 +113,11 @@ async fn a_write_every_ten_seconds_costs_few_listings_and_refused_puts_back_off(
     bucket.lock().requests.clear();
     cluster.space("refused", 1).await;
     cluster.pass(MINUTE / 3).await;
-    let has_retried = || async { bucket.lock().requests.len() >= 2 };
-    cluster.until("the leader tries again", has_retried).await;
+    // The leader reads its head at a pace of its own.
+    let attempts = || bucket.lock().requests.iter().filter(|kind| *kind != "GET").count();
+    cluster.until("the leader tries again", || async { attempts() >= 2 }).await;
     let requests = bucket.lock().requests.clone();
-    assert!((2..=10).contains(&requests.len()), "{requests:?}");
+    assert!(attempts() <= 10, "{requests:?}");
     cluster.alarm(cluster.leader().await, Some("AccessDenied")).await;
     bucket.lock().refuses_puts = false;
     cluster.hurried(cluster.known_to_be_shipped()).await;

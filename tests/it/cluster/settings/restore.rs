@@ -131,7 +131,7 @@ async fn a_restore_holds_if_only_the_archive_shows_that_the_old_server_runs() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_successor_without_the_archives_mount_raises_the_alarm() {
+async fn a_successor_without_the_archives_mount_holds_and_raises_the_alarm() {
     let mut old = Cluster::prepare(1, "").begin().await;
     let mount = old.folder().join("mount");
     fs::create_dir_all(mount.join("archive")).expect("our own folder");
@@ -141,7 +141,13 @@ async fn a_successor_without_the_archives_mount_raises_the_alarm() {
     old.terminate(1);
     fs::remove_dir_all(mount.join("archive")).expect("our own folder");
 
-    let (new, _) = Cluster::restored(&file).await;
+    let mut new = Cluster::prepare(1, "");
+    new.typed(&format!("restore {file}"), "", 0);
+    new.spawn(1);
+    new.until("it holds", || async { new.logged(1).contains("may not be mounted") }).await;
+    new.finding("held").await;
+    new.typed("cluster confirm --yes", "", 0);
+    new.ready().await;
 
     new.finding("backup").await;
     assert!(!mount.join("archive").exists());
