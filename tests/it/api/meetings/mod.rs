@@ -31,6 +31,7 @@ mod series_emails;
 mod series_of_its_own;
 mod series_rights;
 mod time_zone_rules;
+mod told_once;
 mod undo;
 mod waiting_changes;
 mod waitlist;
