@@ -295,14 +295,14 @@ async fn closing_a_day_reports_its_bookings() {
     assert!(page.text.contains(">1 booking falls"), "{}", page.text);
     let list = root.open(&page.links("/admin/bookings?space=")[0]).await;
     assert!(list.text.contains("anna@example.com"), "{}", list.text);
-    assert!(page.links(&format!("{NEVSKY}/clear?date=")).is_empty());
+    assert!(page.links(&format!("{NEVSKY}/clear?")).is_empty());
     // Closed all day, there is nothing left of it.
     let closed = page.form_with(NEVSKY, "holiday/date").fill("holiday/date", TOMORROW);
     let warning = root.submit(&closed).await;
     let saved = root.submit(&warning.form(NEVSKY)).await;
     let page = root.follow(&saved).await;
     assert!(page.text.contains("2 bookings fall"), "{}", page.text);
-    let clear = page.links(&format!("{NEVSKY}/clear?date=")).remove(0);
+    let clear = page.links(&format!("{NEVSKY}/clear?")).remove(0);
     let clear = root.open(&clear).await.form(&format!("{NEVSKY}/clear"));
     assert_eq!(clear.value("starts_at"), TOMORROW);
     let cleared = root.submit(&clear.fill("sure", "yes")).await;

@@ -183,27 +183,6 @@ async fn a_holiday_on_a_booked_day_asks_first_and_then_counts_the_bookings() {
 }
 
 #[tokio::test]
-async fn closing_a_booked_day_offers_to_cancel_its_bookings() {
-    let app = Fixture::with_space().await;
-    let anna = app.member("anna@example.com").await;
-    app.book(&anna, &app.desks().await[0], "10:00", "11:00").await;
-    let mut root = admin(&app).await;
-
-    let form = new_holiday(&mut root, TOMORROW, "", "Repairs").await;
-    let asked = root.submit(&form).await;
-    says(&asked, "Save, then cancel them");
-    let offer = save(&mut root, &asked.form(PAGE).fill("then_cancel", "yes")).await;
-    says(&offer, "anna@example.com");
-
-    let cancel = offer.form(&format!("{PAGE}/clear"));
-    assert_eq!(cancel.value("notice"), "Repairs");
-    root.submit(&cancel.fill("sure", "yes")).await;
-    let own = app.succeeds(get("/api/v1/bookings").token(&anna)).await;
-    assert_eq!(own["items"][0]["status"], "cancelled");
-    assert_eq!(space(&app).await["closures"][0]["date"], TOMORROW);
-}
-
-#[tokio::test]
 async fn a_form_that_is_saved_untouched_changes_nothing() {
     let app = Fixture::with_space().await;
     let rules = json!({

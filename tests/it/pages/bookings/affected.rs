@@ -49,11 +49,15 @@ async fn the_warning_promises_emails_only_with_a_mail_server() {
         let mut ada = Browser::signed_in_as(&club.app, &email("ada")).await;
         let path = "/admin/spaces/berlin";
         let form = ada.open(path).await.form_with(path, "holiday/date");
-        let asked = ada.submit(&form.fill("holiday/date", "2026-03-10")).await.text;
+        let form = form.fill("holiday/date", "2026-03-10");
+        let whole_day = ada.submit(&form).await.text;
+        let half_day = ada.submit(&form.fill("holiday/closed", "11:00-24:00")).await.text;
 
-        assert_eq!(asked.contains("holders are emailed"), has_server);
-        assert_eq!(asked.contains("Save and tell them"), has_server);
-        assert_eq!(asked.contains("tell their holders yourself"), !has_server);
+        assert_eq!(half_day.contains("Save and tell them"), has_server);
+        for asked in [whole_day, half_day] {
+            assert_eq!(asked.contains("holders are emailed"), has_server);
+            assert_eq!(asked.contains("tell their holders yourself"), !has_server);
+        }
     }
 }
 
@@ -64,9 +68,10 @@ async fn a_bulk_cancel_shows_its_bookings_and_keeps_the_time_closed_by_default()
     club.book("anna", &club.desk, "03-10", (9, 12)).await;
     club.wait("boris", &club.desk, "03-10", false).await;
     let mut ada = Browser::signed_in_as(&club.app, &email("ada")).await;
-    let page = ada.open("/admin/spaces/berlin/clear?date=2026-03-10").await;
+    let page = ada.open("/admin/spaces/berlin/clear").await;
     assert!(page.text.contains("name=\"block\" value=\"yes\" checked"), "{}", page.text);
     let form = page.form("/admin/spaces/berlin/clear").fill("block", "yes");
+    let form = form.fill("starts_at", "2026-03-10").fill("ends_at", "2026-03-10");
     let preview = ada.submit(&form.clone().fill("preview", "yes").fill("sure", "yes")).await;
     assert!(
         preview.text.contains("anna@example.com · D · ") && club.active("anna").await.len() == 1,

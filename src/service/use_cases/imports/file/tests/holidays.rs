@@ -64,6 +64,40 @@ fn events_and_rules_give_their_days() {
 }
 
 #[test]
+fn whole_days_of_another_time_zone_stay_whole() {
+    let outlook = "X-MICROSOFT-CDO-ALLDAYEVENT:TRUE";
+    for (times, flag, expected) in [
+        // London, New York, Honolulu and Auckland.
+        ("DTSTART:20280430T230000Z DTEND:20280501T230000Z", outlook, "2028-05-01"),
+        ("DTSTART:20280704T040000Z DTEND:20280705T040000Z", outlook, "2028-07-04"),
+        ("DTSTART:20280611T100000Z DURATION:P1D", outlook, "2028-06-11"),
+        ("DTSTART:20280205T110000Z DTEND:20280206T105900Z", outlook, "2028-02-06"),
+        // The clocks change on the first day.
+        ("DTSTART:20280326T000000Z DTEND:20280327T230000Z", outlook, "2028-03-26 2028-03-27"),
+        ("DTSTART:20280430T230000Z", "X-FUNAMBOL-ALLDAY:1", "2028-05-01"),
+        (
+            "DTSTART:20270430T230000Z DURATION:PT24H RRULE:FREQ=YEARLY EXDATE:20280430T230000Z",
+            outlook,
+            "2027-05-01 2029-05-01",
+        ),
+        ("DTSTART:20281224T120000Z DTEND:20281224T170000Z", outlook, "2028-12-24:780-1080"),
+    ] {
+        let file = read(calendar(&format!("{times} {flag}")).as_bytes()).expect("a calendar");
+        assert_eq!(days(&file), expected, "{times}");
+    }
+
+    for (times, expected) in [
+        ("DTSTART:20280704T040000Z DTEND:20280705T040000Z", "2028-07-04"),
+        ("DTSTART:20281105T040000Z DTEND:20281106T050000Z", "2028-11-05"),
+        ("DTSTART:20280704T000000Z DTEND:20280705T000000Z", "2028-07-04"),
+        ("DTSTART:20280704T040000Z DTEND:20280704T100000Z", "2028-07-04:360-720"),
+    ] {
+        let text = calendar(times).replacen('\n', "\nX-WR-TIMEZONE:America/New_York\n", 1);
+        assert_eq!(days(&read(text.as_bytes()).expect("a calendar")), expected, "{times}");
+    }
+}
+
+#[test]
 fn line_ends_letter_case_and_encodings_change_nothing() {
     let text =
         calendar("DTSTART;VALUE=DATE:20200714 RRULE:FREQ=YEARLY;BYMONTH=7 SUMMARY:fête\\,été");
