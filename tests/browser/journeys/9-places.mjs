@@ -112,6 +112,37 @@ export const journeys = {
     clean(owner);
   },
 
+  async "Back from the bookings in the way shows the form as it was typed"() {
+    const [, elm] = await addSpace(await token(ADMIN), "typed");
+    await api("POST", "/bookings", { token: await token(await somebody()), body: { desk: elm.id, starts_at: `${day(3)}T10:00:00Z` } });
+    const owner = await signedInOwner();
+    const ticked = () => owner.locator("[name=desks]:checked").evaluateAll((boxes) => boxes.map(({ value }) => value));
+    const ask = async () => {
+      await owner.getByRole("button", { name: "Take out of service" }).click();
+      await owner.locator(".alert li").waitFor();
+    };
+
+    await owner.goto("/admin/spaces/typed/blocks?new=yes");
+    await owner.locator(".chip", { hasText: elm.label }).click();
+    await owner.getByLabel("End date").fill(day(4));
+    await owner.getByLabel("Reason").fill("Paint");
+    await ask();
+    await owner.goBack();
+    await owner.locator(".chip", { hasText: "D-70" }).waitFor();
+    assert.deepEqual(await ticked(), [elm.id]);
+    assert.equal(await owner.getByLabel("End date").inputValue(), day(4));
+    assert.equal(await owner.getByLabel("Reason").inputValue(), "Paint");
+
+    // The browser must not tick the first box of all, because the first box of the question was ticked.
+    await ask();
+    await owner.getByRole("button", { name: "Cancel the bookings" }).click();
+    await owner.waitForURL(/done=blocked/);
+    await owner.goBack();
+    await owner.locator(".chip", { hasText: "D-70" }).waitFor();
+    assert.deepEqual((await ticked()).filter((id) => id !== elm.id), []);
+    clean(owner);
+  },
+
   async "a page of desks is selected and taken out of service without scripts"() {
     const admin = await token(ADMIN);
     await addSpace(admin, "selected");

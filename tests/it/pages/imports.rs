@@ -202,3 +202,63 @@ async fn a_cancelled_administrator_gets_no_account() {
     let report = succeeded(send(&club.app, OPERATOR, "members", file.as_bytes()).await);
     assert_eq!([&report["created"], &report["refused"]], [0, 1]);
 }
+
+/// Imports a list of places into Berlin, and returns the kind that Oak then has.
+async fn kind_of_oak(club: &Club, file: &str) -> String {
+    succeeded(send(&club.app, OPERATOR, "desks?space=berlin", file.as_bytes()).await);
+
+    let space = club.read("spaces/berlin").await;
+    let halls = space["halls"].as_array().expect("halls").iter();
+    let mut places = halls.flat_map(|hall| hall["desks"].as_array().expect("desks"));
+    let oak = places.find(|place| place["label"] == "Oak").expect("Oak is imported");
+    oak["kind"].as_str().unwrap_or("desk").to_owned()
+}
+
+#[tokio::test]
+async fn a_list_without_kinds_has_rooms_if_its_header_or_its_capacities_say_so() {
+    for (header, row, kind) in [
+        ("Room name,Capacity", "Oak,8", "room"),
+        ("Room,Capacity", "Oak,1", "room"),
+        ("Raum,Plätze", "Oak,", "room"),
+        ("DisplayName,ResourceCapacity", "Oak,8", "room"),
+        ("Name,Capacity", "Oak,8", "room"),
+        ("Name,Capacity", "Oak,1", "desk"),
+        ("Desk,Seats", "Oak,2", "desk"),
+        ("Desk,Room", "Oak,West wing", "desk"),
+        ("Room,Type,Capacity", "Oak,desk,8", "desk"),
+    ] {
+        let club = Club::new(&[]).await;
+        let file = format!("{header},Location\n{row},First floor\n");
+        assert_eq!(kind_of_oak(&club, &file).await, kind, "{file}");
+    }
+}
+
+#[tokio::test]
+async fn a_new_capacity_makes_no_room_of_a_desk() {
+    let club = Club::new(&[]).await;
+    kind_of_oak(&club, "Name,Location\nOak,First floor\n").await;
+
+    assert_eq!(kind_of_oak(&club, "Name,Capacity,Location\nOak,2,First floor\n").await, "desk");
+}
+
+#[tokio::test]
+async fn every_import_names_all_that_it_ignores_just_above_its_button() {
+    let club = Club::new(&["anna"]).await;
+    let mut root = admin(&club.app).await;
+
+    for (kind, header, row) in [
+        ("members", "Email", "carl@example.com"),
+        ("desks", "Room,Floor", "Oak,First"),
+        ("bookings", "Email,Desk,Date", "anna@example.com,D,2026-03-10"),
+    ] {
+        let path = format!("/admin/imports/{kind}");
+        let file = format!("Colour,Password,{header}\nred,secret,{row}\n");
+        let form = root.open(&path).await.form(&path);
+        let asked = upload(&mut root, &form, Some(("file", &file))).await;
+        let chosen = upload(&mut root, &asked.form(&path).fill("column/0", ""), None).await;
+
+        for words in [asked.words(), chosen.words()] {
+            assert!(words.contains("Not imported: Colour, Password. Columns Import "), "{words}");
+        }
+    }
+}

@@ -3,8 +3,10 @@
 use std::collections::BTreeSet;
 
 use axum::http::StatusCode;
+use serde_json::json;
 
-use super::{admin::admin, times_and_places::says};
+use super::{admin::admin, browser::Browser, times_and_places::says};
+use crate::api::club::Club;
 use crate::api::fixture::{Fixture, OPERATOR, Response, get};
 
 const PAGE: &str = "/admin/invites";
@@ -117,4 +119,31 @@ async fn too_many_addresses_invite_nobody() {
     says(&page, "25");
     assert_eq!(typed(&page), addresses.join(" "));
     assert_eq!(invited(&app).await, [""; 0]);
+}
+
+/// The path of the link that a page has just made.
+fn new_link(page: &Response) -> String {
+    let (_, rest) = page.text.split_once("/register?invite=").expect("a link");
+    format!("/register?invite={}", rest.split('"').next().expect("its end"))
+}
+
+#[tokio::test]
+async fn one_click_makes_another_link_whose_page_names_the_same_plan_and_fee() {
+    let club = Club::new(&[]).await;
+    club.change("invoicing", json!({"currency": "EUR"})).await;
+    club.add_priced_plan("Flex", "190").await;
+    let mut root = admin(&club.app).await;
+    let form = root.open(PAGE).await.form(PAGE).fill("plan", "Flex").fill("max_uses", "7");
+    let first = new_link(&root.submit(&form).await);
+
+    let button = root.open(PAGE).await.forms(PAGE).into_iter().rfind(|form| form.action == PAGE);
+    let page = root.submit(&button.expect("a form")).await;
+    let second = new_link(&page);
+
+    assert_ne!(first, second);
+    assert_eq!(page.words().matches("Joined: 0 of 7").count(), 2);
+    for link in [first, second] {
+        let words = Browser::new(&club.app).open(&link).await.words();
+        assert!(words.contains("Your plan: Flex · €190.00 a month"), "{words}");
+    }
 }

@@ -8,7 +8,7 @@ use mesto_service::use_cases::mail::mark_as_example;
 use tempfile::TempDir;
 
 use super::{admin::admin, browser::Browser, mail::configure};
-use crate::api::fixture::Fixture;
+use crate::api::fixture::{Fixture, get};
 
 const PAGE: &str = "/admin/mailbox";
 const LINK: &str = "http://a:1/password-reset?token=s3cret";
@@ -113,4 +113,28 @@ async fn an_example_with_a_mail_server_shows_no_emails() {
 async fn an_example_whose_mail_is_off_shows_no_emails() {
     let (app, _folder) = example("transport = 'off'", |_| {}).await;
     assert_has_no_mailbox(&app).await;
+}
+
+async fn names_accounts(app: &Fixture, host: &str) -> bool {
+    let page = app.send(get("/sign-in").header("host", host).header("accept", "text/html")).await;
+    assert_eq!(page.status, StatusCode::OK);
+    page.text.contains("admin@example.com")
+}
+
+#[tokio::test]
+async fn only_an_example_on_this_machine_names_its_accounts_at_sign_in() {
+    let (app, _folder) = example("", |_| {}).await;
+    admin(&app).await;
+    for host in ["127.0.0.1:8101", "localhost", "[::1]:8101"] {
+        assert!(names_accounts(&app, host).await, "{host}");
+    }
+    for host in ["desks.example", "localhost.example", "192.0.2.1:8101"] {
+        assert!(!names_accounts(&app, host).await, "{host}");
+    }
+
+    let with_mail_server = example("", |report| report.mail = MailRoute::Smtp).await;
+    for (real, _folder) in [node("", |_| {}).await, with_mail_server] {
+        admin(&real).await;
+        assert!(!names_accounts(&real, "127.0.0.1:8101").await);
+    }
 }

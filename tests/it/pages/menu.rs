@@ -126,3 +126,14 @@ async fn today_tells_only_administrators_what_needs_attention() {
     assert_eq!(root.follow(&first_page).await.links("/admin/users?plan=none").len(), 1);
     assert!(!desk.open("/admin/today").await.text.contains("id=\"attention\""));
 }
+
+#[tokio::test]
+async fn reports_and_system_open_pages_of_those_names() {
+    let app = Fixture::with_space().await;
+    let mut root = admin(&app).await;
+
+    for (path, name) in [("spaces/nevsky/statistics", "Reports"), ("cluster", "System")] {
+        let page = root.open(&format!("/admin/{path}")).await;
+        assert!(page.text.contains(&format!("<h1>{name}")), "{path}");
+    }
+}

@@ -198,3 +198,24 @@ async fn a_forged_damaged_or_unreadable_upload_changes_nothing() {
     assert_eq!(upload(&mut root, &confirmed, None).await.status, 200);
     assert!(has_account(&app, "anna@example.com").await);
 }
+
+#[tokio::test]
+async fn the_guide_refuses_another_hall_under_the_name_of_one_that_exists() {
+    let app = Fixture::with_space().await;
+    let mut root = admin(&app).await;
+    let path = "/admin/setup/halls";
+    let space = || get("/api/v1/spaces/nevsky").token(OPERATOR);
+
+    let form = root.open(path).await.forms(path).pop().expect("a form").fill("name", "Loft");
+    let added = upload(&mut root, &form.fill("room_count", "2"), None).await;
+    let before = app.succeeds(space()).await;
+
+    let form = root.follow(&added).await.forms(path).pop().expect("a form").fill("name", "loft");
+    for (rooms, capacity) in [("1", "12"), ("2", "12"), ("1", "4")] {
+        let form = form.clone().fill("room_count", rooms).fill("room_capacity", capacity);
+        let page = upload(&mut root, &form, None).await;
+
+        assert!(page.words().contains("A hall has this name already"), "{rooms} for {capacity}");
+        assert_eq!(app.succeeds(space()).await, before);
+    }
+}

@@ -253,3 +253,54 @@ async fn she_cannot_cancel_once_she_has_checked_in() {
     let withdraw = post("/api/v1/requests/withdraw").json(&json!({"token": token}));
     club.app.send(withdraw).await.is_problem(409, "already_started");
 }
+
+#[tokio::test]
+async fn staff_see_that_her_email_was_refused_until_they_correct_the_address() {
+    const NOTICE: &str = "An email to Karin Vogt was not delivered";
+    let club = club().await;
+    club.emails().await;
+    let booking = rent(&club, "03-10", "karni").await;
+    let transport = Arc::new(MockTransport::default());
+    transport.responses.lock().push_back(SendError::Rejected(MailFailure::Refused { code: 550 }));
+    let leader = Leader::begin(&club.app, transport);
+    settled(&club.app, 0, 1).await;
+    leader.end().await;
+
+    let mut desk = Browser::signed_in_as(&club.app, &email("desk")).await;
+    let own_page = format!("/bookings/{}", booking["id"].as_str().expect("an id"));
+    let places = [
+        (own_page.as_str(), NOTICE),
+        ("/admin/today", NOTICE),
+        ("/admin/today?date=2026-03-10", "Email not delivered"),
+    ];
+    for (page, text) in places {
+        assert!(desk.open(page).await.words().contains(text), "{page}");
+    }
+
+    let correction = json!({"guest": {"email": email("karin")}});
+    succeeded(club.call("desk", patch(&path(&booking, "")).json(&correction)).await);
+    for (page, _) in places {
+        assert!(!desk.open(page).await.words().contains("not delivered"), "{page}");
+    }
+}
+
+#[tokio::test]
+async fn the_search_beside_the_menu_finds_her_with_and_without_scripts() {
+    let club = club().await;
+    rent(&club, "03-10", "karin").await;
+    let owner = crate::pages::admin::admin(&club.app).await;
+    let desk = Browser::signed_in_as(&club.app, &email("desk")).await;
+
+    for (mut staff, list) in [(owner, "/admin/users"), (desk, "/admin/customers")] {
+        let menu = staff.open("/admin/today").await.text;
+        assert!(menu.contains(&format!("action=\"{list}\" role=\"search\"")), "{list}");
+
+        let suggested = staff.open("/admin/people.json?q=vogt").await.body;
+        assert_eq!(suggested[0]["name"], "Karin Vogt");
+        let found = staff.open(&format!("{list}?q=vogt")).await;
+        assert_eq!(found.links("/admin/customers/"), [suggested[0]["path"].clone()]);
+    }
+
+    let mut anna = Browser::signed_in_as(&club.app, &email("anna")).await;
+    assert_eq!(anna.open("/admin/people.json?q=vogt").await.status, 404);
+}

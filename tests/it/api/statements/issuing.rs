@@ -322,3 +322,26 @@ async fn a_sale_in_a_closed_month_brings_no_invoiced_fee_back() {
     club.sell(trial).await;
     assert_eq!(club.issue("nina").await["total"], "9.00");
 }
+
+#[tokio::test]
+async fn a_line_for_a_room_names_its_dates_and_keeps_them() {
+    let club = Club::with_price_list(&["anna", "boris"]).await;
+    for date in ["03-10", "03-12"] {
+        club.book("anna", &club.room, date, (9, 10)).await;
+    }
+    for date in ["03-03", "03-04", "03-05", "03-09"] {
+        club.book("boris", &club.room, date, (9, 10)).await;
+    }
+    club.go_to("03-16", 8).await;
+    let issued = club.issue("anna").await;
+
+    club.book("anna", &club.room, "03-17", (9, 10)).await;
+    club.go_to("04-02", 9).await;
+    succeeded(club.close("03").await);
+
+    let all = club.listed("2026-03").await;
+    let texts: Vec<_> =
+        all.iter().map(|invoice| text(&invoice["lines"][0], "description")).collect();
+    assert!(all.iter().any(|invoice| invoice["lines"] == issued["lines"]));
+    assert_eq!(texts, ["ROOM · 2026-03-10, 2026-03-12", "ROOM", "ROOM · 2026-03-03 – 2026-03-09"]);
+}
