@@ -303,3 +303,23 @@ async fn a_hold_shows_behind_any_number_of_bookings() {
     let home = browser_of(&club, "anna").await.open("/").await;
     assert_eq!(home.forms(&format!("/waitlist/{wait}/confirm")).len(), 1, "{}", home.text);
 }
+
+#[tokio::test]
+async fn shortly_before_closing_tomorrow_is_suggested() {
+    let club = Club::new(&["anna"]).await;
+    club.open_daily("09:00", "18:00").await;
+    club.rules(json!({"book_running_slot": true})).await;
+    club.book("anna", &club.desk, "03-02", (9, 18)).await;
+
+    club.go_to("03-03", 17).await;
+    says(&browser_of(&club, "anna").await.open("/").await, "Book for today");
+
+    // At 17:57, and after closing.
+    for minutes in [57, 60] {
+        club.app.clock.advance_ms(minutes * 60_000);
+        let home = browser_of(&club, "anna").await.open("/").await;
+        says(&home, "Book for tomorrow");
+        let offers = home.links("/spaces/berlin/book?desk=");
+        assert!(offers[0].contains("starts_at=2026-03-04T08"), "{offers:?}");
+    }
+}

@@ -92,7 +92,7 @@ async fn extend_names_what_it_adds() {
     let mut boris = browser(&club, "boris").await;
 
     let page = boris.open(&path).await;
-    says(&page, "for €20.00 more");
+    says(&page, "for €80.00 (€20.00 more than now)");
     assert_eq!(boris.submit(&page.form(&format!("{path}/move"))).await.status, 303);
     assert_eq!(amounts_of(&club, "boris").await, ["80.00"]);
 }
@@ -101,8 +101,8 @@ async fn extend_names_what_it_adds() {
 async fn end_now_shows_the_charge_that_it_makes() {
     // With a day's notice to cancel, a member pays for all three hours, and staff end it after one.
     for (name, shown, charged) in [
-        ("boris", "€60.00 net in all, the same as now.", "60.00"),
-        ("desk", "€20.00 net in all, €40.00 less than now.", "20.00"),
+        ("boris", "3 h × €20.00 €60.00 net (the same as now).", "60.00"),
+        ("desk", "1 h × €20.00 €20.00 net (€40.00 less than now).", "20.00"),
     ] {
         let club = priced_club().await;
         club.rules(json!({"cancel_notice_minutes": 1440})).await;

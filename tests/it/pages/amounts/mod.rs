@@ -6,8 +6,11 @@
 mod agreed;
 mod booking;
 mod buttons;
+mod cancelling;
 mod display;
+mod dragging;
 mod month;
+mod notices;
 mod series;
 mod sheet;
 mod statement;
@@ -19,6 +22,7 @@ use crate::api::{
     club::{Club, email, hours, with_overage},
     fixture::Response,
 };
+use crate::pages::browser::Browser;
 
 const BOOK: &str = "/bookings";
 
@@ -57,6 +61,15 @@ async fn amounts_of(club: &Club, name: &str) -> Vec<String> {
     let mut amounts: Vec<_> = amounts.map(str::to_owned).collect();
     amounts.sort();
     amounts
+}
+
+/// An outside customer's browser, and the path of the link in their email.
+async fn customers_page<'a>(club: &'a Club, name: &str) -> (Browser<'a>, String) {
+    let emails = club.emails().await;
+    let sent = emails.iter().find(|sent| sent.to == email(name)).expect("an email");
+    let mut words = sent.text.split_whitespace();
+    let path = words.find_map(|word| word.find("/requests/confirm").map(|at| &word[at..]));
+    (Browser::new(&club.app), path.expect("a link").to_owned())
 }
 
 #[track_caller]

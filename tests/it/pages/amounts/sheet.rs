@@ -93,7 +93,8 @@ async fn a_longer_booking_shows_what_it_adds() {
     let form = boris.open(&format!("/bookings/{id}/edit")).await.form(&action);
 
     let page = boris.submit(&form.fill("ends_at", "12:00").fill("apply", "yes")).await;
-    says(&page, "€60.00 net in all, €40.00 more than now.");
+    says(&page, "€60.00 net (€40.00 more than now).");
+    says(&page, "Save for €60.00 (€40.00 more than now)");
     boris.submit(&page.form(&action)).await;
     assert_eq!(amounts_of(&club, "boris").await, ["60.00"]);
 }
