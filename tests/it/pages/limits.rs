@@ -91,7 +91,8 @@ async fn every_level_has_hours_a_day() {
         let club = Club::new(&["olga"]).await;
         let (mut owner, pages) = pages(&club).await;
         assert_eq!(save(&club, &mut owner, &pages, level, (field, "2")).await, 303);
-        says(&owner.open(&pages[level]).await, "A member can book 2 hours a day.");
+        let place = if level == 2 { " in this room" } else { "" };
+        says(&owner.open(&pages[level]).await, &format!("A member can book 2 hours a day{place}."));
         assert_eq!(club.try_book("olga", &club.room, "03-04", (9, 12)).await.status, 409);
 
         assert_eq!(save(&club, &mut owner, &pages, level, (field, "")).await, 303);
@@ -110,4 +111,62 @@ async fn the_rules_name_the_room_that_needs_approval() {
     let page = owner.open(&pages[0]).await;
     says(&page, &format!("confirmed at once. A different rule applies in: {label}."));
     assert_eq!(page.text.matches("A different rule").count(), 1);
+}
+
+#[tokio::test]
+async fn a_limit_that_nobody_can_meet_is_named_and_stays_typed_at_every_level() {
+    let club = Club::new(&["olga"]).await;
+    let (mut owner, pages) = pages(&club).await;
+    club.change("spaces/berlin", json!({"slot_minutes": 240})).await;
+
+    let of_room = format!("/admin/desks/{}/rules", club.room);
+    for (page, action, field) in [
+        (&pages[0], SPACE, "rules/hours_per_day"),
+        (&pages[1], &pages[1], "rules/hours_per_day"),
+        (&pages[2], &of_room, "hours_per_day"),
+    ] {
+        let form = owner.open(page).await.form_with(action, field);
+        let refused = owner.submit(&form.fill(field, "2")).await;
+        says(&refused, "rule out every booking: Slot length; Daily hours per member.");
+        assert_eq!(refused.form_with(action, field).value(field), "2", "{page}");
+    }
+    club.book("olga", &club.room, "03-04", (8, 12)).await;
+}
+
+#[tokio::test]
+async fn a_rule_for_all_rooms_that_closes_one_of_them_changes_none() {
+    let club = Club::new(&["olga"]).await;
+    let (mut owner, pages) = pages(&club).await;
+    club.edit_space(|space| {
+        let rules = json!({"shortest_minutes": 300});
+        let other = json!({"label": "Studio", "x": 9, "y": 9, "kind": "room", "rules": rules});
+        space["halls"][0]["desks"].as_array_mut().expect("desks").push(other);
+    })
+    .await;
+
+    let action = format!("/admin/desks/{}/rules", club.room);
+    let form = owner.open(&pages[2]).await.form_with(&action, "hours_per_day");
+    let refused = owner.submit(&form.fill("hours_per_day", "2").fill("all_rooms", "yes")).await;
+    says(&refused, "Nobody could book in “Studio”.");
+    club.book("olga", &club.room, "03-04", (9, 12)).await;
+}
+
+#[tokio::test]
+async fn a_rooms_daily_limit_leads_to_the_one_of_all_rooms_together() {
+    let club = Club::new(&["olga"]).await;
+    let (mut owner, pages) = pages(&club).await;
+    let room = owner.open(&pages[2]).await;
+    says(&room, "Apply to each room separately");
+    says(&room, "Limit all rooms together");
+    assert!(!owner.open(&pages[1]).await.text.contains("rules/room_hours_per_day"));
+
+    let limit = ("rules/room_hours_per_day", "2");
+    assert_eq!(save(&club, &mut owner, &pages, 0, limit).await, 303);
+    for page in [&pages[0], &pages[2]] {
+        says(&owner.open(page).await, "A member can book 2 hours a day in all rooms together.");
+    }
+    club.is_refused("olga", &club.room, "03-04", (9, 12)).await;
+
+    assert_eq!(save(&club, &mut owner, &pages, 0, (limit.0, "")).await, 303);
+    club.book("olga", &club.room, "03-04", (9, 12)).await;
 }

@@ -172,3 +172,78 @@ async fn a_zone_and_a_room_keep_it_until_it_is_set_to_0() {
         }
     }
 }
+
+/// A club with two hours a day in its rooms, and the id of a second room that lifts its own limit.
+async fn club_with_two_rooms() -> (Club, String) {
+    let club = Club::with_front_desk(&["anna", "ben"]).await;
+    let space = club
+        .edit_space(|space| {
+            space["rules"]["room_hours_per_day"] = 2.into();
+            let rules = json!({"hours_per_day": null});
+            let other = json!({"label": "S", "x": 9, "y": 9, "kind": "room", "rules": rules});
+            space["halls"][0]["desks"].as_array_mut().expect("desks").push(other);
+        })
+        .await;
+    (club, space["halls"][0]["desks"][2]["id"].as_str().expect("an id").to_owned())
+}
+
+#[track_caller]
+fn is_over_in_rooms(response: &Response) {
+    let quota = json!({"kind": "room_hours_per_day", "max": 2});
+    assert_eq!(response.body["quota"], quota, "{response:?}");
+}
+
+#[tokio::test]
+async fn all_rooms_share_their_limit_and_desks_do_not_count() {
+    let (club, other) = club_with_two_rooms().await;
+    club.book("anna", &club.desk, "03-04", (8, 18)).await;
+    club.book("anna", &club.room, "03-04", (9, 10)).await;
+    let second = club.book("anna", &other, "03-04", (10, 11)).await;
+    let later = club.book("anna", &other, "03-05", (10, 12)).await;
+
+    is_over_in_rooms(&club.try_book("anna", &club.room, "03-04", (12, 13)).await);
+    is_over_in_rooms(&club.try_move("anna", &second, "03-04", (10, 12)).await);
+    is_over_in_rooms(&club.try_move("anna", &later, "03-04", (14, 15)).await);
+    succeeded(club.try_move("anna", &second, "03-04", (15, 16)).await);
+
+    let book = |overrides| {
+        let body = json!({"user": email("anna"), "override_rules": overrides});
+        club.staff_books(&other, "03-04", (17, 18), body)
+    };
+    is_over_in_rooms(&book(false).await);
+    assert_eq!(succeeded(book(true).await)["rules_overridden"], true);
+}
+
+#[tokio::test]
+async fn a_series_and_the_waitlist_keep_to_the_limit_of_all_rooms() {
+    let (club, other) = club_with_two_rooms().await;
+    let taken = club.book("ben", &club.room, "03-11", (9, 11)).await;
+    let wait = request(&club.room, "03-11", (9, 11));
+    succeeded(club.call("anna", post("/api/v1/waitlist").json(&wait)).await);
+    club.book("anna", &other, "03-11", (14, 16)).await;
+    club.cancel("ben", &taken).await;
+    assert_eq!(club.active("anna").await.len(), 1);
+
+    let mut series = request(&club.room, "03-04", (12, 13));
+    series["every"] = "week".into();
+    series["until"] = "2026-03-18".into();
+    let refused = club.call("anna", post("/api/v1/bookings/series").json(&series)).await;
+    let conflicts = refused.body["conflicts"].as_array().expect("conflicts");
+    assert_eq!(conflicts.len(), 1);
+    assert_eq!(conflicts[0]["quota"]["kind"], "room_hours_per_day");
+}
+
+#[tokio::test]
+async fn the_limit_of_all_rooms_needs_format_13_and_stays_if_it_is_left_out() {
+    let club = Club::in_format(12, &[]).await;
+    let rules = |rules: Value| json!({"rules": rules});
+    let two_hours = rules(json!({"room_hours_per_day": 2}));
+    club.admin_patch("spaces/berlin", &two_hours).await.is_problem(409, "upgrade_pending");
+
+    club.app.replica.set_format(13);
+    club.change("spaces/berlin", two_hours).await;
+    let kept = club.change("spaces/berlin", rules(json!({"days_ahead": 9}))).await;
+    assert_eq!(kept["rules"]["room_hours_per_day"], 2);
+    let lifted = club.change("spaces/berlin", rules(json!({"room_hours_per_day": null}))).await;
+    assert_eq!(lifted["rules"]["room_hours_per_day"], Value::Null);
+}

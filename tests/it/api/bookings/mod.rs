@@ -22,4 +22,5 @@ pub(crate) mod running;
 mod series;
 mod suggestions;
 mod time_zones;
+mod unchanged;
 mod waitlist;

@@ -101,7 +101,7 @@ async fn the_rules_of_a_space_are_shown_as_they_were_put() {
     let rules = json!({
         "minimum_notice_minutes": 5, "days_ahead": 10, "longest_slots": 8, "shortest_slots": 2,
         "open_bookings_per_user": 3, "hours_per_week": 20, "buffer_minutes": 15, "cancel_notice_minutes": 90,
-        "book_running_slot": true, "guests_per_member": 2, "hours_per_day": 6,
+        "book_running_slot": true, "guests_per_member": 2, "hours_per_day": 6, "room_hours_per_day": 4,
         "longest_minutes": 480, "shortest_minutes": 120,
         "check_in": {"opens_minutes_before": 15, "release_minutes_after": 20}
     });

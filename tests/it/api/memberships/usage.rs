@@ -90,3 +90,19 @@ async fn a_name_stays_text_where_a_spreadsheet_splits_at_semicolons() {
         assert!(csv.text.contains("x;'=1+1; '@A1,'-2"), "{csv:?}");
     }
 }
+
+#[tokio::test]
+async fn a_member_with_a_plan_is_listed_without_any_use() {
+    let app = Fixture::with_space().await;
+    app.register("anna@example.com").await;
+    app.register("boris@example.com").await;
+    app.give_plan("anna@example.com", &json!({"name": "Flex"})).await;
+
+    for query in ["format=csv", "format=csv&space=nevsky"] {
+        let csv = app.send(get(&format!("/api/v1/admin/usage?{query}")).token(OPERATOR)).await.text;
+        let rows: Vec<_> = csv.lines().skip(1).collect();
+        assert!(matches!(rows[..], [row] if row.ends_with(",Flex,0,0,0,0,0,0,0")), "{csv}");
+    }
+    let earlier = app.succeeds(get("/api/v1/admin/usage?month=2026-02").token(OPERATOR)).await;
+    assert_eq!(earlier["members"], json!([]));
+}

@@ -7,3 +7,4 @@ pub(crate) mod hours;
 mod limits;
 mod privacy;
 mod removal;
+mod rule_conflicts;
