@@ -9,7 +9,9 @@ use crate::use_cases::{FileError, imports::file::MAX_ROWS};
 /// The properties of an event that are read.
 const READ_PROPERTIES: &str = "UID SEQUENCE DTSTAMP LAST-MODIFIED DTSTART DTEND DURATION \
     RRULE RDATE EXRULE EXDATE RECURRENCE-ID STATUS SUMMARY LOCATION RESOURCES ORGANIZER ATTENDEE \
-    X-MICROSOFT-CDO-ALLDAYEVENT X-MICROSOFT-MSNCALENDAR-ALLDAYEVENT";
+    X-MICROSOFT-CDO-ALLDAYEVENT X-MICROSOFT-MSNCALENDAR-ALLDAYEVENT X-FUNAMBOL-ALLDAY";
+/// How much of a description is kept. Publishers say at its start what kind of day it is.
+const MAX_DESCRIPTION_BYTES: usize = 500;
 
 /// A file may have several calendars, as joined invitations do.
 #[derive(Default)]
@@ -22,6 +24,10 @@ pub(super) struct File {
 pub(super) struct ParsedCalendar {
     /// The text of each event, as a component with only the properties that are read.
     events: Vec<String>,
+    /// The start of each event's description. It is free text, which must not fail the parser.
+    descriptions: Vec<String>,
+    /// Whether its publisher lists observances among the holidays, and marks neither.
+    pub(super) mixes_days: bool,
     /// Whether Mesto wrote it.
     pub(super) is_own: bool,
     /// In upper case.
@@ -46,6 +52,11 @@ impl File {
         let calendars = self.calendars.iter();
         calendars.flat_map(|calendar| calendar.events.iter().map(move |event| (&**event, calendar)))
     }
+
+    /// In the order of [`Self::events`].
+    pub(super) fn descriptions(&self) -> impl Iterator<Item = &str> {
+        self.calendars.iter().flat_map(|calendar| &calendar.descriptions).map(String::as_str)
+    }
 }
 
 /// The name of a line, and the rest from the colon or semicolon on.
@@ -66,7 +77,9 @@ pub(super) fn split(unfolded: &str) -> Result<File, FileError> {
         let is = |wanted: &str| value.eq_ignore_ascii_case(wanted);
         match &*name.to_ascii_uppercase() {
             "BEGIN" if is("VEVENT") => {
-                calendar.events.push(event(&mut lines)?);
+                let (text, description) = event(&mut lines)?;
+                calendar.events.push(text);
+                calendar.descriptions.push(description.to_owned());
                 event_count += 1;
                 is_closed = false;
                 if event_count > MAX_ROWS {
@@ -78,7 +91,11 @@ pub(super) fn split(unfolded: &str) -> Result<File, FileError> {
                 file.zones.define(lines.by_ref().take_while(is_inside));
                 is_closed = false;
             }
-            "PRODID" => calendar.is_own = is("-//Mesto//Mesto//EN"),
+            "PRODID" => {
+                calendar.is_own = is("-//Mesto//Mesto//EN");
+                calendar.mixes_days |= value.starts_with("-//Calendar Labs//");
+            }
+            "X-APPLE-REGION" => calendar.mixes_days = true,
             "METHOD" => calendar.method = value.to_ascii_uppercase(),
             "X-WR-TIMEZONE" if !value.is_empty() => calendar.zone = Some(value.to_owned()),
             "END" if is("VCALENDAR") => {
@@ -101,8 +118,9 @@ pub(super) fn split(unfolded: &str) -> Result<File, FileError> {
 }
 
 /// Consumes the lines of one event, and returns it without nested components and without the
-/// properties that are not read.
-fn event<'a>(lines: &mut impl Iterator<Item = &'a str>) -> Result<String, FileError> {
+/// properties that are not read. Also returns the start of its description.
+fn event<'a>(lines: &mut impl Iterator<Item = &'a str>) -> Result<(String, &'a str), FileError> {
+    let mut description = "";
     let mut text = "BEGIN:VEVENT\r\n".to_owned();
     let mut nested = 0_usize;
     for (name, rest) in lines.map(name_and_rest) {
@@ -112,7 +130,10 @@ fn event<'a>(lines: &mut impl Iterator<Item = &'a str>) -> Result<String, FileEr
         } else if nested > 0 {
             nested -= usize::from(is("END"));
         } else if is("END") {
-            return Ok(text + "END:VEVENT\r\n");
+            return Ok((text + "END:VEVENT\r\n", description));
+        } else if is("DESCRIPTION") {
+            let value = rest.split_once(':').map_or("", |(_, value)| value);
+            description = &value[..value.floor_char_boundary(MAX_DESCRIPTION_BYTES)];
         } else if let Some(name) = READ_PROPERTIES.split(' ').find(|known| is(known)) {
             text.extend([name, rest, "\r\n"]);
         }

@@ -180,23 +180,18 @@ impl<'a> ParsedEvent<'a> {
     fn is_all_day(&self) -> bool {
         self.says("X-MICROSOFT-CDO-ALLDAYEVENT", "TRUE")
             || self.says("X-MICROSOFT-MSNCALENDAR-ALLDAYEVENT", "TRUE")
+            || self.says("X-FUNAMBOL-ALLDAY", "1")
+    }
+
+    /// A time by the clock of the calendar's own zone, if it has one.
+    pub(super) fn by_calendars_clock(&self, time: &EventTime) -> Option<EventTime> {
+        time.in_zone(self.zones.get(self.calendar.zone.as_deref()?)?)
     }
 
     pub(super) fn start_and_length(&self) -> Result<(EventTime, Span), RowProblem> {
         let start =
             self.when("DTSTART")?.ok_or_else(|| problem("missing", "the event has no start"))?;
-        let end = self.when("DTEND")?;
-
-        // Outlook writes an all-day event as two midnights and a flag. It means whole dates, in
-        // whatever time zone the space has.
-        let (start, end) = match end {
-            Some(end) if self.is_all_day() && start.is_midnight() && end.is_midnight() => {
-                (start.into_date(), Some(end.into_date()))
-            }
-            end => (start, end),
-        };
-
-        let length = match (end, self.text("DURATION")) {
+        let length = match (self.when("DTEND")?, self.text("DURATION")) {
             (Some(end), _) => {
                 let seconds = end.zoned(start.zone.as_ref()).zip(start.zoned(None));
                 let seconds = seconds.map(|(end, start)| start.duration_until(&end).as_secs());
@@ -205,10 +200,27 @@ impl<'a> ParsedEvent<'a> {
                     .ok_or_else(invalid)?
             }
             (None, Some(duration)) => duration.parse().map_err(|_| invalid())?,
-            (None, None) if start.is_date => Span::new().days(1),
+            (None, None) if start.is_date || self.is_all_day() => Span::new().days(1),
             (None, None) => return Err(problem("missing", "the event has no end")),
         };
-        Ok((start, length))
+
+        // Outlook writes an all-day event as a flag and two midnights of its author's time zone,
+        // often in UTC. It means whole dates, in whatever time zone the space has.
+        match start.whole_days(length).filter(|_| self.is_all_day()) {
+            Some(days) => {
+                Ok((start.into_date(), Span::new().try_days(days).map_err(|_| invalid())?))
+            }
+            None => Ok((start, length)),
+        }
+    }
+
+    /// The date of the repetition that a time names.
+    fn date_of(&self, time: &EventTime, start: &EventTime) -> Date {
+        if start.is_date && self.is_all_day() {
+            time.clone().into_date().local.date()
+        } else {
+            time.date_for(start)
+        }
     }
 
     /// The cells of the start and the end of each repetition, except those in `replaced` and
@@ -248,7 +260,7 @@ impl<'a> ParsedEvent<'a> {
     ) -> Result<(), RowProblem> {
         // A rule falls on a date at most once, so the date tells which repetition is meant.
         let mut left_out: BTreeSet<Date> =
-            replaced.iter().map(|time| time.date_for(start)).collect();
+            replaced.iter().map(|time| self.date_of(time, start)).collect();
         left_out.extend(self.dates_in("EXDATE", start)?);
         dates.retain(|date| !left_out.contains(date));
         Ok(())
@@ -263,7 +275,7 @@ impl<'a> ParsedEvent<'a> {
         let mut dates = Vec::new();
         for property in self.all(name) {
             for value in property.val.as_str().split(',') {
-                dates.push(self.parse_when(property, value)?.date_for(start));
+                dates.push(self.date_of(&self.parse_when(property, value)?, start));
             }
         }
         Ok(dates)

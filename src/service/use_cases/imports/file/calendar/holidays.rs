@@ -11,6 +11,7 @@ use mesto_booking::values::{
     Added, Closure, DAY_MINUTES, LocalDate, Opening, Reason, TimeZoneName,
 };
 
+use super::day_kind::DayKind;
 use super::{event::ParsedEvent, problem, repetitions::repetitions, versions::Versions};
 use super::{is_calendar, join_folded_letters, split, unsupported, when::EventTime, yearly};
 use crate::shared::{Failure, text};
@@ -31,6 +32,9 @@ const MAX_NAME_CHARS: usize = 40;
 pub struct HolidayFile {
     /// In order, each date once.
     pub days: Vec<Closure>,
+    /// The days that may not be public holidays: `regional`, `observance`, or `unmarked` in a
+    /// calendar that has all kinds.
+    pub doubts: BTreeMap<LocalDate, &'static str>,
     /// How many events are past, or too far ahead.
     pub outside: usize,
     /// The name of each event that cannot be read, with the code of its problem.
@@ -74,7 +78,8 @@ impl HolidayFile {
         let versions = Versions::of(&file);
         let mut holidays = Self::default();
         let mut days = Days { zone, today, by_date: BTreeMap::new(), count: 0 };
-        for (number, (text, calendar)) in file.events().enumerate() {
+        let events = file.events().zip(file.descriptions());
+        for (number, ((text, calendar), description)) in events.enumerate() {
             let Some(event) = ParsedEvent::parse(text, calendar, &file.zones) else {
                 holidays.unread.push((format!("#{}", number + 1), "malformed"));
                 continue;
@@ -83,8 +88,10 @@ impl HolidayFile {
                 continue;
             }
 
+            let summary = event.text("SUMMARY").unwrap_or_default();
+            let kind = DayKind::of(summary, description, calendar.mixes_days);
             let count = days.count;
-            match versions.replaced(&event).and_then(|replaced| days.add(&event, replaced)) {
+            match versions.replaced(&event).and_then(|replaced| days.add(&event, kind, replaced)) {
                 Ok(()) => holidays.outside += usize::from(days.count == count),
                 Err(problem) => {
                     let name = name_of(&event).map_or(format!("#{}", number + 1), String::from);
@@ -96,7 +103,10 @@ impl HolidayFile {
             }
         }
 
-        holidays.days = days.by_date.into_values().collect();
+        for (kind, day) in days.by_date.into_values() {
+            holidays.doubts.extend(kind.doubt().map(|doubt| (day.date, doubt)));
+            holidays.days.push(day);
+        }
         Ok(holidays)
     }
 }
@@ -115,7 +125,7 @@ fn name_of(event: &ParsedEvent<'_>) -> Option<Reason> {
 struct Days<'a> {
     zone: &'a TimeZone,
     today: Date,
-    by_date: BTreeMap<LocalDate, Closure>,
+    by_date: BTreeMap<LocalDate, (DayKind, Closure)>,
     /// How often a date was closed.
     count: usize,
 }
@@ -125,8 +135,17 @@ impl Days<'_> {
         self.today.year() + 2
     }
 
-    fn add(&mut self, event: &ParsedEvent<'_>, replaced: &[EventTime]) -> Result<(), RowProblem> {
+    fn add(
+        &mut self,
+        event: &ParsedEvent<'_>,
+        kind: DayKind,
+        replaced: &[EventTime],
+    ) -> Result<(), RowProblem> {
         let (start, length) = event.start_and_length()?;
+
+        // Some publishers write the midnights of the calendar's own time zone in UTC.
+        let own_midnight = event.by_calendars_clock(&start).filter(EventTime::is_midnight);
+        let start = own_midnight.unwrap_or(start);
         let first = start.local.date();
         if event.text("EXRULE").is_some() {
             return Err(unsupported("EXRULE is not supported"));
@@ -147,7 +166,7 @@ impl Days<'_> {
             let times = self.local_times(&start.on(date), length);
             let times = times.ok_or_else(|| problem("invalid_date", "the event has no length"))?;
             if self.count <= MAX_DATES {
-                self.close(times, name.as_ref());
+                self.close(times, kind, name.as_ref());
             }
         }
         Ok(())
@@ -172,7 +191,7 @@ impl Days<'_> {
         }
     }
 
-    fn close(&mut self, [from, until]: [DateTime; 2], name: Option<&Reason>) {
+    fn close(&mut self, [from, until]: [DateTime; 2], kind: DayKind, name: Option<&Reason>) {
         let last_year = self.last_year();
         let dates =
             std::iter::successors(Some(from.date().max(self.today)), |day| day.tomorrow().ok());
@@ -185,10 +204,18 @@ impl Days<'_> {
                 continue;
             };
 
-            // Events of one date close it from the first's start to the last's end.
+            // An observance neither names nor lengthens a holiday of the same date.
             self.count += 1;
             let new = Closure { date, reason: name.cloned(), part: Added(Some(part)) };
-            let closure = self.by_date.entry(date).or_insert(new);
+            let (first_kind, closure) = self.by_date.entry(date).or_insert((kind, new.clone()));
+            if kind > *first_kind {
+                continue;
+            }
+            if kind < *first_kind {
+                (*first_kind, *closure) = (kind, new);
+            }
+
+            // Events of one kind close the date from the first's start to the last's end.
             let joined = closure.part.and_then(|old| {
                 Opening::new(old.opens_minute().min(opens), old.closes_minute().max(closes)).ok()
             });

@@ -1,6 +1,7 @@
 //! Reading iCalendar (RFC 5545) as a table of bookings, with a row for each event and repetition.
 
 mod components;
+mod day_kind;
 mod event;
 pub(super) mod holidays;
 mod repetitions;

@@ -5,6 +5,7 @@ use jiff::{
     civil::{Date, DateTime, Time},
     tz::TimeZone,
 };
+use mesto_booking::values::DAY_MINUTES;
 
 use super::{problem, time_zones::Zones};
 use crate::use_cases::imports::file::{RowProblem, excerpt};
@@ -71,8 +72,27 @@ impl EventTime {
         self.local.time() == Time::midnight()
     }
 
+    /// The date that begins at this time somewhere, from Hawaii (-10:00) to New Zealand (+13:00).
     pub(super) fn into_date(self) -> Self {
-        Self { zone: None, is_date: true, ..self }
+        let date = self.local.saturating_add(Span::new().hours(13)).date();
+        Self { local: date.into(), zone: None, is_date: true }
+    }
+
+    /// The same moment by the clock of another zone. A time without a zone has none.
+    pub(super) fn in_zone(&self, zone: TimeZone) -> Option<Self> {
+        self.zone.as_ref()?;
+        Some(Self { local: zone.to_datetime(self.timestamp()?), zone: Some(zone), is_date: false })
+    }
+
+    /// How many days an event of this length lasts, if they are whole. The clocks may change during
+    /// them, and some programs end them a minute early.
+    pub(super) fn whole_days(&self, length: Span) -> Option<i64> {
+        let start = self.zoned(None)?;
+        let minutes = start.duration_until(&start.checked_add(length).ok()?).as_mins();
+        let day = i64::from(DAY_MINUTES);
+        let days = (minutes + day / 2) / day;
+        let is_whole = days > 0 && (minutes - days * day).abs() <= 61;
+        (is_whole || minutes == 0 && self.is_midnight()).then_some(days)
     }
 
     pub(super) fn on(&self, date: Date) -> Self {
