@@ -147,6 +147,9 @@ impl Applier<'_> {
             Command::PutSpace { space, details, expected_revision } => {
                 self.put_space(space, details, expected_revision)
             }
+            Command::CloseForHolidays { change, .. } => {
+                self.within_one_entry(|applier| applier.close_for_holidays(&change))
+            }
             Command::PutHall { space, hall, draft, expected_version, names_seen } => {
                 self.check_names_seen(names_seen, Some(space), None)?;
                 self.put_hall(space, hall, draft, expected_version)

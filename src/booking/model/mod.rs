@@ -60,6 +60,7 @@ pub use bookings::bulk_cancel::{
 pub use bookings::desk_code::DeskCode;
 pub use bookings::feed::{Feed, MAX_ROOM_FEEDS, RoomFeed};
 pub use bookings::groups::{Group, MAX_SEATS, Seat};
+pub use bookings::holidays::{HolidayChange, MAX_HOLIDAY_FINDINGS};
 pub use bookings::info::{
     BookingInfo, Guest, MAX_GUEST_EMAILS_PER_DAY, MAX_OPEN_GUESTS, NewInfo, StoredGuest,
 };

@@ -458,3 +458,11 @@ pub const TIES_TOKENS_TO_ROLES: Gate = Gate(13);
 pub const ENDS_LINKS_BY_MERGE: Gate = Gate(13);
 /// Whether the front desk sells extras with any of its bookings, and waives only what it may.
 pub const LIMITS_FRONT_DESK_AMOUNTS: Gate = Gate(13);
+/// Whether [`Command::CloseForHolidays`](crate::model::Command::CloseForHolidays) exists.
+pub const CANCELS_FOR_HOLIDAYS: Gate = Gate(13);
+/// Whether the records of one log entry share one email for each person.
+pub const SHARES_EMAILS: Gate = Gate(13);
+/// Whether a user is told of a free desk that a price or a limit keeps their waitlist entry from.
+pub const TELLS_WHO_IS_PASSED_OVER: Gate = Gate(13);
+/// Whether a space can limit the hours a day in all its rooms together.
+pub const HAS_ROOM_HOURS_PER_DAY: Gate = Gate(13);

@@ -8,7 +8,6 @@ use mesto_service::shared::{AffectedBookings, ChangedLength, ListedBooking};
 use super::{
     bookings::occupant_name,
     layout::{Section, page},
-    spaces::holidays,
 };
 use crate::shared::locale::Locale;
 use crate::{
@@ -19,6 +18,9 @@ use crate::{
     },
 };
 
+/// The name of the button that saves a holiday, and cancels its bookings.
+pub(super) const CANCEL_BOOKINGS: &str = "cancel_bookings";
+
 /// The page that lists the affected bookings, with a button that sends `form` again as confirmed.
 pub(crate) fn warning(
     ctx: &PageContext,
@@ -26,11 +28,6 @@ pub(crate) fn warning(
     affected: &AffectedBookings,
 ) -> Response<Body> {
     let locale = &ctx.locale;
-    let save = if affected.bookings.is_empty() {
-        locale.t("save")
-    } else {
-        ctx.email_text("affected-save", &[])
-    };
     let main = html! {
         section.narrow #affected {
             h1 { (title(ctx, affected)) }
@@ -42,8 +39,7 @@ pub(crate) fn warning(
                     input type="hidden" name=(name) value=(value);
                 }
                 input type="hidden" name=(EDIT_CONFIRMED) value="yes";
-                button.main { (save) }
-                (holidays::cancel_button(ctx, form))
+                (buttons(ctx, affected))
                 a.button data-back hidden href=(ctx.back()) { (locale.t("back")) }
             }
             (list(&lines(ctx, affected)))
@@ -51,6 +47,23 @@ pub(crate) fn warning(
     };
 
     page(ctx, Section::Spaces, title(ctx, affected), &main).show(ctx)
+}
+
+fn buttons(ctx: &PageContext, affected: &AffectedBookings) -> Html {
+    let locale = &ctx.locale;
+    let count = affected.cancellable.len();
+    html! {
+        @if count > 0 {
+            button.main name=(CANCEL_BOOKINGS) value="yes" {
+                (locale.t_with("holiday-save-and-cancel", &[("count", count.into())]))
+            }
+            button { (locale.t("holiday-save-and-keep")) }
+        } @else if affected.bookings.is_empty() {
+            button.main { (locale.t("save")) }
+        } @else {
+            button.main { (ctx.email_text("affected-save", &[])) }
+        }
+    }
 }
 
 pub(super) fn title(ctx: &PageContext, affected: &AffectedBookings) -> String {
@@ -62,14 +75,24 @@ pub(super) fn explanation(ctx: &PageContext, affected: &AffectedBookings) -> Str
     if affected.bookings.is_empty() {
         return ctx.locale.t("affected-limits-why");
     }
-    ctx.email_text("affected-why", &[])
+    if affected.cancellable.is_empty() {
+        ctx.email_text("affected-why", &[])
+    } else {
+        ctx.email_text("holiday-affected-why", &[])
+    }
 }
 
 /// Describes each affected limit and booking, and says if there are more.
 pub(super) fn lines(ctx: &PageContext, affected: &AffectedBookings) -> Vec<String> {
     let lines = affected.bookings.iter().map(|(listed, why)| {
         let why = why.map_or("affected-renamed", unavailable_id);
-        format!("{} · {}", line(ctx, listed), ctx.locale.t(why))
+        let line = format!("{} · {}", line(ctx, listed), ctx.locale.t(why));
+        let cancellable = &affected.cancellable;
+        if cancellable.is_empty() || cancellable.contains(&listed.shown.details.booking.id) {
+            line
+        } else {
+            format!("{line} · {}", ctx.locale.t("holiday-booking-stays"))
+        }
     });
     let more = affected.has_more.then(|| ctx.locale.t("affected-more"));
     let lengths = affected.lengths.iter().map(|changed| length_line(&ctx.locale, changed));

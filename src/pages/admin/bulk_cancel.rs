@@ -1,7 +1,5 @@
 //! The bulk cancel form: cancels all bookings of a period, with a notice to their users.
 
-use std::ops::RangeInclusive;
-
 use axum::extract::{Path, RawQuery};
 use maud::{Html, html};
 use mesto_api::{bookings::wire::admin::BulkCancelRequest, problem::Problem, wire::show_instant};
@@ -33,20 +31,20 @@ use crate::{
     },
 };
 
-/// The address of the form for these whole days, which lists their bookings at once.
-pub(super) fn preview_url(slug: &Slug, days: RangeInclusive<LocalDate>, notice: String) -> String {
+/// The address of the form for a closed day, which lists its bookings at once. It asks for no
+/// block, since that would keep the day closed after its holiday is removed.
+pub(super) fn closed_day_url(slug: &Slug, date: LocalDate, notice: String) -> String {
     let fields = [
-        ("starts_at", days.start().to_string()),
+        ("starts_at", date.to_string()),
         ("starts_time", "00:00".to_owned()),
-        ("ends_at", days.end().to_string()),
+        ("ends_at", date.to_string()),
         ("ends_time", "23:59".to_owned()),
         ("notice", notice),
     ];
     links::with_query(&format!("/admin/spaces/{slug}/clear"), fields)
 }
 
-/// The form for the period in the query, with its bookings. Otherwise the empty form, for the day
-/// in the query's `date`, or else for tomorrow.
+/// The form for the period in the query, with its bookings. Otherwise the empty form, for tomorrow.
 pub(crate) async fn form(
     staff_ctx: StaffContext,
     Path(space): Path<String>,
@@ -57,8 +55,7 @@ pub(crate) async fn form(
         return preview_page(&staff_ctx, &space, &asked).await;
     }
 
-    let day = asked.text("date").parse().ok();
-    bulk_cancel_page(&staff_ctx, &space, day, FormResult::None).await
+    bulk_cancel_page(&staff_ctx, &space, FormResult::None).await
 }
 
 /// The result of a form that was sent.
@@ -75,7 +72,6 @@ enum FormResult<'a> {
 async fn bulk_cancel_page(
     staff_ctx: &StaffContext,
     space: &str,
-    day: Option<LocalDate>,
     result: FormResult<'_>,
 ) -> PageResult {
     let ctx = &staff_ctx.ctx;
@@ -121,7 +117,7 @@ async fn bulk_cancel_page(
             (ctx.hidden_fields())
             (alert(ctx, problem))
             p { (locale.t("clear-why")) }
-            (period(ctx, &day.unwrap_or(tomorrow).to_string(), sent, problem))
+            (period(ctx, &tomorrow.to_string(), sent, problem))
             (hall.show(ctx, problem))
             (notice.show(ctx, problem))
             @if service.is_enabled(gate::HAS_BLOCK_NOTICES) {
@@ -197,7 +193,7 @@ pub(crate) async fn submit(
     match cancel(&staff_ctx, &space, &form).await {
         Ok((cancelled, left)) => {
             let result = FormResult::Cancelled(&form, &cancelled, &left);
-            bulk_cancel_page(&staff_ctx, &space, None, result).await
+            bulk_cancel_page(&staff_ctx, &space, result).await
         }
         Err(failure) => refused_page(&staff_ctx, &space, &form, failure).await,
     }
@@ -210,9 +206,7 @@ async fn preview_page(staff_ctx: &StaffContext, space: &str, form: &Form) -> Pag
     };
 
     match lines {
-        Ok(lines) => {
-            bulk_cancel_page(staff_ctx, space, None, FormResult::Preview(form, &lines)).await
-        }
+        Ok(lines) => bulk_cancel_page(staff_ctx, space, FormResult::Preview(form, &lines)).await,
         Err(failure) => refused_page(staff_ctx, space, form, failure).await,
     }
 }
@@ -224,7 +218,7 @@ async fn refused_page(
     failure: Failure,
 ) -> PageResult {
     let problem = form.problem(&staff_ctx.ctx, failure)?;
-    bulk_cancel_page(staff_ctx, space, None, FormResult::Refused(form, &problem)).await
+    bulk_cancel_page(staff_ctx, space, FormResult::Refused(form, &problem)).await
 }
 
 /// Returns the cancelled bookings, and a line for each that remains in the period.

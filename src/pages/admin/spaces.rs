@@ -7,7 +7,7 @@ mod details;
 pub(super) mod earlier_form;
 pub(super) mod first;
 pub(super) mod holiday_file;
-pub(super) mod holidays;
+mod holidays;
 mod hours;
 pub(super) mod new;
 mod outside_hours;

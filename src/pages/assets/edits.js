@@ -176,9 +176,3 @@ export function restoreEdits() {
 }
 
 document.addEventListener("submit", keepEdits);
-
-// A button that goes on to another page would hide the edits. It then only saves, which leads back to them.
-document.addEventListener("click", ({ target }) => {
-  const hasEdits = edits.some(({ page }) => page === location.pathname);
-  if (hasEdits && target instanceof Element) target.closest("[data-leads-away]")?.removeAttribute("name");
-});

@@ -3,8 +3,9 @@
 use super::shown_booking::ListedBooking;
 use crate::shared::FieldError;
 use mesto_booking::model::{Question, Unavailable};
+use mesto_booking::values::BookingId;
 use serde_json::Value;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The answers of a request by key: JSON values from the API, and texts from a form.
 pub type GivenAnswers = BTreeMap<String, Value>;
@@ -24,6 +25,8 @@ pub struct AffectedBookings {
     /// The first ones, each with why it could not be used; `None` if its desk would be renamed.
     pub bookings: Vec<(ListedBooking, Option<Unavailable>)>,
     pub has_more: bool,
+    /// All that the edit can cancel as it is saved. Only a holiday can.
+    pub cancellable: BTreeSet<BookingId>,
     /// The limits that the edit's slot length cannot keep.
     pub lengths: Vec<ChangedLength>,
 }

@@ -56,6 +56,7 @@ pub use bookings::feeds::{FeedToken, OpenFeed};
 pub use bookings::groups::suggestions::{Suggested, Suggestion, SuggestionQuery};
 pub use bookings::groups::{NewGroup, NewSeat, OrganisedGroup, ShownGroup};
 pub use bookings::history::Listing;
+pub use bookings::holidays::Holidays;
 pub use bookings::ical::{EventStatus, IcalCalendar, IcalEvent, Method, Parties};
 pub use bookings::import::{ImportLine, Imported};
 pub use bookings::my_bookings::{BookingWithPlace, WaitWithPlace};
@@ -158,7 +159,7 @@ pub use webhooks::{
 
 pub(crate) use bookings::series::event::{Example, PartDates};
 pub(crate) use mail::health::MailHealth;
-pub(crate) use mail::plan::{Content, Recipient};
+pub(crate) use mail::plan::Recipient;
 pub(crate) use mail::throttle::Throttled;
 pub(crate) use meetings::questions::Asking;
 pub(crate) use secrets::{SecretRequest, WithSecret};

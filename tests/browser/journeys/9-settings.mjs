@@ -79,10 +79,11 @@ export const journeys = {
     await mark.waitFor();
 
     await page.click("#add-holiday button.main");
-    await page.click("#affected [data-leads-away]");
+    await page.getByRole("button", { name: "Save and cancel 1 booking" }).click();
     await page.waitForURL(/unsaved\?done=saved/);
     await mark.waitFor();
     assert.equal(await closes.inputValue(), "22:00");
+    assert.doesNotMatch(await page.innerText("#holidays"), /still booked/);
   },
 
   async "no page is longer than a screen and a half when it opens"() {

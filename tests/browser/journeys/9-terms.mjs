@@ -41,7 +41,7 @@ export const journeys = {
     await staff.click("#add-holiday button.main");
     await staff.locator("#affected li", { hasText: "T-1" }).waitFor();
     await pictured(staff, "terms-affected");
-    await staff.locator("#affected button.main").click();
+    await staff.getByRole("button", { name: "Save and keep the bookings" }).click();
     await staff.locator("#holidays summary", { hasText: /Painting.*1 still booked/ }).waitFor();
     await page.reload();
     assert.match(await page.innerText("main"), /Closed at this time/);

@@ -74,6 +74,8 @@ const UNRELATED: &[&str] = &[
     "Meeting ActForCustomer",
     // It is `DeleteBlock` and `RestoreBooking` in one entry.
     "UndoBlocks",
+    // It is `PutSpace`, `BulkCancel` and `RecheckBookings` in one entry.
+    "CloseForHolidays",
     // Only older builds send it.
     "SetUserDisabled",
 ];

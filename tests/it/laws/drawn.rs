@@ -59,6 +59,7 @@ const NOT_DRAWN: &[&str] = &[
     "Webhook ReplayOne",
     // Only pages send them.
     "CheckInLate",
+    "CloseForHolidays",
     "Membership UndoTerms",
     "Membership WithdrawEnd",
     "Statement ChangeBilling",

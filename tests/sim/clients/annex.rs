@@ -4,8 +4,8 @@
 
 use mesto_booking::{
     Actor, Command, Instant, Interval, Placement,
-    model::MoveTo,
-    values::{HOUR_MS, Since},
+    model::{HolidayChange, MoveTo, RecheckFinding, Unavailable},
+    values::{Added, Closure, HOUR_MS, LocalDate, Since},
 };
 use serde_json::{Value, json};
 
@@ -211,6 +211,34 @@ impl Client {
             cancelled: vec![(id.parse().ok()?, to)],
         };
         self.propose_as(Actor::Operator, undo).await
+    }
+
+    /// A holiday cancels a booking. Only the pages offer that, so the command is made here.
+    pub(super) async fn close_for_a_holiday(&mut self) -> Option<()> {
+        let Annex { path, desks, .. } = self.annex().await?;
+        let (_, token) = self.somebody("away").await?;
+        let wanted = json!({"desk": desks[0], "starts_at": instant(SLOT)});
+        let id = text(&self.body_of(post("bookings", wanted).token(&token)).await?, "id");
+        self.switch();
+
+        let rename = Request::new("PATCH", &path).body(json!({"name": "Annex"}));
+        let space = self.order(rename).await?.body;
+        let starts = Instant::from_ms(SLOT * HOUR_MS);
+        let interval = Interval::new(starts, starts.plus_ms(HOUR_MS)).ok()?;
+        let date = LocalDate::from_days(starts.day().number()).ok()?;
+        let change = HolidayChange {
+            space: text(&space, "id").parse().ok()?,
+            revision: number(&space["schedule_revision"])?,
+            closures: vec![Closure { date, reason: "Repairs".parse().ok(), part: Added(None) }],
+            cleared: vec![(date, interval)],
+            findings: vec![RecheckFinding {
+                booking: id.parse().ok()?,
+                desk: desks[0].parse().ok()?,
+                interval,
+                unavailable: Some(Unavailable::Closed),
+            }],
+        };
+        self.propose_as(Actor::Operator, Command::CloseForHolidays { since: Since, change }).await
     }
 
     /// Cancels a booking and restores it. Then its space gets another time zone, so it is counted

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use super::{Client, accounts, maintenance};
 
-const STORIES: u64 = 33;
+const STORIES: u64 = 34;
 /// The longest pause between two stories, in milliseconds.
 const PAUSE_MS: u64 = 200;
 
@@ -73,6 +73,7 @@ impl Client {
             29 => self.invoice_in_sequence().await,
             30 => self.teach_a_class().await,
             31 => self.undo_a_block().await,
+            32 => self.close_for_a_holiday().await,
             _ => self.suspend_by_old_command().await,
         }
     }

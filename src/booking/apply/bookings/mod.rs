@@ -19,6 +19,7 @@ mod feeds;
 mod groups;
 pub(super) mod guests;
 mod history;
+mod holidays;
 mod info;
 mod late_check_in;
 mod recheck;

@@ -2,8 +2,8 @@
 
 use crate::apply::Applier;
 use crate::model::{
-    Booking, Desk, EventKind, MAX_STEP_FINDINGS, Outcome, RecheckProgress, RecheckStep, Refusal,
-    RemovalTarget, Topic, Unavailable,
+    Booking, Desk, EventKind, MAX_STEP_FINDINGS, Outcome, RecheckFinding, RecheckProgress,
+    RecheckStep, Refusal, RemovalTarget, Topic, Unavailable,
 };
 use crate::query;
 use crate::store::keys;
@@ -48,7 +48,7 @@ impl Applier<'_> {
         step: &RecheckStep,
     ) -> Result<Outcome, Refusal> {
         self.require_system()?;
-        if step.findings.len() > MAX_STEP_FINDINGS {
+        if step.findings.len() > MAX_STEP_FINDINGS.at(self.stamp.format) {
             return Err(Refusal::BadCommand);
         }
 
@@ -59,12 +59,7 @@ impl Applier<'_> {
         }
 
         for finding in &step.findings {
-            // A booking that has left this desk or time was judged by its move.
-            if let Some(booking) = keys::BOOKING.get(self.store, finding.booking)
-                && booking.is_active()
-                && (booking.desk, booking.interval) == (finding.desk, finding.interval)
-                && (booking.is_closed_by_staff.is_none() || booking.unavailable.is_none())
-            {
+            if let Some(booking) = self.booking_of_finding(finding) {
                 self.mark_place(booking, finding.unavailable);
             }
         }
@@ -74,6 +69,16 @@ impl Applier<'_> {
             done => keys::RECHECK.put(self.store, space, &RecheckProgress { done, ..step.from }),
         }
         Ok(Outcome::Done)
+    }
+
+    /// The booking of a finding that still holds. One that has left this desk or time was judged by
+    /// its move, and one that staff have closed keeps its mark.
+    pub(super) fn booking_of_finding(&self, finding: &RecheckFinding) -> Option<Booking> {
+        keys::BOOKING.get(self.store, finding.booking).filter(|booking| {
+            booking.is_active()
+                && (booking.desk, booking.interval) == (finding.desk, finding.interval)
+                && (booking.is_closed_by_staff.is_none() || booking.unavailable.is_none())
+        })
     }
 
     /// Gives a booking that has not started its usual deadline back.

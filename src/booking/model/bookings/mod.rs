@@ -6,6 +6,7 @@ pub mod bulk_cancel;
 pub mod desk_code;
 pub mod feed;
 pub mod groups;
+pub mod holidays;
 pub mod info;
 pub mod overrides;
 pub mod placement;

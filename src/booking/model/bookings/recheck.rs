@@ -7,11 +7,11 @@
 
 use crate::model::StartCursor;
 use crate::values::named::named;
-use crate::values::{BookingId, DeskId, Interval, SpaceId};
+use crate::values::{BookingId, DeskId, Interval, Limit, SpaceId};
 use serde::{Deserialize, Serialize};
 
-/// The most findings of one step.
-pub const MAX_STEP_FINDINGS: usize = 50;
+/// The most findings of one step. A person gets one email for each step.
+pub const MAX_STEP_FINDINGS: Limit = Limit::raised(50, 500);
 
 /// Why a booking cannot be used as it was made. Its user can cancel or move it past the deadline,
 /// and is never a no-show.

@@ -10,6 +10,7 @@ pub use envelope::{DedupKey, Draw, Envelope, Fingerprint, MAX_COMMAND_BYTES};
 
 use super::accounts::sso::SsoCommand;
 use super::actor::Actor;
+use super::bookings::holidays::HolidayChange;
 use super::bookings::placement::{MoveTo, Placement};
 use super::bookings::recheck::RecheckStep;
 use super::bookings::series::SeriesCommand;
@@ -496,6 +497,8 @@ pub enum Command {
         blocks: Vec<BlockId>,
         cancelled: Vec<(BookingId, MoveTo)>,
     },
+    /// Replaces a space's closures, and cancels the bookings in some of them. Operator and admins.
+    CloseForHolidays { since: Since<13>, change: HolidayChange },
 }
 
 impl Command {

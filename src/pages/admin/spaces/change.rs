@@ -50,9 +50,7 @@ pub(in crate::admin) async fn submit(
     let (failure, warning) = match save(&admin_ctx, &space, &form).await {
         Ok(SaveOutcome::Saved(slug)) => {
             let flash = holidays::removal_flash(ctx, &form).unwrap_or_else(|| done(ctx, "saved"));
-            let next =
-                holidays::cancel_url(&form, &slug).unwrap_or_else(|| tab.path(slug.as_str()));
-            return Ok(flash.at(ctx, &next, ""));
+            return Ok(flash.at(ctx, &tab.path(slug.as_str()), ""));
         }
         Ok(SaveOutcome::Unconfirmed(warning)) => {
             let why = "confirm the new time zone";
@@ -92,6 +90,11 @@ async fn save(admin_ctx: &AdminContext, space: &str, form: &Form) -> Result<Save
     // The form is read against the space as it is stored, which supplies what the form lacks.
     let change =
         |stored: SpaceDetails| change_of(&ctx.locale, form, &stored)?.parse(today)?.apply(stored);
+    if form.text(PART) == holidays::PART {
+        let saved = holidays::save(admin_ctx, space, form, holidays::saved_dates(form), change);
+        return saved.await.map(SaveOutcome::Saved);
+    }
+
     let call =
         || ctx.service().change_space(admin, form.write(), form.channel(), space, revision, change);
     let saved = with_retries(call).await?.value;

@@ -11,7 +11,7 @@ use mesto_booking::values::LocalDate;
 use mesto_service::use_cases::{FileError, HolidayFile, MAX_HOLIDAY_FILE_BYTES};
 use mesto_service::{Consistency, Failure};
 
-use super::holidays::{closure, part_field, part_text};
+use super::holidays::{self, closure, part_field, part_text};
 use super::tabs::{SpaceView, Tab};
 use crate::PageResult;
 use crate::admin::{
@@ -19,12 +19,13 @@ use crate::admin::{
     layout::{Section, page},
 };
 use crate::shared::{
-    alert::alert, calls::with_retries, context::PageContext, field::Field, flash::Flash,
-    form::Form, layout::icon, locale::Locale, upload::Upload,
+    alert::alert, context::PageContext, field::Field, flash::Flash, form::Form, layout::icon,
+    locale::Locale, upload::Upload,
 };
 
 const FILE: &str = "file";
-/// Each date of the preview. Its other fields have the date in their names.
+/// Each date of the preview, then a space and any doubt that it is a public holiday. Its other
+/// fields have the date in their names.
 const LISTED: &str = "listed";
 /// The sentences about what the preview leaves out.
 const NOTE: &str = "note";
@@ -32,9 +33,19 @@ const NOTE: &str = "note";
 const MAX_LISTED: usize = 200;
 /// The most unreadable events that are named.
 const MAX_NAMED: usize = 10;
+/// The doubt of the days that the preview folds away.
+const OBSERVANCE: &str = "observance";
 
-fn field(date: &str, name: &str) -> String {
+fn field(date: LocalDate, name: &str) -> String {
     format!("day/{date}/{name}")
+}
+
+/// The dates of a preview, each with its doubt or an empty text.
+fn listed(form: &Form) -> impl Iterator<Item = (LocalDate, &str)> {
+    form.all(LISTED).iter().filter_map(|text| {
+        let (date, doubt) = text.split_once(' ').unwrap_or((text, ""));
+        Some((date.parse().ok()?, doubt))
+    })
 }
 
 pub(super) fn link(view: &SpaceView<'_>) -> Html {
@@ -138,30 +149,38 @@ fn cause(locale: &Locale, error: &FileError) -> String {
     }
 }
 
-/// The fields of a file's preview. As many new days are ticked as the space has room for.
+/// The fields of a file's preview. The nearest public holidays are ticked, as many as fit.
 fn days_of(ctx: &PageContext, file: &HolidayFile, details: &SpaceDetails) -> Form {
     let locale = &ctx.locale;
     let today = earliest_today(ctx.service());
     let upcoming = details.closures.iter().filter(|closure| closure.date >= today).count();
     let room = MAX_CLOSURES.at(ctx.service().replica().format()).saturating_sub(upcoming);
     let is_known = |date| details.closures.iter().any(|closure| closure.date == date);
-    let new: Vec<_> = file.days.iter().filter(|day| !is_known(day.date)).collect();
+    let mut new: Vec<_> = file.days.iter().filter(|day| !is_known(day.date)).collect();
+
+    // Doubtful days get only the rows that the public holidays leave.
+    let doubt = |date| file.doubts.get(&date).copied().unwrap_or_default();
+    let public = new.iter().filter(|day| doubt(day.date).is_empty()).count();
+    new.sort_by_key(|day| (!doubt(day.date).is_empty(), doubt(day.date) == OBSERVANCE));
 
     let mut form = Form::of_query(ctx, "");
     for (number, day) in new.iter().enumerate().take(MAX_LISTED) {
-        let date = day.date.to_string();
-        form.set(&field(&date, "reason"), day.reason.clone().map_or_default(String::from));
-        form.set(&field(&date, "closed"), part_text(*day.part));
-        if number < room {
-            form.set(&field(&date, "add"), "yes");
+        form.set(&field(day.date, "reason"), day.reason.clone().map_or_default(String::from));
+        form.set(&field(day.date, "closed"), part_text(*day.part));
+        if number < room.min(public) {
+            form.set(&field(day.date, "add"), "yes");
         }
-        form.add(LISTED, date);
+        form.add(LISTED, format!("{} {}", day.date, doubt(day.date)));
     }
 
+    if new.iter().any(|day| doubt(day.date) == "unmarked") {
+        form.add(NOTE, locale.t("holiday-file-unmarked"));
+    }
     for (message, count) in [
         ("holiday-file-known", file.days.len() - new.len()),
         ("holiday-file-outside", file.outside),
-        ("holiday-file-full", new.len().saturating_sub(room)),
+        ("holiday-file-full", public.saturating_sub(room)),
+        ("holiday-file-unlisted", new.len().saturating_sub(MAX_LISTED.max(public))),
         ("holiday-file-unread", file.unread.len()),
     ] {
         if count > 0 {
@@ -183,7 +202,10 @@ fn days_of(ctx: &PageContext, file: &HolidayFile, details: &SpaceDetails) -> For
 
 fn preview(ctx: &PageContext, form: &Form, problem: Option<&Problem>) -> Html {
     let locale = &ctx.locale;
-    let dates = form.all(LISTED).iter().filter_map(|text| text.parse::<LocalDate>().ok());
+    let mut days: Vec<_> = listed(form).collect();
+    days.sort_unstable();
+    let observances: Vec<_> = days.extract_if(.., |(_, doubt)| *doubt == OBSERVANCE).collect();
+    let has_ticked_observance = observances.iter().any(|(date, _)| form.has(&field(*date, "add")));
 
     html! {
         (alert(ctx, problem))
@@ -192,7 +214,14 @@ fn preview(ctx: &PageContext, form: &Form, problem: Option<&Problem>) -> Html {
             p.fine.user-text { (note) }
             input type="hidden" name=(NOTE) value=(note);
         }
-        @for date in dates { (row(ctx, form, date)) }
+        @for (date, doubt) in days { (row(ctx, form, date, doubt)) }
+        @if !observances.is_empty() {
+            details open[has_ticked_observance] {
+                @let count = [("count", observances.len().into())];
+                summary { (locale.t_with("holiday-file-observances", &count)) }
+                div.stack { @for (date, doubt) in observances { (row(ctx, form, date, doubt)) } }
+            }
+        }
         @if form.has(LISTED) {
             button.main { (locale.t("holiday-file-save")) }
         } @else {
@@ -201,19 +230,17 @@ fn preview(ctx: &PageContext, form: &Form, problem: Option<&Problem>) -> Html {
     }
 }
 
-fn row(ctx: &PageContext, form: &Form, date: LocalDate) -> Html {
+fn row(ctx: &PageContext, form: &Form, date: LocalDate, doubt: &str) -> Html {
     let locale = &ctx.locale;
-    let [add, reason, closed] =
-        ["add", "reason", "closed"].map(|name| field(&date.to_string(), name));
-    let label = match form.optional(&reason) {
-        Some(name) => format!("{} · {name}", locale.full_date(date)),
-        None => locale.full_date(date),
-    };
+    let [add, reason, closed] = ["add", "reason", "closed"].map(|name| field(date, name));
+    let regional = (doubt == "regional").then(|| locale.t("holiday-file-regional"));
+    let words = [Some(locale.full_date(date)), form.optional(&reason), regional];
+    let label = words.into_iter().flatten().collect::<Vec<_>>().join(" · ");
     let part_label = format!("{}: {}", locale.t("holiday-closed"), locale.full_date(date));
 
     html! {
         div.side-by-side {
-            input type="hidden" name=(LISTED) value=(date);
+            input type="hidden" name=(LISTED) value={ (date) " " (doubt) };
             input type="hidden" name=(reason) value=(form.text(&reason));
             (Field::checkbox(&add, label, form.has(&add)).class("user-text").show(ctx, None))
             (part_field(ctx, &closed, part_label, &form.text(&closed)).hide_label().show(ctx, None))
@@ -223,12 +250,15 @@ fn row(ctx: &PageContext, form: &Form, date: LocalDate) -> Html {
 
 /// Adds the days that are ticked, and returns their number.
 async fn save(admin_ctx: &AdminContext, space: &str, form: &Form) -> Result<usize, Failure> {
-    let AdminContext { ctx, admin, .. } = admin_ctx;
-    let service = ctx.service();
-    let text = |date: &str, name| form.optional(&field(date, name));
-    let ticked = form.all(LISTED).iter().filter(|date| text(date, "add").is_some());
+    let service = admin_ctx.ctx.service();
+    let text = |date, name| form.optional(&field(date, name));
+    let ticked: Vec<_> =
+        listed(form).map(|(date, _)| date).filter(|date| text(*date, "add").is_some()).collect();
     let added: Vec<_> = ticked
-        .map(|date| closure(date.clone(), text(date, "reason"), text(date, "closed").as_deref()))
+        .iter()
+        .map(|&date| {
+            closure(date.to_string(), text(date, "reason"), text(date, "closed").as_deref())
+        })
         .collect();
 
     // A date that somebody has added since the preview is replaced, because it is closed only once.
@@ -240,7 +270,7 @@ async fn save(admin_ctx: &AdminContext, space: &str, form: &Form) -> Result<usiz
             .parse(earliest_today(service))?
             .apply(stored)
     };
-    with_retries(|| service.change_space(admin, form.write(), form.channel(), space, None, change))
-        .await?;
+    let dates = ticked.iter().map(|date| *date..=*date).collect();
+    holidays::save(admin_ctx, space, form, dates, change).await?;
     Ok(added.len())
 }

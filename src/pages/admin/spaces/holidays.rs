@@ -3,22 +3,25 @@
 //! A space stores single closed dates. Those that follow each other with one reason are one holiday.
 //! A form changes only the dates that it names, so it needs no revision and undoes nobody's edit.
 
+use std::ops::RangeInclusive;
+
 use maud::{Html, html};
 use mesto_api::{
     problem::Problem,
     spaces::wire::{ClosureBody, parse_minute, show_minute},
 };
 use mesto_booking::Instant;
+use mesto_booking::model::SpaceDetails;
 use mesto_booking::values::{Closure, DAY_MINUTES, LocalDate, Opening, Slug, gate};
-use mesto_service::use_cases::OutsideHours;
+use mesto_service::use_cases::{Holidays, OutsideHours};
 use mesto_service::{Failure, FieldError};
 
 use super::tabs::{self, SpaceView, Tab};
 use super::{holiday_file, hours};
-use crate::admin::bulk_cancel;
+use crate::admin::{affected::CANCEL_BOOKINGS, context::AdminContext};
 use crate::shared::{
-    alert::alert, context::PageContext, dates::local_date, field::Field, flash::Flash, form::Form,
-    layout::icon, locale::Locale,
+    alert::alert, calls::with_retries, context::PageContext, dates::local_date, field::Field,
+    flash::Flash, form::Form, layout::icon, locale::Locale,
 };
 
 pub(super) const PART: &str = "holiday";
@@ -35,9 +38,6 @@ const OLD_REASON: &str = "old/reason";
 const OLD_CLOSED: &str = "old/closed";
 /// The name of the button that removes a holiday.
 const REMOVE: &str = "remove";
-
-/// The name of the button that saves a holiday, and goes on to cancel its bookings.
-const THEN_CANCEL: &str = "then_cancel";
 
 /// The most holidays that are listed outside a fold.
 const MAX_UNFOLDED: usize = 7;
@@ -311,22 +311,31 @@ pub(super) fn removal_flash(ctx: &PageContext, form: &Form) -> Option<Flash> {
         .then(|| Flash::new(ctx.locale.t("holiday-removed")).undo(form.path().to_owned(), again))
 }
 
-/// The button that offers to cancel the bookings in a holiday, if this form saves one.
-pub(in crate::admin) fn cancel_button(ctx: &PageContext, form: &Form) -> Html {
-    html! {
-        // Bulk cancel takes whole days, which would be too much on a half day.
-        @if form.text(tabs::PART) == PART && form.optional(CLOSED).is_none() {
-            button name=(THEN_CANCEL) value="yes" data-leads-away { (ctx.locale.t("holiday-then-cancel")) }
-        }
-    }
+/// The days of the holiday that this form saves.
+pub(super) fn saved_dates(form: &Form) -> Vec<RangeInclusive<LocalDate>> {
+    let saved = dates(form, FIRST_DAY, LAST_DAY).ok().filter(|_| !form.has(REMOVE));
+    saved.map(|(first, last)| first..=last).into_iter().collect()
 }
 
-/// The page that cancels the bookings in the saved holiday, if the form asks for it.
-pub(super) fn cancel_url(form: &Form, slug: &Slug) -> Option<String> {
-    if !form.has(THEN_CANCEL) {
-        return None;
-    }
-
-    let (first, last) = dates(form, FIRST_DAY, LAST_DAY).ok()?;
-    Some(bulk_cancel::preview_url(slug, first..=last, form.text(REASON)))
+/// Saves a change of the closures. The bookings on `dates` are cancelled with it, if the form comes
+/// from that button of their preview.
+pub(super) async fn save(
+    AdminContext { ctx, admin, .. }: &AdminContext,
+    space: &str,
+    form: &Form,
+    dates: Vec<RangeInclusive<LocalDate>>,
+    change: impl Fn(SpaceDetails) -> Result<SpaceDetails, Failure>,
+) -> Result<Slug, Failure> {
+    let holidays = Holidays { dates, cancels_bookings: form.has(CANCEL_BOOKINGS) };
+    let saved = with_retries(|| {
+        ctx.service().change_holidays(
+            admin,
+            form.write(),
+            form.channel(),
+            space,
+            &holidays,
+            &change,
+        )
+    });
+    Ok(saved.await?.value.space.details.slug)
 }

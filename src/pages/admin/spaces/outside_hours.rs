@@ -1,9 +1,11 @@
 //! The banner about bookings that lie in a holiday or outside the opening hours.
 
 use maud::{Html, html};
-use mesto_booking::values::{LocalDate, Slug};
+use mesto_booking::model::SpaceDetails;
+use mesto_booking::values::LocalDate;
 use mesto_service::use_cases::OutsideHours;
 
+use crate::admin::bulk_cancel;
 use crate::shared::{context::PageContext, links::with_query};
 
 /// The most days that the banner lists.
@@ -11,14 +13,14 @@ const MAX_DAYS: usize = 10;
 
 /// Renders the bookings that fall in closures or outside the opening hours. Nothing else reports
 /// them.
-pub(super) fn banner(ctx: &PageContext, slug: &Slug, outside: &OutsideHours) -> Html {
+pub(super) fn banner(ctx: &PageContext, space: &SpaceDetails, outside: &OutsideHours) -> Html {
     let locale = &ctx.locale;
     let count = [("count", outside.count().into())];
     let id = if outside.complete { "stranded" } else { "stranded-so-far" };
     let day_link = |date: &LocalDate| {
         let date = date.to_string();
         let pairs = [
-            ("space", slug.to_string()),
+            ("space", space.slug.to_string()),
             ("status", "active".to_owned()),
             ("from", date.clone()),
             ("to", date),
@@ -41,9 +43,7 @@ pub(super) fn banner(ctx: &PageContext, slug: &Slug, outside: &OutsideHours) -> 
                             }
                             @if day.closed {
                                 " · "
-                                a href={ "/admin/spaces/" (slug) "/clear?date=" (date) } {
-                                    (locale.t("clear"))
-                                }
+                                a href=(cancel_link(space, *date)) { (locale.t("clear")) }
                             }
                         }
                     }
@@ -52,4 +52,11 @@ pub(super) fn banner(ctx: &PageContext, slug: &Slug, outside: &OutsideHours) -> 
             }
         }
     }
+}
+
+/// The bulk cancel of a closed day, with its holiday's name for the members.
+fn cancel_link(space: &SpaceDetails, date: LocalDate) -> String {
+    let holiday = space.closures.iter().find(|closure| closure.date == date);
+    let name = holiday.and_then(|closure| closure.reason.clone()).map_or_default(String::from);
+    bulk_cancel::closed_day_url(&space.slug, date, name)
 }

@@ -178,7 +178,7 @@ pub(super) async fn render(
         (sub_pages(ctx, &name, tabs))
 
         @if whole.space.is_archived() { (removal::banner(ctx, &view.path(Tab::Hours), &name)) }
-        (outside_hours::banner(ctx, slug, outside))
+        (outside_hours::banner(ctx, &view.whole.space.details, outside))
 
         @match tab {
             Tab::Hours => div.opening { (hours::card(&view)) (holidays::card(&view, outside)) },

@@ -16,6 +16,7 @@ pub mod dry_run;
 pub mod feeds;
 pub mod groups;
 pub mod history;
+pub mod holidays;
 pub mod ical;
 mod ical_time_zone;
 pub mod import;

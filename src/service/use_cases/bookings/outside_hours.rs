@@ -12,8 +12,9 @@ use mesto_booking::model::{MAX_DAYS_AHEAD, Space};
 use mesto_booking::values::{DAY_MS, DeskId, LocalDate, ZoneId};
 use mesto_booking::{Instant, Interval, query};
 
+use super::recheck::{Schedules, zone_spaces};
 use crate::shared::{
-    Consistency, Failure, Indexed, MAX_OUTSIDE_HOURS_SCAN, ReadView, Schedule, Staff, boxed,
+    Consistency, Failure, Indexed, MAX_OUTSIDE_HOURS_SCAN, ReadView, Staff, boxed,
 };
 use crate::use_cases::Service;
 
@@ -58,11 +59,7 @@ impl Service {
 }
 
 fn scan(view: &ReadView<'_>, space: &Space) -> OutsideHours {
-    let zone_rules = query::zone_rules_of_space(view.store, space.id);
-    let zone_spaces: BTreeMap<ZoneId, Space> = zone_rules
-        .iter()
-        .map(|(zone, rules)| (*zone, space.clone().for_zone(Some(rules))))
-        .collect();
+    let zone_spaces = zone_spaces(view.store, space);
 
     // The desks are read only if some zone has rules of its own.
     let desks = if zone_spaces.is_empty() {
@@ -74,19 +71,14 @@ fn scan(view: &ReadView<'_>, space: &Space) -> OutsideHours {
         desks.into_iter().filter_map(|desk| Some((desk.id, desk.zone?))).collect();
 
     let mut found = OutsideHours::default();
-    let Ok(common) = Schedule::of(space) else {
+    let Ok(schedules) = Schedules::of(space, &zone_spaces) else {
         return found;
     };
-    let zone_schedules: BTreeMap<ZoneId, Schedule<'_>> = zone_spaces
-        .iter()
-        .filter_map(|(zone, space)| Some((*zone, Schedule::of(space).ok()?)))
-        .collect();
 
     let mut scanned = 0;
     for day in days_from(view.now) {
         for (desk, row) in query::occupied(view.store, space.id, day) {
-            let schedule =
-                zone_of.get(&desk).and_then(|zone| zone_schedules.get(zone)).unwrap_or(&common);
+            let schedule = schedules.of_zone(zone_of.get(&desk).copied());
 
             // A booking that begins earlier was examined with the day before, or has started.
             for taken in row.iter().filter(|taken| taken.interval.starts() >= day.starts()) {
@@ -105,7 +97,7 @@ fn scan(view: &ReadView<'_>, space: &Space) -> OutsideHours {
                 if let Some(date) = schedule.date_of(taken.interval.starts()) {
                     let outside_hours = found.days.entry(date).or_default();
                     outside_hours.bookings += 1;
-                    outside_hours.closed = common.slots(date).is_empty();
+                    outside_hours.closed = schedules.of_zone(None).slots(date).is_empty();
                 }
             }
         }

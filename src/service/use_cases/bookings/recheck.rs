@@ -6,13 +6,14 @@
 //! The request that makes the edit takes the first steps, which in most spaces are all. The leader
 //! takes the rest.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use mesto_booking::model::{
-    Booking, Desk, MAX_STEP_FINDINGS, RecheckFinding, RecheckProgress, RecheckStep, Unavailable,
+    Booking, Desk, MAX_STEP_FINDINGS, RecheckFinding, RecheckProgress, RecheckStep, Space,
+    Unavailable,
 };
 use mesto_booking::query::{BookingFilter, MAX_PAGE_ITEMS};
-use mesto_booking::values::{Since, SpaceId};
+use mesto_booking::values::{Since, SpaceId, ZoneId};
 use mesto_booking::{Command, Instant, Interval, Store, query};
 
 use super::channel::Channel;
@@ -26,19 +27,30 @@ use crate::use_cases::steps::STEPS_IN_A_ROW;
 use crate::use_cases::{Item, Service};
 
 /// How many bookings one step examines.
-const STEP_BOOKINGS: usize = 1_000;
+const STEP_BOOKINGS: usize = 5_000;
+/// The steps of a warning, which lists only the first bookings.
+const WARNING_STEP: StepSize = StepSize { bookings: 1_000, findings: 50 };
 /// How many due rechecks are tried for a step. This node may not know the time zone of some.
 const RECHECKS_TRIED: usize = 8;
+
+/// The most bookings that a step examines, and finds.
+#[derive(Clone, Copy)]
+struct StepSize {
+    bookings: usize,
+    findings: usize,
+}
 
 impl Service {
     /// Takes some steps of the rechecks that are due.
     #[boxed]
     pub async fn recheck_bookings(&self) {
         self.take_steps("review", STEPS_IN_A_ROW, |view| {
+            let size =
+                StepSize { bookings: STEP_BOOKINGS, findings: MAX_STEP_FINDINGS.at(view.format) };
             let mut due = query::rechecks(view.store, RECHECKS_TRIED).into_iter();
             due.find_map(|from| {
                 self.step(Item::Recheck(from.space), || {
-                    let step = next_step(view.store, view.now, from)?;
+                    let step = next_step(view.store, view.now, from, size)?;
                     Some(Command::RecheckBookings { since: Since, step })
                 })
             })
@@ -85,15 +97,25 @@ fn affected(
     let ((findings, has_more), lengths) =
         mesto_booking::read_after(view.judged(), view.index, admin.actor(), command, find)?;
 
-    let listed = |finding: &RecheckFinding| {
+    let bookings = listed(view, admin, &findings);
+    let is_harmless = bookings.is_empty() && lengths.is_empty();
+    let cancellable = BTreeSet::new();
+    (!is_harmless).then_some(AffectedBookings { bookings, has_more, cancellable, lengths })
+}
+
+/// The bookings of these findings, as a warning shows them.
+pub(super) fn listed(
+    view: &ReadView<'_>,
+    admin: &Admin,
+    findings: &[RecheckFinding],
+) -> Vec<(ListedBooking, Option<Unavailable>)> {
+    let bookings = findings.iter().filter_map(|finding| {
         let booking = query::booking(view.store, finding.booking)?;
         let user = query::user(view.store, booking.user);
         let shown = view.show(&booking, admin.actor());
         Some((ListedBooking { shown, user }, finding.unavailable))
-    };
-    let bookings = Vec::from_iter(findings.iter().filter_map(listed));
-    let is_harmless = bookings.is_empty() && lengths.is_empty();
-    (!is_harmless).then_some(AffectedBookings { bookings, has_more, lengths })
+    });
+    bookings.collect()
 }
 
 /// Rechecks the bookings in `edited`, the state that an edit would leave of `view`. Also returns
@@ -114,12 +136,12 @@ fn findings_of_edit(
     };
 
     let mut findings = Vec::new();
-    for _ in 0..MAX_OUTSIDE_HOURS_SCAN.div_ceil(STEP_BOOKINGS) {
-        let step = next_step(edited, view.now, progress)?;
+    for _ in 0..MAX_OUTSIDE_HOURS_SCAN.div_ceil(WARNING_STEP.bookings) {
+        let step = next_step(edited, view.now, progress, WARNING_STEP)?;
         findings.extend(step.findings.into_iter().filter(needs_warning));
 
         progress.done = step.reached;
-        if progress.done.is_none() || findings.len() > MAX_STEP_FINDINGS {
+        if progress.done.is_none() || findings.len() > WARNING_STEP.findings {
             break;
         }
     }
@@ -129,28 +151,25 @@ fn findings_of_edit(
 
 /// Examines the next bookings of a recheck. Returns `None` if this node cannot, as when it does not
 /// know the time zone.
-fn next_step(store: &dyn Store, now: Instant, from: RecheckProgress) -> Option<RecheckStep> {
+fn next_step(
+    store: &dyn Store,
+    now: Instant,
+    from: RecheckProgress,
+    size: StepSize,
+) -> Option<RecheckStep> {
     let space = query::space(store, from.space)?;
-    let zone_spaces: Vec<_> = query::zone_rules_of_space(store, space.id)
-        .into_iter()
-        .map(|(zone, rules)| (zone, space.clone().for_zone(Some(&rules))))
-        .collect();
-    let common = Schedule::of(&space).ok()?;
-    let zone_schedules: BTreeMap<_, _> = zone_spaces
-        .iter()
-        .map(|(zone, zone_space)| Some((*zone, Schedule::of(zone_space).ok()?)))
-        .collect::<Option<_>>()?;
+    let zone_spaces = zone_spaces(store, &space);
+    let schedules = Schedules::of(&space, &zone_spaces).ok()?;
 
     let mut step = RecheckStep { from, reached: from.done, findings: Vec::new() };
-    for _ in 0..STEP_BOOKINGS / MAX_PAGE_ITEMS {
+    for _ in 0..size.bookings / MAX_PAGE_ITEMS {
         let all = BookingFilter::default();
         let page =
             query::bookings_by_start(store, space.id, &all, step.reached, MAX_PAGE_ITEMS, now);
 
         for booking in page.items {
             let desk = query::desk(store, booking.desk)?;
-            let schedule = desk.zone.and_then(|zone| zone_schedules.get(&zone)).unwrap_or(&common);
-            let unavailable = why_unavailable(&desk, schedule, &booking, now);
+            let unavailable = why_unavailable(&desk, schedules.of_zone(desk.zone), &booking, now);
 
             if unavailable != booking.unavailable.get() || query::is_renamed_since(store, &booking)
             {
@@ -163,7 +182,7 @@ fn next_step(store: &dyn Store, now: Instant, from: RecheckProgress) -> Option<R
             }
 
             // A full step ends within the page, so the next one resumes after this booking.
-            if step.findings.len() == MAX_STEP_FINDINGS {
+            if step.findings.len() == size.findings {
                 step.reached = Some((booking.interval.starts(), booking.id));
                 return Some(step);
             }
@@ -178,16 +197,49 @@ fn next_step(store: &dyn Store, now: Instant, from: RecheckProgress) -> Option<R
     Some(step)
 }
 
+/// A space as it is in each zone that has rules of its own.
+pub(super) fn zone_spaces(store: &dyn Store, space: &Space) -> BTreeMap<ZoneId, Space> {
+    let rules = query::zone_rules_of_space(store, space.id).into_iter();
+    rules.map(|(zone, rules)| (zone, space.clone().for_zone(Some(&rules)))).collect()
+}
+
+/// The schedules of a space and of its [`zone_spaces`].
+pub(super) struct Schedules<'a> {
+    common: Schedule<'a>,
+    zones: BTreeMap<ZoneId, Schedule<'a>>,
+}
+
+impl<'a> Schedules<'a> {
+    pub(super) fn of(
+        space: &'a Space,
+        zone_spaces: &'a BTreeMap<ZoneId, Space>,
+    ) -> Result<Self, Failure> {
+        let zones = zone_spaces.iter().map(|(zone, space)| Ok((*zone, Schedule::of(space)?)));
+        Ok(Self { common: Schedule::of(space)?, zones: zones.collect::<Result<_, Failure>>()? })
+    }
+
+    pub(super) fn of_zone(&self, zone: Option<ZoneId>) -> &Schedule<'a> {
+        zone.and_then(|zone| self.zones.get(&zone)).unwrap_or(&self.common)
+    }
+}
+
 /// Why a booking cannot be used; `None` if it can.
-fn why_unavailable(
+pub(super) fn why_unavailable(
     desk: &Desk,
     schedule: &Schedule<'_>,
     booking: &Booking,
     now: Instant,
 ) -> Option<Unavailable> {
-    if !desk.active {
-        Some(Unavailable::OutOfService)
-    } else if !is_closed(schedule, booking, now) {
+    if desk.active { why_closed(schedule, booking, now) } else { Some(Unavailable::OutOfService) }
+}
+
+/// As [`why_unavailable`], whether or not the desk is in service.
+pub(super) fn why_closed(
+    schedule: &Schedule<'_>,
+    booking: &Booking,
+    now: Instant,
+) -> Option<Unavailable> {
+    if !is_closed(schedule, booking, now) {
         None
     } else if schedule.is_open_within(booking.interval) {
         Some(Unavailable::PartlyClosed)

@@ -23,6 +23,7 @@ mod date_events;
 mod dates;
 mod file;
 mod guests;
+mod holidays;
 mod integrations;
 mod invitations;
 mod invited_plans;

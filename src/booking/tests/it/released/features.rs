@@ -23,7 +23,7 @@ use crate::{
     world::{World, desk_draft, hour, import_row, moment},
 };
 
-pub(super) fn worlds() -> [(String, World); 31] {
+pub(super) fn worlds() -> [(String, World); 32] {
     [
         ("keys", keys()),
         ("guests and titles", guests()),
@@ -55,6 +55,7 @@ pub(super) fn worlds() -> [(String, World); 31] {
         ("letters of Unicode 18", super::new_letters::world()),
         ("room prices", super::room_prices::world()),
         ("issued invoices, offices and notice", super::issued::world()),
+        ("holidays that cancel", super::holidays::world()),
         ("admission and tokens", super::admission::world()),
     ]
     .map(|(name, world)| (name.to_owned(), world))

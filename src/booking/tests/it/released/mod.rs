@@ -15,6 +15,7 @@ pub(crate) mod dates;
 mod edge_cases;
 mod edits;
 mod features;
+pub(crate) mod holidays;
 pub(crate) mod invoices;
 mod issued;
 pub(crate) mod join_links;

@@ -46,13 +46,12 @@ plan-cap = Obergrenze
 plan-cap-hours = Insgesamt höchstens { $hours } Std. im Monat.
 plan-cap-none = Für alle Stunden zusammen gibt es keine Obergrenze.
 
-## Invitations and holidays
+## Invitations
 
 invite-emails = E-Mail-Adressen
 invite-emails-hint = Eine oder mehrere; jede erhält eine Einladung per E-Mail. Ohne Adresse entsteht ein Link, den viele Personen nutzen können.
 invite-emails-hint-no-mail = Eine oder mehrere; für jede entsteht ein Link zum Weitergeben. Ohne Adresse entsteht ein Link, den viele Personen nutzen können.
 invite-malformed = „{ $text }“ ist keine E-Mail-Adresse. Niemand wurde eingeladen.
-holiday-then-cancel = Speichern, dann stornieren…
 
 ## Today and statistics
 

@@ -46,13 +46,12 @@ plan-cap = Hard cap
 plan-cap-hours = At most { $hours } h a month in all.
 plan-cap-none = There is no cap on all hours together.
 
-## Invitations and holidays
+## Invitations
 
 invite-emails = Email addresses
 invite-emails-hint = One or several; each is emailed an invitation. Leave blank for one link that many people can use.
 invite-emails-hint-no-mail = One or several; you get a link to pass on to each. Leave blank for one link that many people can use.
 invite-malformed = “{ $text }” is not an email address. Nobody was invited.
-holiday-then-cancel = Save, then cancel them…
 
 ## Today and statistics
 

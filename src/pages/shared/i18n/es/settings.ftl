@@ -46,13 +46,12 @@ plan-cap = Tope
 plan-cap-hours = Como máximo { $hours } h al mes en total.
 plan-cap-none = No hay tope para el total de horas.
 
-## Invitations and holidays
+## Invitations
 
 invite-emails = Direcciones de correo
 invite-emails-hint = Una o varias; cada una recibe una invitación por correo. Sin dirección se crea un enlace que pueden usar muchas personas.
 invite-emails-hint-no-mail = Una o varias; para cada una se crea un enlace que hay que hacerle llegar. Sin dirección se crea un enlace que pueden usar muchas personas.
 invite-malformed = «{ $text }» no es una dirección de correo. No se invitó a nadie.
-holiday-then-cancel = Guardar y cancelarlas…
 
 ## Today and statistics
 

@@ -46,13 +46,12 @@ plan-cap = Plafond
 plan-cap-hours = Au plus { $hours } h par mois en tout.
 plan-cap-none = Il n’y a pas de plafond pour le total des heures.
 
-## Invitations and holidays
+## Invitations
 
 invite-emails = Adresses e-mail
 invite-emails-hint = Une ou plusieurs ; chacune reçoit une invitation par e-mail. Laissez vide pour un lien utilisable par plusieurs personnes.
 invite-emails-hint-no-mail = Une ou plusieurs ; vous obtenez un lien à transmettre à chacune. Laissez vide pour un lien utilisable par plusieurs personnes.
 invite-malformed = « { $text } » n’est pas une adresse e-mail. Personne n’a été invité.
-holiday-then-cancel = Enregistrer, puis les annuler…
 
 ## Today and statistics
 

@@ -51,13 +51,12 @@ plan-cap = Предел
 plan-cap-hours = Всего не больше { $hours } ч в месяц.
 plan-cap-none = Общего предела часов нет.
 
-## Invitations and holidays
+## Invitations
 
 invite-emails = Адреса почты
 invite-emails-hint = Один или несколько; на каждый придёт приглашение. Оставьте пустым, чтобы получить одну ссылку для многих.
 invite-emails-hint-no-mail = Один или несколько; для каждого вы получите ссылку, которую нужно передать. Оставьте пустым, чтобы получить одну ссылку для многих.
 invite-malformed = «{ $text }» — не адрес почты. Никто не приглашён.
-holiday-then-cancel = Сохранить и отменить их…
 
 ## Today and statistics
 
