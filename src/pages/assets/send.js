@@ -87,7 +87,8 @@ function putBack(typed) {
 }
 
 /**
- * The pages that a question has replaced, with all that was typed into them. Each question is an entry of the history.
+ * The pages that a question or a refusal has replaced, with all that was typed into them. Each of those is an entry of the history,
+ * as it is without scripts.
  * @type {{title: string, main: Element}[]}
  */
 const replaced = [];
@@ -132,6 +133,8 @@ export function showPage(page) {
   document.title = page.title;
   for (const part of ["#main", ".foot"]) document.querySelector(part).replaceWith(document.adoptNode(page.querySelector(part)));
   document.querySelector("#main h1")?.setAttribute("tabindex", "-1");
+  // On the way back a browser fills in the page of this address by position, and would tick the wrong boxes from this one.
+  for (const control of document.querySelectorAll("#main :is(input, select, textarea):not([autocomplete])")) control.setAttribute("autocomplete", "off");
   restoreEdits();
 }
 
@@ -151,12 +154,12 @@ async function show(response, typed) {
   // Without this script the link would lead to an empty form, so it is hidden until now.
   const back = page.querySelector("a[data-back]");
   back?.removeAttribute("hidden");
-  // A review that is shown again takes the place of the first, so that Back still leads to the form.
-  if (back && !document.querySelector("#review")) keepPage();
-  showPage(page);
-  const heading = document.querySelector("#main h1");
   // The same form with other choices stays where it is.
   const stays = ["day", "apply"].find((name) => typed.has(name) && response.ok);
+  // A review that is shown again takes the place of the first, so that Back still leads to the form.
+  if ((back || !stays) && !document.querySelector("#review")) keepPage();
+  showPage(page);
+  const heading = document.querySelector("#main h1");
   if (stays) {
     const button = document.querySelector(`#main [name=${stays}][value="${CSS.escape(typed.get(stays))}"]`);
     return (button ?? document.querySelector("#main [autofocus]"))?.focus({ preventScroll: true });

@@ -106,7 +106,7 @@ pub(super) async fn page(
             (sections(ctx, review, &offer))
 
             div.actions {
-                a.button data-back href=(ctx.back()) { (locale.t("back")) }
+                a.button data-back hidden href=(ctx.back()) { (locale.t("back")) }
                 form method="post" action=(form.path()) data-send {
                     (resent_fields(ctx, form, &[]))
                     input type="hidden" name=(DIGEST) value=(review.digest());
