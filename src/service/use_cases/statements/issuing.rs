@@ -212,6 +212,7 @@ impl Service {
         };
 
         self.add_entries(&mut statement).await?;
+        statement.itemise_teams();
         statement.apply_prices(self.read_local(|view| PriceList::get(view.store))?.value);
         let drafts = self.try_item(Item::Task("invoices"), || statement.drafts());
         let mut drafts =

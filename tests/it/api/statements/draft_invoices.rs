@@ -67,7 +67,7 @@ async fn a_day_beyond_a_pass_does_not_cost_another_pass() {
 
     let file = club.file("invoices?month=2026-03").await;
     let lines = cells(&file, &["Description", "Quantity", "UnitAmount"]);
-    assert_eq!(lines, ["Use beyond the pass 1", "FLEX · 2026-03-02 1 310.00"]);
+    assert_eq!(lines, ["Use beyond the pass · 2026-03-10 1", "FLEX · 2026-03-02 1 310.00"]);
 }
 
 #[tokio::test]
@@ -152,7 +152,7 @@ async fn a_line_without_any_name_is_described_in_words() {
     club.book("anna", &club.desk, "03-09", (9, 10)).await;
 
     let file = club.file("invoices?month=2026-03").await;
-    assert_eq!(cells(&file, &["Description"]), ["Use beyond the allowance"]);
+    assert_eq!(cells(&file, &["Description"]), ["Use beyond the allowance · 2026-03-09"]);
 }
 
 #[tokio::test]

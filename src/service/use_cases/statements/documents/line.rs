@@ -1,5 +1,7 @@
 //! One line of an invoice, in the words and figures that an accounting program gets.
 
+use std::collections::BTreeSet;
+
 use mesto_booking::model::{
     Cost, InvoiceHead, InvoiceLine, Item, Line, NamedLine, Owed, Price, PriceList, Unit,
 };
@@ -11,6 +13,8 @@ use crate::use_cases::{PayerStatement, Statement};
 
 /// A quantity of one. Quantities are counted in hundredths.
 pub(super) const ONE_ITEM: i64 = 100;
+/// A line with more dates than this names only the first and the last.
+const MAX_LISTED_DATES: usize = 3;
 
 /// A line of a statement as the invoice with this `head` has it.
 pub(super) fn named_line(
@@ -35,7 +39,9 @@ pub(super) fn named_line(
     let own_month = (has_two_months || head.is_early).then_some(statement.month);
     let other_month = Some(statement.month).filter(|own| *own != head.month());
     let details = [
-        dates(line, own_month).or(other_month.map(|month| month.to_string())),
+        booked_dates(entry, line)
+            .or_else(|| dates(line, own_month))
+            .or(other_month.map(|month| month.to_string())),
         tariff::in_words(line.tariff()),
         calculation(line, owed, quantity, rounded),
     ];
@@ -154,6 +160,25 @@ const fn unnamed(item: Item) -> &'static str {
         Item::Unlimited | Item::Guests | Item::OutsideGuest => "Booked hours",
         Item::Extra(..) | Item::MonthlyExtra(..) => "Extra",
     }
+}
+
+/// The dates of the bookings that a line invoices, if all of them are known.
+fn booked_dates(entry: &PayerStatement, line: &Line) -> Option<String> {
+    // An early invoice takes quantities, so nothing says which bookings the rest of a line has.
+    if !entry.figures.lines.contains(line) {
+        return None;
+    }
+
+    let rows = entry.rows_of(line).into_iter();
+    let paid = rows.filter(|row| 0 != if line.invoices_use() { row.used } else { row.overage });
+    let dates: BTreeSet<_> = paid.map(|row| Some(row.booking?.date)).collect::<Option<_>>()?;
+
+    let (first, last) = (dates.first()?, dates.last()?);
+    Some(if dates.len() > MAX_LISTED_DATES {
+        format!("{first} – {last}")
+    } else {
+        dates.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ")
+    })
 }
 
 /// The date of a sale, the dates of a fee, or the month that is corrected. A fee for a whole month
