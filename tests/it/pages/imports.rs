@@ -5,7 +5,7 @@ use serde_json::json;
 
 use super::{admin::admin, browser::Browser, mail::configure, setup::upload};
 use crate::api::club::{Club, days, succeeded};
-use crate::api::fixture::{OPERATOR, Response};
+use crate::api::fixture::{OPERATOR, Response, get};
 use crate::api::imports::send;
 
 const PATH: &str = "/admin/imports/members";
@@ -207,7 +207,7 @@ async fn a_cancelled_administrator_gets_no_account() {
 async fn kind_of_oak(club: &Club, file: &str) -> String {
     succeeded(send(&club.app, OPERATOR, "desks?space=berlin", file.as_bytes()).await);
 
-    let space = club.read("spaces/berlin").await;
+    let space = club.app.succeeds(get("/api/v1/spaces/berlin").token(OPERATOR)).await;
     let halls = space["halls"].as_array().expect("halls").iter();
     let mut places = halls.flat_map(|hall| hall["desks"].as_array().expect("desks"));
     let oak = places.find(|place| place["label"] == "Oak").expect("Oak is imported");

@@ -121,13 +121,12 @@ impl PreviewPage<'_> {
         }
     }
 
-    /// Names the columns that are not imported, unless the owner has chosen that.
+    /// Names the columns that are not imported.
     fn unread_columns(&self, ctx: &PageContext) -> Html {
-        let unread = self.table.columns().iter().filter(|column| chosen(column) == UNASSIGNED);
-        let headers: Vec<_> = unread.map(|column| shortened(&column.header)).collect();
+        let headers: Vec<_> = self.table.ignored().iter().map(|header| shortened(header)).collect();
         html! {
             @if !headers.is_empty() {
-                p.fine.user-text #unread-columns {
+                p.user-text #unread-columns {
                     (ctx.locale.t_with("import-unread-columns", &[("headers", headers.join(", ").into())])) " "
                     a href="#import-columns" { (ctx.locale.t("import-columns")) }
                 }
@@ -149,7 +148,6 @@ impl PreviewPage<'_> {
             p { (locale.t(if has_work { "import-not-yet" } else { "import-nothing-new" })) }
             (super::plans::offer(ctx, &self.missing_plans))
             (outcome.numbers(locale))
-            (self.unread_columns(ctx))
             (stored::table(locale, self.target.kind, &report.preview))
 
             @if has_work {
@@ -165,6 +163,10 @@ impl PreviewPage<'_> {
                 @if self.target.kind == FileKind::Bookings {
                     p.fine { (locale.t("import-bookings-silent")) }
                 }
+            }
+
+            (self.unread_columns(ctx))
+            @if has_work {
                 button.main name="confirm" value="yes" { (locale.t("import-confirm")) }
             } @else if can_invite {
                 p.links { (super::invitations::link(ctx)) }

@@ -281,6 +281,7 @@ fn rows_of(
         label,
         zone: None,
         kind: Some(kind),
+        seems_a_room: false,
         capacity: if kind == DeskKind::Room { capacity } else { None },
         features: Vec::new(),
         at: None,
@@ -289,8 +290,28 @@ fn rows_of(
         charge_percent: None,
         space: None,
     });
-    let rows = rows.collect();
+    let rows: Vec<_> = rows.collect();
+    require_own_hall(whole, &name, &rows)?;
     Ok((name, rows))
+}
+
+/// Refuses the name of a hall that exists, since an import would change its places. It passes if
+/// the hall has only what these rows describe: the form was then saved before, wholly or in part.
+fn require_own_hall(whole: &WholeSpace, name: &str, rows: &[DeskRow]) -> Result<(), Failure> {
+    let halls = whole.halls.iter().map(|(hall, places)| (hall.name.as_str(), places));
+    let mut places = text::named(name, halls).into_iter().flatten();
+
+    if places.all(|place| rows.iter().any(|row| describes(row, place))) {
+        Ok(())
+    } else {
+        Err(Failure::field("/name", "hall_exists", "a hall has this name already"))
+    }
+}
+
+fn describes(row: &DeskRow, place: &Desk) -> bool {
+    row.label == place.label.as_str()
+        && row.kind == Some(place.kind())
+        && row.capacity == place.capacity.get()
 }
 
 /// The number of a hall's first room. Rooms are numbered through the whole space, so the rooms of

@@ -49,6 +49,11 @@ pub(super) async fn import(
         if !floors.floors.iter().all(|floor| floor.fits(space_id)) {
             return Err(hall_too_large("/hall"));
         }
+        let drafts = floors.floors.iter().map(|floor| FloorDraft {
+            hall: floor.hall.clone(),
+            desks: floor.changed().cloned().collect(),
+        });
+        service.check_rules_of_floors(space_id, drafts)?;
         Ok::<_, Failure>((floors.floors, tally.finish()))
     };
     let (floors, value) = job.turn.blocking(merge).await??;
@@ -445,7 +450,8 @@ impl PlannedHall {
 /// Copies a row's attributes to a desk, except its zone.
 fn fill(draft: &mut FloorDesk, row: &DeskRow, stored: Option<&Desk>) -> Result<(), RowError> {
     let spec = &mut draft.spec;
-    spec.kind = Added(row.kind);
+    let is_new_room = stored.is_none() && row.seems_a_room;
+    spec.kind = Added(row.kind.or(is_new_room.then_some(DeskKind::Room)));
     spec.capacity = AddedChange(Change::set_or_keep(row.capacity));
     spec.validate()
         .map_err(|why| RowError::new(Field::Capacity, "out_of_range", why.to_string()))?;

@@ -372,6 +372,9 @@ pub struct DeskRow {
     pub label: String,
     pub zone: Option<String>,
     pub kind: Option<DeskKind>,
+    /// Whether its header or its capacity suggests a room. That counts only for a new place that
+    /// has no `kind`.
+    pub seems_a_room: bool,
     pub capacity: Option<u16>,
     pub features: Vec<String>,
     /// `x` and `y`.

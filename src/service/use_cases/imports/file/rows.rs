@@ -10,7 +10,7 @@ use super::{
     table::Contents,
     times::{self, Spelling},
     unread,
-    vocabulary::{has, key},
+    vocabulary::{has, key, suggests_room},
 };
 use crate::shared::text;
 
@@ -328,12 +328,17 @@ impl Values<'_> {
             }
         };
 
+        let kind = self.keyword(Field::Kind, &KINDS, "is not desk, room or parking")?;
+        let capacity = self.number(Field::Capacity)?;
+        let labels = self.contents.index_of(Field::Label).map(|at| &self.contents.columns[at]);
+
         Ok(DeskRow {
             hall,
             label,
             zone: self.text(Field::Zone),
-            kind: self.keyword(Field::Kind, &KINDS, "is not desk, room or parking")?,
-            capacity: self.number(Field::Capacity)?,
+            kind,
+            seems_a_room: labels.is_some_and(|column| suggests_room(&column.header, capacity)),
+            capacity,
             features: self.features(),
             at,
             code: self.text(Field::Code),

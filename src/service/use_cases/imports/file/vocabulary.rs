@@ -13,6 +13,14 @@ const PERSON: &str = "user member owner person bookedby employee \
 const LOGIN: &str = "userprincipalname upn username login \
     логин имяпользователя имяучастникапользователя benutzerprinzipalname benutzername \
     nombreprincipaldeusuario nombredeusuario nomdutilisateurprincipal nomdutilisateur";
+/// Headers of the labels in a list of rooms. Beside another column of labels, they say where a desk is.
+const ROOM_LABEL: &str = "roomname room meetingroom meetingroomname conferenceroom roomnumber \
+    переговорная названиепереговорной комната raum raumname besprechungsraum \
+    nombredelasala saladereuniones nomdelasalle salledereunion";
+/// Headers of labels that leave open whether the places are desks or rooms.
+const NEUTRAL_LABEL: &str = "label name displayname space resource resourcename \
+    метка обозначение название отображаемоеимя bezeichnung anzeigename etiqueta nombre \
+    nombreparamostrar libelle nom nomdaffichage";
 
 /// The headers of a field, as [`key`] writes them: those that can mean nothing else, and those that
 /// count, in this order, only if the file has none of the first.
@@ -149,13 +157,15 @@ fn names(kind: FileKind, field: Field) -> (&'static str, &'static str) {
             "label desklabel метка обозначение",
             "desk deskname desknumber seat место рабочееместо стол name название space resource \
              resourcename number номер deskno arbeitsplatz platz poste puesto bezeichnung \
-             etiqueta libelle schreibtisch tisch escritorio bureau nummer numero nombre nom",
+             etiqueta libelle schreibtisch tisch escritorio bureau nummer numero nombre nom \
+             displayname отображаемоеимя anzeigename nombreparamostrar nomdaffichage",
         ),
         Field::Zone => ("zone zonename зона zona", ""),
         Field::Kind => ("kind вид", "type тип resourcetype desktype art typ tipo"),
         Field::Capacity => (
             "capacity вместимость kapazitat capacidad capacite",
-            "seats мест количествомест platze plazas aforo places",
+            "seats мест количествомест platze plazas aforo places \
+             roomcapacity resourcecapacity maxcapacity people persons personen personas personnes",
         ),
         Field::Features => (
             "features amenities удобства оснащение ausstattung equipamiento equipements",
@@ -313,8 +323,11 @@ pub(super) fn meaning(kind: FileKind, key: &str, holds_addresses: bool) -> Optio
         let rank = position(sure, key).map(|_| 0);
         Some((*field, rank.or(position(likely, key).map(|at| at + 1))?))
     });
-    if named.is_some() || kind == FileKind::Desks {
+    if named.is_some() {
         return named;
+    }
+    if kind == FileKind::Desks {
+        return position(ROOM_LABEL, key).map(|at| (Field::Label, LAST + at));
     }
 
     // A header such as "User" names an address or a person, depending on the column's cells.
@@ -324,4 +337,10 @@ pub(super) fn meaning(kind: FileKind, key: &str, holds_addresses: bool) -> Optio
         (Some(at), _) => Some((Field::Name, LAST + at)),
         _ => None,
     }
+}
+
+/// Whether a place with this capacity is a room, going by the header of its label.
+pub(super) fn suggests_room(label_header: &str, capacity: Option<u16>) -> bool {
+    let header = key(label_header);
+    has(ROOM_LABEL, &header) || (has(NEUTRAL_LABEL, &header) && capacity > Some(1))
 }
