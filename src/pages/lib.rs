@@ -37,6 +37,7 @@ use axum::{
 };
 use mesto_api::{App, ErrorPage, Pages};
 
+pub use self::accounts::example::{ADMIN as EXAMPLE_ADMIN, MEMBER as EXAMPLE_MEMBER};
 pub use self::accounts::sign_in::invitation_link;
 pub use self::shared::{cookies::SecureCookies, errors::PageError};
 

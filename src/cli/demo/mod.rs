@@ -27,6 +27,8 @@ use serde_json::{Value, json};
 
 pub use self::floor_plan::space;
 use self::floor_plan::space_of_desks;
+pub use mesto_pages::{EXAMPLE_ADMIN as ADMIN, EXAMPLE_MEMBER as MEMBER};
+
 pub use self::mailbox::Mailbox;
 use super::{Client, ClientError, Method, role_path};
 
@@ -34,10 +36,6 @@ use super::{Client, ClientError, Method, role_path};
 pub const SPACE: &str = "nevsky";
 const SPACE_NAME: &str = "Nevsky 28";
 const TIME_ZONE: &str = "Europe/Moscow";
-/// The example administrator: email address and password.
-pub const ADMIN: (&str, &str) = ("admin@example.com", "admin-example-password");
-/// The example member: email address and password.
-pub const MEMBER: (&str, &str) = ("member@example.com", "member-example-password");
 
 const PLAN: &str = "Flex 200";
 const ASSIGNED_DESK: &str = "B-16";

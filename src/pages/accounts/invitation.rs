@@ -1,13 +1,15 @@
-//! The page that says why an invitation to register cannot be used, before it asks for anything.
+//! What an invitation to register says before it asks for anything: its plan, or why it is no use.
 
 use axum::{body::Body, http::Response};
-use maud::html;
+use maud::{Html, html};
 use mesto_booking::model::Role;
+use mesto_booking::values::LocalDate;
 use mesto_service::Failure;
 
 use crate::shared::{
     context::{PageContext, SignInState},
     layout::{NavItem, Page},
+    locale::Locale,
 };
 
 /// Returns the page that says why the invitation cannot be used, or `None` if the visitor can
@@ -60,4 +62,37 @@ pub(super) async fn obstacle(
 
     let main = html! { section.narrow #invitation { h1 { (locale.t(title)) } (main) } };
     Ok(Some(Page::new(locale.t(title), NavItem::SignIn, main).show(ctx)))
+}
+
+/// Names the plan that registering with this token gives, and its fee.
+pub(super) fn plan(ctx: &PageContext, token: &str) -> Result<Html, Failure> {
+    let locale = &ctx.locale;
+    let Some(plan) = ctx.service().offered_plan(token)? else {
+        return Ok(html! {});
+    };
+
+    let name = with_first_day(locale, plan.name.to_string(), plan.first_day);
+    Ok(html! {
+        p.user-text #invited-plan {
+            strong { (locale.t_with("invite-your-plan", &[("plan", name.into())])) }
+            @if let Some((amount, currency)) = plan.monthly_fee {
+                @let fee = [("amount", locale.money(amount, currency).into())];
+                " · " (locale.t_with("amount-a-month", &fee))
+                br;
+                span.fine { (locale.t("invoice-is-net")) }
+            }
+        }
+    })
+}
+
+/// Such as "Flex from 1 March 2027".
+pub(crate) fn with_first_day(
+    locale: &Locale,
+    plan: String,
+    first_day: Option<LocalDate>,
+) -> String {
+    let Some(day) = first_day else {
+        return plan;
+    };
+    locale.t_with("history-from", &[("what", plan.into()), ("from", locale.full_date(day).into())])
 }

@@ -3,7 +3,8 @@
 mod browser;
 pub(crate) mod email_change;
 pub(crate) mod email_links;
-mod invitation;
+pub(crate) mod example;
+pub(crate) mod invitation;
 pub(crate) mod notifications;
 pub(crate) mod privacy;
 pub(crate) mod profile;

@@ -96,6 +96,7 @@ async fn sign_in_page(
                 (locale.t("no-account")) " "
                 a href={ "/register?next=" (links::encoded(next)) } { (locale.t("register")) }
             }
+            (super::example::accounts(ctx))
         }
     };
 
@@ -254,6 +255,7 @@ async fn register_page(
                     (welcome::greeting(ctx, None))
                 }
             }
+            (super::invitation::plan(ctx, invite)?)
             (alert(ctx, problem))
             (sso::buttons(ctx, &methods, next))
 

@@ -354,7 +354,7 @@ fn table(
             table.list.dense #booking-list {
                 thead {
                     tr {
-                        th scope="col" { (locale.t("desk")) }
+                        th scope="col" { (locale.t("where")) }
                         @if spaces.is_some() { th scope="col" { (locale.t("space")) } }
                         th scope="col" { (locale.t("when")) }
                         th scope="col" { (locale.t("who")) }

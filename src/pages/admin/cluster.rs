@@ -125,14 +125,14 @@ pub(crate) async fn show(admin_ctx: AdminContext) -> PageResult {
     let locale = &ctx.locale;
     let view = ctx.service().replica().cluster();
     let main = html! {
-        div.page-head { h1 { (locale.t("admin-cluster")) } p.fine #cluster-live role="status" {} }
+        div.page-head { h1 { (locale.t("menu-system")) } p.fine #cluster-live role="status" {} }
         (health(ctx, &view, &ctx.service().diagnosis(&admin_ctx.admin)))
         (status(ctx, &view))
         (charts(ctx))
         (actions(ctx, &view))
     };
 
-    Ok(page(ctx, Section::Cluster, locale.t("admin-cluster"), &main)
+    Ok(page(ctx, Section::Cluster, locale.t("menu-system"), &main)
         .scripts(&["cluster.js"])
         .show(ctx))
 }

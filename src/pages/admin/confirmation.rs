@@ -65,7 +65,7 @@ impl<'a> Confirmation<'a> {
                 dl.facts {
                     dt { (locale.t("today-who")) }
                     dd { (who(ctx, &self.listed)) }
-                    dt { (locale.t("desk")) }
+                    dt { (locale.t("where")) }
                     dd { (details.desk_label) }
                     dt { (locale.t("when")) }
                     dd { (ctx.interval(details.booking.interval, &details.time_zone)) }

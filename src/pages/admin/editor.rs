@@ -359,7 +359,7 @@ fn table(ctx: &PageContext, space: &str, floor: &Floor) -> Html {
                 table.list {
                     thead {
                         tr {
-                            th scope="col" { (locale.t("desk")) }
+                            th scope="col" { (locale.t("editor-label")) }
                             th scope="col" { (locale.t("zone")) }
                             th scope="col" { (locale.t("editor-at")) }
                             th scope="col" { (locale.t("with-features")) }

@@ -10,7 +10,7 @@ use maud::{Html, html};
 use mesto_api::problem::{Code, Problem};
 use mesto_booking::Instant;
 use mesto_booking::model::{Invite, MembershipPlan, Space};
-use mesto_booking::values::{InviteId, TimeZoneName, gate};
+use mesto_booking::values::{DAY_MS, InviteId, TimeZoneName, gate};
 use mesto_service::Consistency;
 use mesto_service::shared::INVITE_DAYS_DEFAULT;
 use mesto_service::shared::collation::sort_by_name;
@@ -23,7 +23,7 @@ use super::{
     layout::{Section, page},
     people::role,
 };
-use crate::accounts::sign_in::invitation_link;
+use crate::accounts::{invitation::with_first_day, sign_in::invitation_link};
 use crate::{
     PageResult,
     shared::{
@@ -189,10 +189,13 @@ fn row(
             }
             td { time datetime=(until) { (locale.short_date(until)) } }
             td {
-                form method="post" action={ "/admin/invites/" (invite.id) "/remove" } data-send {
-                    (ctx.hidden_fields())
-                    button.small aria-label={ (locale.t("block-remove")) ": " (email) } {
-                        (locale.t("block-remove"))
+                div.row-do {
+                    (another_link(ctx, invite, now))
+                    form method="post" action={ "/admin/invites/" (invite.id) "/remove" } data-send {
+                        (ctx.hidden_fields())
+                        button.small aria-label={ (locale.t("block-remove")) ": " (email) } {
+                            (locale.t("block-remove"))
+                        }
                     }
                 }
             }
@@ -204,12 +207,31 @@ fn row(
 fn plan_in_words(ctx: &PageContext, invite: &Invite, plans: &[MembershipPlan]) -> Option<String> {
     let given = invite.plan.get()?;
     let name = plans.iter().find(|plan| plan.id == given.id)?.name.to_string();
-    let Some(day) = given.first_day else {
-        return Some(name);
+    Some(with_first_day(&ctx.locale, name, given.first_day.map(|day| day.date)))
+}
+
+/// The button that makes another link on the same terms, since a link cannot be shown again. The
+/// old one stays, because people may have it.
+fn another_link(ctx: &PageContext, invite: &Invite, now: Instant) -> Html {
+    let Some(link) = invite.link.get() else {
+        return html! {};
     };
 
-    let arguments = [("what", name.into()), ("from", ctx.locale.full_date(day.date).into())];
-    Some(ctx.locale.t_with("history-from", &arguments))
+    let days = invite.expires_at.ms_since(invite.created_at).div_ceil(DAY_MS);
+    let plan = invite.plan.get();
+    // Those who join later must not owe fees from a day that has passed.
+    let first_day = plan.and_then(|plan| plan.first_day).filter(|day| day.at > now);
+
+    html! {
+        form method="post" action="/admin/invites" data-send {
+            (ctx.hidden_fields())
+            input type="hidden" name="expires_in_days" value=(days);
+            input type="hidden" name="max_uses" value=(link.max_uses);
+            @if let Some(plan) = plan { input type="hidden" name="plan" value=(plan.id); }
+            @if let Some(day) = first_day { input type="hidden" name="plan_from" value=(day.date); }
+            button.small { (ctx.locale.t("invite-another-link")) }
+        }
+    }
 }
 
 /// The fields for the new account's plan and its first day.

@@ -1,14 +1,13 @@
-//! The layout of the admin pages: the menu, the tabs of its entries, and the search for members.
+//! The layout of the admin pages: the menu, and the tabs of its entries.
 
 use maud::{Html, html};
 use mesto_booking::model::{Role, Space};
 use mesto_booking::values::{SpaceId, gate};
 
-use super::{mailbox, settings, spaces::first::ANY_SPACE};
+use super::{mailbox, search, settings, spaces::first::ANY_SPACE};
 use crate::admin::statements::way_back;
 use crate::shared::{
     context::PageContext,
-    field::Field,
     layout::{NavItem, Page, icon},
 };
 
@@ -80,7 +79,7 @@ const DAILY_WORK: [Entry; 6] = [
         message: "menu-reports",
         icon: "chart",
         tabs: &[
-            (Section::Statistics, "/admin/space/statistics", "statistics"),
+            (Section::Statistics, "/admin/space/statistics", "menu-reports"),
             (Section::Usage, "/admin/usage", "usage"),
             (Section::Audit, "/admin/audit", "admin-audit"),
         ],
@@ -121,7 +120,7 @@ const SET_UP: [Entry; 5] = [
         message: "menu-system",
         icon: "servers",
         tabs: &[
-            (Section::Cluster, "/admin/cluster", "admin-cluster"),
+            (Section::Cluster, "/admin/cluster", "menu-system"),
             (Section::Webhooks, "/admin/webhooks", "webhooks"),
         ],
     },
@@ -187,7 +186,7 @@ fn menu(ctx: &PageContext, current: Section) -> Html {
             }
 
             div #manage-sections {
-                @if sees_members(ctx) { (member_search(ctx)) }
+                @if sees_members(ctx) || may_open(ctx, Section::Customers) { (search::form(ctx)) }
                 nav.sections aria-label=(locale.t("nav-admin")) {
                     div { (entry_links(ctx, &DAILY_WORK, current)) }
                     @if sets_up {
@@ -278,22 +277,6 @@ fn in_this_space(ctx: &PageContext, path: &str) -> String {
     match (space, path.strip_prefix(ANY_SPACE)) {
         (Some(space), Some(page)) => format!("/admin/spaces/{space}{page}"),
         _ => path.to_owned(),
-    }
-}
-
-fn member_search(ctx: &PageContext) -> Html {
-    let label = ctx.locale.t("people-find");
-    let words = Field::input("search", "q", &label)
-        .attribute("placeholder", &label)
-        .attribute("data-picker", ctx.locale.t("picker-nobody"))
-        .hide_label();
-
-    html! {
-        form.picker #find-member method="get" action="/admin/users" role="search"
-            aria-label=(label) data-open="/admin/users/"
-        {
-            (words.show(ctx, None))
-        }
     }
 }
 

@@ -37,6 +37,7 @@ mod review;
 mod room_rules;
 pub(crate) mod routes;
 mod rows;
+mod search;
 mod settings;
 pub(crate) mod setup;
 mod spaces;

@@ -8,8 +8,8 @@ use mesto_api::App;
 use super::{
     audit, blocks, book_for, bookings, branding, bulk_cancel, cancel, cluster, customers,
     desk_codes, editor, imports, invites, mail, mailbox, meetings, memberships, outbox, people,
-    places, removal, review, room_rules, settings, setup, spaces, statements, statistics, today,
-    undo, webhooks,
+    places, removal, review, room_rules, search, settings, setup, spaces, statements, statistics,
+    today, undo, webhooks,
 };
 use crate::shared::route_table::RouteTable;
 
@@ -156,6 +156,7 @@ pub(crate) fn routes() -> Router<Arc<App>> {
         .post("/admin/invoicing", statements::invoicing::terms::change)
         .post("/admin/invoicing/accounting", statements::invoicing::accounting::change)
         .get("/admin/customers", customers::list::show)
+        .get("/admin/people.json", search::suggestions)
         .get("/admin/customers.json", customers::suggestions)
         .get("/admin/customers/{id}", customers::customer::show)
         .post("/admin/customers/{id}", customers::customer::change)

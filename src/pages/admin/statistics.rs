@@ -103,7 +103,7 @@ pub(crate) async fn show(
     let analytics = &read.indexed.value;
 
     let locale = &ctx.locale;
-    let title = locale.t("statistics");
+    let title = locale.t("menu-reports");
     let spaces = crate::shared::calls::all_spaces(ctx).await?.indexed.value;
     let details = &analytics.space.details;
     let path = format!("/admin/spaces/{}/statistics", details.slug);

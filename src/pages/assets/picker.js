@@ -2,8 +2,9 @@
 //
 // A field for one person takes the chosen one as its value. A field with `data-typing` belongs to a list of people, and announces
 // the choice with the event `picked`. With `data-source` the people come from that address, and may fill in other fields of the form.
+// Choosing a person who has a `path` opens that page.
 
-/** @typedef {{ id: string, name: string, email: string | null, value: string, chip: string, note?: string, fields?: Record<string, string> }} Person */
+/** @typedef {{ id: string, name: string, email: string | null, value: string, chip: string, note?: string, path?: string, fields?: Record<string, string> }} Person */
 
 const PAUSE_MS = 120;
 let pickers = 0;
@@ -67,8 +68,7 @@ export function enhance(input) {
 
   /** @param {Person} person */
   function choose(person) {
-    const path = input.form?.dataset.open;
-    if (path) return location.assign(path + person.id);
+    if (person.path) return location.assign(person.path);
 
     input.value = isList ? "" : person.value;
     for (const [name, value] of Object.entries(person.fields ?? {})) {

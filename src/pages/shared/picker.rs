@@ -50,7 +50,7 @@ pub(crate) fn in_query(value: &str) -> String {
     if value.contains('@') { mesto_api::extract::address_in_query(value) } else { value.to_owned() }
 }
 
-async fn find(ctx: &PageContext, typed: &str) -> Result<Vec<SuggestedPerson>, Failure> {
+pub(crate) async fn find(ctx: &PageContext, typed: &str) -> Result<Vec<SuggestedPerson>, Failure> {
     let caller = ctx.caller().ok_or(Failure::Unauthenticated)?;
     let typed: String = typed.chars().take(PersonSearch::MAX_CHARS).collect();
     let search = PersonSearch::new(&typed);

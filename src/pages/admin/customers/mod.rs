@@ -10,7 +10,7 @@ use axum::extract::RawQuery;
 use axum::http::header;
 use axum::response::IntoResponse;
 use maud::{Html, html};
-use mesto_booking::model::CustomerChoice;
+use mesto_booking::model::{Booking, CustomerChoice};
 use mesto_booking::query::{BookingDetails, Page};
 use mesto_booking::values::{CustomerId, gate};
 use mesto_service::Failure;
@@ -22,7 +22,7 @@ use super::context::StaffContext;
 use crate::PageResult;
 use crate::shared::{calls::read, context::PageContext, field::Field, form::Form, links};
 
-const PATH: &str = "/admin/customers";
+pub(super) const PATH: &str = "/admin/customers";
 const MAX_SUGGESTIONS: usize = 8;
 /// The box by which staff say that a guest is not the known customer whom they match.
 const IS_ANOTHER: &str = "another_customer";
@@ -40,6 +40,17 @@ async fn find(
     let search = PersonSearch::new(&typed);
     let found = read(|consistency| ctx.service().customers(staff, consistency, &search, page));
     Ok(found.await?.indexed.value)
+}
+
+/// The first few customers whom a text finds. A blank one finds nobody.
+pub(super) async fn first_matches(
+    staff_ctx: &StaffContext,
+    typed: &str,
+) -> Result<Vec<ListedCustomer>, Failure> {
+    if typed.trim().is_empty() {
+        return Ok(Vec::new());
+    }
+    Ok(find(staff_ctx, typed, (None, MAX_SUGGESTIONS)).await?.items)
 }
 
 /// Makes the field of a guest's name suggest known customers. Choosing one fills in `guest/email`.
@@ -95,7 +106,20 @@ pub(crate) fn choice_in(form: &Form) -> Option<CustomerChoice> {
     form.has(IS_ANOTHER).then_some(CustomerChoice::New)
 }
 
-/// Staff's links on the page of an outside customer's booking or series.
+/// Says that an email to a booking's guest has failed.
+pub(in crate::admin) fn undelivered_text(ctx: &PageContext, details: &BookingDetails) -> String {
+    let name = details.guest.as_ref().map_or("", |guest| guest.person.name.as_str());
+    ctx.locale.t_with("undelivered-to", &[("name", name.into())])
+}
+
+fn is_undelivered(ctx: &PageContext, booking: &Booking) -> bool {
+    let staff = ctx.caller().filter(|caller| booking.is_guest() && caller.manages(booking.space));
+    let found = staff.and_then(|caller| ctx.service().undelivered_to_guests(caller).ok());
+    found.is_some_and(|undelivered| undelivered.has(booking))
+}
+
+/// What staff see on the page of a guest's booking or series: a failed email, and the links of an
+/// outside customer.
 pub(crate) fn links_of(ctx: &PageContext, details: &BookingDetails) -> Html {
     let locale = &ctx.locale;
     let can_correct = details.guest.is_some()
@@ -103,6 +127,11 @@ pub(crate) fn links_of(ctx: &PageContext, details: &BookingDetails) -> Html {
         && ctx.service().is_enabled(gate::KNOWS_CUSTOMERS);
 
     html! {
+        @if is_undelivered(ctx, &details.booking) {
+            p.alert.user-text #undelivered {
+                (undelivered_text(ctx, details)) ". " (locale.t("undelivered-advice"))
+            }
+        }
         @if let Some(customer) = details.customer.filter(|_| can_correct) {
             p #customer-links {
                 a href=(guest::path(details.booking.id)) { (locale.t("customer-correct")) }
@@ -113,7 +142,7 @@ pub(crate) fn links_of(ctx: &PageContext, details: &BookingDetails) -> Html {
     }
 }
 
-fn address_of(customer: &ListedCustomer) -> &str {
+pub(super) fn address_of(customer: &ListedCustomer) -> &str {
     customer.person.email.as_ref().map_or("", |email| email.as_str())
 }
 

@@ -21,6 +21,7 @@ use crate::{
         context::StaffContext,
         imports,
         layout::{Section, page},
+        search,
     },
     shared::{
         calls::read,
@@ -150,6 +151,7 @@ pub(crate) async fn show(staff_ctx: StaffContext, RawQuery(query): RawQuery) -> 
     let directory = &found.indexed.value;
     let url = params.url();
     let spaces = staff_ctx.spaces().await?;
+    let customers = search::customer_links(&staff_ctx, &params.q).await?;
     let is_admin = caller.role == Role::Admin;
     let sorting = Sorting { url: &url, column: sorted_column, descending };
 
@@ -166,6 +168,7 @@ pub(crate) async fn show(staff_ctx: StaffContext, RawQuery(query): RawQuery) -> 
         (filters(ctx, &params, directory))
         div #results {
             (params.ignored.show(locale))
+            (customers)
             @if !directory.complete { p.alert { (locale.t("people-incomplete")) } }
             @if directory.rows.is_empty() {
                 (empty_state(ctx, "empty-filtered", &[(PATH, "empty-clear-filters")]))

@@ -3,17 +3,20 @@
 use maud::{Html, html};
 use mesto_booking::Instant;
 use mesto_booking::model::Role;
+use mesto_service::use_cases::meetings::undelivered::Undelivered;
 use mesto_service::use_cases::{DirectoryRange, Severity, UserSearch};
 use mesto_service::{Admin, Consistency, Failure};
 
 use crate::{
-    admin::{context::StaffContext, mail, setup},
+    admin::{context::StaffContext, customers, mail, setup},
     memberships::month_name,
     shared::{context::PageContext, i18n, layout::icon},
 };
 
 /// The kind of the doctor's one finding that is listed without being a problem.
 const NO_BACKUP: &str = "no_backup";
+/// The most undelivered emails that are named.
+const MAX_UNDELIVERED: usize = 10;
 
 struct Item {
     text: String,
@@ -28,12 +31,17 @@ impl Item {
 
 /// Renders the first item as a link, and the others in a fold beside it.
 ///
-/// The front desk sees only how many newcomers are `waiting`.
-pub(super) async fn show(staff_ctx: &StaffContext, waiting: usize) -> Result<Html, Failure> {
+/// The front desk sees only the guests who lack an email, and how many newcomers are `waiting`.
+pub(super) async fn show(
+    staff_ctx: &StaffContext,
+    waiting: usize,
+    undelivered: &Undelivered,
+) -> Result<Html, Failure> {
     let StaffContext { ctx, caller, .. } = staff_ctx;
+    let of_guests = undelivered_items(ctx, undelivered);
     let items = match caller.role {
-        Role::Admin => items(ctx, &Admin::User(*caller), waiting).await?,
-        _ => Vec::from_iter(newcomers_item(ctx, waiting)),
+        Role::Admin => items(ctx, &Admin::User(*caller), waiting, of_guests).await?,
+        _ => of_guests.into_iter().chain(newcomers_item(ctx, waiting)).collect(),
     };
     let Some((first, others)) = items.split_first() else {
         return Ok(html! {});
@@ -59,7 +67,12 @@ pub(super) async fn show(staff_ctx: &StaffContext, waiting: usize) -> Result<Htm
 }
 
 /// The items, most urgent first. The page's own read has brought this node up to date.
-async fn items(ctx: &PageContext, admin: &Admin, waiting: usize) -> Result<Vec<Item>, Failure> {
+async fn items(
+    ctx: &PageContext,
+    admin: &Admin,
+    waiting: usize,
+    of_guests: Vec<Item>,
+) -> Result<Vec<Item>, Failure> {
     let service = ctx.service();
     let locale = &ctx.locale;
     let findings = service.diagnosis(admin).findings;
@@ -68,6 +81,7 @@ async fn items(ctx: &PageContext, admin: &Admin, waiting: usize) -> Result<Vec<I
     let problems = findings.iter().filter(|finding| finding.severity == Severity::Problem);
     let mut items: Vec<_> = problems.map(|finding| finding_item(ctx, &finding.kind)).collect();
 
+    items.extend(of_guests);
     items.extend(newcomers_item(ctx, waiting));
     if setup::is_unfinished(ctx, admin).await? {
         items.push(Item::new(locale.t("attention-setup"), setup::PATH));
@@ -105,8 +119,20 @@ async fn items(ctx: &PageContext, admin: &Admin, waiting: usize) -> Result<Vec<I
     }
 
     // Several nodes may report the same problem.
-    items.dedup_by(|one, other| one.text == other.text);
+    items.dedup_by(|one, other| (&one.text, &one.path) == (&other.text, &other.path));
     Ok(items)
+}
+
+/// One for each booking that is not over. A cancelled one counts too: its guest may still come.
+fn undelivered_items(ctx: &PageContext, undelivered: &Undelivered) -> Vec<Item> {
+    let now = Instant::from_ms(ctx.service().now_ms());
+    let coming = undelivered.0.iter().filter(|details| details.booking.interval.ends() > now);
+
+    let items = coming.take(MAX_UNDELIVERED).map(|details| {
+        let path = format!("/bookings/{}", details.booking.id);
+        Item::new(customers::undelivered_text(ctx, details), path)
+    });
+    items.collect()
 }
 
 fn newcomers_item(ctx: &PageContext, waiting: usize) -> Option<Item> {

@@ -23,6 +23,7 @@ use mesto_booking::model::Space;
 use mesto_booking::values::{BookingId, LocalDate};
 use mesto_service::Failure;
 use mesto_service::shared::{ListedBooking, PersonSearch, Search};
+use mesto_service::use_cases::meetings::undelivered::Undelivered;
 use mesto_service::use_cases::{Arrival, SuggestedPerson, Today};
 use serde_json::json;
 
@@ -108,6 +109,7 @@ struct TodayView<'a> {
     others: Vec<SuggestedPerson>,
     /// The number of requests that await approval.
     requests: usize,
+    undelivered: Undelivered,
 }
 
 async fn read_screen(
@@ -140,7 +142,10 @@ async fn read_screen(
 
     let requests = super::meetings::requests::pending(ctx, staff).await?.len();
 
-    let value = TodayView { ctx, search: Search::new(&params.q), today, params, others, requests };
+    let undelivered = service.undelivered_to_guests(caller)?;
+
+    let search = Search::new(&params.q);
+    let value = TodayView { ctx, today, params, search, others, requests, undelivered };
     // The rows' forms lead back to this tab and search, also when a script has asked for them.
     ctx.set_return_page(&value.params.url());
     let indexed = mesto_service::Indexed { value, index: indexed.index };
@@ -181,7 +186,7 @@ async fn whole_page(
     let spaces = staff_ctx.spaces().await?;
     let mut ignored = IgnoredParams::default();
     let Some(space) = space_named(&spaces, &params.space, &mut ignored) else {
-        let attention = attention::show(staff_ctx, 0).await?;
+        let attention = attention::show(staff_ctx, 0, &Undelivered::default()).await?;
         let main = html! { h1 { (locale.t("admin-today")) } (empty::no_spaces(ctx)) (attention) };
         return Ok(page(ctx, Section::Today, locale.t("admin-today"), &main).show(ctx));
     };
@@ -192,7 +197,8 @@ async fn whole_page(
     let screen = &indexed.value;
     let today = &indexed.value.today;
     let newcomers = ctx.service().newcomers(&staff_ctx.staff).await?;
-    let attention = attention::show(staff_ctx, newcomers.waiting.len()).await?;
+    let attention =
+        attention::show(staff_ctx, newcomers.waiting.len(), &screen.undelivered).await?;
     let newcomers = super::people::admission::newcomers(staff_ctx, &newcomers).await?;
 
     let title = date_bar::near(ctx, today.date, today.today);

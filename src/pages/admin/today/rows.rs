@@ -28,6 +28,7 @@ pub(super) fn booking(screen: &TodayView<'_>, listed: &ListedBooking, group: Gro
         ctx.caller().is_some_and(|caller| ctx.service().may_check_in_late(caller, booking));
     let tags = html! {
         @if booking.is_guest() { " " span.tag { (locale.t("guest")) } }
+        @if screen.undelivered.has(booking) { " " span.tag.bad { (locale.t("undelivered")) } }
         (unavailable_tag(ctx, booking))
         (arrival::no_access_tag(ctx, booking))
     };

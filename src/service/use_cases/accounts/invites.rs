@@ -1,14 +1,16 @@
 //! Invitations to register.
 
-use mesto_booking::model::{AccessCommand, Invite, InvitedPlan, Role};
+use mesto_booking::model::{AccessCommand, Invite, InvitedPlan, PriceList, Role};
 use mesto_booking::query::{self, Page};
+use mesto_booking::rules::statements::price_book::codes_of_plan;
 use mesto_booking::values::{
-    Added, Change, DAY_MS, Email, InviteId, LocalDate, Since, TokenHash, gate,
+    Added, Amount, Change, Currency, DAY_MS, Email, InviteId, LocalDate, Month, Name, Since,
+    TokenHash, gate,
 };
 
 use super::{sessions::Secret, tokens::SecretToken};
 use crate::shared::{Admin, Consistency, Failure, Indexed, ReadView, Write, boxed};
-use crate::use_cases::memberships::balances::time_zone_of_plan;
+use crate::use_cases::memberships::balances::{current_month, time_zone_of_plan};
 use crate::use_cases::memberships::dates::day_start;
 use crate::use_cases::memberships::plans::plan_named;
 use crate::use_cases::write::outcome;
@@ -62,6 +64,30 @@ impl RequestedPlan {
         let zone = time_zone_of_plan(view, &plan);
         let first_day = self.first_day.map(|date| day_start(date, &zone, FIRST_DAY)).transpose()?;
         Ok(InvitedPlan { id: plan.id, first_day })
+    }
+}
+
+/// The plan of an invitation, as the person who is invited sees it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct OfferedPlan {
+    pub name: Name,
+    pub first_day: Option<LocalDate>,
+    /// The net fee of its first month that is not over.
+    pub monthly_fee: Option<(Amount, Currency)>,
+}
+
+impl OfferedPlan {
+    fn of(view: &ReadView<'_>, invited: InvitedPlan) -> Option<Self> {
+        let plan = plan_named(view, &invited.id.to_string())?;
+        let first_day = invited.first_day.map(|day| day.date);
+        let current = current_month(view, None);
+        let month = first_day.map_or(current, Month::of).max(current);
+
+        let prices = PriceList::get(view.store);
+        let code = codes_of_plan(view.store, plan.id, month).own;
+        let price = code.and_then(|code| prices.price(&code, month));
+        let monthly_fee = price.map(|price| (price.amount, prices.currency(month)));
+        Some(Self { name: plan.name, first_day, monthly_fee })
     }
 }
 
@@ -161,6 +187,16 @@ impl Service {
             })
             .await?;
         Ok(read.value)
+    }
+
+    /// The plan that the open invitation with this token gives, in this node's state.
+    pub fn offered_plan(&self, token: &str) -> Result<Option<OfferedPlan>, Failure> {
+        let read = self.read_local(|view| {
+            let invite =
+                query::invite_by_token(view.store, super::email_links::submitted_hash(token))?;
+            OfferedPlan::of(view, invite.plan.get().filter(|_| invite.is_open(view.now))?)
+        });
+        Ok(read?.value)
     }
 
     /// Takes an invitation back.

@@ -11,4 +11,5 @@ pub mod invitation_preview;
 pub mod public_requests;
 pub mod questions;
 mod request_token;
+pub mod undelivered;
 pub mod visitors;

@@ -4,7 +4,6 @@
 admin-spaces = Standorte
 admin-bookings = Buchungen
 admin-users = Personen
-admin-cluster = Cluster
 any = Alle
 admin-done-saved = Gespeichert.
 admin-done-cancelled = Buchung storniert.
@@ -123,7 +122,7 @@ holiday-booked = Noch gebucht: { $count }
 holiday-removed = Der Schließtag wurde entfernt.
 field-holiday-malformed = Wählen Sie ein Datum.
 field-holiday-before-first = Der letzte Tag darf nicht vor dem ersten liegen.
-field-holiday-out-of-range = Ein Standort kann höchstens 200 Schließtage haben. Entfernen Sie vergangene, oder sperren Sie die Plätze für einen längeren Zeitraum.
+field-holiday-out-of-range = Ein Standort kann höchstens 200 bevorstehende Schließtage haben. Kürzen Sie diesen Zeitraum, entfernen Sie einen späteren, oder sperren Sie die Plätze für längere Zeit.
 stranded = { $count ->
     [one] { $count } Buchung liegt an einem Schließtag oder außerhalb der Öffnungszeiten
    *[other] { $count } Buchungen liegen an Schließtagen oder außerhalb der Öffnungszeiten
@@ -396,7 +395,6 @@ verdict-upgrade-waiting = Upgrade kann abgeschlossen werden
 verdict-upgrade-waiting-why = Alle Knoten laufen mit der neuen Version. Führen Sie zum Abschluss mesto cluster upgrade aus. Danach startet die alte Version nicht mehr.
 
 ## Statistics
-statistics = Statistik
 statistics-how = Eine Buchung zählt in dem Monat, in dem sie beginnt, ihre Stunden dort, wo sie anfallen, in der Zeitzone des Standorts. Die Auslastung beruht auf den Öffnungszeiten und den Plätzen in Betrieb, die der jeweilige Tag hatte.
 month-from = Erster Monat
 month-to = Letzter Monat
@@ -559,6 +557,8 @@ invite-link = Link zum Beitreten
 invite-max-uses = Personen, die den Link nutzen können
 invite-max-uses-hint = Nur für Mitglieder, und nur wenn keine Adresse angegeben ist.
 invite-uses = Beigetreten: { $uses } von { $max }
+invite-another-link = Neuer Link
+invite-your-plan = Ihr Tarif: { $plan }
 invite-once = Den Link jetzt kopieren; er wird nicht noch einmal angezeigt. Er lässt sich in der Liste unten zurückziehen.
 invite-anyone = Alle mit dem Link
 invite-until = Gültig bis

@@ -2,6 +2,7 @@
 
 picker-placeholder = Name oder E-Mail
 picker-nobody = Niemand gefunden
+people-find = Person suchen
 field-unknown-person = Unter diesem Namen wurde niemand gefunden. Versuchen Sie die E-Mail-Adresse.
 field-several-people = Mehrere Personen passen. Geben Sie mehr vom Namen oder die E-Mail-Adresse ein.
 field-other-kind = Sie haben die Art geändert. Wählen Sie erneut aus der Liste.
@@ -15,7 +16,6 @@ notice-close = Schließen
 
 phone = Telefon
 import-field-phone = Telefon
-people-find = Mitglied suchen
 people-erased = Gelöschtes Konto
 people-no-password = Noch nicht angemeldet
 people-incomplete = Nur die ersten 100.000 Konten werden durchsucht.

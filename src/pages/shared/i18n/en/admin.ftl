@@ -4,7 +4,6 @@
 admin-spaces = Spaces
 admin-bookings = Bookings
 admin-users = People
-admin-cluster = Cluster
 any = Any
 admin-done-saved = Saved.
 admin-done-cancelled = Booking cancelled.
@@ -123,7 +122,7 @@ holiday-booked = { $count } still booked
 holiday-removed = The holiday is removed.
 field-holiday-malformed = Choose a date.
 field-holiday-before-first = The last day must not be before the first.
-field-holiday-out-of-range = A space can have at most 200 closed days. Remove past ones, or block the desks for a longer period.
+field-holiday-out-of-range = A space can have at most 200 upcoming closed days. Shorten this holiday, remove a later one, or block the desks for a longer period.
 stranded = { $count ->
     [one] 1 booking falls on a closed day or outside opening hours
    *[other] { $count } bookings fall on closed days or outside opening hours
@@ -397,7 +396,6 @@ verdict-upgrade-waiting = Upgrade ready to finish
 verdict-upgrade-waiting-why = All nodes are running the new version. To finish, run mesto cluster upgrade. After that, the old version will no longer start.
 
 ## Statistics
-statistics = Statistics
 statistics-how = A booking is counted in the month in which it starts, and its hours where they fall, in the space's time zone. Occupancy is based on the opening hours and the desks in service that each day had.
 month-from = Start month
 month-to = End month
@@ -560,6 +558,8 @@ invite-link = Link to join
 invite-max-uses = People who can use the link
 invite-max-uses-hint = Only for members, and only if you leave the addresses blank.
 invite-uses = Joined: { $uses } of { $max }
+invite-another-link = New link
+invite-your-plan = Your plan: { $plan }
 invite-once = Copy the link now; it won't be shown again. You can withdraw it in the list below.
 invite-anyone = Anyone with the link
 invite-until = Expires

@@ -2,6 +2,7 @@
 
 picker-placeholder = Name or email
 picker-nobody = Nobody found
+people-find = Find a person
 field-unknown-person = Nobody was found by this name. Try their email address.
 field-several-people = Several people match. Enter more of the name, or the email address.
 field-other-kind = You changed the type. Choose again from the list.
@@ -15,7 +16,6 @@ notice-close = Close
 
 phone = Phone
 import-field-phone = Phone
-people-find = Find a member
 people-erased = Deleted account
 people-no-password = Not signed in yet
 people-incomplete = Only the first 100,000 accounts are searched.

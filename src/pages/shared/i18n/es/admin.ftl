@@ -4,7 +4,6 @@
 admin-spaces = Espacios
 admin-bookings = Reservas
 admin-users = Personas
-admin-cluster = Clúster
 any = Cualquiera
 admin-done-saved = Guardado.
 admin-done-cancelled = Reserva cancelada.
@@ -123,7 +122,7 @@ holiday-booked = Aún con reservas: { $count }
 holiday-removed = Se ha quitado el cierre.
 field-holiday-malformed = Elija una fecha.
 field-holiday-before-first = El último día no puede ser anterior al primero.
-field-holiday-out-of-range = Un espacio puede tener como máximo 200 días de cierre. Quite los pasados o bloquee los puestos para un periodo más largo.
+field-holiday-out-of-range = Un espacio puede tener como máximo 200 días de cierre futuros. Acorte este cierre, quite uno posterior o bloquee los puestos para un periodo más largo.
 stranded = { $count ->
     [one] { $count } reserva cae en un día de cierre o fuera del horario de apertura
    *[other] { $count } reservas caen en días de cierre o fuera del horario de apertura
@@ -396,7 +395,6 @@ verdict-upgrade-waiting = Actualización lista para finalizar
 verdict-upgrade-waiting-why = Todos los nodos ejecutan la nueva versión. Para finalizar, ejecute mesto cluster upgrade. Después, la versión anterior ya no arrancará.
 
 ## Statistics
-statistics = Estadísticas
 statistics-how = Una reserva cuenta en el mes en que empieza, y sus horas donde caen, en la zona horaria del espacio. La ocupación se basa en el horario de apertura y los puestos en servicio que tuvo cada día.
 month-from = Mes inicial
 month-to = Mes final
@@ -559,6 +557,8 @@ invite-link = Enlace para unirse
 invite-max-uses = Personas que pueden usar el enlace
 invite-max-uses-hint = Solo para miembros, y solo si no hay direcciones.
 invite-uses = Se han unido: { $uses } de { $max }
+invite-another-link = Nuevo enlace
+invite-your-plan = Su plan: { $plan }
 invite-once = Hay que copiar el enlace ahora; no se volverá a mostrar. Se puede retirar en la lista de abajo.
 invite-anyone = Cualquiera con el enlace
 invite-until = Caduca

@@ -2,6 +2,7 @@
 
 picker-placeholder = Nombre o correo
 picker-nobody = No se ha encontrado a nadie
+people-find = Buscar a una persona
 field-unknown-person = No se ha encontrado a nadie con este nombre. Pruebe con su correo.
 field-several-people = Coinciden varias personas. Escribe más del nombre, o el correo.
 field-other-kind = Has cambiado el tipo. Vuelve a elegir de la lista.
@@ -15,7 +16,6 @@ notice-close = Cerrar
 
 phone = Teléfono
 import-field-phone = Teléfono
-people-find = Buscar un miembro
 people-erased = Cuenta eliminada
 people-no-password = Aún sin acceder
 people-incomplete = Solo se busca en las primeras 100.000 cuentas.

@@ -4,7 +4,6 @@
 admin-spaces = Espaces
 admin-bookings = Réservations
 admin-users = Personnes
-admin-cluster = Cluster
 any = Tous
 admin-done-saved = Enregistré.
 admin-done-cancelled = Réservation annulée.
@@ -123,7 +122,7 @@ holiday-booked = Encore réservé : { $count }
 holiday-removed = La fermeture est supprimée.
 field-holiday-malformed = Choisissez une date.
 field-holiday-before-first = Le dernier jour ne peut pas précéder le premier.
-field-holiday-out-of-range = Un espace peut avoir au plus 200 jours de fermeture. Supprimez ceux qui sont passés, ou bloquez les postes pour une période plus longue.
+field-holiday-out-of-range = Un espace peut avoir au plus 200 jours de fermeture à venir. Raccourcissez cette fermeture, supprimez-en une plus tardive, ou bloquez les postes pour une période plus longue.
 stranded = { $count ->
     [one] { $count } réservation tombe un jour de fermeture ou hors des heures d’ouverture
    *[other] { $count } réservations tombent un jour de fermeture ou hors des heures d’ouverture
@@ -396,7 +395,6 @@ verdict-upgrade-waiting = Mise à niveau prête à être finalisée
 verdict-upgrade-waiting-why = Tous les nœuds exécutent la nouvelle version. Pour finir, exécutez mesto cluster upgrade. L’ancienne version ne démarrera plus ensuite.
 
 ## Statistics
-statistics = Statistiques
 statistics-how = Une réservation compte dans le mois où elle commence, et ses heures là où elles tombent, dans le fuseau horaire de l’espace. L’occupation repose sur les heures d’ouverture et les postes en service de chaque jour.
 month-from = Mois de début
 month-to = Mois de fin
@@ -559,6 +557,8 @@ invite-link = Lien pour s’inscrire
 invite-max-uses = Personnes pouvant utiliser le lien
 invite-max-uses-hint = Seulement pour des membres, et seulement sans adresse.
 invite-uses = Inscrits : { $uses } sur { $max }
+invite-another-link = Nouveau lien
+invite-your-plan = Votre formule : { $plan }
 invite-once = Copiez le lien maintenant ; il ne sera plus affiché. Vous pouvez le retirer dans la liste ci-dessous.
 invite-anyone = Toute personne ayant le lien
 invite-until = Expiration

@@ -2,6 +2,7 @@
 
 picker-placeholder = Nom ou e-mail
 picker-nobody = Aucun résultat
+people-find = Chercher une personne
 field-unknown-person = Personne n’a été trouvé sous ce nom. Essayez son adresse e-mail.
 field-several-people = Plusieurs personnes correspondent. Précisez le nom, ou saisissez l’adresse e-mail.
 field-other-kind = Vous avez changé de type. Choisissez de nouveau dans la liste.
@@ -15,7 +16,6 @@ notice-close = Fermer
 
 phone = Téléphone
 import-field-phone = Téléphone
-people-find = Chercher un membre
 people-erased = Compte supprimé
 people-no-password = Jamais connecté
 people-incomplete = Seuls les 100 000 premiers comptes sont parcourus.

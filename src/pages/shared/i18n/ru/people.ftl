@@ -2,6 +2,7 @@
 
 picker-placeholder = Имя или почта
 picker-nobody = Никого не нашлось
+people-find = Найти человека
 field-unknown-person = По этому имени никого не нашлось. Попробуйте адрес почты.
 field-several-people = Подходит несколько человек. Уточните имя или введите адрес почты.
 field-other-kind = Вы изменили тип. Выберите из списка ещё раз.
@@ -15,7 +16,6 @@ notice-close = Закрыть
 
 phone = Телефон
 import-field-phone = Телефон
-people-find = Найти участника
 people-erased = Удалённый аккаунт
 people-no-password = Без входа
 people-incomplete = Поиск идёт только по первым 100 000 аккаунтов.
