@@ -52,7 +52,9 @@ pub mod rules;
 pub mod store;
 pub mod values;
 
-pub use apply::{Overlay, Preview, apply, preview, read_after, remove_unreadable, reset_time};
+pub use apply::{
+    Overlay, Preview, apply, preview, quote_cancellation, read_after, remove_unreadable, reset_time,
+};
 pub use model::actor::Actor;
 pub use model::bookings::placement::Placement;
 pub use model::command::{Command, DedupKey, Envelope, Fingerprint};

@@ -54,7 +54,7 @@ use bookings::series::SeriesNotes;
 use bookings::waitlist::promotion::Promotion;
 pub use lost_keys::remove_unreadable;
 pub use overlay::Overlay;
-pub use preview::{Preview, preview, read_after};
+pub use preview::{Preview, preview, quote_cancellation, read_after};
 pub use reset_time::reset_time;
 
 use crate::model::{

@@ -3,14 +3,16 @@
 use super::Applier;
 use crate::model::memberships::charges::quantities;
 use crate::model::{Actor, AllowanceSource, Booking, Command, CountedBooking, Outcome};
+use crate::query::{self, DetailsReader};
 use crate::rules::authorization::managed_team;
 use crate::rules::bookings::dry_run::{self, DryRun};
 use crate::rules::memberships::balance::{self, AllowanceUse};
+use crate::rules::statements::extras;
 use crate::rules::statements::quotes::{self, Quote};
 use crate::store::scratch_store::ScratchStore;
 use crate::store::{Store, View, keys};
-use crate::values::Stamp;
 use crate::values::ids::index_of;
+use crate::values::{Amount, Stamp};
 use std::collections::BTreeSet;
 
 /// The effects of a command that a page warns of before it is sent.
@@ -28,6 +30,42 @@ pub struct Preview {
 /// refused does nothing.
 pub fn preview(view: View<'_>, index: u64, actor: Actor, command: Command) -> Preview {
     on_scratch(view, index, actor, |applier, before| applier.preview(before, command))
+}
+
+/// What would still be owed for the bookings that a command cancels, with their extras. It covers
+/// those whose amounts `reader` may know, and is `None` if there are none.
+pub fn quote_cancellation(
+    view: View<'_>,
+    index: u64,
+    actor: Actor,
+    reader: DetailsReader,
+    command: Command,
+) -> Option<Quote> {
+    on_scratch(view, index, actor, |applier, before| {
+        let mut cancelled = match applier.decide(command).ok()? {
+            Outcome::Booking(booking) => vec![booking],
+            Outcome::Group { bookings, .. } | Outcome::Series { bookings, .. } => bookings,
+            _ => return None,
+        };
+        applier.settle_marked();
+
+        let after = applier.view();
+        cancelled.retain(|booking| {
+            booking.index == applier.stamp.index
+                && query::booking_cost(after, booking, reader).is_some()
+        });
+        let mut quote = quotes::quote(View { store: before, ..after }, after, &cancelled)?;
+
+        let staying = amount_of_extras(after.store, &cancelled);
+        quote.cost.amount = quote.cost.amount.plus(staying);
+        quote.added = quote.added.plus(staying).minus(amount_of_extras(before, &cancelled));
+        Some(quote)
+    })
+}
+
+fn amount_of_extras(store: &dyn Store, bookings: &[Booking]) -> Amount {
+    let owed = bookings.iter().flat_map(|booking| extras::of_holder(store, booking));
+    owed.filter_map(|(_, cost)| cost).map(|cost| cost.amount).sum()
 }
 
 /// Reads the state that a command would leave; `None` if it would be refused.

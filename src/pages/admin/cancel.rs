@@ -16,6 +16,7 @@ use super::{
 };
 use crate::{
     PageResult,
+    memberships::amounts,
     shared::{
         alert::alert, calls::with_retries, context::PageContext, field::Field, form::Form, links,
         path::PathId,
@@ -50,16 +51,18 @@ async fn confirmation_page(
     back: &str,
     sent: Option<(&Form, &Problem)>,
 ) -> PageResult {
-    let StaffContext { ctx, staff, .. } = staff_ctx;
+    let StaffContext { ctx, staff, caller, .. } = staff_ctx;
     let locale = &ctx.locale;
     let confirmation = Confirmation::read(staff_ctx, id, back, sent).await?;
     let shown = &confirmation.listed.shown;
     let extras = extras::on_date_of(ctx, staff, id).await;
+    let quote = ctx.service().quote_for_cancelling(caller, id);
 
     let reason =
         Field::text("reason", locale.t("cancel-reason")).hint(locale.t("cancel-reason-hint"));
     let form = html! {
         (extras)
+        (amounts::after_cancelling(locale, quote.as_ref()))
         (alert(ctx, confirmation.problem()))
         @if shown.status == BookingStatus::Cancelled {
             p.lead { (locale.t("admin-done-cancelled")) }

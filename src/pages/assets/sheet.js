@@ -214,6 +214,8 @@ export function enhance(form, listener) {
     const fold = target instanceof Element ? target.closest(".sheet-fold > summary")?.parentElement : null;
     if (fold) requestAnimationFrame(() => fold.scrollIntoView({ block: "nearest" }));
   });
+  const foot = form.querySelector(".sheet-foot");
+  if (foot) new ResizeObserver(() => document.documentElement.style.setProperty("--above-foot", `${foot.clientHeight + 8}px`)).observe(foot);
   enhanceChips(form, changed);
 
   // A browser may put values back into a page after its scripts have run.

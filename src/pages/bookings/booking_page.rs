@@ -257,6 +257,7 @@ impl BookingView<'_> {
             @if booking.released_at.is_some() {
                 p.fine { (locale.t_of("released", placed.desk.kind(), &[])) }
             }
+            (super::no_show::after_release(ctx, &placed.shown))
             @if let Some(caller) = ctx.caller() && ctx.service().may_check_in_late(caller, booking) {
                 (late_check_in::form(ctx, placed.shown.details.booking.id))
             }

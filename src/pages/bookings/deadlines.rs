@@ -5,10 +5,11 @@ use std::collections::BTreeMap;
 use maud::{Html, html};
 use mesto_booking::Instant;
 use mesto_booking::model::Desk;
-use mesto_booking::values::{DeskId, SpaceId};
+use mesto_booking::values::{DeskId, SpaceId, TimeZoneName};
 use mesto_service::use_cases::BookingWithPlace;
 
-use crate::shared::{context::PageContext, dates};
+use super::no_show;
+use crate::shared::{context::PageContext, dates, locale::Locale};
 
 /// The deadlines at these desks, or anywhere in the space. `starts` is the start of the first
 /// booking, if the form knows it.
@@ -28,7 +29,12 @@ pub(crate) fn before_booking(
         } @else if has_deadline {
             p.fine.terms { (say("terms-cancel", deadlines.cancel_notice_ms)) }
         }
-        @if let Some(ms) = deadlines.check_in_within_ms { p.fine.terms { (say("terms-check-in", ms)) } }
+        @if let Some(ms) = deadlines.check_in_within_ms {
+            p.fine.terms {
+                (say("terms-check-in", ms))
+                @if deadlines.charges_no_shows { " " (no_show::warning(ctx)) }
+            }
+        }
     }
 }
 
@@ -74,15 +80,16 @@ pub(super) fn deadline(ctx: &PageContext, placed: &BookingWithPlace) -> Html {
     let binds = !placed.is_declinable && !is_staff(ctx, placed.space.id);
     html! {
         @if binds && let Some(at) = placed.cancel_deadline {
-            @let time = format!(
-                "{}, {}",
-                locale.short_date(dates::local_date(at, zone)),
-                locale.time(at, zone)
-            );
             @let id = if at < now(ctx) { "deadline-passed" } else { "deadline-ahead" };
-            p.fine.terms { (locale.t_with(id, &[("time", time.into())])) }
+            p.fine.terms { (with_moment(locale, id, at, zone)) }
         }
     }
+}
+
+/// The message `id`, which names a date and a time.
+pub(crate) fn with_moment(locale: &Locale, id: &str, at: Instant, zone: &TimeZoneName) -> String {
+    let date = locale.short_date(dates::local_date(at, zone));
+    locale.t_with(id, &[("time", format!("{date}, {}", locale.time(at, zone)).into())])
 }
 
 fn is_staff(ctx: &PageContext, space: SpaceId) -> bool {

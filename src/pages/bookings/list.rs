@@ -349,6 +349,7 @@ pub(crate) fn row(ctx: &PageContext, placed: &BookingWithPlace, now: Instant) ->
                     (super::deadlines::deadline(ctx, placed))
                 }
                 @if !open { p.fine { (status.label(locale)) } }
+                (super::no_show::after_release(ctx, &placed.shown))
             }
 
             @if open {

@@ -12,6 +12,7 @@ pub(crate) mod groups;
 pub(crate) mod late_check_in;
 mod list;
 mod messages;
+pub(crate) mod no_show;
 pub(crate) mod overrides;
 mod picture;
 pub(crate) mod running;
@@ -25,8 +26,8 @@ pub(crate) mod waitlist;
 use maud::{Html, html};
 use mesto_booking::model::{Booking, DeskKind, Unavailable, User};
 use mesto_booking::values::BookingId;
-use mesto_service::Failure;
 use mesto_service::use_cases::BookingWithPlace;
+use mesto_service::{Consistency, Failure};
 
 pub(super) use self::{
     booking_page::show,
@@ -37,6 +38,7 @@ pub(super) use self::{
 pub(crate) use self::{messages::done, status::Status};
 use crate::{
     PageError, PageResult,
+    memberships::consent,
     shared::{
         calls::{read, with_timed_retries},
         context::PageContext,
@@ -98,8 +100,8 @@ fn cancel_action(ctx: &PageContext, placed: &BookingWithPlace) -> Html {
     }
 }
 
-/// Renders the cancel button. Cancelling can be undone until another user takes the desk, so it
-/// needs no confirmation.
+/// Renders the cancel button. Cancelling can be undone until another user takes the desk, so
+/// only a booking with a price leads to a question.
 fn cancel_form(ctx: &PageContext, id: BookingId, version: u32) -> Html {
     html! {
         form method="post" action={ "/bookings/" (id) "/cancel" } data-send {
@@ -130,6 +132,13 @@ pub(crate) fn unavailable_tag(ctx: &PageContext, booking: &Booking) -> Html {
 pub(super) async fn cancel(ctx: PageContext, id: PathId<BookingId>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let id = id.parse()?;
+    if let Some(quote) = ctx.service().quote_for_cancelling(&caller, id) {
+        let details = ctx.service().booking(&caller, Consistency::LOCAL, id).await?.value.details;
+        let when = ctx.interval(details.booking.interval, &details.time_zone);
+        let name = format!("{} · {when}", details.desk_label);
+        consent::before_cancelling(&ctx, &form, Some(&quote), Some(&name))?;
+    }
+
     let version = form.text("version").parse().ok();
     let call = || ctx.service().cancel(&caller, form.write(), id, version, None);
     match with_timed_retries(call).await {

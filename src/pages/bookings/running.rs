@@ -3,11 +3,11 @@
 use maud::{Html, html};
 use mesto_booking::model::Booking;
 use mesto_booking::query::BookingDetails;
-use mesto_booking::values::{Amount, BookingId, DeskId, gate};
+use mesto_booking::values::{BookingId, DeskId, gate};
 use mesto_booking::{Instant, Refusal};
-use mesto_service::use_cases::{BookingWithPlace, EarlyEnd};
+use mesto_service::use_cases::{BookingWithPlace, EarlyEnd, Move};
 
-use super::{is_anothers, messages::with_promotions, undo};
+use super::{is_anothers, messages::with_promotions, no_show, undo};
 use crate::{
     PageError, PageResult,
     memberships::{amounts, consent},
@@ -46,7 +46,10 @@ pub(crate) fn check_in(ctx: &PageContext, placed: &BookingWithPlace, now: Instan
                     (icon("check"))
                     span { (locale.t_for("check-in-here", is_anothers(ctx, placed))) }
                 }
-                p { (with_time(ctx, placed, "check-in-by", deadline, now)) }
+                p {
+                    (with_time(ctx, placed, "check-in-by", deadline, now))
+                    (no_show::charge(ctx, &placed.shown))
+                }
             }
         }
     }
@@ -64,6 +67,7 @@ pub(crate) fn check_in_ahead(ctx: &PageContext, placed: &BookingWithPlace, now: 
             p {
                 (with_time(ctx, placed, "check-in-opens", window.starts(), now)) " "
                 (with_time(ctx, placed, "check-in-by", window.ends(), now))
+                (no_show::charge(ctx, &placed.shown))
             }
         }
     }
@@ -110,7 +114,6 @@ pub(crate) fn end_form(ctx: &PageContext, details: &BookingDetails, end: EarlyEn
     };
     let quote =
         ctx.caller().and_then(|it| ctx.service().quote_for_end(it, booking, end.is_at_once));
-    let quote = quote.filter(|it| it.cost.amount != Amount::ZERO || it.added != Amount::ZERO);
 
     html! {
         details.end-fold id={ "end-" (booking.id) } {
@@ -119,7 +122,7 @@ pub(crate) fn end_form(ctx: &PageContext, details: &BookingDetails, end: EarlyEn
                 (ctx.hidden_fields())
                 input type="hidden" name="version" value=(booking.version);
                 p { (with_charge(ctx, message, details, end.charged_until)) }
-                @if let Some(quote) = &quote { p { (amounts::total(locale, quote)) } }
+                (amounts::of_quote(ctx, quote.as_ref()))
                 button.main.small { (locale.t("end-confirm")) }
             }
         }
@@ -149,7 +152,7 @@ fn with_charge(ctx: &PageContext, id: &str, details: &BookingDetails, until: Ins
 }
 
 /// A form that gives a running booking this desk and this end. `button` gets the words of `action`
-/// with what that adds to the amount.
+/// with the amount.
 pub(super) fn move_form(
     ctx: &PageContext,
     booking: &Booking,
@@ -157,7 +160,8 @@ pub(super) fn move_form(
     action: String,
     button: impl FnOnce(String) -> Html,
 ) -> Html {
-    let quote = ctx.caller().and_then(|it| ctx.service().quote_for_move(it, booking, desk, ends));
+    let to = Move { desk: Some(desk), ends_at: Some(ends), ..Move::none(booking.id, None) };
+    let quote = ctx.caller().and_then(|caller| ctx.service().quote_for_move(caller, booking, &to));
     html! {
         form method="post" action={ "/bookings/" (booking.id) "/move" } data-send {
             (ctx.hidden_fields())

@@ -282,7 +282,11 @@ impl<'a> Seats<'a> {
     }
 
     /// Reads a whole day for the desks that look free in these hours.
-    async fn free_desks(&self, date: LocalDate, hours: Hours) -> Result<BTreeSet<DeskId>, Failure> {
+    pub(super) async fn free_desks(
+        &self,
+        date: LocalDate,
+        hours: Hours,
+    ) -> Result<BTreeSet<DeskId>, Failure> {
         if date == self.day.date {
             return Ok(self.free_on(self.day, hours));
         }
@@ -293,7 +297,7 @@ impl<'a> Seats<'a> {
         Ok(self.free_on(&day.await?.value, hours))
     }
 
-    pub(super) fn free_on(&self, day: &Day, hours: Hours) -> BTreeSet<DeskId> {
+    fn free_on(&self, day: &Day, hours: Hours) -> BTreeSet<DeskId> {
         let mut times = BTreeMap::new();
         let mut free = BTreeSet::new();
         for (desk, cells) in day.desks.iter().filter(|(desk, _)| desk.kind() == DeskKind::Desk) {

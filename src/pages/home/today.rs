@@ -2,7 +2,7 @@
 
 use maud::{Html, html};
 use mesto_booking::model::{Desk, DeskKind};
-use mesto_booking::{Instant, Interval};
+use mesto_booking::{Instant, Interval, Refusal};
 use mesto_service::Failure;
 use mesto_service::use_cases::{AssignedDesk, BookingWithPlace};
 
@@ -87,6 +87,7 @@ fn booking(home: &Home<'_>, placed: &BookingWithPlace) -> Html {
                         span.tag.free { (locale.t("home-checked-in")) }
                     }
                     (bookings::unavailable_tag(ctx, booking))
+                    (bookings::no_show::after_release(ctx, &placed.shown))
                 }
                 (surroundings(home, &placed.desk))
             }
@@ -124,7 +125,8 @@ fn assigned(home: &Home<'_>, desk: &Desk, sentence: &str) -> Html {
     }
 }
 
-/// Offers a desk for the rest of the member's usual hours, or else for the next hours.
+/// Offers a desk for the rest of the member's usual hours, or else for the next hours. Once the day
+/// is nearly over, it offers tomorrow.
 async fn offer(home: &Home<'_>, seats: &Seats<'_>) -> Result<Html, Failure> {
     let day = seats.day;
     let booked = home.desk_bookings().map(|placed| placed.shown.details.booking.interval);
@@ -137,12 +139,24 @@ async fn offer(home: &Home<'_>, seats: &Seats<'_>) -> Result<Html, Failure> {
     let mut why = None;
     for hours in seats.usual_hours().into_iter().chain(next) {
         match seats.find(&ranked, day.today, hours).await? {
-            Ok(seat) => return Ok(offered(home, seats, seat)),
+            Ok(seat) if is_worth_coming(home, seat.time) => {
+                return offered(home, seats, seat).await;
+            }
+            Ok(_) => why = Some(NoSeat::Over),
             Err(no_seat) => why = Some(no_seat),
         }
     }
 
-    let why = why.or_else(|| seats.time_at(seats.suggested, day.today, Hours::WHOLE_DAY).err());
+    let rest_of_day = seats.time_at(seats.suggested, day.today, Hours::WHOLE_DAY);
+    let is_over = match &rest_of_day {
+        Ok(rest) => !is_worth_coming(home, *rest),
+        Err(no_seat) => matches!(no_seat, NoSeat::Over | NoSeat::Refused(Refusal::TooShortNotice)),
+    };
+    if is_over && let Some(seat) = tomorrow(home, seats, &ranked).await? {
+        return offered(home, seats, seat).await;
+    }
+
+    let why = why.or(rest_of_day.err());
     let locale = &home.ctx.locale;
     Ok(html! {
         section.card.stub.idle {
@@ -159,7 +173,27 @@ async fn offer(home: &Home<'_>, seats: &Seats<'_>) -> Result<Html, Failure> {
     })
 }
 
-fn offered(home: &Home<'_>, seats: &Seats<'_>, seat: Seat) -> Html {
+fn is_worth_coming(home: &Home<'_>, time: Interval) -> bool {
+    time.ends().ms_since(home.now) >= TimeRange::MIN_USABLE_MS
+}
+
+/// A desk for the likeliest hours of tomorrow, unless the member has one then.
+async fn tomorrow(
+    home: &Home<'_>,
+    seats: &Seats<'_>,
+    ranked: &[&Desk],
+) -> Result<Option<Seat>, Failure> {
+    let hours = seats.hours_at(seats.suggested).first().copied();
+    let Some((date, hours)) = seats.day.today.plus_days(1).zip(hours) else {
+        return Ok(None);
+    };
+    if home.desk_bookings().any(|placed| placed.shown.details.booking.local.date == date) {
+        return Ok(None);
+    }
+    Ok(seats.find(ranked, date, hours).await?.ok())
+}
+
+async fn offered(home: &Home<'_>, seats: &Seats<'_>, seat: Seat) -> Result<Html, Failure> {
     let ctx = home.ctx;
     let locale = &ctx.locale;
     let day = seats.day;
@@ -184,17 +218,23 @@ fn offered(home: &Home<'_>, seats: &Seats<'_>, seat: Seat) -> Html {
         ("ends_at", links::instant(seat.time.ends())),
     ];
     let plan = DayParams::at(seat.time.into(), seats.time_zone()).link(&path);
-    let free = seats.free_on(day, Hours::of(seat.time, seats.time_zone())).len().max(1);
+    let hours = Hours::of(seat.time, seats.time_zone());
+    let free = seats.free_desks(seat.date, hours).await?.len().max(1);
+    let (date, book) = if seat.date == day.today {
+        ("date-today", "home-book-today")
+    } else {
+        ("date-tomorrow", "home-book-tomorrow")
+    };
     let suggestion = [
         ("desk", title(ctx, desk).into()),
         ("time", locale.span(seat.time, seats.time_zone()).into()),
     ];
 
-    html! {
+    Ok(html! {
         section.card.stub.idle {
             div.stub-what {
                 div {
-                    p.eyebrow { (locale.t("date-today")) }
+                    p.eyebrow { (locale.t(date)) }
                     h2 { (locale.t("home-nothing-today")) }
                     p.user-text { (locale.t_with("home-suggestion", &suggestion)) }
                     p.user-text { (place.join(" · ")) }
@@ -203,14 +243,14 @@ fn offered(home: &Home<'_>, seats: &Seats<'_>, seat: Seat) -> Html {
 
             div.stub-do {
                 a #offer .button.main href=(links::with_query(&format!("{path}/book"), pairs)) {
-                    (locale.t("home-book-today"))
+                    (locale.t(book))
                 }
                 a.button href=(plan) {
                     span { (locale.t_with("free-count", &[("count", free.into())])) }
                 }
             }
         }
-    }
+    })
 }
 
 /// "Desk A-08". A room, and a label that names its kind, need no word before them.

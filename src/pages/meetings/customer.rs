@@ -5,13 +5,14 @@
 use axum::extract::RawQuery;
 use axum::response::Response;
 use maud::{Html, html};
-use mesto_booking::values::{BookingId, TimeZoneName};
+use mesto_booking::rules::statements::extras;
+use mesto_booking::values::{Amount, BookingId, Currency, TimeZoneName};
 use mesto_booking::{Instant, Interval, Refusal};
 use mesto_service::Failure;
 use mesto_service::use_cases::{CustomerDate, CustomerPage, RequestState};
 
 use super::details;
-use crate::bookings::{Status, amount, arrival, series::describe_rule};
+use crate::bookings::{Status, amount, arrival, deadlines, no_show, series::describe_rule};
 use crate::memberships::{amounts, consent};
 use crate::shared::{
     calls::with_retries,
@@ -46,11 +47,18 @@ pub(crate) async fn state(ctx: PageContext, RawQuery(query): RawQuery) -> PageRe
                 (consent::amount_field(quote))
                 button.main { (amounts::label(locale, locale.t("request-confirm"), quote)) }
             };
+            let notice_ms = ctx.service().deadlines(room.space, &[room.id]).cancel_notice_ms;
+            let until = interval.starts().minus_ms(notice_ms);
+            let owed = quote.map(|quote| (quote.cost.amount, quote.cost.currency));
             let body = html! {
                 h1 { (room.label) }
-                dl.facts {
-                    (view.when(interval, &time_zone))
-                    (amount::facts(&ctx, quote.map(|quote| &quote.cost), &[]))
+                dl.facts { (view.when(interval, &time_zone)) }
+                (amounts::of_quote(&ctx, quote))
+                @if until.as_ms() < ctx.service().now_ms() {
+                    @let notice = [("time", locale.length(notice_ms).into())];
+                    p.alert { (locale.t_with("terms-binding", &notice)) }
+                } @else {
+                    (view.deadline_ahead(until, &time_zone, owed))
                 }
                 (view.form(PATH, None, &button))
             };
@@ -89,6 +97,7 @@ impl LinkView<'_> {
                     (locale.t("customer-questions")) " " a href={ "mailto:" (address) } { (address) }
                 }
             }
+            (self.deadline(&page.next))
             (self.cancel(&page.next, cancel))
             (self.later_dates(page))
         }
@@ -144,6 +153,7 @@ impl LinkView<'_> {
             } @else {
                 @if booking.released_at.is_some() {
                     p.alert { (locale.t_of("released", booking.kind(), &[])) }
+                    (no_show::after_release(self.ctx, &page.next.shown))
                 }
                 @if page.can_check_in() {
                     (self.form("/requests/check-in", None, &html! { button.main { (locale.t("check-in")) } }))
@@ -152,7 +162,46 @@ impl LinkView<'_> {
                     p.fine {
                         @if now < window.starts() { (with_time("check-in-opens", window.starts())) " " }
                         (with_time("check-in-by", window.ends()))
+                        (no_show::charge(self.ctx, &page.next.shown))
                     }
+                }
+            }
+        }
+    }
+
+    /// Until when an upcoming date can be cancelled, and what is owed after that.
+    fn deadline(&self, date: &CustomerDate) -> Html {
+        let all = &date.shown.details;
+        let booking = &all.booking;
+        let now = Instant::from_ms(self.ctx.service().now_ms());
+        let time = date.shown.cost.as_ref();
+        let owed =
+            extras::total(time, &date.extras).or(time.map(|cost| (cost.amount, cost.currency)));
+        let is_too_late =
+            booking.is_active() && (date.cancel_until..booking.interval.starts()).contains(&now);
+
+        html! {
+            @if date.can_cancel && !booking.is_pending() {
+                (self.deadline_ahead(date.cancel_until, &all.time_zone, owed))
+            } @else if is_too_late {
+                @let (id, at) = ("deadline-passed", date.cancel_until);
+                p.terms { (deadlines::with_moment(&self.ctx.locale, id, at, &all.time_zone)) }
+            }
+        }
+    }
+
+    fn deadline_ahead(
+        &self,
+        until: Instant,
+        zone: &TimeZoneName,
+        owed: Option<(Amount, Currency)>,
+    ) -> Html {
+        let locale = &self.ctx.locale;
+        html! {
+            p.terms {
+                (deadlines::with_moment(locale, "customer-cancel-until", until, zone))
+                @if let Some((amount, currency)) = owed && amount > Amount::ZERO {
+                    " " (amounts::with_amount(locale, "customer-owed-later", amount, currency))
                 }
             }
         }
@@ -166,6 +215,7 @@ impl LinkView<'_> {
             @if date.can_cancel {
                 details {
                     summary { (locale.t(label)) }
+                    (amounts::after_cancelling(locale, date.cancellation.as_ref()))
                     (self.form("/requests/withdraw", Some(date.shown.details.booking.id), &button))
                 }
             }

@@ -148,6 +148,7 @@ fn room_list(ctx: &PageContext, space: &str, all: &PublicRooms) -> Html {
             @for room in &all.rooms {
                 section.card {
                     h3 { (room.desk.label) }
+                    (price(ctx, &room.desk, all.date))
                     (about(ctx, room, &all.time_zone))
                     // The button sends the date that the field shows, applied or not.
                     @if !free_times(room).is_empty() {
@@ -168,7 +169,7 @@ fn price(ctx: &PageContext, room: &Desk, date: LocalDate) -> Html {
     let price = amounts::room_price(ctx, UserId::NOBODY, room, date);
     html! {
         @if let Some(price) = price {
-            p #room-price { (ctx.locale.t_with("amount-net", &[("amount", price.into())])) }
+            p.room-price { (ctx.locale.t_with("amount-net", &[("amount", price.into())])) }
         }
     }
 }

@@ -1,4 +1,7 @@
 //! This module puts the amounts of bookings into words.
+//!
+//! Whatever books, changes or cancels shows its quote through [`with_difference`], in a box or on a
+//! button: "€60.00 net (€40.00 more than now)".
 
 use maud::{Html, html};
 use mesto_booking::model::{Cover, Desk, Flat, Payer, Tariff, Unit};
@@ -13,17 +16,22 @@ use crate::shared::{context::PageContext, locale::Locale};
 
 /// What a form says of its costs. With `reader`, it also says on whose invoice they go.
 pub(crate) fn summary(locale: &Locale, costs: &Costs, reader: Option<UserId>) -> Html {
+    in_box(locale, costs, reader, Some("uses"))
+}
+
+/// Only a page's main form gives its box an `id`, since a list can have several.
+fn in_box(locale: &Locale, costs: &Costs, reader: Option<UserId>, id: Option<&str>) -> Html {
     let Some(quote) = &costs.quote else {
         return allowances::uses(locale, &costs.uses);
     };
     let cost = &quote.cost;
     let parts = breakdown(locale, cost);
     let included = costs.uses.iter().filter(|used| used.cover == Cover::Included);
-    let is_free = cost.amount == Amount::ZERO && quote.added == Amount::ZERO;
+    let is_free = quote.is_free();
 
     html! {
         @if !parts.is_empty() || !is_free || !costs.unpriced.is_empty() {
-            div.banner.uses.amount.paid[!is_free].overage[!costs.unpriced.is_empty()] #uses {
+            div.banner.uses.amount.paid[!is_free].overage[!costs.unpriced.is_empty()] id=[id] {
                 div {
                     @if !parts.is_empty() { p { strong { (parts) } } }
                     @for used in included { p { (allowances::use_in_words(locale, used)) } }
@@ -33,6 +41,27 @@ pub(crate) fn summary(locale: &Locale, costs: &Costs, reader: Option<UserId>) ->
                     } @else if !is_free {
                         p { (total(locale, quote)) " " (payer_note(locale, cost, reader)) }
                     }
+                }
+            }
+        }
+    }
+}
+
+/// As [`summary`], for a form that knows only a quote. It is empty if that is free.
+pub(crate) fn of_quote(ctx: &PageContext, quote: Option<&Quote>) -> Html {
+    let costs =
+        Costs { quote: quote.filter(|quote| !quote.is_free()).cloned(), ..Costs::default() };
+    in_box(&ctx.locale, &costs, ctx.caller().map(|caller| caller.user), None)
+}
+
+/// What is owed after a cancellation. It is empty if that changes no invoice.
+pub(crate) fn after_cancelling(locale: &Locale, quote: Option<&Quote>) -> Html {
+    html! {
+        @if let Some(quote) = quote.filter(|quote| !quote.is_free()) {
+            div.banner.amount.paid {
+                div {
+                    p { strong { (locale.t("amount-after-cancelling")) } }
+                    p { (total(locale, quote)) }
                 }
             }
         }
@@ -94,20 +123,24 @@ pub(super) fn with_tariff(locale: &Locale, words: String, tariff: Tariff) -> Str
     if remarks.is_empty() { words } else { format!("{words} ({})", remarks.join(", ")) }
 }
 
-/// The sentence with the net amount and, for a change, how it differs from the present one.
-pub(crate) fn total(locale: &Locale, Quote { cost, added, undecided }: &Quote) -> String {
-    let added = added.minus(*undecided);
-    let id = match added {
-        added if added == cost.amount => "amount-total",
-        Amount::ZERO => "amount-total-same",
-        Amount(..0) => "amount-total-less",
-        _ => "amount-total-more",
+/// An amount in `words`, with how the invoice changes unless it grows by just that amount.
+fn with_difference(locale: &Locale, words: String, quote: &Quote) -> String {
+    let id = match quote.added {
+        added if added == quote.cost.amount => return words,
+        Amount::ZERO => "amount-same",
+        Amount(..0) => "amount-less",
+        _ => "amount-more",
     };
-    let values = [
-        ("amount", locale.money(cost.amount, cost.currency).into()),
-        ("difference", locale.money(Amount(added.0.abs()), cost.currency).into()),
-    ];
-    let certain = locale.t_with(id, &values);
+    let difference = locale.money(Amount(quote.added.0.abs()), quote.cost.currency);
+    locale.t_with(id, &[("amount", words.into()), ("difference", difference.into())])
+}
+
+/// The sentence with the net amount and, for a change, how it differs from the present one.
+fn total(locale: &Locale, quote: &Quote) -> String {
+    let Quote { cost, added, undecided } = quote;
+    let net = with_amount(locale, "amount-net", cost.amount, cost.currency);
+    let decided = Quote { added: added.minus(*undecided), ..quote.clone() };
+    let certain = format!("{}.", with_difference(locale, net, &decided));
     if *undecided == Amount::ZERO {
         return certain;
     }
@@ -126,32 +159,32 @@ pub(crate) fn payer_note(locale: &Locale, cost: &BookingCost, reader: Option<Use
     })
 }
 
-/// A button's words with what it adds, such as "Book for €20.00". They stay if it adds nothing.
+/// A button's words with its amount, such as "Book for €20.00". They stay if it is free.
 pub(crate) fn label(locale: &Locale, action: String, quote: Option<&Quote>) -> String {
-    match quote.filter(|quote| quote.added > Amount::ZERO) {
-        Some(quote) if quote.undecided > Amount::ZERO => {
-            button(locale, "amount-for-up-to", action, quote)
-        }
-        Some(quote) if quote.added == quote.cost.amount => {
-            button(locale, "amount-for", action, quote)
-        }
-        Some(quote) => button(locale, "amount-for-more", action, quote),
-        None => action,
-    }
+    let Some(quote) = quote.filter(|quote| !quote.is_free()) else {
+        return action;
+    };
+    let id = if quote.undecided > Amount::ZERO { "amount-for-up-to" } else { "amount-for" };
+
+    let mut at_most = quote.clone();
+    at_most.cost.amount = quote.cost.amount.plus(quote.undecided);
+    let amount = locale.money(at_most.cost.amount, quote.cost.currency);
+    button(locale, id, action, with_difference(locale, amount, &at_most))
 }
 
 /// As [`label`], for costs that may be only an upper limit.
 pub(crate) fn label_for(locale: &Locale, action: String, costs: &Costs) -> String {
     match &costs.quote {
         Some(quote) if costs.is_upper_limit && costs.exceed(None) => {
-            button(locale, "amount-for-up-to", action, quote)
+            let limit = locale.money(quote.added, quote.cost.currency);
+            button(locale, "amount-for-up-to", action, limit)
         }
+        _ if costs.is_upper_limit => action,
         quote => label(locale, action, quote.as_ref()),
     }
 }
 
-fn button(locale: &Locale, id: &str, action: String, quote: &Quote) -> String {
-    let amount = locale.money(quote.added, quote.cost.currency);
+fn button(locale: &Locale, id: &str, action: String, amount: String) -> String {
     locale.t_with(id, &[("action", action.into()), ("amount", amount.into())])
 }
 

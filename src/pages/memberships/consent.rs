@@ -1,4 +1,4 @@
-//! A form books only what it has shown to cost.
+//! A form books or cancels only for the amount that it has shown.
 //!
 //! A form that shows costs sends them back in [`fields`]. If it would cost more than that, or has
 //! shown nothing, the service books nothing. The form's handler then shows the form again with the
@@ -10,6 +10,7 @@ use mesto_booking::rules::statements::quotes::Quote;
 use mesto_service::shared::Costs;
 
 use super::amounts;
+use crate::PageError;
 use crate::shared::{
     context::PageContext,
     form::{Form, MAX_AMOUNT, OVERAGE_ACCEPTED},
@@ -18,7 +19,9 @@ use crate::shared::{
 
 /// The field with the quantity without an amount that a form has warned of.
 const UNPRICED_SHOWN: &str = "overage_shown";
-const FIELDS: [&str; 3] = [MAX_AMOUNT, OVERAGE_ACCEPTED, UNPRICED_SHOWN];
+/// The field with what a form has shown that its cancellation does to the invoice.
+const CANCELLATION_SHOWN: &str = "cancellation_shown";
+const FIELDS: [&str; 4] = [MAX_AMOUNT, OVERAGE_ACCEPTED, UNPRICED_SHOWN, CANCELLATION_SHOWN];
 
 /// The hidden fields of a form that shows these costs.
 pub(crate) fn fields(costs: &Costs) -> Html {
@@ -73,23 +76,73 @@ pub(crate) fn question(ctx: &PageContext, form: &Form, costs: &Costs) -> Respons
         None => (locale.t("overage-title"), locale.t("overage-book")),
     };
     let has_risen = form.has(MAX_AMOUNT) && costs.exceed(form.write().max_amount);
-    let kept = form.pairs().filter(|(name, _)| !FIELDS.contains(name));
 
+    let about = html! {
+        @if has_risen { p.alert role="alert" { (locale.t("amount-risen")) } }
+        (amounts::summary(locale, costs, None))
+    };
+    ask(ctx, form, title, &about, &html! { (fields(costs)) button.main { (button) } })
+}
+
+/// Asks before a cancellation that changes an invoice, unless the form has shown just this amount.
+/// `single` names the booking, if there is only one.
+///
+/// # Errors
+/// Returns the page with the question.
+pub(crate) fn before_cancelling(
+    ctx: &PageContext,
+    form: &Form,
+    quote: Option<&Quote>,
+    single: Option<&str>,
+) -> Result<(), PageError> {
+    let Some(quote) = quote.filter(|quote| !quote.is_free()) else {
+        return Ok(());
+    };
+    let shown = format!("{} {}", quote.cost.currency.text(quote.cost.amount), max_amount(quote));
+    if form.text(CANCELLATION_SHOWN) == shown {
+        return Ok(());
+    }
+
+    let locale = &ctx.locale;
+    let (title, button) = match single {
+        Some(_) => ("cancel-question", "cancel-confirm"),
+        None => ("cancel-question-several", "cancel-confirm-several"),
+    };
+    let about = html! {
+        @if let Some(name) = single { p.lead.user-text { (name) } }
+        @if form.has(CANCELLATION_SHOWN) { p.alert role="alert" { (locale.t("amount-check")) } }
+        (amounts::after_cancelling(locale, Some(quote)))
+    };
+    let consent = html! {
+        input type="hidden" name=(CANCELLATION_SHOWN) value=(shown);
+        button.danger { (locale.t(button)) }
+    };
+    Err(PageError::Question(ask(ctx, form, locale.t(title), &about, &consent).into()))
+}
+
+/// A page that sends a form again with all its input, and with the fields and the button of
+/// `consent`.
+fn ask(
+    ctx: &PageContext,
+    form: &Form,
+    title: String,
+    about: &Html,
+    consent: &Html,
+) -> Response<Body> {
+    let kept = form.pairs().filter(|(name, _)| !FIELDS.contains(name));
     let main = html! {
         section.narrow #overage {
             h1 { (title) }
-            @if has_risen { p.alert role="alert" { (locale.t("amount-risen")) } }
-            (amounts::summary(locale, costs, None))
+            (about)
             form.actions method="post" action=(form.path()) data-send {
                 input type="hidden" name="form" value=(ctx.csrf_token());
                 @for (name, value) in kept {
                     input type="hidden" name=(name) value=(value);
                 }
-                (fields(costs))
-                button.main { (button) }
-                a.button data-back hidden href=(ctx.back()) { (locale.t("back")) }
+                (consent)
+                a.button data-back hidden href=(ctx.back()) { (ctx.locale.t("back")) }
             }
         }
     };
-    Page::new(title, NavItem::Find, main).show(ctx)
+    Page::new(title, NavItem::Bookings, main).show(ctx)
 }

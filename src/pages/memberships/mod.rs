@@ -180,8 +180,8 @@ async fn month_without_amounts(
     })
 }
 
-/// Meters for other pages, with what is left in a month and a link here. Empty for a member without
-/// a plan, a team or a desk.
+/// Meters for other pages, with what is left in a month and a link here. A member without a plan,
+/// a team or a desk gets only the link, and only where there are prices.
 pub(crate) async fn summary(ctx: &PageContext, month: Option<Month>) -> Result<Html, Failure> {
     let Some(caller) = ctx.caller() else {
         return Ok(html! {});
@@ -255,6 +255,11 @@ pub(crate) async fn summary(ctx: &PageContext, month: Option<Month>) -> Result<H
                 @if allowance.team.is_some() {
                     a.button.small href=(team::PATH) { (locale.t("team")) }
                 }
+            }
+        } @else if service.has_amounts() {
+            div.banner.meters {
+                p { (locale.t("month-own-costs")) }
+                a.button.small href=(PATH) { (locale.t("membership")) }
             }
         }
     })

@@ -211,7 +211,7 @@ pub(crate) fn document(
                 a.skip href="#main" { (locale.t("skip")) }
                 (top_bar(locale, ctx, page.place, &branding))
                 @if ctx.is_some_and(|ctx| ctx.service().replica().is_held()) {
-                    p.banner role="status" { (locale.t("problem-held-why")) }
+                    p.banner.stale role="status" { (locale.t("problem-held-why")) }
                 } @else if page.stale {
                     p.banner.stale role="status" { (locale.t("stale")) }
                 }

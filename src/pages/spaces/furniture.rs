@@ -192,6 +192,27 @@ pub(super) fn label(desk: &Desk) -> Html {
     }
 }
 
+/// A person's name, cut so that it does not reach the next desk.
+pub(super) fn fitted_name(desk: &Desk, name: &str) -> String {
+    let shape = Shape::of(desk);
+    // The names of upright desks have room, because the style puts them at different heights.
+    let is_narrow = is_upright(desk) && shape.kind != DeskKind::Desk;
+    let half_width = if is_narrow { shape.half_depth } else { shape.half_width };
+
+    // It may use the gap between two desks, and the reserve in the estimate of its width.
+    let max_ems = 2.0 * (half_width + 8.0) * 1.15 / LABEL_SIZE;
+    if name.chars().map(width_in_ems).sum::<f64>() <= max_ems {
+        return name.to_owned();
+    }
+
+    let mut ems = width_in_ems('.') * 2.0;
+    let start = name.chars().take_while(|letter| {
+        ems += width_in_ems(*letter);
+        ems <= max_ems
+    });
+    format!("{}…", start.collect::<String>().trim_end())
+}
+
 /// The lines in which a text is largest within an area, and their scale. The second line may be
 /// empty.
 fn fitted(text: &str, area: (f64, f64), largest: f64) -> ((&str, &str), f64) {
@@ -259,6 +280,13 @@ mod tests {
         assert!(bottom(180) > bottom(0));
         let (left, _, right, _) = footprint(&desk(500, 500, 90), 1.0);
         assert!(right - 500.0 > 500.0 - left);
+    }
+
+    #[test]
+    fn a_name_is_cut_to_the_width_of_its_desk() {
+        assert_eq!(fitted_name(&desk(0, 0, 0), "Kate Kim"), "Kate Kim");
+        assert_eq!(fitted_name(&desk(0, 0, 0), "Mohammed Wahid"), "Moham…");
+        assert_eq!(fitted_name(&desk(0, 0, 90), "Kate Kim"), "Kate Kim");
     }
 
     #[test]

@@ -187,16 +187,6 @@ fn hall_of<'a>(
         .or_else(|| day.halls.iter().min_by_key(|hall| hall.id))
 }
 
-/// A name, cut to fit at a desk of the plan.
-pub(super) fn shortened(name: &str) -> String {
-    const MAX_NAME_CHARS: usize = 11;
-    if name.chars().count() <= MAX_NAME_CHARS {
-        return name.to_owned();
-    }
-    let start: String = name.chars().take(MAX_NAME_CHARS - 1).collect();
-    format!("{}…", start.trim_end())
-}
-
 /// Returns an amenity's translated name, or its own name if there is no translation.
 pub(super) fn feature_name(ctx: &PageContext, feature: &Amenity) -> String {
     if !feature.is_slug() {

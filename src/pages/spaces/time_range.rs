@@ -13,8 +13,6 @@ use crate::shared::locale::Locale;
 
 /// The default number of slots to offer: half a day at a desk.
 const SLOTS_OFFERED: usize = 4;
-/// A time that has begun is suggested only while this much of it is left.
-const MIN_USABLE_MS: u64 = 30 * MINUTE_MS;
 
 /// The state of a desk during a time range.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -79,6 +77,9 @@ impl From<Interval> for TimeRange {
 }
 
 impl TimeRange {
+    /// A time that has begun is suggested only while this much of it is left.
+    pub(crate) const MIN_USABLE_MS: u64 = 30 * MINUTE_MS;
+
     /// The time that is asked for, or the next that is likely to be wanted. None where the day has
     /// no slots.
     pub(crate) fn of(params: &DayParams, day: &Day) -> Option<Self> {
@@ -137,7 +138,7 @@ impl TimeRange {
     /// Whether this time is still ahead, or enough of it is left to be of use. At 14:58, nobody
     /// wants a room from 14:00 to 15:00.
     pub(crate) fn is_worth_suggesting(self, day: &Day) -> bool {
-        self.from >= day.now || self.to.ms_since(day.now) >= MIN_USABLE_MS
+        self.from >= day.now || self.to.ms_since(day.now) >= Self::MIN_USABLE_MS
     }
 
     /// This time from its first slot that has not started, if it has one.

@@ -8,7 +8,7 @@ use mesto_booking::values::ZoneId;
 use mesto_service::use_cases::{BookingWithPlace, Cell, Day};
 
 use super::{
-    DayParams, DeskState, TimeRange, cell_code, free_runs, hall_of, shortened,
+    DayParams, DeskState, TimeRange, cell_code, free_runs, furniture::fitted_name, hall_of,
     time_range::own_runs, traits,
 };
 use crate::{
@@ -122,7 +122,7 @@ impl<'a> DayView<'a> {
 
     /// Those names, cut to fit at the desk.
     pub(crate) fn name_on_plan(&self, desk: &Desk) -> Option<String> {
-        self.people_at(desk).map(|names| shortened(&names))
+        self.people_at(desk).map(|names| fitted_name(desk, &names))
     }
 
     /// Returns the note after a desk's state: the viewer's own hours, the reason for its block, or

@@ -240,6 +240,8 @@ export const journeys = {
       await page.click("#sheet-book");
       await page.click("#sheet-wait summary");
       assert.ok(await isInView(page, "#sheet-book"));
+      const [join, foot] = [await page.locator("#sheet [name=wait]").boundingBox(), await page.locator(".sheet-foot").boundingBox()];
+      assert.ok(join.y + join.height <= foot.y, "the footer leaves the waitlist's button free");
       await looked(page, { language, phone: true }, "sheet-taken");
       await page.click("#sheet [name=wait]");
       await page.waitForURL(/waitlist/);

@@ -20,6 +20,7 @@ use crate::query::Entry;
 use crate::rules::authorization::{authority, own_booking};
 use crate::rules::bookings::admission::{Admission, Seated};
 use crate::rules::bookings::judge::check_coherent;
+use crate::rules::statements::no_shows;
 use crate::store::keys;
 use crate::store::keys::timer::{Timer, TimerKind};
 use crate::store::lookups::must_verify;
@@ -306,11 +307,7 @@ impl Applier<'_> {
             return self.record_details_changed(&booking);
         }
 
-        // An outside customer has agreed to a price, and the rule is about members.
-        let is_sold = booking.has_no_host()
-            && booking.has_one_price.is_some()
-            && self.is_enabled(gate::CHARGES_ABSENT_CUSTOMERS);
-        if rules.charge_no_shows.is_some() || is_sold {
+        if no_shows::is_charged_on_release(self.view(), &booking) {
             self.charge_no_show(&booking);
         }
         booking.released_at = Some(self.now());

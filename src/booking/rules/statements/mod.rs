@@ -14,6 +14,7 @@ pub mod kept;
 pub mod matching;
 pub mod member;
 pub mod names;
+pub mod no_shows;
 pub mod opening;
 pub mod price_book;
 pub mod pricing;

@@ -25,6 +25,11 @@ pub struct Quote {
 }
 
 impl Quote {
+    /// Whether the bookings cost nothing, and change no invoice.
+    pub fn is_free(&self) -> bool {
+        self.cost.amount == Amount::ZERO && self.added == Amount::ZERO
+    }
+
     /// The quote for the bookings of both.
     #[must_use]
     pub fn plus(mut self, other: Quote) -> Quote {

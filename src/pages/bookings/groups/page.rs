@@ -10,6 +10,7 @@ use mesto_service::{Caller, Failure};
 
 use crate::bookings::messages::done_to_several;
 use crate::bookings::{Status, deadlines};
+use crate::memberships::consent;
 use crate::shared::calls::read;
 use crate::shared::context::PageContext;
 use crate::shared::flash::Flash;
@@ -153,6 +154,9 @@ fn seat_row(
 pub(crate) async fn cancel(ctx: PageContext, id: PathId<GroupId>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let id = id.parse()?;
+    let quote = ctx.service().quote_for_cancelling_group(&caller, id);
+    consent::before_cancelling(&ctx, &form, quote.as_ref(), None)?;
+
     let call = || ctx.service().cancel_group(&caller, form.write(), id);
     let cancelled = form.submit(&ctx, call).await?;
     Ok(done(&ctx, cancelled.value, "cancelled"))

@@ -25,6 +25,7 @@ use super::sheet::later_dates::{self, Scope};
 use crate::{
     PageError, PageResult,
     meetings::details,
+    memberships::consent,
     shared::{
         alert::alert,
         calls::{read, with_retries},
@@ -234,12 +235,21 @@ fn holiday_form(ctx: &PageContext, id: SeriesId, refused: Option<&Refused<'_>>) 
 
 /// Cancels the series' bookings that can still be cancelled, either all or those within a range.
 pub(crate) async fn cancel(ctx: PageContext, id: PathId<SeriesId>, form: Form) -> PageResult {
-    ctx.member()?;
+    let caller = ctx.member()?.caller;
     let id = id.parse()?;
+    if let Ok((from, until)) = cancel_request(&form).parse() {
+        let quote = ctx.service().quote_for_cancelling_series(&caller, id, from, until).await?;
+        consent::before_cancelling(&ctx, &form, quote.as_ref(), None)?;
+    }
+
     match cancel_dates(&ctx, id, &form).await {
         Ok(what) => Ok(done(&ctx, id, what, false)),
         Err(failure) => refusal_page(&ctx, id, &form, failure).await,
     }
+}
+
+fn cancel_request(form: &Form) -> SeriesCancelRequest {
+    SeriesCancelRequest { from: form.optional("from"), until: form.optional("until") }
 }
 
 /// Cancels the dates that a form names. Returns `partly` if some of them stay, or else `cancelled`.
@@ -249,9 +259,7 @@ async fn cancel_dates(
     form: &Form,
 ) -> Result<&'static str, Failure> {
     let caller = ctx.caller().ok_or(Failure::Unauthenticated)?;
-    let request =
-        SeriesCancelRequest { from: form.optional("from"), until: form.optional("until") };
-    let (from, until) = request.parse()?;
+    let (from, until) = cancel_request(form).parse()?;
 
     let holiday: Option<(LocalDate, LocalDate)> =
         form.text("from").parse().ok().zip(form.text("until").parse().ok());

@@ -93,11 +93,8 @@ fn costs(ctx: &PageContext, series: &Series, intent: &Intent) -> Html {
             @if !has_agreed || quote.is_some() {
                 p { (locale.t(text)) }
                 @if let Some((date, quote)) = skipped.zip(quote.as_ref()) {
-                    p {
-                        strong { (locale.short_date(date)) ": " (amounts::breakdown(locale, &quote.cost)) }
-                        br;
-                        (amounts::total(locale, quote))
-                    }
+                    p { strong { (locale.short_date(date)) ":" } }
+                    (amounts::of_quote(ctx, Some(quote)))
                 }
                 form method="post" action={ "/series/" (id) "/change" } data-send {
                     (ctx.hidden_fields())

@@ -117,13 +117,6 @@ impl Sheet<'_> {
             return Ok(back.unwrap_or_else(|| done(ctx, booking, what, false)));
         }
 
-        if let Some(wanted) = wanted
-            && form.has(DRAGGED)
-            && Asked::at(ctx, wanted.desk).await.needs_approval
-        {
-            return Ok(self.to_sheet(old, wanted));
-        }
-
         let to = Move {
             desk: wanted.map(|wanted| wanted.desk),
             starts_at: wanted.map(|wanted| wanted.starts_at),
@@ -132,6 +125,16 @@ impl Sheet<'_> {
             agreed_amount,
             ..Move::none(booking.id, version)
         };
+        if let Some(wanted) = wanted
+            && form.has(DRAGGED)
+        {
+            let quote = ctx.service().quote_for_move(&order.caller, booking, &to);
+            let has_amount = quote.is_some_and(|quote| !quote.is_free());
+            if has_amount || Asked::at(ctx, wanted.desk).await.needs_approval {
+                return Ok(self.to_sheet(old, wanted));
+            }
+        }
+
         let call =
             || ctx.service().change_booking(&order.caller, &self.write, form.channel(), to, &edit);
         let (changed, waited) = with_timed_retries(call).await;
@@ -195,8 +198,8 @@ impl Sheet<'_> {
         }
     }
 
-    /// Opens the sheet for a drag that needs more than a drag: an approval, answers, or the consent
-    /// to its costs.
+    /// Opens the sheet for a drag that needs more than a drag: an approval, answers, or a look at
+    /// its amount.
     pub(super) fn to_sheet(&self, old: &BookingWithPlace, wanted: NewBooking) -> Response<Body> {
         let pairs = [
             ("moving", old.shown.details.booking.id.to_string()),

@@ -1,7 +1,10 @@
 //! The deadlines that a member accepts by booking.
 
 use mesto_booking::{
-    Instant, Interval, query,
+    Instant, Interval, Store,
+    model::Booking,
+    query,
+    rules::{bookings::judge::cancel_notice_minutes, statements::no_shows},
     values::{DAY_MS, DeskId, MINUTE_MS, SpaceId},
 };
 
@@ -13,6 +16,8 @@ pub struct BookingDeadlines {
     pub cancel_notice_ms: u64,
     /// How long after its start it is released, unless somebody has checked in.
     pub check_in_within_ms: Option<u64>,
+    /// Whether it is charged even then.
+    pub charges_no_shows: bool,
 }
 
 impl Service {
@@ -42,10 +47,27 @@ impl Service {
                 deadlines.cancel_notice_ms = deadlines.cancel_notice_ms.max(notice_ms);
                 deadlines.check_in_within_ms =
                     deadlines.check_in_within_ms.into_iter().chain(within_ms).min();
+                deadlines.charges_no_shows |=
+                    within_ms.is_some() && rules.charge_no_shows.is_some();
             }
             Some(deadlines)
         });
 
         found.ok().and_then(|indexed| indexed.value).unwrap_or_default()
     }
+
+    /// Whether a no-show is charged, or whether any other booking would be if it became one.
+    pub fn charges_no_show(&self, booking: &Booking) -> bool {
+        let read = self.read_local(|view| no_shows::is_charged(view.judged(), booking));
+        read.is_ok_and(|read| read.value)
+    }
+}
+
+/// Until when a member or a customer can cancel a booking, if that is before its start.
+pub(crate) fn cancel_deadline(store: &dyn Store, booking: &Booking) -> Option<Instant> {
+    // While a change awaits approval, the deadline is that of the approved booking.
+    let approved = booking.as_approved();
+    let binding = approved.as_ref().unwrap_or(booking);
+    let notice_ms = u64::from(cancel_notice_minutes(store, binding)) * MINUTE_MS;
+    (notice_ms > 0).then(|| binding.interval.starts().minus_ms(notice_ms))
 }

@@ -4,11 +4,12 @@ use std::collections::{BTreeMap, btree_map::Entry};
 
 use mesto_booking::model::{Booking, Desk, EventKind, Hall, Space, User};
 use mesto_booking::query::WaitlistPosition;
-use mesto_booking::rules::bookings::judge::{cancel_notice_minutes, may_decline};
-use mesto_booking::values::{BookingId, DeskId, HallId, MINUTE_MS, SpaceId};
+use mesto_booking::rules::bookings::judge::may_decline;
+use mesto_booking::values::{BookingId, DeskId, HallId, SpaceId};
 use mesto_booking::{Actor, Instant, query};
 
 use super::booking_list::Next;
+use super::deadlines::cancel_deadline;
 use super::history::{Listing, page};
 use super::running::Running;
 use crate::shared::{Caller, Consistency, Failure, Indexed, ReadView, ShownBooking, Viewer, boxed};
@@ -209,13 +210,8 @@ impl PlaceCache {
         let space = cached(&mut self.spaces, booking.space, |id| query::space(view.store, id))?;
         let hall = cached(&mut self.halls, booking.hall, |id| query::hall(view.store, id))?;
 
-        // While a change awaits approval, the deadline is that of the approved booking.
-        let approved = booking.as_approved();
-        let binding = approved.as_ref().unwrap_or(booking);
-        let notice_ms = u64::from(cancel_notice_minutes(view.store, binding)) * MINUTE_MS;
-
         Some(BookingWithPlace {
-            cancel_deadline: (notice_ms > 0).then(|| binding.interval.starts().minus_ms(notice_ms)),
+            cancel_deadline: cancel_deadline(view.store, booking),
             running: Running::offered(view, booking),
             is_declinable: may_decline(view.judged(), Actor::Member(booking.user), booking),
             desk,

@@ -1,12 +1,15 @@
 //! These quotes are for forms and buttons whose amount a dry run does not give.
 
 use mesto_booking::model::{Booking, Guest, NewInfo, Series};
+use mesto_booking::query::DetailsReader;
 use mesto_booking::rules::bookings::dry_run::{self, DryRun};
 use mesto_booking::rules::statements::price_book;
 use mesto_booking::rules::statements::quotes::Quote;
 use mesto_booking::values::ids::index_of;
-use mesto_booking::values::{AddedChange, Change, DeskId, LocalDate, MINUTE_MS, Since, UserId};
-use mesto_booking::{Actor, Command, Instant, Placement, query};
+use mesto_booking::values::{
+    AddedChange, BookingId, Change, DeskId, GroupId, LocalDate, MINUTE_MS, Since, UserId,
+};
+use mesto_booking::{Actor, Command, Placement, query};
 
 use super::booking::Move;
 use super::placement::{for_move, place_on};
@@ -16,18 +19,12 @@ use crate::shared::{Caller, ReadView};
 use crate::use_cases::Service;
 
 impl Service {
-    /// What a running booking would cost with this desk and this end.
-    pub fn quote_for_move(
-        &self,
-        caller: &Caller,
-        booking: &Booking,
-        desk: DeskId,
-        ends_at: Instant,
-    ) -> Option<Quote> {
-        let to = Move { desk: Some(desk), ends_at: Some(ends_at), ..Move::none(booking.id, None) };
+    /// What a booking would cost at another desk or time.
+    pub fn quote_for_move(&self, caller: &Caller, booking: &Booking, to: &Move) -> Option<Quote> {
+        let desk = to.desk.unwrap_or(booking.desk);
         self.read_quote(|view| {
             let placement =
-                place_on(view, desk, |schedule| moved_span(view, booking, schedule, &to)).ok()?;
+                place_on(view, desk, |schedule| moved_span(view, booking, schedule, to)).ok()?;
             let placement = for_move(view, booking, desk, placement).ok()?;
             view.preview(caller, &move_command(booking, desk, placement)).quote
         })
@@ -44,6 +41,17 @@ impl Service {
             let command = end_command(view, booking, at_once, None).ok()?;
             view.preview(caller, &command).quote
         })
+    }
+
+    /// What would be owed for a booking if the caller cancelled it now.
+    pub fn quote_for_cancelling(&self, caller: &Caller, booking: BookingId) -> Option<Quote> {
+        let command = Command::CancelBooking { booking, expected_version: None };
+        self.read_quote(|view| quote_cancellation(view, caller, command))
+    }
+
+    /// As [`Self::quote_for_cancelling`], for the seats of a group whose amounts the caller may know.
+    pub fn quote_for_cancelling_group(&self, caller: &Caller, group: GroupId) -> Option<Quote> {
+        self.read_quote(|view| quote_cancellation(view, caller, Command::CancelGroup { group }))
     }
 
     /// What a date of a series would cost if it were booked now, for its holder and staff. `None` if
@@ -89,6 +97,16 @@ impl Service {
     fn read_quote(&self, quote: impl FnOnce(&ReadView<'_>) -> Option<Quote>) -> Option<Quote> {
         if self.has_amounts() { self.read_local(quote).ok()?.value } else { None }
     }
+}
+
+pub(super) fn quote_cancellation(
+    view: &ReadView<'_>,
+    caller: &Caller,
+    command: Command,
+) -> Option<Quote> {
+    let actor = caller.actor();
+    let reader = DetailsReader::Account(actor);
+    mesto_booking::quote_cancellation(view.judged(), view.index, actor, reader, command)
 }
 
 /// The quote for bookings of a team's member or an outside customer, which have passed a dry run.

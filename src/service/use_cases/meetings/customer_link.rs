@@ -6,10 +6,10 @@ use mesto_booking::model::{
     Booking, Cost, CustomerAction, Extra, MeetingCommand, Recurrence, Role, SpaceDetails,
 };
 use mesto_booking::query::{self, DetailsReader, customers};
-use mesto_booking::rules::statements::extras;
+use mesto_booking::rules::statements::{extras, quotes::Quote};
 use mesto_booking::values::ids::index_of;
 use mesto_booking::values::{BookingId, Email, Name, SeriesId, Since, gate};
-use mesto_booking::{Actor, Command};
+use mesto_booking::{Actor, Command, Instant};
 
 use super::public_requests::{discreet, invalid_token};
 use super::{invitation_link, request_token};
@@ -18,6 +18,7 @@ use crate::shared::{
     Consistency, Context, Failure, Indexed, ReadView, ShownBooking, Viewer, Write, boxed,
 };
 use crate::use_cases::Service;
+use crate::use_cases::bookings::deadlines::cancel_deadline;
 use crate::use_cases::bookings::late_check_in::place_rest;
 use crate::use_cases::mail::plan::cause_of;
 
@@ -45,6 +46,10 @@ pub struct CustomerDate {
     pub shown: ShownBooking,
     pub extras: Vec<(Extra, Option<Cost>)>,
     pub can_cancel: bool,
+    /// The deadline for cancelling, or else the start.
+    pub cancel_until: Instant,
+    /// What would be owed after cancelling now.
+    pub cancellation: Option<Quote>,
 }
 
 impl CustomerPage {
@@ -176,6 +181,8 @@ fn page(view: &ReadView<'_>, token: &str) -> Option<CustomerPage> {
         shown: view.show(booking, DetailsReader::Guest),
         extras: extras::of_holder(view.store, booking),
         can_cancel: booking.is_active() && would_succeed(booking, CustomerAction::Cancel),
+        cancel_until: cancel_deadline(view.store, booking).unwrap_or(booking.interval.starts()),
+        cancellation: quote_cancellation(view, token, booking),
     };
     let later = dates.iter().filter(|booking| is_ahead(booking) && booking.id != next.id);
     let series = next.series.and_then(|id| query::series_record(view.store, id));
@@ -189,6 +196,12 @@ fn page(view: &ReadView<'_>, token: &str) -> Option<CustomerPage> {
         contact: contact_for(view, next),
         next: shown(next),
     })
+}
+
+fn quote_cancellation(view: &ReadView<'_>, token: &str, booking: &Booking) -> Option<Quote> {
+    let command = command(token, booking, CustomerAction::Cancel);
+    let reader = DetailsReader::Guest;
+    mesto_booking::quote_cancellation(view.judged(), view.index, Actor::System, reader, command)
 }
 
 fn check_in_action(view: &ReadView<'_>, booking: &Booking) -> Option<CustomerAction> {

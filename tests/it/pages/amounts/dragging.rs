@@ -12,7 +12,7 @@ async fn drag(browser: &mut Browser<'_>, id: &str, (from, to): (u8, u8)) -> Resp
     form.fields.retain(|(name, _)| ["form", "key", "version", "desk"].contains(&name.as_str()));
 
     let form = form
-        .fill("dragged", "move")
+        .fill("dragged", "resize")
         .fill("back", "/spaces/berlin/calendar?date=2026-03-03")
         .fill("local_start", &format!("2026-03-03T{from}:00"))
         .fill("local_end", &format!("2026-03-03T{to}:00"));

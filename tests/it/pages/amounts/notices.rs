@@ -16,7 +16,7 @@ async fn require_check_in(club: &Club, charges_no_shows: bool) {
 /// Lets the check-in of 3 March at 9:00 pass.
 async fn miss_check_in(club: &Club) {
     club.go_to("03-03", 9).await;
-    club.app.clock.advance_ms(11 * 60_000);
+    club.app.clock.advance_ms(10 * 60_000);
     club.fire_all_timers().await;
 }
 

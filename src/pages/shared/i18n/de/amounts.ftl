@@ -4,10 +4,9 @@ amount-included = { $time } enthalten
 amount-without-price = { $time } noch ohne Preis
 amount-unpriced = Nicht enthalten: { $amount } im { $month }. Das kann in Rechnung gestellt werden.
 amount-net = { $amount } netto
-amount-total = { $amount } netto.
-amount-total-same = Insgesamt { $amount } netto, wie bisher.
-amount-total-more = Insgesamt { $amount } netto, { $difference } mehr als bisher.
-amount-total-less = Insgesamt { $amount } netto, { $difference } weniger als bisher.
+amount-same = { $amount } (wie bisher)
+amount-more = { $amount } ({ $difference } mehr als bisher)
+amount-less = { $amount } ({ $difference } weniger als bisher)
 amount-undecided = Bis zu { $amount } mehr, sobald über die angefragte Änderung entschieden ist.
 amount-at-most = Ein Platz von der Warteliste kostet höchstens { $amount } netto.
 amount-only-if-free = Ein Platz von der Warteliste wird nur gebucht, wenn er Sie nichts kostet.
@@ -24,7 +23,6 @@ amount-a-month = { $amount } pro Monat
 ## A button with its amount. $action is its other words, such as "Book", and must come first.
 
 amount-for = { $action } für { $amount }
-amount-for-more = { $action } für { $amount } mehr
 amount-for-up-to = { $action } für bis zu { $amount }
 
 ## An amount that has not been agreed to
@@ -44,6 +42,7 @@ series-agree-to-price = Zum neuen Preis fortsetzen
 month-left = Übrig im { $month }
 month-prices = Preise
 month-more = Darüber hinaus: { $price }
+month-own-costs = Ihre Preise und Ihre Kosten in diesem Monat
 month-so-far = Bisher in diesem Monat
 month-fee = Monatsbeitrag
 month-corrects = Korrektur für { $month }
@@ -59,3 +58,14 @@ problem-amount-exceeded = Der Betrag ist gestiegen
 problem-amount-exceeded-why = Es würde mehr kosten als angezeigt, daher wurde nichts gebucht.
 problem-costs-another-member = Jemand anderes müsste zahlen
 problem-costs-another-member-why = Ein Platz würde eine andere Person Geld oder einen Pass kosten. Bitten Sie sie, selbst zu buchen.
+
+## Cancelling, and a missed check-in
+
+amount-after-cancelling = Nach der Stornierung zu zahlen:
+cancel-question-several = Diese Buchungen stornieren?
+cancel-confirm-several = Buchungen stornieren
+customer-cancel-until = Stornieren können Sie bis { $time }.
+customer-owed-later = Danach sind { $amount } netto zu zahlen.
+no-show-charged = Eine versäumte Buchung wird trotzdem berechnet.
+no-show-counts = Eine versäumte Buchung wird trotzdem auf das Kontingent angerechnet.
+no-show-owed = Die versäumte Buchung wird berechnet: { $amount } netto.

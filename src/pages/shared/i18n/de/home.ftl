@@ -18,6 +18,7 @@ done-erased = Ihr Konto wurde gelöscht.
 ## Today
 
 home-book-today = Für heute buchen
+home-book-tomorrow = Für morgen buchen
 home-nothing-today = Nichts gebucht
 home-suggestion = Noch frei: { $desk }, { $time }.
 home-assigned = Ihnen zugewiesen

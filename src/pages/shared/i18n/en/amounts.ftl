@@ -4,10 +4,9 @@ amount-included = { $time } included
 amount-without-price = { $time } without a price yet
 amount-unpriced = { $amount } in { $month } is not included, and may be invoiced.
 amount-net = { $amount } net
-amount-total = { $amount } net.
-amount-total-same = { $amount } net in all, the same as now.
-amount-total-more = { $amount } net in all, { $difference } more than now.
-amount-total-less = { $amount } net in all, { $difference } less than now.
+amount-same = { $amount } (the same as now)
+amount-more = { $amount } ({ $difference } more than now)
+amount-less = { $amount } ({ $difference } less than now)
 amount-undecided = Up to { $amount } more, once staff have decided on the change that waits.
 amount-at-most = A place from the waitlist will cost at most { $amount } net.
 amount-only-if-free = A place from the waitlist is booked only if it costs you nothing.
@@ -24,7 +23,6 @@ amount-a-month = { $amount } a month
 ## A button with its amount. $action is its other words, such as "Book", and must come first.
 
 amount-for = { $action } for { $amount }
-amount-for-more = { $action } for { $amount } more
 amount-for-up-to = { $action } for up to { $amount }
 
 ## An amount that has not been agreed to
@@ -44,6 +42,7 @@ series-agree-to-price = Go on at the new price
 month-left = Left in { $month }
 month-prices = Prices
 month-more = More: { $price }
+month-own-costs = Your prices, and your costs this month
 month-so-far = So far this month
 month-fee = Monthly fee
 month-corrects = Correction of { $month }
@@ -59,3 +58,14 @@ problem-amount-exceeded = The amount has risen
 problem-amount-exceeded-why = It would cost more than was shown, so nothing was booked.
 problem-costs-another-member = Somebody else would have to pay
 problem-costs-another-member-why = A desk would cost a colleague money or a pass. Ask them to book it themselves.
+
+## Cancelling, and a missed check-in
+
+amount-after-cancelling = Owed after cancelling:
+cancel-question-several = Cancel these bookings?
+cancel-confirm-several = Cancel bookings
+customer-cancel-until = You can cancel until { $time }.
+customer-owed-later = After that, { $amount } net is owed.
+no-show-charged = A missed booking is charged all the same.
+no-show-counts = A missed booking still counts against the allowance.
+no-show-owed = The missed booking is charged: { $amount } net.

@@ -18,6 +18,7 @@ done-erased = Your account has been deleted.
 ## Today
 
 home-book-today = Book for today
+home-book-tomorrow = Book for tomorrow
 home-nothing-today = Nothing booked
 home-suggestion = You could take { $desk }, { $time }.
 home-assigned = Assigned to you

@@ -4,10 +4,9 @@ amount-included = Incluido: { $time }
 amount-without-price = { $time } aún sin precio
 amount-unpriced = No incluido: { $amount } en { $month }. Puede facturarse.
 amount-net = { $amount } sin impuestos
-amount-total = { $amount } sin impuestos.
-amount-total-same = { $amount } en total sin impuestos, igual que ahora.
-amount-total-more = { $amount } en total sin impuestos, { $difference } más que ahora.
-amount-total-less = { $amount } en total sin impuestos, { $difference } menos que ahora.
+amount-same = { $amount } (igual que ahora)
+amount-more = { $amount } ({ $difference } más que ahora)
+amount-less = { $amount } ({ $difference } menos que ahora)
 amount-undecided = Hasta { $amount } más, cuando se decida sobre el cambio pendiente.
 amount-at-most = Un lugar de la lista de espera costará como máximo { $amount } sin impuestos.
 amount-only-if-free = Un puesto de la lista de espera solo se reserva si no tiene coste.
@@ -24,7 +23,6 @@ amount-a-month = { $amount } al mes
 ## A button with its amount. $action is its other words, such as "Book", and must come first.
 
 amount-for = { $action } por { $amount }
-amount-for-more = { $action } por { $amount } más
 amount-for-up-to = { $action } por hasta { $amount }
 
 ## An amount that has not been agreed to
@@ -44,6 +42,7 @@ series-agree-to-price = Continuar con el nuevo precio
 month-left = Disponible en { $month }
 month-prices = Precios
 month-more = Adicional: { $price }
+month-own-costs = Sus precios y sus gastos de este mes
 month-so-far = En lo que va de mes
 month-fee = Cuota mensual
 month-corrects = Corrección de { $month }
@@ -59,3 +58,14 @@ problem-amount-exceeded = El importe ha subido
 problem-amount-exceeded-why = Costaría más de lo indicado, así que no se ha reservado nada.
 problem-costs-another-member = Otra persona tendría que pagar
 problem-costs-another-member-why = Un puesto le costaría dinero o un bono a otra persona, que debe reservarlo por su cuenta.
+
+## Cancelling, and a missed check-in
+
+amount-after-cancelling = A pagar tras cancelar:
+cancel-question-several = ¿Cancelar estas reservas?
+cancel-confirm-several = Cancelar reservas
+customer-cancel-until = Puede cancelar hasta: { $time }.
+customer-owed-later = Después, se deberán { $amount } sin impuestos.
+no-show-charged = La reserva se cobra aunque no se presente nadie.
+no-show-counts = La reserva se descuenta del cupo aunque no se presente nadie.
+no-show-owed = La reserva no utilizada se cobra: { $amount } sin impuestos.

@@ -18,6 +18,7 @@ done-erased = Su cuenta se ha eliminado.
 ## Today
 
 home-book-today = Reservar para hoy
+home-book-tomorrow = Reservar para mañana
 home-nothing-today = Nada reservado
 home-suggestion = Podría reservar: { $desk }, { $time }.
 home-assigned = Asignado a usted

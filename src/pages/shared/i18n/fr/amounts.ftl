@@ -4,10 +4,9 @@ amount-included = Inclus : { $time }
 amount-without-price = { $time } encore sans prix
 amount-unpriced = Non inclus : { $amount } en { $month }. Ce temps peut être facturé.
 amount-net = { $amount } HT
-amount-total = { $amount } HT.
-amount-total-same = { $amount } HT en tout, comme maintenant.
-amount-total-more = { $amount } HT en tout, soit { $difference } de plus.
-amount-total-less = { $amount } HT en tout, soit { $difference } de moins.
+amount-same = { $amount } (comme maintenant)
+amount-more = { $amount } ({ $difference } de plus)
+amount-less = { $amount } ({ $difference } de moins)
 amount-undecided = Jusqu’à { $amount } de plus, une fois la modification en attente tranchée.
 amount-at-most = Une place de la liste d’attente coûtera au plus { $amount } HT.
 amount-only-if-free = Une place de la liste d’attente n’est réservée que si elle ne vous coûte rien.
@@ -24,7 +23,6 @@ amount-a-month = { $amount } par mois
 ## A button with its amount. $action is its other words, such as "Book", and must come first.
 
 amount-for = { $action } pour { $amount }
-amount-for-more = { $action } pour { $amount } de plus
 amount-for-up-to = { $action } pour { $amount } au plus
 
 ## An amount that has not been agreed to
@@ -44,6 +42,7 @@ series-agree-to-price = Continuer au nouveau prix
 month-left = Reste en { $month }
 month-prices = Prix
 month-more = Au-delà : { $price }
+month-own-costs = Vos tarifs et vos frais de ce mois
 month-so-far = Ce mois-ci, à ce jour
 month-fee = Forfait mensuel
 month-corrects = Correction : { $month }
@@ -59,3 +58,14 @@ problem-amount-exceeded = Le montant a augmenté
 problem-amount-exceeded-why = Cela coûterait plus que le montant affiché. Rien n’a été réservé.
 problem-costs-another-member = Quelqu’un d’autre devrait payer
 problem-costs-another-member-why = Une place coûterait de l’argent ou un pass à un collègue. Demandez-lui de la réserver lui-même.
+
+## Cancelling, and a missed check-in
+
+amount-after-cancelling = Dû après l’annulation :
+cancel-question-several = Annuler ces réservations ?
+cancel-confirm-several = Annuler les réservations
+customer-cancel-until = Vous pouvez annuler jusqu’au { $time }.
+customer-owed-later = Passé ce délai, { $amount } HT sont dus.
+no-show-charged = Une réservation manquée reste facturée.
+no-show-counts = Une réservation manquée reste imputée au forfait.
+no-show-owed = La réservation manquée est facturée : { $amount } HT.

@@ -18,6 +18,7 @@ done-erased = Votre compte a été supprimé.
 ## Today
 
 home-book-today = Réserver aujourd’hui
+home-book-tomorrow = Réserver pour demain
 home-nothing-today = Aucune réservation
 home-suggestion = Vous pourriez prendre : { $desk }, { $time }.
 home-assigned = Votre poste attribué

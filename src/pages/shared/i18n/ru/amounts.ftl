@@ -4,10 +4,9 @@ amount-included = Включено: { $time }
 amount-without-price = { $time } пока без цены
 amount-unpriced = Не включено: { $amount } ({ $month }). За это могут выставить счёт.
 amount-net = { $amount } без налогов
-amount-total = { $amount } без налогов.
-amount-total-same = Всего { $amount } без налогов, как и сейчас.
-amount-total-more = Всего { $amount } без налогов, на { $difference } больше, чем сейчас.
-amount-total-less = Всего { $amount } без налогов, на { $difference } меньше, чем сейчас.
+amount-same = { $amount } (как и сейчас)
+amount-more = { $amount } (на { $difference } больше, чем сейчас)
+amount-less = { $amount } (на { $difference } меньше, чем сейчас)
 amount-undecided = Возможна доплата до { $amount } после решения по запрошенному изменению.
 amount-at-most = Место из листа ожидания обойдётся не дороже { $amount } без налогов.
 amount-only-if-free = Место из листа ожидания бронируется, только если оно для вас бесплатно.
@@ -24,7 +23,6 @@ amount-a-month = { $amount } в месяц
 ## A button with its amount. $action is its other words, such as "Book", and must come first.
 
 amount-for = { $action } за { $amount }
-amount-for-more = { $action } с доплатой { $amount }
 amount-for-up-to = { $action }, не дороже { $amount }
 
 ## An amount that has not been agreed to
@@ -44,6 +42,7 @@ series-agree-to-price = Продолжить по новой цене
 month-left = Осталось: { $month }
 month-prices = Цены
 month-more = Сверх этого: { $price }
+month-own-costs = Ваши цены и расходы за этот месяц
 month-so-far = Пока за этот месяц
 month-fee = Ежемесячная плата
 month-corrects = Исправление: { $month }
@@ -59,3 +58,14 @@ problem-amount-exceeded = Сумма выросла
 problem-amount-exceeded-why = Это стоило бы больше, чем было показано, поэтому ничего не забронировано.
 problem-costs-another-member = Платить пришлось бы другому
 problem-costs-another-member-why = За место коллеге пришлось бы заплатить или потратить абонемент. Попросите его забронировать место самому.
+
+## Cancelling, and a missed check-in
+
+amount-after-cancelling = К оплате после отмены:
+cancel-question-several = Отменить эти брони?
+cancel-confirm-several = Отменить брони
+customer-cancel-until = Срок отмены: { $time }.
+customer-owed-later = После него к оплате { $amount } без налогов.
+no-show-charged = При неявке бронь всё равно оплачивается.
+no-show-counts = При неявке бронь всё равно списывается с лимита.
+no-show-owed = За пропущенную бронь начислено { $amount } без налогов.

@@ -23,6 +23,7 @@ done-erased = Ваш аккаунт удалён.
 ## Today
 
 home-book-today = Занять на сегодня
+home-book-tomorrow = Занять на завтра
 home-nothing-today = Броней нет
 home-suggestion = Можно забронировать: { $desk }, { $time }.
 home-assigned = Закреплён за вами

@@ -1,6 +1,7 @@
 //! Cancelling a range of a series' dates, and restoring them.
 
 use mesto_booking::model::{Booking, MoveTo, Series, SeriesCommand};
+use mesto_booking::rules::statements::quotes::Quote;
 use mesto_booking::values::{Added, BookingId, DAY_MS, LocalDate, SeriesId, TimeZoneName, gate};
 use mesto_booking::{Command, Instant, query};
 
@@ -9,6 +10,7 @@ use super::change::{Bound, first_date_from, own_series};
 use crate::shared::{Caller, Consistency, Failure, Indexed, ReadView, WorkKind, Write, boxed};
 use crate::use_cases::bookings::batch::RequestedPart;
 use crate::use_cases::bookings::placement::place_own_time;
+use crate::use_cases::bookings::quotes::quote_cancellation;
 use crate::use_cases::{Channel, Service};
 
 impl Service {
@@ -32,6 +34,24 @@ impl Service {
         let command = self.read_own(caller, Consistency::Linearizable, prepare).await?.value;
         let proposed = self.propose_or_replay(caller.actor(), write, command).await?;
         self.show_series(caller, proposed).await
+    }
+
+    /// What would be owed for the dates that [`Self::cancel_series`] would cancel now.
+    #[boxed]
+    pub async fn quote_for_cancelling_series(
+        &self,
+        caller: &Caller,
+        series: SeriesId,
+        from: Option<Bound>,
+        until: Option<Bound>,
+    ) -> Result<Option<Quote>, Failure> {
+        if !self.has_amounts() {
+            return Ok(None);
+        }
+        let quote = |view: &ReadView<'_>| {
+            quote_cancellation(view, caller, cancel_command(view, series, from, until).ok()?)
+        };
+        Ok(self.read_own(caller, Consistency::LOCAL, quote).await?.value)
     }
 
     /// Undoes the last cancellation of several dates. Without one, nothing changes.
