@@ -177,7 +177,7 @@ fn approval_in_query(text: &str) -> Result<Approval, Problem> {
 
 /// Cancel many bookings
 ///
-/// Cancels the bookings of a space that overlap an interval and have not started, at most 100 at once: if `more` is true,
+/// Cancels the bookings of a space that overlap an interval and have not started, at most 500 at once: if `more` is true,
 /// repeat the request with `starts_at` set to `resume_at`. Their users receive the notice. Cancellation deadlines do not apply.
 #[utoipa::path(
     post,

@@ -29,6 +29,8 @@ pub(super) struct Calendars {
     apps: BTreeMap<String, CalendarApp>,
     /// The series in which a date that is over has been corrected.
     corrected: BTreeSet<SeriesId>,
+    /// Who has had an email about which action.
+    told: BTreeSet<(String, u64)>,
     pub(super) tokens: BTreeMap<String, String>,
 }
 
@@ -40,9 +42,17 @@ impl Inbox {
     }
 }
 
+/// A property of an email's first calendar message.
 fn property<'a>(email: &'a Email, name: &str) -> Option<&'a str> {
-    let (calendar, _) = email.calendar.as_ref()?;
+    let (calendar, _) = email.calendars.first()?;
     calendar.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(':'))
+}
+
+/// The rows above a booking's link, or else the whole text.
+fn text_about(email: &Email, booking: &str) -> String {
+    let paragraphs: Vec<_> = email.text.split("\n\n").collect();
+    let rows = paragraphs.windows(2).find(|pair| pair[1].ends_with(booking));
+    rows.map_or(email.text.as_str(), |pair| pair[0]).to_owned()
 }
 
 async fn run_mailer(world: &World) -> Vec<Email> {
@@ -89,9 +99,16 @@ pub(super) async fn read_mail(world: &mut World) -> Checked {
             "an email has the reason of a later cancellation",
             &sent.text,
         )?;
-        let events =
-            sent.calendar.as_ref().map_or(1, |(text, _)| text.matches("BEGIN:VEVENT").count());
-        Law::Emails.require(events == 1, "an email has several events", &sent.calendar)?;
+        for (message, _) in &sent.calendars {
+            let events = message.matches("BEGIN:VEVENT").count();
+            Law::Emails.require(events == 1, "a calendar message has several events", message)?;
+        }
+        let is_first = world.inbox.1.told.insert((sent.to.clone(), world.action_of(&sent)));
+        Law::Emails.require(
+            is_first,
+            "one action sends a person two emails",
+            (&sent.to, &sent.text),
+        )?;
 
         let calendars = &mut world.inbox.1;
         calendars.apps.entry(sent.to.clone()).or_default().take(&sent);
@@ -101,9 +118,14 @@ pub(super) async fn read_mail(world: &mut World) -> Checked {
                 rest.chars().take_while(|it| !it.is_whitespace()).collect(),
             );
         }
-        let id = property(&sent, "UID").and_then(|uid| uid.split_once('.'));
-        if let Some((booking, _)) = id.filter(|(id, _)| id.starts_with("bkg_")) {
-            world.inbox.0.insert((booking.to_owned(), sent.to.clone()), sent);
+        for message in &sent.calendars {
+            let alone = Email { calendars: vec![message.clone()], ..sent.clone() };
+            let id = property(&alone, "UID").and_then(|uid| uid.split_once('.'));
+            if let Some((booking, _)) = id.filter(|(id, _)| id.starts_with("bkg_")) {
+                let booking = booking.to_owned();
+                let part = Email { text: text_about(&sent, &booking), ..alone };
+                world.inbox.0.insert((booking, sent.to.clone()), part);
+            }
         }
     }
     check_series(world)?;

@@ -242,7 +242,7 @@ async fn private_text_reaches_only_its_audience() {
     };
     for mail in marked.club.emails().await {
         let name = mail.to.split('@').next().expect("a name");
-        let calendar = mail.calendar.clone().unwrap_or_default().0.replace("\r\n ", "");
+        let calendar = mail.calendars.first().cloned().unwrap_or_default().0.replace("\r\n ", "");
         check(name, "an email", &[mail.subject.clone(), mail.text.clone(), calendar].concat());
     }
     for name in OTHERS.map(Some).into_iter().chain([None]) {

@@ -52,6 +52,8 @@ pub(super) struct World {
     /// The calls that changed something, or tried to.
     pub(super) log: Vec<String>,
     pub(super) inbox: Inbox,
+    /// For each log entry of a call, the first one of that call.
+    first_entries: BTreeMap<u64, u64>,
     /// The bookings as an integrator knows them, by id.
     pub(super) mirror: BTreeMap<String, Value>,
     pub(super) copy: super::copies::Mirror,
@@ -129,6 +131,7 @@ impl World {
             rng: Rng::new(0, "step"),
             log: Vec::new(),
             inbox: Inbox::default(),
+            first_entries: BTreeMap::new(),
             mirror: BTreeMap::new(),
             copy: super::copies::Mirror::default(),
             credentials: Vec::new(),
@@ -213,13 +216,22 @@ impl World {
         request: impl Display,
         body: Value,
     ) -> Checked<Response> {
+        let first = self.index() + 1;
         let response = self.ask(who, &request, &body).await?;
+        self.first_entries.extend((first..=self.index()).map(|index| (index, first)));
         let status = response.status.as_u16();
         let answer = &response.body;
         let id = text(&answer["id"]);
         let code = text(&answer["code"]);
         self.log.push(format!("{who}: {request} {body} -> {status} {id}{code}"));
         Ok(response)
+    }
+
+    /// The first log entry of the call that has caused an email, or else the email's own entry.
+    pub(super) fn action_of(&self, email: &mesto_service::use_cases::Email) -> u64 {
+        let id = email.id.split(['.', '-']).next().expect("an id");
+        let (index, _) = id.parse::<mesto_booking::values::EmailId>().expect("an id").origin();
+        *self.first_entries.get(&index).unwrap_or(&index)
     }
 
     pub(super) fn has(&self, feature: Feature) -> bool {

@@ -124,7 +124,7 @@ impl Applier<'_> {
                     if found.contains(&taken.booking) {
                         continue;
                     }
-                    if found.len() == MAX_BULK_CANCEL_BOOKINGS {
+                    if found.len() == MAX_BULK_CANCEL_BOOKINGS.at(self.stamp.format) {
                         return (found, resume_at);
                     }
                     found.push(taken.booking);

@@ -276,8 +276,8 @@ impl Applier<'_> {
         let today = self.now().day();
         let from = from.map_or(today, |from| from.max(today));
         let has_not_started = |interval: Interval| interval.starts() > self.now();
-        let (found, rest) =
-            self.find_bookings(scope, from, MAX_BULK_CANCEL_BOOKINGS, has_not_started);
+        let limit = MAX_BULK_CANCEL_BOOKINGS.at(self.stamp.format);
+        let (found, rest) = self.find_bookings(scope, from, limit, has_not_started);
 
         let mut ids: Vec<_> = found.iter().map(|found| found.booking).collect();
         let is_removed = |booking: &Booking| {

@@ -1,7 +1,7 @@
 //! Bulk cancel requests and their limits. `apply/bookings/bulk_cancel.rs` carries them out.
 
 use crate::model::Invalid;
-use crate::values::{DAY_MS, DeskId, HallId, Interval, Notice, ZoneId};
+use crate::values::{DAY_MS, DeskId, HallId, Interval, Limit, Notice, ZoneId};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
@@ -9,8 +9,8 @@ use std::collections::BTreeSet;
 pub const MAX_BULK_CANCEL_DESKS: usize = 64;
 /// The most UTC days that one bulk cancel can span.
 pub const MAX_BULK_CANCEL_DAYS: u64 = 400;
-/// The most bookings that one entry cancels.
-pub const MAX_BULK_CANCEL_BOOKINGS: usize = 100;
+/// The most bookings that one entry cancels. A person gets one email for each entry.
+pub const MAX_BULK_CANCEL_BOOKINGS: Limit = Limit::raised(100, 500);
 /// How many desk timetables one entry reads before it stops. It still finishes the current day.
 pub const MAX_TIMETABLES_READ: usize = 2_048;
 

@@ -11,13 +11,13 @@
 pub(crate) mod walk;
 
 use crate::model::{
-    AccountEvent, Actor, CalendarEvent, Exception, RemovalTarget, Topic, WantedDesks,
+    AccountEvent, Actor, CalendarEvent, Exception, RemovalTarget, SkipReason, Topic, WantedDesks,
     WebhookAction, WebhookEvent,
 };
 use crate::values::named::named;
 use crate::values::{
-    Added, AddedFlag, BlockId, BookingId, DeskId, DeviceId, GroupId, HallId, Instant, Interval,
-    LocalStart, SeriesId, Since, SpaceId, UserId, VisitorId, WaitId, codec,
+    Added, AddedFlag, Amount, BlockId, BookingId, Currency, DeskId, DeviceId, GroupId, HallId,
+    Instant, Interval, LocalStart, SeriesId, Since, SpaceId, UserId, VisitorId, WaitId, codec,
 };
 use serde::{Deserialize, Serialize};
 use std::fmt;
@@ -409,6 +409,15 @@ pub enum WaitNews {
     Blocked { block: BlockId },
     /// A desk is free for more than half of the time.
     MostlyFree { since: Since<11>, desk: DeskId, free: Interval },
+    /// A desk is free, but the user must book it themselves, or cannot.
+    PassedOver {
+        since: Since<13>,
+        desk: DeskId,
+        /// The rule that is in the way.
+        reason: Option<SkipReason>,
+        /// What the booking would add to the invoice, if no rule is.
+        amount: Option<(Amount, Currency)>,
+    },
 }
 
 named! { EventKind:

@@ -1,3 +1,5 @@
 //! The rules about who is emailed.
 
+pub mod action;
+pub mod closing;
 pub mod notification;

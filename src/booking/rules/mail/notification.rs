@@ -1,5 +1,6 @@
 //! Who is emailed about a booking or a waitlist entry, for each ledger record.
 
+use super::action::Action;
 use crate::model::{
     AccountEvent, Actor, Attendee, Booking, CalendarEvent, Event, EventKind, Exception, MAX_AGE_MS,
     Meeting, PartNews, Topic, User, WaitNews,
@@ -225,16 +226,18 @@ pub fn is_removal_unsent(store: &dyn Store, booking: &Booking, now: Instant) -> 
         event.kind.booking() == Some(booking.id)
             && subject(&event.kind).is_some_and(|(topic, _)| topic.is_removal())
     };
-    let removal = lookups::events_of_entry(store, booking.index)
-        .filter(is_removal)
-        .filter_map(|event| notification_of_any_age(store, &event, now))
-        .find(|notification| !matches!(notification.addressee, Addressee::Attendee(_)));
+    let is_told = |event: &Event| {
+        notification_of_any_age(store, event, now)
+            .is_some_and(|notification| !matches!(notification.addressee, Addressee::Attendee(_)))
+    };
+    let mut removals = lookups::events_of_entry(store, booking.index).filter(is_removal);
+    let Some(removal) = removals.find(is_told) else {
+        return false;
+    };
 
-    removal.is_some_and(|removal| {
-        removal.email.number() >= lookups::mail_outbox(store).cursor
-            || lookups::failed_email(store, removal.email)
-                .is_some_and(|failed| failed.retry_at.is_some())
-    })
+    let email = Action::of(store, removal.index).email_of(&removal);
+    email.number() >= lookups::mail_outbox(store).cursor
+        || lookups::failed_email(store, email).is_some_and(|failed| failed.retry_at.is_some())
 }
 
 /// Whether an event's email has a whole series, as before format 10.
@@ -323,11 +326,13 @@ fn is_for_user(
         return is_still_true(topic, booking.is_active(), booking.is_active());
     }
 
-    // For these topics, one `SeriesEmailDue` covers all dates of a recurring event.
-    let has_series_email =
-        booking.recurring_event().is_some_and(|series| was_in_series(series, event, booking))
-            && matches!(topic, Topic::Booked | Topic::Changed | Topic::Cancelled);
-    !has_series_email && is_news_for_user(store, event, topic, booking, now)
+    !has_series_email(event, topic, booking) && is_news_for_user(store, event, topic, booking, now)
+}
+
+/// Whether a `SeriesEmailDue` stands for this record of a date, and for those of the other dates.
+pub(super) fn has_series_email(event: &Event, topic: Topic, booking: &Booking) -> bool {
+    booking.recurring_event().is_some_and(|series| was_in_series(series, event, booking))
+        && matches!(topic, Topic::Booked | Topic::Changed | Topic::Cancelled)
 }
 
 /// Whether a booking was a date of its series at an event. One that a series has adopted is older
@@ -529,7 +534,9 @@ pub fn subject(kind: &EventKind) -> Option<(Topic, Subject)> {
         EventKind::WaitEnded { wait, .. } => Some((Topic::WaitEnded, Subject::Wait(*wait))),
         EventKind::WaitEmailDue { wait, news, .. } => {
             let topic = match news {
-                WaitNews::DeskIsFree { .. } | WaitNews::MostlyFree { .. } => Topic::Promoted,
+                WaitNews::DeskIsFree { .. }
+                | WaitNews::MostlyFree { .. }
+                | WaitNews::PassedOver { .. } => Topic::Promoted,
                 WaitNews::Blocked { .. } => Topic::WaitEnded,
             };
             Some((topic, Subject::Wait(*wait)))

@@ -2,12 +2,13 @@
 
 use mesto_booking::model::{BulkCancel, Command, MAX_BULK_CANCEL_BOOKINGS};
 use mesto_booking::query::{BookingFilter, bookings_by_start};
+use mesto_booking::values::format::NEWEST;
 use mesto_booking::{Actor, Instant, Interval, Outcome, query};
 
 use crate::world::{World, all_pages, import_row, moment};
 use std::collections::BTreeSet;
 
-const DAYS: u64 = 4;
+const DAYS: u64 = 14;
 const DESKS: usize = 45;
 const USERS: usize = 45;
 
@@ -50,7 +51,7 @@ fn large_bulk_cancel_resumes_where_it_stopped() {
         pieces.push(cancelled);
         starts = resume_at;
     }
-    let most = u32::try_from(MAX_BULK_CANCEL_BOOKINGS).unwrap();
+    let most = u32::try_from(MAX_BULK_CANCEL_BOOKINGS.at(NEWEST)).unwrap();
     let expected = DESKS * (2 * usize::try_from(DAYS).unwrap() - 3);
     assert_eq!(pieces.iter().sum::<u32>(), u32::try_from(expected).unwrap(), "{pieces:?}");
     assert!(pieces.len() > 2 && pieces.iter().all(|piece| *piece <= most));

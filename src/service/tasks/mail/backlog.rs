@@ -8,7 +8,9 @@
 use std::{collections::BTreeMap, time::Duration};
 
 use crate::use_cases::mail::plan::cause_of;
-use mesto_booking::model::{Event, EventKind, SecurityEvent, Topic};
+use mesto_booking::model::{Event, Topic};
+use mesto_booking::rules::mail::action::may_cause_email;
+use mesto_booking::rules::mail::closing;
 use mesto_booking::rules::mail::notification::Thread;
 use mesto_booking::values::{EmailId, UserId};
 use tokio::time::Instant;
@@ -26,6 +28,7 @@ pub(super) struct Backlog {
     /// The last email of each of the two accounts that caused one most recently. `None` stands for
     /// the cluster.
     last_causes: [(Option<UserId>, u64); 2],
+    block_seen_at: Option<Instant>,
 }
 
 #[derive(Debug, Clone, Copy)]
@@ -39,13 +42,16 @@ impl Backlog {
     pub(super) fn push(&mut self, event: &Event) {
         let email = EmailId::assigned(event.index, event.ordinal);
         self.end = email.number() + 1;
+        if closing::is_block(event) {
+            self.block_seen_at = Some(Instant::now());
+        }
 
         match Thread::of(&event.kind) {
             Some(thread) => {
                 let seen_at = Instant::now();
                 self.latest.insert(thread, Latest { email, seen_at });
             }
-            None if may_cause_email(&event.kind) || SecurityEvent::of(event).is_some() => {}
+            None if may_cause_email(event) => {}
             None => return,
         }
 
@@ -83,30 +89,16 @@ impl Backlog {
             .is_some_and(|latest| latest.seen_at.elapsed() < MERGE_TIME)
     }
 
+    /// Whether a block is so recent that its closing may go on.
+    pub(super) fn has_fresh_block(&self) -> bool {
+        let pause = Duration::from_millis(closing::MAX_PAUSE_MS);
+        self.block_seen_at.is_some_and(|seen_at| seen_at.elapsed() <= pause)
+    }
+
     /// Whether somebody else has caused an email after this event.
     pub(super) fn has_others_after(&self, event: &Event) -> bool {
         let number = EmailId::assigned(event.index, event.ordinal).number();
         let mut causes = self.last_causes.iter();
         causes.any(|&(cause, last)| cause != cause_of(event) && last > number)
     }
-}
-
-/// Whether an event that belongs to no thread may cause an email.
-fn may_cause_email(kind: &EventKind) -> bool {
-    use mesto_booking::model::{AccountEvent, AdmittedBy};
-    matches!(
-        kind,
-        EventKind::Identity(
-            AccountEvent::Invited { .. }
-                | AccountEvent::TeamInvitationMade { .. }
-                | AccountEvent::PassGiven { .. }
-                | AccountEvent::NoticeEmailDue { .. }
-                | AccountEvent::NewcomerEmailDue { .. }
-                | AccountEvent::TokenExpiring { .. }
-                | AccountEvent::AdmissionChanged { by: None | Some(AdmittedBy::Staff), .. }
-        ) | EventKind::StaffEmailDue { .. }
-            | EventKind::AttendeeArrived { .. }
-            | EventKind::VisitorArrived { .. }
-            | EventKind::OrganiserEmailDue { .. }
-    )
 }

@@ -2,16 +2,17 @@
 
 use std::collections::BTreeMap;
 
-use mesto_booking::model::{FailedEmail, MAX_AGE_MS, MAX_REPORTED};
+use mesto_booking::model::{Event, FailedEmail, MAX_AGE_MS, MAX_REPORTED};
 use mesto_booking::query;
-use mesto_booking::values::EmailId;
+use mesto_booking::rules::mail::action::Action;
+use mesto_booking::values::{EmailId, gate};
 
 use tokio::task::yield_now;
 
 use super::backlog::Backlog;
 use crate::shared::{Failure, ReadView};
 use crate::use_cases::mail::plan::{Delivery, plan};
-use crate::use_cases::{Content, Item, Service};
+use crate::use_cases::{Item, Service};
 
 /// The most ledger records of one read, during which `apply` waits.
 const PAGE_RECORDS: usize = 256;
@@ -27,7 +28,7 @@ pub(super) struct DueEmails {
     pub(super) to: u64,
     /// Whether the ledger has records after `to`.
     pub(super) more: bool,
-    /// Whether the record at `to` is a change that waits for the next one.
+    /// Whether the record at `to` waits for a further change.
     pub(super) is_held: bool,
     /// In the order of the ledger; as many as one proposal can report.
     pub(super) new: Vec<Delivery>,
@@ -68,10 +69,11 @@ impl Service {
         let has_read_all = self.look_ahead(backlog, from).await?;
 
         let mut successors = BTreeMap::new();
+        let mut action = Action::default();
         for _ in 0..BATCH_PAGES {
             let has_read_page = self
                 .read_local(|view| {
-                    batch.read_page(self, view, backlog, &mut successors, of_any_age)
+                    batch.read_page(self, view, backlog, &mut successors, &mut action, of_any_age)
                 })?
                 .value;
             // An email does not wait for the reading of further pages.
@@ -115,6 +117,7 @@ impl Service {
     ) -> Result<Vec<Retry>, Failure> {
         let mut found = Vec::new();
         let mut after = None;
+        let mut action = Action::default();
 
         // One read for each page, so that a long list does not keep `apply` waiting.
         loop {
@@ -124,7 +127,8 @@ impl Service {
                 }
                 let page = query::failed_emails(view.store, after, query::MAX_PAGE_ITEMS);
                 let due = page.items.iter().filter(|failed| is_due(view, failed) && wanted(failed));
-                let retries = due.filter_map(|failed| self.plan_retry(view, failed.email));
+                let retries =
+                    due.filter_map(|failed| self.plan_retry(view, &mut action, failed.email));
                 (retries.collect(), page.next)
             };
             let (retries, next) = self.read_local(read_page)?.value;
@@ -145,14 +149,19 @@ impl Service {
         let look = |view: &ReadView<'_>| {
             let failed =
                 query::failed_email(view.store, id).filter(|failed| is_due(view, failed))?;
-            Some((failed, self.plan_retry(view, id)?.email))
+            Some((failed, self.plan_retry(view, &mut Action::default(), id)?.email))
         };
         Ok(self.read_local(look)?.value)
     }
 
     /// Returns `None` while the email is set aside.
-    fn plan_retry(&self, view: &ReadView<'_>, id: EmailId) -> Option<Retry> {
-        self.try_item(Item::Email(id), || Retry { id, email: planned(view, id) })
+    fn plan_retry(&self, view: &ReadView<'_>, action: &mut Action, id: EmailId) -> Option<Retry> {
+        let email = self.try_item(Item::Email(id), || {
+            let event = query::event_of_email(view.store, id)?;
+            follow(action, view, &event);
+            plan(view, &event, action.records_of(&event))
+        })?;
+        Some(Retry { id, email })
     }
 }
 
@@ -165,6 +174,7 @@ impl DueEmails {
         view: &ReadView<'_>,
         backlog: &Backlog,
         successors: &mut BTreeMap<EmailId, bool>,
+        action: &mut Action,
         of_any_age: bool,
     ) -> bool {
         let from = EmailId::from_number(self.to).origin();
@@ -177,31 +187,32 @@ impl DueEmails {
                 return false;
             }
 
-            // An email is left out if a later one of its thread will be sent.
-            let is_sent = |id| {
+            // A record is left out if a later one of its thread will be sent.
+            let mut is_sent = |id| {
                 *successors.entry(id).or_insert_with(|| {
-                    service.try_item(Item::Email(id), || planned(view, id)).flatten().is_some()
+                    service.try_item(Item::Email(id), || is_news(view, id)).unwrap_or_default()
                 })
             };
-            let is_overtaken = backlog.successor(event).is_some_and(is_sent);
-            let is_old = !of_any_age && event.at.plus_ms(MAX_AGE_MS) < view.now;
-            let planned_email = if is_overtaken {
-                None
-            } else {
-                service.try_item(Item::Email(id), || plan(view, event)).unwrap_or_else(|| {
-                    self.broken.push(id);
-                    None
-                })
-            };
+            let planned = service.try_item(Item::Email(id), || {
+                follow(action, view, event);
+                if action.email_of(event) != id {
+                    return None;
+                }
+                let mut records = action.records_of(event).to_vec();
+                records.retain(|record| !backlog.successor(record).is_some_and(&mut is_sent));
+                plan(view, event, &records)
+            });
 
-            match planned_email {
-                None => {}
-                Some(Delivery { content: Content::Booking, .. }) if is_old => self.too_old += 1,
-                Some(_) if backlog.is_fresh_change(event) => {
+            let is_old = !of_any_age && event.at.plus_ms(MAX_AGE_MS) < view.now;
+            match planned {
+                None => self.broken.push(id),
+                Some(None) => {}
+                Some(Some(email)) if is_old && email.is_only_about_bookings() => self.too_old += 1,
+                Some(Some(email)) if may_have_more(backlog, action, &email) => {
                     self.is_held = true;
                     return false;
                 }
-                Some(email) => self.new.push(email),
+                Some(Some(email)) => self.new.push(email),
             }
             self.to = number + 1;
         }
@@ -214,6 +225,22 @@ fn is_due(view: &ReadView<'_>, failed: &FailedEmail) -> bool {
     failed.retry_at.is_some_and(|at| at <= view.now)
 }
 
-fn planned(view: &ReadView<'_>, id: EmailId) -> Option<Delivery> {
-    plan(view, &query::event_of_email(view.store, id)?)
+/// Whether more of the same may be about to follow, for which an email had better wait.
+fn may_have_more(backlog: &Backlog, action: &Action, email: &Delivery) -> bool {
+    (action.is_closing() && backlog.has_fresh_block())
+        || email.records().any(|record| backlog.is_fresh_change(record))
+}
+
+/// Whether the record with this id calls for an email.
+fn is_news(view: &ReadView<'_>, id: EmailId) -> bool {
+    query::event_of_email(view.store, id)
+        .is_some_and(|event| plan(view, &event, std::slice::from_ref(&event)).is_some())
+}
+
+/// While a node of an earlier release may lead, each record has its own email: that node would
+/// retry only the last record of one that is shared.
+fn follow(action: &mut Action, view: &ReadView<'_>, event: &Event) {
+    if gate::SHARES_EMAILS.is_enabled(view.format) {
+        action.follow(view.store, event);
+    }
 }

@@ -18,7 +18,7 @@
 //! is no outage.
 //!
 //! The list also holds the emails that are over a rate limit, and those of an account that has had
-//! its turn while others wait. It keeps one email of a [`Thread`], the last.
+//! its turn while others wait. Of the emails with the same [`Thread`]s, it keeps the last.
 
 mod retries;
 
@@ -48,8 +48,7 @@ use crate::tasks::mail::outbox::retry_in_ms;
 use crate::use_cases::mail::plan::{Delivery, cause_of};
 use crate::use_cases::mail::smtp::MAX_CONNECTIONS;
 use crate::use_cases::{
-    Content, Item, MailHealth, Recipient, SendError, Service, StatedOrigin, Throttled, Transport,
-    mail,
+    Item, MailHealth, Recipient, SendError, Service, StatedOrigin, Throttled, Transport, mail,
 };
 
 /// The most emails that are sent before the cursor is proposed.
@@ -97,7 +96,7 @@ struct Term {
     /// wait until then.
     is_making_way: bool,
     /// The emails that this leader has put on the waiting list.
-    waiting: BTreeMap<Thread, EmailId>,
+    waiting: BTreeMap<Vec<Thread>, EmailId>,
     /// How many of them each account has caused over a rate limit, since the list was last short.
     throttled: BTreeMap<Option<UserId>, usize>,
     health: MailHealth,
@@ -142,7 +141,7 @@ struct BatchProgress {
     /// How many of those will not be retried.
     given_up: usize,
     /// The threads that have a newer email, with its id if that waits too.
-    threads: Vec<(Thread, Option<EmailId>)>,
+    threads: Vec<(Vec<Thread>, Option<EmailId>)>,
     /// The email at which the batch stopped early. The cursor must not pass it.
     stopped_at: Option<EmailId>,
 }
@@ -198,7 +197,7 @@ impl Term {
     /// `room` of `limit` places left. An account with more than a sixteenth floods, and must leave
     /// half of them to the emails of others. All rate limits together must leave an eighth.
     fn may_wait(&mut self, email: &Delivery, room: u16, limit: u16) -> bool {
-        if Thread::of(&email.event.kind).is_some_and(|thread| self.waiting.contains_key(&thread)) {
+        if email.threads().is_some_and(|threads| self.waiting.contains_key(&threads)) {
             return true;
         }
 
@@ -392,7 +391,7 @@ impl Mailer {
 
         for email in emails {
             let id = email.id;
-            let thread = Thread::of(&email.event.kind);
+            let threads = email.threads();
             if began.elapsed() > BATCH_TIME || progress.sent == BATCH_EMAILS {
                 progress.stopped_at = Some(id);
                 break;
@@ -411,7 +410,7 @@ impl Mailer {
                 // it.
                 match self.send(term, email, progress.room > 0).await {
                     Some(Tried { result: Ok(()), .. }) => {
-                        progress.threads.extend(thread.map(|thread| (thread, None)));
+                        progress.threads.extend(threads.map(|threads| (threads, None)));
                         continue;
                     }
                     Some(tried) => Unsent {
@@ -433,7 +432,7 @@ impl Mailer {
                 progress.given_up += 1;
             } else {
                 progress.room -= 1;
-                progress.threads.extend(thread.map(|thread| (thread, Some(id))));
+                progress.threads.extend(threads.map(|threads| (threads, Some(id))));
             }
             progress.failed.push(unsent.attempt);
         }
@@ -482,13 +481,13 @@ impl Mailer {
     async fn drop_overtaken(
         &self,
         term: &mut Term,
-        threads: Vec<(Thread, Option<EmailId>)>,
+        threads: Vec<(Vec<Thread>, Option<EmailId>)>,
     ) -> Result<(), Failure> {
         let mut settled = Vec::new();
-        for (thread, waiting) in threads {
+        for (of_email, waiting) in threads {
             let earlier = match waiting {
-                Some(email) => term.waiting.insert(thread, email),
-                None => term.waiting.remove(&thread),
+                Some(email) => term.waiting.insert(of_email, email),
+                None => term.waiting.remove(&of_email),
             };
             if let Some(email) = earlier.filter(|earlier| Some(*earlier) != waiting)
                 && self.service.failed_email(email)?.is_some()
@@ -536,10 +535,8 @@ impl Mailer {
     /// Makes one attempt. If `may_detach`, a slow one continues in the background and `None` is
     /// returned.
     async fn send(&self, term: &mut Term, email: Delivery, may_detach: bool) -> Option<Tried> {
-        let transport = Arc::clone(match email.content {
-            Content::Booking | Content::Link(_) => &self.transport,
-            Content::Invitation => &self.token_transport,
-        });
+        let transport = if email.has_token() { &self.token_transport } else { &self.transport };
+        let transport = Arc::clone(transport);
 
         let service = Arc::clone(&self.service);
         let origin = self.origin.clone();

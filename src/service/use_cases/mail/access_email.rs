@@ -5,7 +5,7 @@ use mesto_booking::query;
 use mesto_booking::values::{LocalDate, UserId};
 
 use super::quoting::{Quoted, UserText};
-use super::{Email, TokenEmail, i18n::Texts};
+use super::{TokenEmail, i18n::Texts, section::Section};
 use crate::shared::ReadView;
 
 #[derive(Debug, Clone)]
@@ -57,7 +57,7 @@ impl AccessEmail {
         }
     }
 
-    pub(super) fn render(&self, frame: &TokenEmail, public_url: &str) -> Email {
+    pub(super) fn section(&self, frame: &TokenEmail, public_url: &str) -> Section {
         match self {
             Self::Newcomer { user, address, state } => {
                 let id = match state {
@@ -66,15 +66,15 @@ impl AccessEmail {
                     StandingState::Waiting | StandingState::TakenBack => "newcomer-waits",
                 };
                 let path = format!("/admin/users/{user}");
-                frame.render_link(id, public_url, &path, &[("address", address)])
+                frame.link_section(id, public_url, &path, &[("address", address)])
             }
-            Self::Admitted => frame.render_link("admitted", public_url, "/bookings", &[]),
-            Self::TakenBack => frame.render_link("taken-back", public_url, "/bookings", &[]),
+            Self::Admitted => frame.link_section("admitted", public_url, "/bookings", &[]),
+            Self::TakenBack => frame.link_section("taken-back", public_url, "/bookings", &[]),
             Self::TokenExpiring { name, last_four, on } => {
                 let token = format!("{} …{last_four}", name.as_ref().map_or("", Quoted::as_str));
                 let date = Texts::of(frame.language).date(*on);
                 let with = [("token", token.trim()), ("date", &date)];
-                frame.render_link("token-expiring", public_url, "/profile/security", &with)
+                frame.link_section("token-expiring", public_url, "/profile/security", &with)
             }
         }
     }

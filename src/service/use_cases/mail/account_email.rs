@@ -6,6 +6,7 @@ use mesto_booking::model::{Language, Purpose};
 use mesto_booking::values::{DisplayName, text};
 use serde::{Deserialize, Serialize};
 
+use super::section::{Envelope, Section};
 use super::{Brand, Email, i18n::Texts};
 use crate::use_cases::Secret;
 use crate::use_cases::meetings::public_requests::CONFIRM_WITHIN_MS;
@@ -65,6 +66,28 @@ pub struct TokenEmail {
 impl TokenEmail {
     /// `public_url` is the base of the link.
     pub fn render(&self, public_url: &str) -> Email {
+        self.envelope().around(vec![self.section(public_url)], &self.brand)
+    }
+
+    pub(super) fn envelope(&self) -> Envelope {
+        let name = self.name.as_ref().map(DisplayName::as_str);
+        Envelope {
+            id: format!("{}@mesto", self.message_id),
+            to: self.to.to_string(),
+            language: self.language,
+            greeting: self.is_invitation().then(|| Texts::of(self.language).greeting(name)),
+            footer: None,
+            reply_to: None,
+            unsubscribe: None,
+            at: Instant::from_ms(self.at_ms),
+        }
+    }
+
+    fn is_invitation(&self) -> bool {
+        matches!(self.purpose, EmailKind::Invitation | EmailKind::Registration)
+    }
+
+    pub(super) fn section(&self, public_url: &str) -> Section {
         let token = self.token.reveal();
         let with_token = |path| format!("{path}?token={token}");
         let (id, path) = match self.purpose {
@@ -84,46 +107,36 @@ impl TokenEmail {
         };
 
         let about = self.about.as_ref().map_or_default(|about| format!("\n\n{about}"));
-        self.render_link(id, public_url, &path, &[("about", &about)])
-    }
-
-    /// An invitation where passwords are off: it links to the sign-in page, without the token.
-    pub(super) fn render_sso_invitation(&self, public_url: &str) -> Email {
-        self.render_link("invitation-sso", public_url, "/sign-in", &[])
+        self.link_section(id, public_url, &path, &[("about", &about)])
     }
 
     /// Renders the Fluent message `id` with a link to `path`. `more` has the variables of the text
     /// beside `link` and `brand`.
-    pub(super) fn render_link(
+    pub(super) fn link_section(
         &self,
         id: &str,
         public_url: &str,
         path: &str,
         more: &[(&'static str, &str)],
-    ) -> Email {
+    ) -> Section {
         let texts = Texts::of(self.language);
         let link = format!("{}{path}", public_url.trim_end_matches('/'));
 
         let brand = || ("brand", self.brand.name().into());
         let more = || more.iter().map(|(name, value)| (*name, (*value).into()));
-        let mut text =
-            texts.format(id, more().chain([("link", link.as_str().into()), brand()])) + "\n";
+        let text = texts.format(id, more().chain([("link", link.as_str().into()), brand()]));
         let mut subject = texts.format(&format!("{id}-subject"), more().chain([brand()]));
 
-        if matches!(self.purpose, EmailKind::Invitation | EmailKind::Registration) {
-            text = format!(
-                "{}\n\n{text}",
-                texts.greeting(self.name.as_ref().map(DisplayName::as_str))
-            );
-            // The subject leaves out the product's name, which an invited person does not know.
-            // They do know the brand's.
-            if let Some(name) = &self.brand.branding.name {
-                subject = format!("{name}: {subject}");
-            }
+        // The subject leaves out the product's name, which an invited person does not know. They
+        // do know the brand's.
+        if self.is_invitation()
+            && let Some(name) = &self.brand.branding.name
+        {
+            subject = format!("{name}: {subject}");
         }
 
         // The link is a paragraph of its own in the text, and becomes a button in the HTML.
-        let body = html! {
+        let html = html! {
             @for paragraph in text.trim_end().split("\n\n") {
                 @if paragraph == link {
                     (self.brand.button(&link, &texts.get(&format!("{id}-action"))))
@@ -134,19 +147,7 @@ impl TokenEmail {
             }
         };
 
-        Email {
-            id: format!("{}@mesto", self.message_id),
-            to: self.to.to_string(),
-            language: texts.tag,
-            html: self.brand.document(texts, &subject, &body).into_string(),
-            subject,
-            text: self.brand.plain_text(texts, &text),
-            calendar: None,
-            reply_to: None,
-            unsubscribe: None,
-            logo: self.brand.logo.clone(),
-            at: Instant::from_ms(self.at_ms),
-        }
+        Section { subject, text, html, matters: 1, calendars: Vec::new() }
     }
 }
 

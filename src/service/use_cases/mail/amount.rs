@@ -1,4 +1,4 @@
-//! An email about a booking names its amount to whoever has booked it.
+//! An email about a booking names what is then owed, to whoever has booked it.
 
 use mesto_booking::model::{Booking, Flat, Payer, Tariff};
 use mesto_booking::query::{self, DetailsReader};
@@ -7,33 +7,111 @@ use mesto_booking::rules::memberships::balance;
 use mesto_booking::rules::statements::amounts::{self, BookingCost};
 use mesto_booking::values::Amount;
 
-use super::{booking_email::EmailDetail, booking_event::EventRecipient, i18n::Texts};
+use super::booking_event::{Date, EventRecipient};
+use super::{booking_email::EmailDetail, extras, i18n::Texts};
 use crate::shared::money;
 
-/// The rows about what a booking costs. Attendees and the guests of a host get none.
-pub(super) fn rows(viewer: &EventRecipient<'_>, booking: &Booking) -> Vec<EmailDetail> {
-    let view = viewer.view;
-    let cost = match viewer.addressee {
-        Addressee::User => amounts::cost_of(view.judged(), std::slice::from_ref(booking)),
-        Addressee::Guest => query::booking_cost(view.judged(), booking, DetailsReader::Guest),
-        _ => None,
+/// The bookings that an amount is for.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Scope {
+    Booking,
+    /// The dates of a series that the email applies to.
+    Dates(usize),
+    /// All booked dates of a series that have not ended.
+    DatesToCome(usize),
+}
+
+impl Scope {
+    pub(super) fn label_id(self) -> &'static str {
+        match self {
+            Self::Booking => "row-amount",
+            Self::Dates(_) => "row-amount-of-dates",
+            Self::DatesToCome(_) => "row-amount-to-come",
+        }
+    }
+}
+
+/// The rows about what a booking and its extras cost.
+pub(super) fn of_booking(viewer: &EventRecipient<'_>, booking: &Booking) -> Vec<EmailDetail> {
+    let mut all = rows(viewer, std::slice::from_ref(booking), Scope::Booking);
+    all.extend(extras::rows(viewer, booking));
+    all
+}
+
+/// The rows about the dates that an email applies to, and about all that are to come.
+pub(super) fn of_series(
+    viewer: &EventRecipient<'_>,
+    reached: &[Booking],
+    dates: &[Date],
+) -> Vec<EmailDetail> {
+    let mut all = rows(viewer, reached, Scope::Dates(reached.len()));
+    if let [only] = reached {
+        all.extend(extras::rows(viewer, only));
+    }
+
+    // After a handover, a date that has begun is still the former user's.
+    let to_come = dates.iter().map(|date| &date.details.booking).filter(|booking| {
+        booking.is_active()
+            && booking.interval.ends() > viewer.view.now
+            && booking.user == viewer.user
+    });
+    let to_come: Vec<_> = to_come.cloned().collect();
+    if to_come.iter().any(|booking| reached.iter().all(|other| other.id != booking.id)) {
+        for row in rows(viewer, &to_come, Scope::DatesToCome(to_come.len())) {
+            if !all.contains(&row) {
+                all.push(row);
+            }
+        }
+    }
+    all
+}
+
+/// What some bookings cost the recipient. Attendees and the guests of a host learn nothing.
+pub(super) fn cost_for(viewer: &EventRecipient<'_>, bookings: &[Booking]) -> Option<BookingCost> {
+    let view = viewer.view.judged();
+    let may_know = match viewer.addressee {
+        Addressee::User => true,
+        Addressee::Guest => {
+            query::booking_cost(view, bookings.first()?, DetailsReader::Guest).is_some()
+        }
+        _ => false,
     };
-    let is_over = viewer.addressee == Addressee::User && balance::has_overage(view.store, booking);
-    let Some(cost) = cost else {
+    if may_know { amounts::cost_of(view, bookings) } else { None }
+}
+
+/// The rows for bookings that all take place, or that all do not.
+fn rows(viewer: &EventRecipient<'_>, bookings: &[Booking], scope: Scope) -> Vec<EmailDetail> {
+    let is_over = viewer.addressee == Addressee::User
+        && bookings.iter().any(|booking| balance::has_overage(viewer.view.store, booking));
+    let Some(cost) = cost_for(viewer, bookings) else {
         return is_over.then_some(EmailDetail::Overage).into_iter().collect();
     };
 
+    let is_removal = !bookings.iter().any(Booking::is_active);
     let is_unpriced = is_over && cost.paid.iter().any(|paid| paid.unit_amount.is_none());
-    let is_included = cost.paid.is_empty() && cost.included_minutes + cost.included_days > 0;
     let has_tariff = cost.paid.iter().any(|paid| paid.tariff != Tariff::default());
+    let is_free_again = is_removal && !is_unpriced;
+
     let mut rows = Vec::new();
-    if is_included || cost.amount != Amount::ZERO || has_tariff {
-        rows.push(EmailDetail::Amount { cost, is_of_series: booking.series.is_some() });
+    if is_included(&cost) || cost.amount != Amount::ZERO || has_tariff || is_free_again {
+        rows.push(EmailDetail::Amount { cost, scope, is_removal });
     }
     if is_unpriced {
         rows.push(EmailDetail::Unpriced);
     }
     rows
+}
+
+pub(super) fn is_included(cost: &BookingCost) -> bool {
+    cost.paid.is_empty() && cost.included_minutes + cost.included_days > 0
+}
+
+/// As [`in_words`], for a booking that does not take place.
+pub(super) fn after_removal(texts: &Texts, cost: &BookingCost) -> String {
+    if cost.amount != Amount::ZERO {
+        return in_words(texts, cost);
+    }
+    texts.get(if is_included(cost) { "amount-still-counts" } else { "amount-nothing" })
 }
 
 /// Such as "€20.00 net", or "€144.00 net (the day's price, 20% off)".

@@ -12,10 +12,13 @@ use mesto_booking::rules::mail::notification::{
     Addressee, Notification, Subject, notification_of_any_age, part_of,
 };
 use mesto_booking::rules::statements::amounts::BookingCost;
-use mesto_booking::values::{Amount, Currency, LocalDate, LocalStart, TimeZoneName, WaitId, gate};
+use mesto_booking::values::{
+    Amount, Currency, LocalDate, LocalStart, SeriesId, TimeZoneName, WaitId, gate,
+};
 use mesto_booking::{Actor, Instant, Interval, query};
 
 use super::{
+    amount::{self, Scope},
     booking_event::{Date, EventRecipient, stamped},
     booking_rows::rows,
     i18n::Texts,
@@ -30,8 +33,6 @@ use crate::use_cases::meetings::{customer_link, invitation_link};
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct BookingEmail {
-    /// The `Message-ID` without its angle brackets.
-    pub(super) id: String,
     pub(super) to: String,
     /// The verified address of a meeting's host, or an outside customer's contact.
     pub(super) reply_to: Option<String>,
@@ -54,6 +55,8 @@ pub(super) struct About {
     pub(super) wording: Wording,
     pub(super) approval: Option<Approval>,
     pub(super) cause: Option<ChangeReason>,
+    /// Set if its rows describe a whole series.
+    pub(super) series: Option<SeriesId>,
     pub(super) place: EmailLocation,
     pub(super) rows: Vec<EmailDetail>,
     /// The parts of its calendar event.
@@ -106,6 +109,8 @@ pub(super) enum Wording {
     Displaced,
     /// A waitlist entry's desk is free, but its user has another booking.
     DeskIsFree,
+    /// A waitlist entry's desk is free, but a rule or its price is in the way.
+    PassedOver,
     /// A waitlist entry's desk is free for most of its time.
     MostlyFree,
     /// The desks of a waitlist entry are blocked.
@@ -164,11 +169,20 @@ pub(super) enum EmailDetail {
     Hall,
     Time,
     HeldUntil(Instant),
-    CheckInBy(Instant),
-    /// What the booking costs. In a series, that is the amount of one date.
+    /// `is_charged` says whether a booking that misses this deadline still has its price.
+    CheckInBy {
+        at: Instant,
+        is_charged: bool,
+    },
+    CancelBy {
+        at: Instant,
+        is_charged: bool,
+    },
+    /// What is owed for the booking, or for some dates of its series.
     Amount {
         cost: BookingCost,
-        is_of_series: bool,
+        scope: Scope,
+        is_removal: bool,
     },
     /// What is sold with the booking.
     Extras(Vec<(Extra, Option<Cost>)>),
@@ -179,16 +193,42 @@ pub(super) enum EmailDetail {
     /// The same note where there are no amounts.
     Overage,
     Reason(Quoted),
+    /// The Fluent id of a reason that nobody had to type.
+    KnownReason(&'static str),
+    MembershipEnds(LocalDate),
+    /// The rule that keeps a waitlist entry from a free desk.
+    Refused(SkipReason),
+}
+
+impl EmailDetail {
+    /// Whether it may stand once for several bookings that all have it.
+    pub(super) fn may_be_common(&self) -> bool {
+        matches!(
+            self,
+            Self::Hall
+                | Self::Address(_)
+                | Self::ArrivalInstructions(_)
+                | Self::NotAdmitted
+                | Self::ReplyByLink
+                | Self::Contact(_)
+                | Self::Reason(_)
+                | Self::KnownReason(_)
+                | Self::MembershipEnds(_)
+        )
+    }
+
+    /// The number of dates that its label names.
+    pub(super) fn number_of_dates(&self) -> usize {
+        match self {
+            Self::Amount { scope: Scope::Dates(count) | Scope::DatesToCome(count), .. } => *count,
+            _ => 1,
+        }
+    }
 }
 
 impl BookingEmail {
     /// `None` if the event calls for no email in this state.
-    pub(super) fn of(
-        view: &ReadView<'_>,
-        event: &Event,
-        origin: &StatedOrigin,
-        cluster: &str,
-    ) -> Option<Self> {
+    pub(super) fn of(view: &ReadView<'_>, event: &Event, origin: &StatedOrigin) -> Option<Self> {
         let notification = notification_of_any_age(view.store, event, view.now)?;
         let to = Recipient::of(view, &notification);
         let mut language = language_of(view, Some(to.user));
@@ -258,7 +298,7 @@ impl BookingEmail {
             }
             Subject::Wait(wait) => (
                 about_wait(view, event, wait, notification.topic)?,
-                link_to_fallback(origin, event),
+                link_about_wait(origin, event),
                 None,
             ),
         };
@@ -269,7 +309,6 @@ impl BookingEmail {
         let name = account.and_then(|user| UserText::new(user.display_name?, true).quote(true));
 
         Some(Self {
-            id: format!("{}.{}@{cluster}.mesto", notification.email, to.user),
             to: to.address.to_string(),
             reply_to,
             has_account: to.has_account,
@@ -320,13 +359,17 @@ fn link_to(
     }
 }
 
-/// The page on which a user moves their other booking to a desk that has become free.
-fn link_to_fallback(origin: &StatedOrigin, event: &Event) -> Option<String> {
-    let EventKind::WaitEmailDue { news: WaitNews::DeskIsFree { fallback, .. }, .. } = event.kind
-    else {
-        return None;
-    };
-    Some(format!("{}/bookings/{fallback}/move", origin.public_url.trim_end_matches('/')))
+/// The page on which a user gets a desk that has become free: by a move of their other booking, or
+/// from the list that has their waitlist entry.
+fn link_about_wait(origin: &StatedOrigin, event: &Event) -> Option<String> {
+    let list = format!("{}/bookings", origin.public_url.trim_end_matches('/'));
+    match event.kind {
+        EventKind::WaitEmailDue { news: WaitNews::DeskIsFree { fallback, .. }, .. } => {
+            Some(format!("{list}/{fallback}/move"))
+        }
+        EventKind::WaitEmailDue { news: WaitNews::PassedOver { .. }, .. } => Some(list),
+        _ => None,
+    }
 }
 
 fn verified_address_of_host(view: &ReadView<'_>, booking: &Booking) -> Option<String> {
@@ -394,6 +437,7 @@ fn about_booking(
     let series = series.and_then(|id| query::series_record(view.store, id));
     let dates = if series.is_some() { viewer.dates_beside(&date) } else { Vec::new() };
     let mut series_rows = Vec::new();
+    let mut reached = None;
 
     let mut events = match (&series, part_of(&event.kind)) {
         (Some(series), Some((number, news))) => {
@@ -410,7 +454,7 @@ fn about_booking(
             } else if cause == Some(ChangeReason::TimeZoneRules(None)) {
                 date = part.example.unwrap_or(date);
             } else {
-                series_rows.push(affected(&entry_events, &dates));
+                reached = Some(affected(&entry_events, &date, &dates));
             }
             if news == PartNews::Stopped && notification.addressee == Addressee::User {
                 series_rows.extend(intent.stop_reason().map(EmailDetail::Stopped));
@@ -430,15 +474,20 @@ fn about_booking(
             vec![stamped(part.event, view)]
         }
         (Some(series), None) if is_of_series => {
-            let reached = if series.intent.is_some() { &[][..] } else { &dates };
-            series_rows.push(affected(&entry_events, reached));
+            reached = Some(affected(&entry_events, &date, &dates));
             series_rows.extend(viewer.series_rows(&intent_of(view, series), &dates));
             viewer.events(event, topic, &date, &dates)
         }
         _ => viewer.events(event, topic, &date, &dates),
     };
 
-    let mut rows = rows(viewer, event, topic, cause, &date);
+    let amounts = if is_of_series && series.is_some() {
+        amount::of_series(viewer, reached.as_deref().unwrap_or_default(), &dates)
+    } else {
+        amount::of_booking(viewer, &date.details.booking)
+    };
+    let mut rows = rows(viewer, event, topic, cause, &date, amounts);
+    rows.extend(reached.map(|dates| EmailDetail::Affected(dates.len())));
     rows.append(&mut series_rows);
     if matches!(notification.addressee, Addressee::FormerUser(_)) {
         // The series goes on, but no longer for this reader.
@@ -463,6 +512,7 @@ fn about_booking(
         wording,
         approval: booking.approval.get(),
         cause,
+        series: if is_of_series { booking.series } else { None },
         place: place(view, &hall, desk.label.to_string(), desk.kind(), booking.interval)?,
         rows,
         events,
@@ -551,7 +601,9 @@ fn about_wait(view: &ReadView<'_>, event: &Event, wait: WaitId, topic: Topic) ->
         _ => None,
     };
     let (desk, interval) = match news {
-        Some(WaitNews::DeskIsFree { desk, .. }) => (Some(desk), interval),
+        Some(WaitNews::DeskIsFree { desk, .. } | WaitNews::PassedOver { desk, .. }) => {
+            (Some(desk), interval)
+        }
         Some(WaitNews::MostlyFree { desk, free, .. }) => (Some(desk), free),
         _ => (wanted.desk, interval),
     };
@@ -567,6 +619,15 @@ fn about_wait(view: &ReadView<'_>, event: &Event, wait: WaitId, topic: Topic) ->
     let wording = match news {
         Some(WaitNews::DeskIsFree { .. }) => Wording::DeskIsFree,
         Some(WaitNews::MostlyFree { .. }) => Wording::MostlyFree,
+        Some(WaitNews::PassedOver { reason, amount, .. }) => {
+            rows.extend(reason.map(EmailDetail::Refused));
+            rows.extend(amount.map(|(amount, currency)| EmailDetail::Amount {
+                cost: BookingCost { amount, currency, ..BookingCost::default() },
+                scope: Scope::Booking,
+                is_removal: false,
+            }));
+            Wording::PassedOver
+        }
         Some(WaitNews::Blocked { block }) => {
             let reason = query::reason_of_block(view.store, hall.space, block);
             rows.extend(reason.map(|text| EmailDetail::Reason(Quoted::trusted(text))));
@@ -581,6 +642,7 @@ fn about_wait(view: &ReadView<'_>, event: &Event, wait: WaitId, topic: Topic) ->
         wording,
         approval: None,
         cause: None,
+        series: None,
         place: place(view, &hall, name, wanted.kind(), interval)?,
         rows,
         events: Vec::new(),

@@ -1,26 +1,28 @@
 //! Chooses the rows of an email about a booking: the details that its recipient is told, in order.
 
-use mesto_booking::model::{Booking, Event, EventKind, Topic};
+use mesto_booking::model::{AccountEvent, Booking, Event, EventKind, Topic, Unavailable};
 use mesto_booking::query::Entry;
+use mesto_booking::rules::bookings::judge::cancel_notice_minutes;
 use mesto_booking::rules::mail::notification::Addressee;
-use mesto_booking::values::gate;
+use mesto_booking::rules::statements::no_shows;
+use mesto_booking::values::{Amount, MINUTE_MS, gate};
 use mesto_booking::{Actor, query};
 
 use super::{
     amount,
     booking_email::{ChangeReason, EmailDetail},
     booking_event::{Date, EventRecipient},
-    extras,
     quoting::{Quoted, name_of},
 };
 
-/// The rows about one date.
+/// The rows about one date. `amounts` are those that say what is owed.
 pub(super) fn rows(
     viewer: &EventRecipient<'_>,
     event: &Event,
     topic: Topic,
     cause: Option<ChangeReason>,
     date: &Date,
+    amounts: Vec<EmailDetail>,
 ) -> Vec<EmailDetail> {
     let store = viewer.view.store;
     let details = &date.details;
@@ -69,17 +71,10 @@ pub(super) fn rows(
     {
         rows.push(EmailDetail::HeldUntil(hold.until));
     }
-    if awaits_check_in(booking)
-        && !is_removal
-        && !to_attendee
-        && let Some(window) = booking.check_in
-    {
-        rows.push(EmailDetail::CheckInBy(window.ends()));
+    if !is_removal && !to_attendee {
+        rows.extend(deadlines(viewer, booking));
     }
-    if !is_removal {
-        rows.extend(amount::rows(viewer, booking));
-        rows.extend(extras::rows(viewer, booking));
-    }
+    rows.extend(amounts);
 
     // The reason belongs to the cancellation or the decision that is in force, and to no earlier
     // event.
@@ -87,7 +82,10 @@ pub(super) fn rows(
         || cause == Some(ChangeReason::NotApproved)
         || cause == Some(ChangeReason::Place) && booking.is_closed_by_staff.is_some();
     if owns_reason && !to_attendee {
-        rows.extend(reason(viewer, event, date).map(EmailDetail::Reason));
+        let given = reason(viewer, event, date).map(EmailDetail::Reason);
+        rows.extend(given.or_else(|| reason_in_entry(viewer, event, booking)));
+    } else if !is_removal {
+        rows.extend(holiday(viewer, booking).map(EmailDetail::Reason));
     }
     if !is_removal {
         rows.extend(date.description.clone().map(EmailDetail::Description));
@@ -167,8 +165,39 @@ fn organiser(viewer: &EventRecipient<'_>, topic: Topic, booking: &Booking) -> Op
     name_of(organiser, viewer.addressee == Addressee::User, viewer.is_verified)
 }
 
+/// The deadlines for checking in and for cancelling, with what it costs to miss them.
+fn deadlines(viewer: &EventRecipient<'_>, booking: &Booking) -> Vec<EmailDetail> {
+    let view = viewer.view;
+    let cost = || amount::cost_for(viewer, std::slice::from_ref(booking));
+    let has_amount = || cost().is_some_and(|cost| cost.amount > Amount::ZERO);
+    let mut rows = Vec::new();
+
+    if awaits_check_in(booking)
+        && let Some(window) = booking.check_in
+    {
+        let is_charged = no_shows::is_charged(view.judged(), booking)
+            && cost().is_some_and(|cost| cost.amount > Amount::ZERO || amount::is_included(&cost));
+        rows.push(EmailDetail::CheckInBy { at: window.ends(), is_charged });
+    }
+
+    // A customer is told even if the deadline is the start, since they know no rules of the space.
+    let notice_ms = u64::from(cancel_notice_minutes(view.store, booking)) * MINUTE_MS;
+    let has_deadline = match viewer.addressee {
+        Addressee::User => notice_ms > 0,
+        Addressee::Guest => booking.has_no_host() && !booking.is_tentative(),
+        _ => false,
+    };
+    let at = booking.interval.starts().minus_ms(notice_ms);
+    if has_deadline && booking.is_active() && at > view.now {
+        rows.push(EmailDetail::CancelBy { at, is_charged: has_amount() });
+    }
+    rows
+}
+
+/// A booking that cannot be used has a window for check-in only to tell whether it is charged.
 fn awaits_check_in(booking: &Booking) -> bool {
     booking.is_active()
+        && booking.unavailable.is_none()
         && booking.checked_in_at.is_none()
         && booking.hold.is_none()
         && !booking.is_pending()
@@ -183,4 +212,40 @@ fn reason(viewer: &EventRecipient<'_>, event: &Event, date: &Date) -> Option<Quo
     } else {
         Some(Quoted::trusted(notice))
     }
+}
+
+/// The cause of a cancellation that the other records of its log entry show.
+fn reason_in_entry(
+    viewer: &EventRecipient<'_>,
+    event: &Event,
+    booking: &Booking,
+) -> Option<EmailDetail> {
+    let holder = (viewer.addressee == Addressee::User).then_some(booking.user);
+    // Timers that fired in the same entry have another actor.
+    let others = query::events_of_entry(viewer.view.store, event.index);
+    let mut causes = others.filter(|other| other.actor == event.actor);
+
+    causes.find_map(|other| match other.kind {
+        EventKind::Archived(_) => Some(EmailDetail::KnownReason("place-removed")),
+        EventKind::Blocked { .. } => Some(EmailDetail::KnownReason("note-out-of-service")),
+        EventKind::SpaceChanged => Some(EmailDetail::KnownReason("note-closed")),
+        EventKind::Identity(what) if what.user() == holder => match what {
+            AccountEvent::MembershipEnded { until, .. } => Some(EmailDetail::MembershipEnds(until)),
+            AccountEvent::MembershipPaused { .. } => {
+                Some(EmailDetail::KnownReason("membership-paused"))
+            }
+            _ => None,
+        },
+        _ => None,
+    })
+}
+
+/// The name of the holiday on which a booking finds the space closed.
+fn holiday(viewer: &EventRecipient<'_>, booking: &Booking) -> Option<Quoted> {
+    if booking.unavailable.get()? == Unavailable::OutOfService {
+        return None;
+    }
+    let closures = query::space(viewer.view.store, booking.space)?.details.closures;
+    let closure = closures.iter().find(|closure| closure.date == booking.local.date)?;
+    closure.reason.clone().map(Quoted::trusted)
 }

@@ -185,7 +185,7 @@ mod tests {
     fn email(id: &str) -> Email {
         Email {
             id: id.to_owned(),
-            calendar: Some(("BEGIN:VCALENDAR\r\n".to_owned(), "REQUEST")),
+            calendars: vec![("BEGIN:VCALENDAR\r\n".to_owned(), "REQUEST")],
             ..password_reset("anna@example.com").render("https://mesto.example")
         }
     }

@@ -12,13 +12,14 @@ use mesto_booking::values::{BookingId, LocalDate, Name, TimeZoneName, UserId, te
 use mesto_booking::{Actor, Interval, query};
 
 use super::{
-    Email, TokenEmail,
+    TokenEmail,
     access_email::AccessEmail,
     booking_email::new_rules_for,
     booking_event::has_proven_authors,
     i18n::Texts,
     plan::Recipient,
     quoting::{Quoted, UserText},
+    section::Section,
     security_email::SecurityEmail,
 };
 use crate::shared::ReadView;
@@ -135,9 +136,9 @@ impl LinkEmail {
     }
 
     /// `frame` has the recipient, the id and the brand.
-    pub(super) fn render(&self, frame: &TokenEmail, public_url: &str) -> Email {
+    pub(super) fn section(&self, frame: &TokenEmail, public_url: &str) -> Section {
         match self {
-            LinkEmail::TeamInvitation(team) => frame.render_link(
+            LinkEmail::TeamInvitation(team) => frame.link_section(
                 "team-invitation",
                 public_url,
                 "/team",
@@ -145,9 +146,9 @@ impl LinkEmail {
             ),
             LinkEmail::Request { id, path, place, interval, time_zone } => {
                 let when = super::render::when_in(frame.language, *interval, time_zone);
-                frame.render_link(id, public_url, path, &[("place", place), ("when", &when)])
+                frame.link_section(id, public_url, path, &[("place", place), ("when", &when)])
             }
-            LinkEmail::Arrival(name) => frame.render_link(
+            LinkEmail::Arrival(name) => frame.link_section(
                 "visitor-arrived",
                 public_url,
                 "/bookings",
@@ -156,7 +157,7 @@ impl LinkEmail {
             LinkEmail::Declined { name, when: (interval, zone), is_series, path } => {
                 let name = name.as_ref().map_or("…", Quoted::as_str);
                 let when = super::render::when_in(frame.language, *interval, zone);
-                frame.render_link(
+                frame.link_section(
                     if *is_series { "series-declined" } else { "attendee-declined" },
                     public_url,
                     path,
@@ -171,7 +172,7 @@ impl LinkEmail {
                     &organised.time_zone,
                 );
                 let path = format!("/groups/{}", organised.group.id);
-                frame.render_link(
+                frame.link_section(
                     "group-booked",
                     public_url,
                     &path,
@@ -186,13 +187,13 @@ impl LinkEmail {
                 } else {
                     ("member-notice", format!("/admin/users/{member}"))
                 };
-                frame.render_link(id, public_url, &path, &[("name", name), ("date", &date)])
+                frame.link_section(id, public_url, &path, &[("name", name), ("date", &date)])
             }
-            LinkEmail::Access(email) => email.render(frame, public_url),
-            LinkEmail::Security(email) => email.render(frame, public_url),
+            LinkEmail::Access(email) => email.section(frame, public_url),
+            LinkEmail::Security(email) => email.section(frame, public_url),
             LinkEmail::Pass(pass) => {
                 let summary = pass_summary(Texts::of(frame.language), pass);
-                frame.render_link("pass-given", public_url, "/membership", &[("pass", &summary)])
+                frame.link_section("pass-given", public_url, "/membership", &[("pass", &summary)])
             }
         }
     }

@@ -20,10 +20,11 @@ const MALFORMED: SendError = SendError::Rejected(MailFailure::Malformed);
 /// (RFC 2047).
 const ENCODED_WORD_BYTES: usize = 39;
 
-/// The whole email: text, HTML with the logo, and its calendar event.
+/// The whole email: text, HTML with the logo, and its calendar events.
 ///
 /// Outlook acts on an event only if it is an alternative to the text (RFC 6047). Other programs
-/// want a file, so it is attached too, under a type that keeps it from being shown twice.
+/// want a file, so it is attached too, under a type that keeps it from being shown twice. An
+/// email has one such alternative, so further events are only attached.
 pub(super) fn message(email: &Email, from: &Mailbox) -> Result<Message, SendError> {
     let kind = |text: &str| ContentType::parse(text).map_err(|_| MALFORMED);
 
@@ -38,13 +39,17 @@ pub(super) fn message(email: &Email, from: &Mailbox) -> Result<Message, SendErro
         }
     };
 
-    if let Some((calendar, method)) = &email.calendar {
-        let invitation = SinglePart::builder()
-            .header(kind(&format!("text/calendar; charset=utf-8; method={method}"))?)
-            .body(calendar.clone());
+    let itip = |method| kind(&format!("text/calendar; charset=utf-8; method={method}"));
+    if let [(calendar, method), further @ ..] = &email.calendars[..] {
+        let invitation = SinglePart::builder().header(itip(method)?).body(calendar.clone());
         let file = Attachment::new("booking.ics".to_owned())
             .body(calendar.clone(), kind("application/ics")?);
         body = MultiPart::mixed().multipart(body.singlepart(invitation)).singlepart(file);
+
+        for ((calendar, method), number) in further.iter().zip(2..) {
+            let file = Attachment::new(format!("booking-{number}.ics"));
+            body = body.singlepart(file.body(calendar.clone(), itip(method)?));
+        }
     }
 
     headers(email, from)?.multipart(body).map_err(|_| MALFORMED)

@@ -112,7 +112,7 @@ mod tests {
             let email = Email {
                 subject,
                 text,
-                calendar: has_calendar.then(|| ("BEGIN:VCALENDAR\r\n".to_owned(), "REQUEST")),
+                calendars: vec![("BEGIN:VCALENDAR\r\n".to_owned(), "REQUEST"); has_calendar.into()],
                 ..password_reset("anna@example.com").render("https://mesto.example")
             };
             let from = "mesto@example.com".parse().expect("a sender");

@@ -17,6 +17,7 @@ mod amount;
 mod booking_email;
 mod booking_event;
 mod booking_rows;
+mod booking_sections;
 mod brand;
 mod example;
 mod extras;
@@ -35,6 +36,7 @@ pub(crate) mod plan;
 mod queue;
 mod quoting;
 mod render;
+mod section;
 mod security_email;
 mod series_email;
 pub(crate) mod smtp;
@@ -85,8 +87,8 @@ pub struct Email {
     pub subject: String,
     pub text: String,
     pub html: String,
-    /// An iTIP message (RFC 5546), with its method.
-    pub calendar: Option<(String, &'static str)>,
+    /// Its iTIP messages (RFC 5546), each with its method and one event.
+    pub calendars: Vec<(String, &'static str)>,
     /// The address that a reply goes to, instead of the sender's.
     pub reply_to: Option<String>,
     /// The URL at which the recipient can stop such emails.

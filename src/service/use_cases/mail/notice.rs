@@ -27,7 +27,7 @@ impl Email {
             subject: subject.to_owned(),
             text: format!("{}\n", text.trim_end()),
             html: html.into_string(),
-            calendar: None,
+            calendars: Vec::new(),
             reply_to: None,
             unsubscribe: None,
             logo: None,

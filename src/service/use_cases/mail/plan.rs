@@ -1,11 +1,15 @@
-//! The plan for emails: who is told of a ledger record, and with which kind of email.
+//! The plan for emails: who is told of which ledger records, and with which kind of content.
 
 use mesto_booking::model::{Event, Language, Role};
-use mesto_booking::rules::mail::notification::{Notification, invitee, notification_of_any_age};
+use mesto_booking::rules::mail::notification::{
+    Notification, Thread, invitee, notification_of_any_age,
+};
 use mesto_booking::values::{EmailId, UserId, text};
 use mesto_booking::{Actor, query};
 
+use super::booking_sections;
 use super::link_email::LinkEmail;
+use super::section::Section;
 use super::{BookingEmail, Email, EmailKind, TokenEmail};
 use crate::shared::{Context, Failure, ReadView};
 use crate::use_cases::{Secret, Service};
@@ -19,15 +23,17 @@ pub struct StatedOrigin {
     pub public_url: String,
 }
 
-/// An email that a ledger record calls for.
+/// The email that the records of one action call for, to one person.
 #[derive(Debug, Clone)]
 pub(crate) struct Delivery {
     pub(crate) id: EmailId,
+    /// The record that has its id.
     pub(crate) event: Event,
     pub(crate) to: Recipient,
     /// The account that caused it, unless that is the recipient's own.
     pub(super) from: Option<Initiator>,
-    pub(crate) content: Content,
+    /// The records that are news, in order. There is at least one.
+    news: Vec<(Event, Content)>,
 }
 
 #[derive(Debug, Clone, Copy)]
@@ -47,7 +53,7 @@ pub(crate) struct Recipient {
 }
 
 #[derive(Debug, Clone)]
-pub(crate) enum Content {
+enum Content {
     /// It is written when it is sent, from the state at that time.
     Booking,
     /// Its token is issued when it is sent, because the ledger holds no secret.
@@ -55,24 +61,25 @@ pub(crate) enum Content {
     Link(Box<LinkEmail>),
 }
 
-/// The email that an event calls for in this state.
-pub(crate) fn plan(view: &ReadView<'_>, event: &Event) -> Option<Delivery> {
-    let (to, content) =
-        if let Some(notification) = notification_of_any_age(view.store, event, view.now) {
-            (Recipient::of(view, &notification), Content::Booking)
-        } else if let Some((to, email)) = LinkEmail::of(view, event) {
-            (to, Content::Link(Box::new(email)))
-        } else {
-            let user = invitee(view.store, event)?;
-            let to = Recipient {
-                user: user.id,
-                address: user.email?,
-                has_account: true,
-                is_verified: false,
-            };
-            (to, Content::Invitation)
+/// The email that some records for one address call for in this state. It has the id of `event`.
+pub(crate) fn plan(view: &ReadView<'_>, event: &Event, records: &[Event]) -> Option<Delivery> {
+    let mut recipient = None;
+    let mut news = Vec::new();
+    for record in records {
+        let Some((to, content)) = content_of(view, record) else {
+            continue;
         };
+        // The records may have been grouped before one of their bookings was handed over.
+        if recipient.get_or_insert_with(|| to.clone()).address != to.address {
+            continue;
+        }
+        if let Some(thread) = Thread::of(&record.kind) {
+            news.retain(|(earlier, _): &(Event, _)| Thread::of(&earlier.kind) != Some(thread));
+        }
+        news.push((record.clone(), content));
+    }
 
+    let to = recipient?;
     let from = cause_of(event)
         .and_then(|user| query::user(view.store, user))
         .filter(|account| account.email.as_ref() != Some(&to.address))
@@ -86,8 +93,23 @@ pub(crate) fn plan(view: &ReadView<'_>, event: &Event) -> Option<Delivery> {
         id: EmailId::assigned(event.index, event.ordinal),
         event: event.clone(),
         to,
-        content,
+        news,
     })
+}
+
+/// Who is told of a record in this state, and what.
+fn content_of(view: &ReadView<'_>, event: &Event) -> Option<(Recipient, Content)> {
+    if let Some(notification) = notification_of_any_age(view.store, event, view.now) {
+        return Some((Recipient::of(view, &notification), Content::Booking));
+    }
+    if let Some((to, email)) = LinkEmail::of(view, event) {
+        return Some((to, Content::Link(Box::new(email))));
+    }
+
+    let user = invitee(view.store, event)?;
+    let to =
+        Recipient { user: user.id, address: user.email?, has_account: true, is_verified: false };
+    Some((to, Content::Invitation))
 }
 
 impl Recipient {
@@ -113,6 +135,23 @@ pub(crate) fn language_of(view: &ReadView<'_>, user: Option<UserId>) -> Language
 }
 
 impl Delivery {
+    pub(crate) fn records(&self) -> impl Iterator<Item = &Event> {
+        self.news.iter().map(|(record, _)| record)
+    }
+
+    /// The threads of its records, if each has one. A later email with the same makes it needless.
+    pub(crate) fn threads(&self) -> Option<Vec<Thread>> {
+        self.records().map(|record| Thread::of(&record.kind)).collect()
+    }
+
+    pub(crate) fn is_only_about_bookings(&self) -> bool {
+        self.news.iter().all(|(_, content)| matches!(content, Content::Booking))
+    }
+
+    pub(crate) fn has_token(&self) -> bool {
+        self.news.iter().any(|(_, content)| matches!(content, Content::Invitation))
+    }
+
     /// Renders the email; `None` if the email is no longer needed.
     pub(crate) async fn render(
         self,
@@ -120,25 +159,16 @@ impl Delivery {
         origin: &StatedOrigin,
     ) -> Result<Option<Email>, Failure> {
         let cluster = service.cluster_name();
-        if let Content::Booking = self.content {
-            let read =
-                service.read_local(|view| BookingEmail::of(view, &self.event, origin, &cluster));
-            return Ok(read?.value.map(|email| email.render(&service.brand())));
-        }
-
         let read = service.read_local(|view| {
             let account = query::user_by_email(view.store, &self.to.address);
-            (
-                language_of(view, account.map(|account| account.id)),
-                query::allows_passwords(view.store),
-            )
+            let language = language_of(view, account.map(|account| account.id));
+            (language, self.booking_emails(view, origin))
         });
-        let (language, has_passwords) = read?.value;
+        let (language, bookings) = read?.value;
 
-        // The other emails share the frame of an email about an account. Only an invitation fills
-        // in its name and token.
-        let mut content = TokenEmail {
-            to: self.to.address,
+        // Only an invitation fills in the frame's name and token.
+        let mut frame = TokenEmail {
+            to: self.to.address.clone(),
             language,
             message_id: format!("{}-{cluster}", self.id),
             at_ms: self.event.at.as_ms(),
@@ -149,25 +179,61 @@ impl Delivery {
             brand: service.brand(),
         };
 
-        if let Content::Link(email) = &self.content {
-            return Ok(Some(email.render(&content, &origin.public_url)));
+        // The news of an account come first, since they may be the cause of the rest.
+        let mut sections = Vec::new();
+        for (_, content) in &self.news {
+            match content {
+                Content::Booking => {}
+                Content::Link(email) => sections.push(email.section(&frame, &origin.public_url)),
+                Content::Invitation => {
+                    sections.insert(0, self.invitation(service, &mut frame, origin).await?);
+                }
+            }
         }
+        sections.extend(booking_sections::sections(&bookings, &frame.brand));
 
+        let id = format!("{}.{}@{cluster}.mesto", self.id, self.to.user);
+        let envelope = booking_sections::envelope(id, &bookings, &frame.brand);
+        let envelope = envelope.unwrap_or_else(|| frame.envelope());
+        Ok((!sections.is_empty()).then(|| envelope.around(sections, &frame.brand)))
+    }
+
+    fn booking_emails(&self, view: &ReadView<'_>, origin: &StatedOrigin) -> Vec<BookingEmail> {
+        let records = self.news.iter().filter(|(_, content)| matches!(content, Content::Booking));
+        let mut emails: Vec<_> =
+            records.filter_map(|(record, _)| BookingEmail::of(view, record, origin)).collect();
+
+        // A booking may have got another person since the email was planned.
+        if let Some(address) = emails.first().map(|first| first.to.clone()) {
+            let has_others = !self.is_only_about_bookings();
+            let address = if has_others { self.to.address.to_string() } else { address };
+            emails.retain(|email| email.to == address);
+        }
+        emails
+    }
+
+    /// Issues the token of an invitation, and addresses `frame` to its member.
+    async fn invitation(
+        &self,
+        service: &Service,
+        frame: &mut TokenEmail,
+        origin: &StatedOrigin,
+    ) -> Result<Section, Failure> {
         let invitee = || service.read_local(|view| query::user(view.store, self.to.user));
-        content.name = invitee()?.value.and_then(|user| user.display_name);
-        if !has_passwords {
-            return Ok(Some(content.render_sso_invitation(&origin.public_url)));
+        frame.name = invitee()?.value.and_then(|user| user.display_name);
+        if !service.read_local(|view| query::allows_passwords(view.store))?.value {
+            // Without passwords, it links to the sign-in page.
+            return Ok(frame.link_section("invitation-sso", &origin.public_url, "/sign-in", &[]));
         }
 
         let context = Context::new("mailer");
-        content.token = service.invitation_token(Actor::System, &context, self.to.user).await?;
+        frame.token = service.invitation_token(Actor::System, &context, self.to.user).await?;
 
         // A mistyped address may have been corrected just before the token was stored.
         if let Some(present) = invitee()?.value.and_then(|user| user.email) {
-            content.to = present;
+            frame.to = present;
         }
-
-        Ok(Some(content.render(&origin.public_url)))
+        Ok(frame.section(&origin.public_url))
     }
 }
 

@@ -1,95 +1,68 @@
-//! Renders emails about bookings as text and HTML, in the recipient's language.
+//! Puts the news of a booking into words, in the recipient's language.
 //!
-//! The texts are in `i18n/<tag>/*.ftl`. The HTML templates (maud) escape the names that people have
-//! chosen.
+//! The texts are in `i18n/<tag>/*.ftl`.
 
-use maud::html;
 use mesto_booking::model::{Approval, Language, Recurrence, StopReason, Topic, Unavailable};
 use mesto_booking::values::{LocalDate, TimeZoneName};
 use mesto_booking::{Instant, Interval};
 
 use super::{
-    Brand, Email, amount,
+    amount,
     booking_email::{About, BookingEmail, ChangeReason, EmailDetail, Wording},
     extras,
     i18n::Texts,
-    quoting::Quoted,
 };
 use crate::shared::{IntervalFormat, LocalTime};
 use crate::use_cases::bookings::series::recurrence::rule_message;
-use crate::use_cases::meetings::invitation_link;
 use crate::use_cases::{EventStatus, IcalCalendar, IcalEvent, Method};
 
+/// The news of one booking, in words.
+pub(super) struct Worded {
+    pub(super) subject: String,
+    pub(super) summary: String,
+    pub(super) rows: Vec<Row>,
+    /// Its label and its URL.
+    pub(super) link: Option<(String, String)>,
+    pub(super) calendar: Option<(String, &'static str)>,
+}
+
+#[derive(Clone, PartialEq, Eq)]
+pub(super) struct Row {
+    pub(super) label: String,
+    pub(super) value: String,
+    /// Whether it may stand once for several bookings.
+    pub(super) may_be_common: bool,
+}
+
 impl BookingEmail {
-    pub(super) fn render(&self, brand: &Brand) -> Email {
+    pub(super) fn in_words(&self) -> Worded {
         let texts = Texts::of(self.language);
         let About { wording, place, .. } = &self.about;
-        let of_kind = |id: &str| texts.format(id, [("kind", place.kind.name().into())]);
+        let kind = || ("kind", place.kind.name().into());
 
         let (topic, variant) = self.fluent_id();
-        let title = of_kind(&format!("{topic}-subject"));
-        let summary = of_kind(&format!("{topic}{variant}"));
-        let greeting = texts.greeting(self.name.as_ref().map(Quoted::as_str));
-
-        // An attendee without an account opts out with the token of their link.
-        let can_opt_out = !self.has_account && *wording == Wording::ToAttendee;
-        let link = self.link.as_deref().filter(|_| can_opt_out);
-        let unsubscribe = link.map(invitation_link::as_unsubscribe_link);
-        let footer =
-            texts.format(self.footer_id(unsubscribe.is_some()), [("brand", brand.name().into())]);
-
+        let title = texts.format(&format!("{topic}-subject"), [kind()]);
         let desk = format!("{}, {}", place.desk, place.space);
         let when = when_in(self.language, place.interval, &place.time_zone);
-        let subject = self.subject(texts, &title, &desk, &when);
-        let rows = Vec::from_iter(self.about.rows.iter().map(|row| {
+
+        let rows = self.about.rows.iter().map(|row| {
             let (label_id, value) = self.row(texts, row, &desk, &when);
-            (of_kind(label_id), value)
-        }));
+            let label = texts.format(label_id, [kind(), ("count", row.number_of_dates().into())]);
+            Row { label, value, may_be_common: row.may_be_common() }
+        });
         let open = texts.get(match wording {
             Wording::ToAttendee => "open-invitation",
             Wording::DeskIsFree => "open-move",
+            Wording::PassedOver => "open-bookings",
             _ => "open-booking",
         });
 
-        // The plain text.
-        let listed: String =
-            rows.iter().map(|(name, value)| format!("{name}: {value}\n")).collect();
-        let link = self.link.as_ref().map_or_default(|link| format!("{open}: {link}\n\n"));
-        let text = format!("{greeting}\n\n{summary}\n\n{listed}\n{link}{footer}\n");
-
-        // The same as HTML.
-        let body = html! {
-            p { (greeting) }
-            p { (summary) }
-
-            table role="presentation" {
-                @for (name, value) in &rows {
-                    tr {
-                        td style="padding:2px 16px 2px 0;color:#52605a;vertical-align:top" {
-                            (name)
-                        }
-                        td style="white-space:pre-line" { strong { (value) } }
-                    }
-                }
-            }
-
-            @if let Some(link) = &self.link { (brand.button(link, &open)) }
-            p style="color:#52605a" { small { (footer) } }
-        };
-        let html = brand.document(texts, &title, &body);
-
-        Email {
-            id: self.id.clone(),
-            to: self.to.clone(),
-            language: texts.tag,
-            subject,
-            text: brand.plain_text(texts, &text),
-            html: html.into_string(),
+        Worded {
+            subject: self.subject(texts, &title, &desk, &when),
+            summary: texts.format(&format!("{topic}{variant}"), [kind()]),
+            rows: rows.collect(),
+            link: self.link.clone().map(|url| (open, url)),
             calendar: attachment(&self.about.events),
-            reply_to: self.reply_to.clone(),
-            unsubscribe,
-            logo: brand.logo.clone(),
-            at: self.at,
         }
     }
 
@@ -162,7 +135,7 @@ impl BookingEmail {
                 ("row-cancelled-date", format!("{} ({why})", texts.date(*date)))
             }
             EmailDetail::Repeats(rule, last) => ("row-repeats", texts.rule(rule, *last)),
-            EmailDetail::Stopped(StopReason::Refused(_, reason)) => {
+            EmailDetail::Stopped(StopReason::Refused(_, reason)) | EmailDetail::Refused(reason) => {
                 ("row-reason", texts.format("skip-reason", [("code", reason.code().into())]))
             }
             EmailDetail::Stopped(reason) => {
@@ -188,13 +161,17 @@ impl BookingEmail {
             EmailDetail::Hall => ("row-hall", place.hall.clone()),
             EmailDetail::Time => ("row-time", when.to_owned()),
             EmailDetail::HeldUntil(at) => ("row-held-until", moment(self, *at)),
-            EmailDetail::CheckInBy(at) => (
-                "row-check-in",
-                texts.format("check-in-deadline", [("time", moment(self, *at).into())]),
-            ),
-            EmailDetail::Amount { cost, is_of_series } => {
-                let label = if *is_of_series { "row-amount-of-date" } else { "row-amount" };
-                (label, amount::in_words(texts, cost))
+            EmailDetail::CheckInBy { at, is_charged } => {
+                let id = if *is_charged { "check-in-or-charge" } else { "check-in-deadline" };
+                ("row-check-in", texts.format(id, [("time", moment(self, *at).into())]))
+            }
+            EmailDetail::CancelBy { at, is_charged } => {
+                let id = if *is_charged { "cancel-or-pay" } else { "cancel-or-ask" };
+                ("row-cancel-by", texts.format(id, [("time", moment(self, *at).into())]))
+            }
+            EmailDetail::Amount { cost, scope, is_removal } => {
+                let words = if *is_removal { amount::after_removal } else { amount::in_words };
+                (scope.label_id(), words(texts, cost))
             }
             EmailDetail::Extras(all) => ("row-extras", extras::in_words(texts, all)),
             EmailDetail::Total(amount, currency) => {
@@ -202,11 +179,16 @@ impl BookingEmail {
             }
             EmailDetail::Unpriced => ("row-note", texts.get("amount-unpriced")),
             EmailDetail::Overage => ("row-overage", texts.get("booking-overage")),
+            EmailDetail::MembershipEnds(last_day) => (
+                "row-reason",
+                texts.format("membership-ends", [("date", texts.date(*last_day).into())]),
+            ),
+            EmailDetail::KnownReason(id) => ("row-reason", texts.get(id)),
             EmailDetail::Reason(text) => ("row-reason", text.as_str().to_owned()),
         }
     }
 
-    fn footer_id(&self, can_unsubscribe: bool) -> &'static str {
+    pub(super) fn footer_id(&self, can_unsubscribe: bool) -> &'static str {
         match self.about.wording {
             Wording::ToAttendee if can_unsubscribe => "footer-to-outsider",
             Wording::ToAttendee => "footer-to-attendee",
@@ -227,6 +209,7 @@ impl BookingEmail {
             Wording::ByAnother => "-by-another",
             Wording::Own | Wording::ToAttendee | Wording::Displaced => "",
             Wording::DeskIsFree => return ("wait-free", ""),
+            Wording::PassedOver => return ("wait-free", "-passed-over"),
             Wording::MostlyFree => return ("wait-mostly-free", ""),
             Wording::Blocked => return ("wait-blocked", ""),
         };
@@ -353,8 +336,19 @@ fn time(minute: u16) -> String {
 mod tests {
     use mesto_booking::model::DeskKind;
 
-    use super::{super::booking_email::EmailLocation, *};
+    use super::super::{
+        Brand, Email, booking_email::EmailLocation, booking_sections, quoting::Quoted,
+    };
+    use super::*;
     use crate::use_cases::Parties;
+
+    impl BookingEmail {
+        fn render(&self, brand: &Brand) -> Email {
+            let alone = std::slice::from_ref(self);
+            let envelope = booking_sections::envelope("ltr_1@mesto".to_owned(), alone, brand);
+            envelope.expect("a booking").around(booking_sections::sections(alone, brand), brand)
+        }
+    }
 
     fn booking_email(topic: Topic, language: Language, status: EventStatus) -> BookingEmail {
         let from = Instant::from_ms(1_772_521_200_000);
@@ -379,7 +373,6 @@ mod tests {
             recurring: None,
         };
         BookingEmail {
-            id: "ltr_1@mesto".to_owned(),
             to: "anna@example.com".to_owned(),
             reply_to: None,
             has_account: true,
@@ -392,6 +385,7 @@ mod tests {
                 wording: Wording::ByAnother,
                 approval: None,
                 cause: None,
+                series: None,
                 place: EmailLocation {
                     desk: "A-1".to_owned(),
                     kind: DeskKind::Desk,
@@ -433,7 +427,7 @@ mod tests {
         assert!(email.text.contains("Для вас забронировали стол."));
         assert!(email.text.contains("Здравствуйте, Анна <b>!"));
         assert!(email.html.contains("Анна &lt;b&gt;") && !email.html.contains("<b>"));
-        let (calendar, method) = email.calendar.expect("an attachment");
+        let (calendar, method) = email.calendars[0].clone();
         assert_eq!(method, "REQUEST");
         for line in [
             "METHOD:REQUEST\r\n",
@@ -463,7 +457,7 @@ mod tests {
         let email = booking_email(Topic::Cancelled, Language::English, EventStatus::Cancelled)
             .render(&Brand::default());
         assert!(email.subject.starts_with("Booking cancelled: A-1"), "{}", email.subject);
-        let (calendar, method) = email.calendar.expect("an attachment");
+        let (calendar, method) = email.calendars[0].clone();
         assert_eq!(method, "CANCEL");
         assert!(calendar.contains("STATUS:CANCELLED\r\n"), "{calendar}");
     }

@@ -6,7 +6,7 @@ use mesto_booking::model::{AccountEvent, Event, EventKind, SecurityEvent, Told};
 use mesto_booking::query;
 use mesto_booking::values::UserId;
 
-use super::{Email, TokenEmail, i18n::Texts};
+use super::{TokenEmail, i18n::Texts, section::Section};
 use crate::shared::ReadView;
 
 #[derive(Debug, Clone)]
@@ -69,10 +69,10 @@ impl SecurityEmail {
     }
 
     /// `frame` has the recipient, the id and the brand.
-    pub(super) fn render(&self, frame: &TokenEmail, public_url: &str) -> Email {
+    pub(super) fn section(&self, frame: &TokenEmail, public_url: &str) -> Section {
         let what = match self.event {
             SecurityEvent::Suspended => {
-                return frame.render_link("suspended", public_url, "/", &[]);
+                return frame.link_section("suspended", public_url, "/", &[]);
             }
             SecurityEvent::PasswordChanged | SecurityEvent::PasswordReset => {
                 "security-password-changed"
@@ -89,7 +89,7 @@ impl SecurityEmail {
 
         let texts = Texts::of(frame.language);
         let ended: String = self.ended.iter().map(|id| format!(" {}", texts.get(id))).collect();
-        frame.render_link(
+        frame.link_section(
             "security",
             public_url,
             "/profile",

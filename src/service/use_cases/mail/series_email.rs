@@ -1,6 +1,8 @@
 //! What an email says about a series: a part's event, the series' rule and its unusual dates.
 
-use mesto_booking::model::{Attendance, Attendee, EventKind, Intent, Series};
+use std::collections::BTreeSet;
+
+use mesto_booking::model::{Attendance, Attendee, Booking, EventKind, Intent, Series};
 use mesto_booking::query;
 use mesto_booking::rules::mail::notification::Addressee;
 use mesto_booking::values::LocalDate;
@@ -132,12 +134,17 @@ impl EventRecipient<'_> {
     }
 }
 
-/// The row that says how many dates a log entry has changed.
-pub(super) fn affected(entry_events: &[EventKind], dates: &[Date]) -> EmailDetail {
-    let is_affected = |date: &&Date| {
-        let mut others =
-            entry_events.iter().filter(|kind| !matches!(kind, EventKind::SeriesEmailDue { .. }));
-        others.any(|kind| kind.booking() == Some(date.details.booking.id))
-    };
-    EmailDetail::Affected(dates.iter().filter(is_affected).count().max(1))
+/// The dates with which a log entry has done as with `date`: those that take place, or those that
+/// do not. `date` is always among them.
+pub(super) fn affected(entry_events: &[EventKind], date: &Date, dates: &[Date]) -> Vec<Booking> {
+    let others =
+        entry_events.iter().filter(|kind| !matches!(kind, EventKind::SeriesEmailDue { .. }));
+    let mut touched: BTreeSet<_> = others.filter_map(EventKind::booking).collect();
+    touched.remove(&date.details.booking.id);
+
+    let alike = dates.iter().filter(|other| {
+        other.is_in_calendar() == date.is_in_calendar()
+            && touched.contains(&other.details.booking.id)
+    });
+    std::iter::once(date).chain(alike).map(|date| date.details.booking.clone()).collect()
 }

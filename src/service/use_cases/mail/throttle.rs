@@ -2,7 +2,6 @@
 //!
 //! An email that is over one waits, and then tells the state at that time.
 
-use mesto_booking::rules::mail::notification::Thread;
 use mesto_booking::values::DAY_MS;
 
 use super::plan::Delivery;
@@ -77,8 +76,7 @@ impl Throttle {
         let to = &email.to;
         let mailbox = email.to.address.mailbox();
 
-        let thread =
-            Thread::of(&email.event.kind).map(|thread| (&self.by_thread, format!("{thread:?}")));
+        let thread = email.threads().map(|threads| (&self.by_thread, format!("{threads:?}")));
         let between = email.from.map(|from| {
             let limiter = if from.is_verified && to.is_verified {
                 &self.between_verified

@@ -58,7 +58,7 @@ struct Sink(AtomicUsize);
 
 impl Transport for Sink {
     fn send<'a>(&'a self, email: &'a Email) -> BoxFuture<'a, Result<(), SendError>> {
-        let calendar = email.calendar.as_ref().map_or(0, |(text, _)| text.len());
+        let calendar = email.calendars.first().map_or(0, |(text, _)| text.len());
         self.0.fetch_add(email.text.len() + email.html.len() + calendar, Ordering::Relaxed);
         async { Ok(()) }.boxed()
     }

@@ -94,21 +94,25 @@ impl CalendarApp {
         app
     }
 
-    /// Returns whether it knew the email's event, or the email has none.
+    /// Takes each of an email's messages. Returns whether it knew all their events.
     pub(crate) fn take(&mut self, email: &Email) -> bool {
-        let Some((text, method)) = &email.calendar else {
-            return true;
-        };
+        let unknown =
+            email.calendars.iter().filter(|(text, method)| !self.take_message(text, method));
+        unknown.count() == 0
+    }
+
+    /// Returns whether it knew the message's event.
+    pub(crate) fn take_message(&mut self, text: &str, method: &str) -> bool {
         let text = unfold(text);
         let calendar = read_calendar(&text).expect("iCalendar");
         let value =
             |name| calendar.properties.iter().find(|it| it.name == name).map(|it| it.val.as_str());
-        assert_eq!((value("METHOD"), value("X-WR-CALNAME")), (Some(*method), None));
+        assert_eq!((value("METHOD"), value("X-WR-CALNAME")), (Some(method), None));
         let events = Vec::from_iter(calendar.components.iter().filter(|it| it.name == "VEVENT"));
         let uid = field(events[0], "UID");
         let sequence = field(events[0], "SEQUENCE").parse().expect("a number");
         for event in &events {
-            assert_eq!(field(event, "UID"), uid, "a program takes one event from an email");
+            assert_eq!(field(event, "UID"), uid, "a program takes one event from a message");
             assert!(
                 ["ORGANIZER", "ATTENDEE"].iter().all(|it| field(event, it).starts_with("mailto:")),
                 "{text}"
@@ -116,7 +120,7 @@ impl CalendarApp {
         }
         let known = self.events.get(&uid).map(|(before, _)| *before);
         if known.is_none_or(|before| before < sequence) {
-            let dates = if *method == "REQUEST" { expand(&text, &events) } else { BTreeSet::new() };
+            let dates = if method == "REQUEST" { expand(&text, &events) } else { BTreeSet::new() };
             self.events.insert(uid, (sequence, dates));
         }
         known.is_some()

@@ -29,12 +29,15 @@ pub(crate) fn replay<'a>(
 ) -> BTreeSet<Entry> {
     let mut app = CalendarApp::default();
     for email in emails {
-        let is_cancel = email.calendar.as_ref().is_some_and(|(_, method)| *method == "CANCEL");
-        assert!(
-            app.take(email) || !is_cancel || !in_order,
-            "cancels an unknown event: {}",
-            email.text
-        );
+        for (message, method) in &email.calendars {
+            let is_known = app.take_message(message, method);
+            let is_cancel = *method == "CANCEL";
+            assert!(
+                is_known || !is_cancel || !in_order,
+                "cancels an unknown event: {}",
+                email.text
+            );
+        }
     }
     let utc = |at: Timestamp| at.strftime("%Y%m%dT%H%M%SZ").to_string();
     app.occurrences().into_iter().map(|it| (utc(it.starts), utc(it.ends), it.summary)).collect()
@@ -204,7 +207,7 @@ async fn an_email_names_the_hall_links_to_the_booking_and_keeps_names_as_text() 
     assert!(
         email.html.contains("Attic; &lt;2&gt;") && email.html.contains(&format!("href=\"{link}\""))
     );
-    let unfolded = unfold(&email.calendar.expect("an event").0);
+    let unfolded = unfold(&email.calendars.first().cloned().expect("an event").0);
     let calendar = read_calendar(&unfolded).expect("iCalendar");
     let event = &calendar.components[0];
     assert_eq!(field(event, "SUMMARY"), format!("{LABEL}, Nevsky"));

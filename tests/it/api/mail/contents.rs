@@ -101,7 +101,8 @@ async fn only_a_room_makes_a_calendar_busy() {
         let own = app.send(get(feed["path"].as_str().expect("a path"))).await;
         let of_desk =
             app.send(get(&format!("/api/v1/desks/{desk}/calendar.ics")).token(&root)).await;
-        let (attachment, _) = sent(&app, 1).await.remove(0).calendar.expect("an attachment");
+        let (attachment, _) =
+            sent(&app, 1).await.remove(0).calendars.first().cloned().expect("an attachment");
         assert!(attachment.contains(&format!("X-MICROSOFT-CDO-INTENDEDSTATUS:{status}\r\n")));
         let lines = format!("\r\nTRANSP:{transparency}\r\nX-MICROSOFT-CDO-BUSYSTATUS:{status}\r\n");
         for calendar in [own.text, of_desk.text, attachment] {

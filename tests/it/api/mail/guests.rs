@@ -38,7 +38,7 @@ async fn the_host_gets_the_title_and_the_reason_and_the_guest_no_free_text() {
     assert!(to_guest[0].text.contains("You are expected as a guest."));
     assert!(to_guest[1].subject.starts_with("Booking cancelled"));
     for email in to_guest.iter().chain([&to_host[2]]) {
-        let all = format!("{} {} {} {:?}", email.subject, email.text, email.html, email.calendar);
+        let all = format!("{} {} {} {:?}", email.subject, email.text, email.html, email.calendars);
         for text in ["Pitch", "Visitor", "Water", "spam"] {
             assert!(!all.contains(text), "{all}");
         }

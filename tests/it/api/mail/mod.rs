@@ -186,7 +186,7 @@ async fn booking_change_and_cancellation_each_send_one_email() {
     {
         assert!(emails[1].text.contains(said), "{}", emails[1].text);
     }
-    let (calendar, method) = emails[1].calendar.clone().expect("an attachment");
+    let (calendar, method) = emails[1].calendars.first().cloned().expect("an attachment");
     assert_eq!(method, "CANCEL");
     assert!(calendar.contains(&format!("UID:{id}.{START_MS}@mesto")), "{calendar}");
 }
@@ -451,7 +451,7 @@ async fn reminder_is_sent_once_and_an_expired_waitlist_entry_is_reported() {
             ),
         ]
     );
-    assert!(emails[0].calendar.is_some() && emails[1].calendar.is_none());
+    assert!(!emails[0].calendars.is_empty() && emails[1].calendars.is_empty());
     assert!(emails[1].html.contains("не освободилось вовремя"));
 }
 

@@ -22,7 +22,7 @@ pub(super) fn email() -> Email {
         subject: "Hello".to_owned(),
         text: "Hello".to_owned(),
         html: "Hello".to_owned(),
-        calendar: None,
+        calendars: Vec::new(),
         reply_to: None,
         unsubscribe: None,
         logo: None,

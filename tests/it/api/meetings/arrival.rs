@@ -37,7 +37,7 @@ async fn the_organiser_gets_them_but_no_attendee_and_no_calendar() {
     for name in ["m1", "out1"] {
         assert!(!to(&inbox, name)[0].text.contains(CODE), "{name}");
     }
-    let calendar = to(&inbox, "anna")[0].calendar.as_ref().expect("an event");
+    let calendar = to(&inbox, "anna")[0].calendars.first().expect("an event");
     assert!(!format!("{calendar:?}").contains("4711"));
 }
 

@@ -131,7 +131,8 @@ async fn every_recipients_emails_give_exactly_their_meetings() {
         }
         let knows_title = |name| {
             emails.iter().any(|it| {
-                it.to == email(name) && format!("{} {:?}", it.text, it.calendar).contains("Zyzzyva")
+                it.to == email(name)
+                    && format!("{} {:?}", it.text, it.calendars).contains("Zyzzyva")
             })
         };
         assert_eq!((knows_title("boris"), knows_title("outsider")), (true, false));
@@ -147,7 +148,7 @@ async fn the_calendar_entry_is_tentative_until_it_is_approved() {
         let emails = club.emails().await;
         let told = emails
             .iter()
-            .filter(|it| it.calendar.as_ref().is_some_and(|(text, _)| text.contains(status)));
+            .filter(|it| it.calendars.first().is_some_and(|(text, _)| text.contains(status)));
         assert_eq!(Vec::from_iter(told.map(|it| it.to.clone())).len(), 2, "{status}: {emails:#?}");
         let is_asked =
             emails.iter().any(|it| it.to == email("desk") && it.text.contains("/admin/requests"));
@@ -207,7 +208,7 @@ async fn a_new_title_is_emailed_to_members_unless_it_could_advertise() {
         );
         let emails = club.emails().await;
         let told = emails.iter().find(|it| it.to == email("boris")).expect("an email");
-        assert_eq!(format!("{} {:?}", told.text, told.calendar).contains(title), is_quoted);
+        assert_eq!(format!("{} {:?}", told.text, told.calendars).contains(title), is_quoted);
     }
 }
 
@@ -263,7 +264,7 @@ async fn listing_a_members_new_address_keeps_the_meeting_in_their_calendar() {
     club.emails().await;
     club.set("boris", json!({"email": email("bo")})).await;
     succeeded(club.call("anna", patch(&path(&booking, "")).json(&attendees(&["bo"]))).await);
-    let calendars = Vec::from_iter(club.emails().await.into_iter().filter_map(|it| it.calendar));
+    let calendars = Vec::from_iter(club.emails().await.into_iter().flat_map(|it| it.calendars));
     assert_matches!(&calendars[..], [(text, _)] if text.contains("METHOD:REQUEST"), "{calendars:?}");
 }
 

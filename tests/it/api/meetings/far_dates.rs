@@ -76,7 +76,7 @@ async fn store_return(club: &Club, series: &Value, from: LocalDate) {
 
 /// The calendar of a person's last email.
 fn last_calendar<'a>(emails: &'a [Email], name: &str) -> &'a str {
-    &to(emails, name).pop().and_then(|email| email.calendar.as_ref()).expect("a calendar").0
+    &to(emails, name).pop().and_then(|email| email.calendars.first()).expect("a calendar").0
 }
 
 #[tokio::test]

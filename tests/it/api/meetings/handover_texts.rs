@@ -75,7 +75,9 @@ async fn an_outside_attendee_learns_the_new_host_of_a_moved_date() {
 
     let mut inbox = Vec::new();
     club.deliver(&mut inbox).await;
-    let emails = to(&inbox, "out1");
-    let with_new_host = emails.iter().filter(|sent| sent.text.contains(&email("m1")));
+    let [sent] = to(&inbox, "out1")[..] else { panic!("{inbox:?}") };
+    assert!(sent.text.contains(&email("m1")), "{}", sent.text);
+    let messages = sent.calendars.iter().map(|(message, _)| message.replace("\r\n ", ""));
+    let with_new_host = messages.filter(|message| message.contains(&email("m1")));
     assert_eq!(with_new_host.count(), 2, "the series and the moved date");
 }

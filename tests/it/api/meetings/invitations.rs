@@ -14,7 +14,7 @@ use crate::api::{
 };
 
 fn event(sent: &Email) -> &str {
-    &sent.calendar.as_ref().expect("an event").0
+    &sent.calendars.first().expect("an event").0
 }
 
 #[tokio::test]
@@ -32,13 +32,11 @@ async fn a_moved_date_leaves_the_rule_and_is_an_event_of_its_own() {
         patch(&path(&series["bookings"][2], "")).json(&json!({"starts_at": local("03-18", 15)}));
     succeeded(club.call("anna", moved).await);
     let emails = club.emails().await;
-    let [rule, own] = to(&emails, "m1")[..] else { panic!("{emails:?}") };
-    assert!(event(rule).contains("EXDATE;TZID=Europe/Berlin:20260317T090000\r\n"));
-    assert!(
-        event(own).contains("DTSTART:20260318T140000Z\r\n")
-            && !event(own).contains("RECURRENCE-ID")
-    );
-    assert!(own.text.contains("Before: R, 17 March 2026, 09:00"), "{}", own.text);
+    let [sent] = to(&emails, "m1")[..] else { panic!("{emails:?}") };
+    let [(own, _), (rule, _)] = &sent.calendars[..] else { panic!("{:?}", sent.calendars) };
+    assert!(rule.contains("EXDATE;TZID=Europe/Berlin:20260317T090000\r\n"));
+    assert!(own.contains("DTSTART:20260318T140000Z\r\n") && !own.contains("RECURRENCE-ID"));
+    assert!(sent.text.contains("Before: R, 17 March 2026, 09:00"), "{}", sent.text);
 }
 
 #[tokio::test]
@@ -78,9 +76,10 @@ async fn a_dropped_weekday_invents_no_date() {
     let fewer = json!({"from": "2026-03-23", "weekdays": ["tue"]});
     let changed = succeeded(club.change_series(&series, fewer).await);
 
-    assert_eq!(club.deliver(&mut inbox).await, 2);
+    assert_eq!(club.deliver(&mut inbox).await, 1);
     assert_eq!(calendar_of(&inbox, "anna"), starts(&changed));
-    assert!(inbox.iter().all(|sent| !event(sent).contains("EXDATE")));
+    let mut messages = inbox.iter().flat_map(|sent| &sent.calendars);
+    assert!(messages.all(|(message, _)| !message.contains("EXDATE")));
 }
 
 #[tokio::test]

@@ -295,8 +295,8 @@ impl Years {
         self.club.deliver(&mut emails).await;
         self.rng.shuffle(&mut emails);
 
-        for sent in emails.iter().filter(|sent| sent.calendar.is_some()) {
-            let (text, _) = sent.calendar.as_ref().expect("an event");
+        for sent in emails.iter().filter(|sent| !sent.calendars.is_empty()) {
+            let (text, _) = sent.calendars.first().expect("an event");
             assert_eq!(text.matches("BEGIN:VEVENT").count(), 1, "{text}");
             self.calendars.entry(sent.to.clone()).or_default().take(sent);
         }

@@ -122,7 +122,7 @@ impl Life {
         assert_eq!(*app.replica.applied().borrow(), index, "a retry has written");
 
         for sent in self.club.emails().await.iter().filter(|sent| sent.to == email(ATTENDEE)) {
-            if sent.calendar.is_some() {
+            if !sent.calendars.is_empty() {
                 self.calendar.take(sent);
             }
         }

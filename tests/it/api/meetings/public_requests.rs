@@ -71,7 +71,7 @@ async fn no_email_carries_a_strangers_text() {
     assert_eq!(emails.len(), 2, "{emails:#?}");
     for it in emails {
         assert!(
-            !format!("{} {} {} {:?}", it.subject, it.text, it.html, it.calendar)
+            !format!("{} {} {} {:?}", it.subject, it.text, it.html, it.calendars)
                 .contains("spam.example"),
             "{}",
             it.text

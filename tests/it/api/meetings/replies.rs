@@ -48,7 +48,7 @@ async fn an_invitation_names_the_host_and_the_place_and_has_text_only_from_a_tru
         let emails = club.emails().await;
         for (name, has_text) in [("boris", true), ("otto", is_trusted)] {
             let sent = to(&emails, name)[0];
-            let event = sent.calendar.as_ref().expect("an event").0.replace("\r\n ", "");
+            let event = sent.calendars.first().expect("an event").0.replace("\r\n ", "");
             assert_eq!(sent.reply_to, Some(email("anna")));
             assert_eq!(sent.unsubscribe.is_some(), name == "otto");
             for part in [

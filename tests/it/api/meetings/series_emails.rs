@@ -69,7 +69,7 @@ async fn an_agenda_is_one_email_and_stays_out_of_the_other_dates() {
     assert_eq!(club.deliver(&mut inbox).await, 1);
 
     let sent = *to(&inbox, "m1").last().expect("an email");
-    let (event, _) = sent.calendar.as_ref().expect("an event");
+    let (event, _) = sent.calendars.first().expect("an event");
     assert!(sent.text.contains("Budget"), "{}", sent.text);
     assert!(event.contains("As usual") && !event.contains("Budget"), "{event}");
     assert_eq!(calendar_of(&inbox, "m1").len(), 3);

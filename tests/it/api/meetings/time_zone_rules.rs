@@ -122,7 +122,7 @@ async fn a_booking_across_a_clock_change_that_is_given_up_keeps_its_end() {
 }
 
 #[tokio::test]
-async fn calendars_are_corrected_with_one_email_for_each_event() {
+async fn calendars_are_corrected_with_one_email_for_each_person() {
     let club = club().await;
     let single =
         club.meeting("anna", ("03-04", 9, 11), json!({"attendees": people(&["out2"])})).await;
@@ -134,8 +134,9 @@ async fn calendars_are_corrected_with_one_email_for_each_event() {
     assert_eq!(club.keep_local_times().await, 44);
 
     let mut inbox = Vec::new();
-    assert_eq!(club.deliver(&mut inbox).await, 4);
-    assert_eq!(subjects(&inbox, "anna"), ["Your calendar is updated"; 2]);
+    assert_eq!(club.deliver(&mut inbox).await, 3);
+    assert_eq!(subjects(&inbox, "anna"), ["Your calendar is updated"]);
+    assert_eq!(to(&inbox, "anna")[0].calendars.len(), 2);
     assert_eq!(subjects(&inbox, "out1"), ["Your calendar is updated"]);
     assert!(to(&inbox, "out2")[0].text.contains("4 March 2026, 09:00–11:00"));
     assert_eq!(club.local_time(id(&single)).await, "03-04 09:00-11:00");

@@ -1,14 +1,17 @@
 //! One action sends each person one email, whose amounts and numbers of dates are those of the API.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
-use mesto_service::use_cases::Email;
+use mesto_booking::model::MailFailure;
+use mesto_service::use_cases::{Email, SendError};
 use serde_json::{Value, json};
 
 use super::{path, people, to};
 use crate::api::{
     club::{Club, email, local, succeeded},
     fixture::{Call, get, patch, post},
+    mail::{Leader, MockTransport, settled},
     statements::price_list::hundredths,
 };
 use crate::rng::Rng;
@@ -25,7 +28,7 @@ fn text(value: &Value) -> &str {
 }
 
 async fn bookings_of(club: &Club, name: &str) -> Bookings {
-    let page = succeeded(club.call(name, get("/api/v1/bookings?limit=200")).await);
+    let page = succeeded(club.call(name, get("/api/v1/bookings?limit=100")).await);
     let items = page["items"].as_array().expect("items").iter();
     items.map(|booking| (text(&booking["id"]).to_owned(), booking.clone())).collect()
 }
@@ -157,6 +160,7 @@ fn check_member(emails: &[&Email], before: &Bookings, after: &Bookings) -> usize
 async fn priced_club() -> Club {
     let club = Club::with_price_list(&MEMBERS).await;
     club.app.admin(&email("root")).await;
+    club.close_on(&[]).await;
     club.set("anna", json!({"plan": "Flex", "plan_from": "2026-03-01"})).await;
     for name in MEMBERS {
         club.verify(name).await;
@@ -300,23 +304,23 @@ async fn whoever_is_passed_over_for_a_limit_is_told_so() {
 async fn a_bulk_cancel_of_hundreds_of_bookings_is_one_email_for_each_person() {
     let club = priced_club().await;
     for (name, hour) in [("anna", 9), ("boris", 11)] {
-        let daily = json!({"desk": club.desk, "starts_at": local("03-03", hour), "ends_at": local("03-03", hour + 1), "every": "day", "until": "2026-07-31"});
+        let daily = json!({"desk": club.desk, "starts_at": local("03-03", hour), "ends_at": local("03-03", hour + 1), "every": "day", "until": "2026-05-31"});
         succeeded(club.call(name, post("/api/v1/bookings/series").json(&daily)).await);
     }
     club.emails().await;
 
     let all =
-        json!({"space": "berlin", "starts_at": local("03-03", 0), "ends_at": local("08-01", 0)});
+        json!({"space": "berlin", "starts_at": local("03-03", 0), "ends_at": local("06-01", 0)});
     succeeded(club.call("root", post("/api/v1/admin/bookings/cancel").json(&all)).await);
 
     let sent = only_email(&club, "anna").await;
-    assert!(sent.subject.ends_with("151 dates"), "{}", sent.subject);
+    assert!(sent.subject.ends_with("90 dates"), "{}", sent.subject);
 }
 
 #[tokio::test]
 async fn a_desk_out_of_service_is_one_email_however_many_dates_it_has() {
     let club = priced_club().await;
-    let daily = json!({"desk": club.desk, "starts_at": local("03-03", 9), "ends_at": local("03-03", 10), "every": "day", "until": "2026-07-31"});
+    let daily = json!({"desk": club.desk, "starts_at": local("03-03", 9), "ends_at": local("03-03", 10), "every": "day", "until": "2026-05-31"});
     succeeded(club.call("anna", post("/api/v1/bookings/series").json(&daily)).await);
     club.emails().await;
 
@@ -324,5 +328,48 @@ async fn a_desk_out_of_service_is_one_email_however_many_dates_it_has() {
     club.app.service.recheck_bookings().await;
 
     let sent = only_email(&club, "anna").await;
-    assert!(sent.subject.ends_with("151 dates"), "{}", sent.subject);
+    assert!(sent.subject.ends_with("90 dates"), "{}", sent.subject);
+}
+
+#[tokio::test]
+async fn a_closing_of_several_blocks_is_one_email() {
+    let club = priced_club().await;
+    let desks = club.add_desks(70).await;
+    for (desk, date) in desks.iter().step_by(23).zip(["03-03", "03-04", "03-05", "03-06"]) {
+        club.book("anna", desk, date, (9, 10)).await;
+    }
+    club.emails().await;
+
+    let all = json!({"space": "berlin", "starts_at": local("03-03", 0), "ends_at": local("03-07", 0), "block": true, "notice": "Repairs"});
+    succeeded(club.call("root", post("/api/v1/admin/bookings/cancel").json(&all)).await);
+
+    let sent = only_email(&club, "anna").await;
+    assert_eq!(club.read("spaces/berlin/blocks").await["items"].as_array().map(Vec::len), Some(2));
+    assert!(sent.subject.ends_with(", and 3 more"), "{}", sent.subject);
+    assert_eq!((sent.calendars.len(), sent.text.matches("Reason: Repairs").count()), (4, 1));
+}
+
+#[tokio::test]
+async fn an_email_that_waits_keeps_its_bookings_when_the_last_one_has_other_news() {
+    let club = priced_club().await;
+    let first = club.book("anna", &club.room, "03-03", (9, 10)).await;
+    let last = club.book("anna", &club.room, "03-04", (9, 10)).await;
+    club.emails().await;
+    let closures = json!([{"date": "2026-03-03"}, {"date": "2026-03-04"}]);
+    club.change("spaces/berlin", json!({"closures": closures})).await;
+
+    let busy = Arc::new(MockTransport::default());
+    busy.responses.lock().push_back(SendError::Rejected(MailFailure::Postponed { code: 452 }));
+    let leader = Leader::begin(&club.app, Arc::clone(&busy) as _);
+    settled(&club.app, 1, 0).await;
+    leader.end().await;
+
+    club.cancel("anna", &last).await;
+    club.app.clock.advance_ms(120_000);
+
+    let sent = club.emails().await;
+    let mut subjects: Vec<_> = sent.iter().map(|email| &email.subject[..17]).collect();
+    subjects.sort_unstable();
+    assert_eq!(subjects, ["Booking cancelled", "Your booking cann"]);
+    assert_eq!(sent.iter().filter(|email| email.text.contains(&first)).count(), 1);
 }

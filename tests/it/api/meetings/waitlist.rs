@@ -211,7 +211,7 @@ async fn a_request_from_the_waitlist_invites_its_people_tentatively() {
 
     assert_eq!(club.only_booking("anna").await["approval"], "pending");
     let emails = club.emails().await;
-    let (event, _) = to(&emails, "boris")[0].calendar.as_ref().expect("an event");
+    let (event, _) = to(&emails, "boris")[0].calendars.first().expect("an event");
     assert!(event.contains("STATUS:TENTATIVE"), "{event}");
 }
 

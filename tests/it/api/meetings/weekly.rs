@@ -85,7 +85,7 @@ async fn a_calendar_follows_every_change_of_a_series() {
     let date = |number: usize, suffix| path(&series["bookings"][number], suffix);
     let change = |body: Value| patch(&series_path(&series, "")).json(&body);
 
-    // Each person gets one email for each event that changes: a part, or a date of its own.
+    // Each person gets one email, with each event that changes: a part, or a date of its own.
     for (call, count, events) in [
         (patch(&date(1, "")).json(&json!({"starts_at": local("03-12", 15)})), 7, 2),
         (post(&date(2, "/cancel")), 6, 1),
@@ -97,7 +97,8 @@ async fn a_calendar_follows_every_change_of_a_series() {
     ] {
         club.deliver(&mut inbox).await;
         succeeded(club.call("anna", call).await);
-        assert_eq!(club.deliver(&mut inbox).await, 2 * events);
+        assert_eq!(club.deliver(&mut inbox).await, 2);
+        assert!(inbox.iter().rev().take(2).all(|sent| sent.calendars.len() == events));
         let now = starts(&succeeded(club.call("anna", get(&series_path(&series, ""))).await));
         assert_eq!(now.len(), count, "{now:?}");
         assert_eq!([calendar_of(&inbox, "out1"), calendar_of(&inbox, "anna")], [now.clone(), now]);

@@ -1,14 +1,14 @@
 //! Tells a user that the desk which they wait for is free, though they cannot be given it.
 //!
-//! Their [fallback](crate::query::Fallback) keeps the waitlist from doing so.
+//! Their [fallback](crate::query::Fallback), a limit or a price keeps the waitlist from doing so.
 
 use super::search::PromotionCache;
 use crate::apply::Applier;
-use crate::model::{Desk, EventKind, Wait, WaitNews};
+use crate::model::{Desk, EventKind, SkipReason, Wait, WaitNews};
 use crate::query::fallback::{fallback_of, fulfils};
 use crate::rules::bookings::judge::Rule;
 use crate::store::keys;
-use crate::values::{Added, DeskId, Since, WaitId};
+use crate::values::{Added, DeskId, Since, WaitId, gate};
 
 impl Applier<'_> {
     /// Notes the first of these desks that only its user's fallback keeps an entry from. If there
@@ -35,7 +35,7 @@ impl Applier<'_> {
         }
     }
 
-    /// Tells an entry's user of a desk that their fallback kept them from, unless a later entry has
+    /// Tells an entry's user of a desk for which they were passed over, unless a later entry has
     /// got that desk.
     pub(in crate::apply) fn tell_of_free_desk(
         &mut self,
@@ -53,15 +53,42 @@ impl Applier<'_> {
             return;
         }
 
-        if let Some(fallback) = fallback_of(self.view(), &wait, desk.kind())
-            && !fulfils(self.view(), &fallback, &wait)
-            && self.is_free_for(&wait, &desk, layout)
-        {
-            let news = WaitNews::DeskIsFree { desk: desk.id, fallback: fallback.id };
+        let news = match fallback_of(self.view(), &wait, desk.kind()) {
+            Some(fallback) if fulfils(self.view(), &fallback, &wait) => None,
+            Some(fallback) if self.is_free_for(&wait, &desk, layout) => {
+                Some(WaitNews::DeskIsFree { desk: desk.id, fallback: fallback.id })
+            }
+            _ => self.why_passed_over(&wait, &desk, layout),
+        };
+        if let Some(news) = news {
             let user = wait.user;
             self.record(wait.space, EventKind::WaitEmailDue { since: Since, wait: id, user, news });
             self.save_wait(&Wait { knows_of_free_desk: Added(Some(())), ..wait });
         }
+    }
+
+    /// The rule or the amount that keeps an entry from a desk, while that is free.
+    fn why_passed_over(
+        &self,
+        wait: &Wait,
+        desk: &Desk,
+        layout: &mut PromotionCache,
+    ) -> Option<WaitNews> {
+        if !self.is_enabled(gate::TELLS_WHO_IS_PASSED_OVER) {
+            return None;
+        }
+        let context = layout.context(self.view(), desk);
+        let placement = wait.placements.of(desk.zone).rest(self.now());
+        let admission = self.seeker_of(wait, false, None).admission(self.view());
+        let case = admission.case_at(desk, &context, &placement);
+        if case.broken(Rule::WAITED_FOR).is_some() {
+            return None;
+        }
+
+        let reason = case.broken(Rule::OF_PEOPLE).map(|refusal| SkipReason::of(&refusal));
+        let quote = if reason.is_none() { case.quote(None) } else { None };
+        let amount = quote.map(|quote| (quote.added, quote.cost.currency));
+        Some(WaitNews::PassedOver { since: Since, desk: desk.id, reason, amount })
     }
 
     /// Whether an entry could have a desk, if its user had no other bookings.

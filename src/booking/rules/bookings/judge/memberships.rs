@@ -18,6 +18,7 @@ use crate::rules::memberships::team::is_reserved_for_other_teams;
 use crate::rules::memberships::terms::plan_in_force;
 use crate::rules::memberships::{balance, settlement};
 use crate::rules::statements::price_book::PriceBook;
+use crate::rules::statements::quotes::Quote;
 use crate::store::scratch_store::ScratchStore;
 use crate::store::{View, keys};
 use crate::values::{Added, Amount, HOUR_MS, Interval, Month, Since, UserId, gate};
@@ -266,16 +267,18 @@ impl Case<'_> {
     /// Whether the candidate adds more than this to what is invoiced, at today's prices or at those
     /// of an earlier log index.
     pub(crate) fn costs_more_than(&self, max_amount: Amount, price_index: Option<u64>) -> bool {
-        let Some(user) = self.payer() else {
-            return false;
-        };
+        self.quote(price_index).is_some_and(|quote| quote.added > max_amount)
+    }
 
+    /// What the candidate costs its payer, at today's prices or at those of an earlier log index.
+    pub(crate) fn quote(&self, price_index: Option<u64>) -> Option<Quote> {
+        let user = self.payer()?;
         let mut added: Vec<CountedBooking> = self.as_booked().collect();
         added[0].earlier_price_index = Added(price_index);
         let replaced = self.moving_booking().map(CountedBooking::from);
         let proposal =
             Proposal { user, replaced, added: &added, now: self.now, format: self.format };
-        proposal.quote(self.store).is_some_and(|quote| quote.added > max_amount)
+        proposal.quote(self.store)
     }
 
     /// Whether anything could charge the payer.

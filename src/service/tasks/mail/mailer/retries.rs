@@ -55,12 +55,13 @@ impl Mailer {
 
             // Retries are not in the ledger's order, so a cancellation may just have made this
             // email untrue. The state shows that only once the batch is recorded.
-            if let Some(booking) = email.event.kind.booking()
-                && !told.insert((booking, email.to.address.clone()))
-            {
+            let bookings = email.records().filter_map(|record| record.kind.booking());
+            let about: BTreeSet<_> = bookings.map(|id| (id, email.to.address.clone())).collect();
+            if !told.is_disjoint(&about) {
                 term.retries.push_front(retry);
                 break;
             }
+            told.extend(about);
 
             if is_probe {
                 term.health.start_probe();

@@ -1,7 +1,16 @@
 ## The amount of a booking
 
 row-amount = Montant
-row-amount-of-date = Montant pour cette date
+row-amount-of-dates = { $count ->
+    [1] Montant pour cette date
+   *[other] Montant pour ces { $count } dates
+}
+row-amount-to-come = { $count ->
+    [1] Montant pour la date à venir
+   *[other] Montant pour les { $count } dates à venir
+}
+amount-nothing = Rien à payer
+amount-still-counts = Rien à payer. Le temps compte quand même comme utilisé.
 amount-included = Inclus
 amount-net = { $amount } HT
 amount-of-team = { $amount } HT, sur la facture de votre équipe

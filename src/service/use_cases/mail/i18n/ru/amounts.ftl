@@ -1,7 +1,16 @@
 ## The amount of a booking
 
 row-amount = Сумма
-row-amount-of-date = Сумма за эту дату
+row-amount-of-dates = { $count ->
+    [1] Сумма за эту дату
+   *[other] Сумма за эти даты ({ $count })
+}
+row-amount-to-come = { $count ->
+    [1] Сумма за предстоящую дату
+   *[other] Сумма за предстоящие даты ({ $count })
+}
+amount-nothing = Платить не нужно
+amount-still-counts = Платить не нужно. Время всё равно считается использованным.
 amount-included = Включено
 amount-net = { $amount } без налогов
 amount-of-team = { $amount } без налогов, в счёте вашей команды
