@@ -44,7 +44,8 @@ pub(super) async fn run(args: &DoctorArgs) -> anyhow::Result<ExitCode> {
 
         if let Some(failures) = diagnosis["failures_tolerated"].as_u64() {
             say(&format!("voters that can fail now: {failures}"));
-            say(&format!("backup: {}", describe_backup(&diagnosis["backup"])));
+            let is_held = findings.iter().any(|finding| finding["kind"] == "held");
+            say(&format!("backup: {}", describe_backup(&diagnosis["backup"], is_held)));
         }
         say(&match problems {
             0 => "no problems".to_owned(),
@@ -55,9 +56,10 @@ pub(super) async fn run(args: &DoctorArgs) -> anyhow::Result<ExitCode> {
     Ok(if problems == 0 { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
-fn describe_backup(backup: &Value) -> String {
+fn describe_backup(backup: &Value, is_held: bool) -> String {
     match (backup["age_s"].as_u64(), backup["base_time_ms"].as_u64()) {
         (None, _) => "off".to_owned(),
+        _ if is_held => "on, but the server holds".to_owned(),
         (_, None | Some(0)) => {
             "on, but not shipping at present, or still writing its first full copy".to_owned()
         }

@@ -81,8 +81,10 @@ impl SourceArchive {
     /// Raises the generation in the head, and waits until a running old cluster has stopped and
     /// shipped its last writes.
     pub(super) async fn take_over(&self, restored: &Restored) {
-        let (Place::Successor { generation, .. }, Some(family)) = (restored.place, restored.family)
-        else {
+        let Place::Successor { generation, .. } = restored.place else {
+            return;
+        };
+        let Some(family) = restored.family else {
             return;
         };
 
