@@ -263,6 +263,7 @@ fn quota_json(quota: &Quota) -> Value {
         Quota::OpenBookings { max } => json!({"kind": "open_bookings", "max": max}),
         Quota::Guests { max } => json!({"kind": "guests", "max": max}),
         Quota::HoursPerDay { max, .. } => json!({"kind": "hours_per_day", "max": max}),
+        Quota::RoomHoursPerDay { max, .. } => json!({"kind": "room_hours_per_day", "max": max}),
         Quota::HoursPerWeek { max } => json!({"kind": "hours_per_week", "max": max}),
         Quota::HoursPerMonth { max } => json!({"kind": "hours_per_month", "max": max}),
         Quota::Allowance { kind, month, unit, max, left } => json!({

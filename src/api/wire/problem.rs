@@ -204,7 +204,7 @@ pub struct BookingInTheWayBody {
 /// A limit that a booking would exceed.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct ExceededQuotaBody {
-    /// `open_bookings`, `guests`, `hours_per_day`, `hours_per_week`, `hours_per_month` or `allowance`.
+    /// `open_bookings`, `guests`, `hours_per_day`, `room_hours_per_day`, `hours_per_week`, `hours_per_month` or `allowance`.
     pub kind: String,
     /// The limit.
     pub max: u32,

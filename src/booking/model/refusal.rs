@@ -563,6 +563,8 @@ pub enum Quota {
     },
     /// Hours on a local date.
     HoursPerDay { since: Since<12>, max: u16 },
+    /// Hours on a local date in all rooms of a space together.
+    RoomHoursPerDay { since: Since<13>, max: u16 },
 }
 
 impl Quota {
@@ -581,6 +583,7 @@ impl std::fmt::Display for Quota {
         match self {
             Quota::OpenBookings { max } => write!(f, "{max} open bookings"),
             Quota::HoursPerDay { max, .. } => write!(f, "{max} hours a day"),
+            Quota::RoomHoursPerDay { max, .. } => write!(f, "{max} hours a day in all rooms"),
             Quota::HoursPerWeek { max } => write!(f, "{max} hours a week"),
             Quota::Guests { max } => write!(f, "{max} open bookings for guests"),
             Quota::HoursPerMonth { max } => write!(f, "{max} hours a month"),

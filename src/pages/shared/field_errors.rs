@@ -9,7 +9,7 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use maud::{Html, html};
 use mesto_booking::model::Invalid;
-use mesto_service::FieldError;
+use mesto_service::{FieldError, shared::RuleConflict};
 
 use super::{errors, i18n, locale::Locale};
 
@@ -55,6 +55,9 @@ const LIMITS: [(Invalid, &str); 30] = [
 /// Words an error as exactly as the messages allow. A part of a field, such as
 /// `/opening_hours/mon/0`, has the messages of the field.
 pub(crate) fn wording(locale: &Locale, error: &FieldError) -> String {
+    if let Some(conflict) = &error.conflict {
+        return conflict_wording(locale, conflict);
+    }
     if error.expected.is_some() {
         return errors::field(locale, error);
     }
@@ -70,6 +73,21 @@ pub(crate) fn wording(locale: &Locale, error: &FieldError) -> String {
     };
     let own = (1..=steps.len()).rev().find_map(message_of_first);
     own.unwrap_or_else(|| errors::field(locale, error))
+}
+
+/// Names the settings of a conflict by the labels of their fields.
+fn conflict_wording(locale: &Locale, conflict: &RuleConflict) -> String {
+    let labels = conflict.settings.iter().map(|setting| match *setting {
+        "slot_minutes" => locale.t("editor-zone-slot"),
+        "opening_hours" => locale.t("space-hours"),
+        rule => {
+            let field = rule.replace("est_minutes", "est_slots");
+            locale.t(&format!("rule-{}", field.replace('_', "-")))
+        }
+    });
+    let settings = labels.collect::<Vec<_>>().join("; ");
+    let arguments = [("place", conflict.place.clone().into()), ("settings", settings.into())];
+    locale.t_with("rules-conflict", &arguments)
 }
 
 /// A field that shows an error.

@@ -121,11 +121,39 @@ pub struct FieldError {
     pub detail: String,
     /// The form that `detail` names, for translation.
     pub expected: Option<Expected>,
+    /// The settings that `detail` names, likewise.
+    pub conflict: Option<Box<RuleConflict>>,
+}
+
+/// Settings under which nobody could book at a place.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct RuleConflict {
+    /// The name of the space, the zone or the room.
+    pub place: String,
+    /// Their fields in the API.
+    pub settings: Vec<&'static str>,
+}
+
+impl RuleConflict {
+    pub(crate) fn at(self, pointer: &str) -> FieldError {
+        let detail = format!(
+            "nobody could book in {}, because these settings rule out every booking: {}",
+            self.place,
+            self.settings.join(", ")
+        );
+        FieldError { conflict: Some(self.into()), ..FieldError::new(pointer, "unbookable", detail) }
+    }
 }
 
 impl FieldError {
     pub fn new(pointer: &str, code: &'static str, detail: impl Into<String>) -> Self {
-        Self { pointer: pointer.to_owned(), code, detail: detail.into(), expected: None }
+        Self {
+            pointer: pointer.to_owned(),
+            code,
+            detail: detail.into(),
+            expected: None,
+            conflict: None,
+        }
     }
 
     /// The same error, in this field.

@@ -40,7 +40,7 @@ pub use context::Context;
 pub use costs::Costs;
 pub use data_keys::DataKeys;
 pub use entropy::{Entropy, SeededEntropy, SystemEntropy};
-pub use failure::{AccountLimit, Failure, FieldError, Refused, RefusedPart};
+pub use failure::{AccountLimit, Failure, FieldError, Refused, RefusedPart, RuleConflict};
 pub use limits::{
     ALTERNATIVES_LOOKED_AT, API_TOKEN_DAYS_DEFAULT, ATTENDEES_PER_UNIT, AVAILABILITY_CACHE_BYTES,
     CATCH_UP_TRIES, DISCARDED_BYTES, DISCARDING_MS, EVENT_BACKLOG_ITEMS, EVENT_PAGE_ITEMS,

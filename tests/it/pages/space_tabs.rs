@@ -187,7 +187,7 @@ async fn a_form_that_is_saved_untouched_changes_nothing() {
     let app = Fixture::with_space().await;
     let rules = json!({
         "minimum_notice_minutes": 7, "days_ahead": 45, "shortest_slots": 2, "longest_slots": 5,
-        "open_bookings_per_user": 0, "hours_per_week": 33, "guests_per_member": 2,
+        "open_bookings_per_user": 7, "hours_per_week": 33, "guests_per_member": 2,
         "buffer_minutes": 20, "cancel_notice_minutes": 90, "book_running_slot": true,
         "check_in": {"opens_minutes_before": 0, "release_minutes_after": 25},
         "charge_no_shows": true, "approval": true, "public_requests": true,
@@ -268,9 +268,9 @@ async fn every_rule_has_one_form() {
     let app = Fixture::with_space().await;
     let page = admin(&app).await.open(&format!("{PAGE}?tab=rules")).await;
 
-    // Twelve rules have a number, and four are on or off.
+    // Thirteen rules have a number, and four are on or off.
     let fields = page.text.split(" name=\"rules/").skip(1);
     let names: Vec<_> = fields.filter_map(|field| field.split('"').next()).collect();
-    assert_eq!(names.len(), 16);
-    assert_eq!(names.iter().collect::<std::collections::BTreeSet<_>>().len(), 16);
+    assert_eq!(names.len(), 17);
+    assert_eq!(names.iter().collect::<std::collections::BTreeSet<_>>().len(), 17);
 }

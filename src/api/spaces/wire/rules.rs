@@ -40,6 +40,11 @@ pub struct RulesBody {
     #[serde(skip_serializing_if = "Change::is_keep")]
     #[schema(value_type = Option<u16>)]
     pub hours_per_day: Change<u16>,
+    /// The most hours of one user on one local date in all rooms together, whatever their own limits are. It stays if it is left
+    /// out; `null` removes it.
+    #[serde(skip_serializing_if = "Change::is_keep")]
+    #[schema(value_type = Option<u16>)]
+    pub room_hours_per_day: Change<u16>,
     /// The most hours of one user in a week.
     pub hours_per_week: Option<u16>,
     /// The most bookings for guests that one member can have at a time. With 0, only staff book for guests. If left out, a
@@ -119,6 +124,7 @@ impl Default for RulesBody {
             guests_per_member: None,
             book_running_slot: None,
             hours_per_day: Change::Keep,
+            room_hours_per_day: Change::Keep,
             ..Self::of(&Rules::default(), &[], Lengths::default())
         }
     }
@@ -133,6 +139,7 @@ impl RulesBody {
             (OptionalSetting::RunningSlot, self.book_running_slot.is_none()),
             (OptionalSetting::ChargeNoShows, self.charge_no_shows.is_none()),
             (OptionalSetting::HoursPerDay, self.hours_per_day.is_keep()),
+            (OptionalSetting::RoomHoursPerDay, self.room_hours_per_day.is_keep()),
             (OptionalSetting::Approval, self.approval.is_none()),
             (OptionalSetting::PublicRequests, self.public_requests.is_none()),
             (OptionalSetting::Questions, self.questions.is_none()),
@@ -163,6 +170,7 @@ impl RulesBody {
             hours_per_week: self.hours_per_week,
             guests_per_member: Added(self.guests_per_member.filter(|max| *max > 0)),
             hours_per_day: Added(self.hours_per_day.value()),
+            room_hours_per_day: Added(self.room_hours_per_day.value()),
             buffer_minutes: self.buffer_minutes,
             cancel_notice_minutes: self.cancel_notice_minutes,
             check_in: self.check_in.map(CheckInBody::parse),
@@ -191,6 +199,7 @@ impl RulesBody {
             guests_per_member: Some(rules.guests_per_member.unwrap_or(0)),
             shortest_slots: lengths.shortest.slots,
             hours_per_day: Change::to(*rules.hours_per_day),
+            room_hours_per_day: Change::to(*rules.room_hours_per_day),
             buffer_minutes: rules.buffer_minutes,
             cancel_notice_minutes: rules.cancel_notice_minutes,
             check_in: rules.check_in.map(CheckInBody::show),

@@ -72,6 +72,9 @@ pub struct Rules {
     pub shortest_minutes: Added<12, u16>,
     /// The most hours of one user on a local date.
     pub hours_per_day: Added<12, u16>,
+    /// The most hours of one user on a local date in all rooms of the space together. No zone or
+    /// room overrides it.
+    pub room_hours_per_day: Added<13, u16>,
 }
 
 /// The check-in window. A user who does not check in in time loses the desk.
@@ -121,6 +124,7 @@ impl Default for Rules {
             longest_minutes: Added(None),
             shortest_minutes: Added(None),
             hours_per_day: Added(None),
+            room_hours_per_day: Added(None),
         }
     }
 }

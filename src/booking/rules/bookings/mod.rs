@@ -7,4 +7,5 @@ pub mod judge;
 pub mod nearby;
 pub mod origin;
 pub mod series;
+pub mod trial;
 pub mod undo;

@@ -16,6 +16,7 @@ use super::{
         self, place,
         view::{PlaceView, Refused},
     },
+    rows,
     spaces::{rule_editor::RuleEditor, rules},
 };
 use crate::{
@@ -30,6 +31,8 @@ use crate::{
 const SUBJECT: &str = "rule";
 /// The button that saves the rule for every room of the space.
 const ALL_ROOMS: &str = "all_rooms";
+/// The subject whose limit each room counts by itself, which "all rooms" would not say.
+const DAILY: &str = "daily";
 
 /// The limits that share a sentence and a form.
 struct Subject {
@@ -46,7 +49,7 @@ struct Subject {
 const SUBJECTS: [Subject; 6] = [
     Subject { name: "length", topic: "rules-length", rules: &["shortest_slots", "longest_slots"],
         sentences: ["room-rule-length", "room-rule-length-none"] },
-    Subject { name: "daily", topic: "rules-limits", rules: &["hours_per_day"],
+    Subject { name: DAILY, topic: "rules-limits", rules: &["hours_per_day"],
         sentences: ["means-daily-hours", "room-rule-daily-none"] },
     Subject { name: "notice", topic: "rules-ahead", rules: &["minimum_notice_minutes"],
         sentences: ["room-rule-notice", "room-rule-notice-none"] },
@@ -75,7 +78,20 @@ impl Subject {
             ("time", word(value).into()),
             ("shortest", word(Some(details.rules.shortest_slots.unwrap_or(1).into())).into()),
         ];
-        locale.t_with(self.sentences[usize::from(value.is_none())], &arguments)
+        let sentence = locale.t_with(self.sentences[usize::from(value.is_none())], &arguments);
+        if self.name != DAILY {
+            return sentence;
+        }
+
+        let of_room = if self.is_own(room) {
+            value.map(|_| locale.t_with("room-rule-daily", &arguments))
+        } else {
+            value.map(|_| sentence.clone())
+        };
+        let of_all =
+            rules::named(&[rules::ROOM_HOURS]).find_map(|all| all.sentence(locale, details));
+        let limits: Vec<_> = of_room.into_iter().chain(of_all).collect();
+        if limits.is_empty() { sentence } else { limits.join(" ") }
     }
 
     /// All of a room's own limits after a form.
@@ -99,7 +115,7 @@ impl Subject {
 /// Renders a fold for each limit that the cluster's format has.
 pub(super) fn folds(view: &PlaceView<'_>, room: &ShownRoom) -> Html {
     let is_offered = |subject: &&Subject| {
-        let is_daily = subject.name == "daily";
+        let is_daily = subject.name == DAILY;
         let gate = if is_daily { gate::HAS_HOURS_PER_DAY } else { gate::HAS_ROOM_LIMITS };
         view.ctx.service().is_enabled(gate)
     };
@@ -113,7 +129,10 @@ fn fold(view: &PlaceView<'_>, room: &ShownRoom, subject: &Subject) -> Html {
     let problem = sent.map(|(_, problem)| problem);
     let editor = RuleEditor::of_room(room);
 
-    let all_rooms = html! { button name=(ALL_ROOMS) value="yes" { (locale.t("room-rule-all")) } };
+    let is_daily = subject.name == DAILY;
+    let rules_tab = format!("/admin/spaces/{}?tab=rules", room.space.details.slug);
+    let label = if is_daily { "room-rule-each" } else { "room-rule-all" };
+    let all_rooms = html! { button name=(ALL_ROOMS) value="yes" { (locale.t(label)) } };
     let form = html! {
         form.stack method="post" action={ (places::action(room.desk.id)) "/rules" } data-send {
             (ctx.hidden_fields())
@@ -122,6 +141,14 @@ fn fold(view: &PlaceView<'_>, room: &ShownRoom, subject: &Subject) -> Html {
             div.side-by-side {
                 @for rule in rules::named(subject.rules) {
                     (editor.field(ctx, Draft::new(ctx, sent), rule))
+                }
+            }
+            @if is_daily && ctx.service().is_enabled(gate::HAS_ROOM_HOURS_PER_DAY) {
+                p.hint {
+                    (locale.t("room-rule-daily-alone")) " "
+                    a href=(rows::opened(&rules_tab, "rules-limits")) {
+                        (locale.t("room-rule-daily-together"))
+                    }
                 }
             }
             (view.buttons(&all_rooms))
@@ -174,7 +201,11 @@ pub(super) async fn save(admin_ctx: AdminContext, id: PathId<DeskId>, form: Form
 
     match save_rule(&admin_ctx, room, &form).await {
         Ok(()) => {
-            let done = if form.has(ALL_ROOMS) { "room-rule-all-done" } else { "done-details" };
+            let done = match (form.has(ALL_ROOMS), form.text(SUBJECT) == DAILY) {
+                (true, true) => "room-rule-each-done",
+                (true, false) => "room-rule-all-done",
+                (false, _) => "done-details",
+            };
             Ok(Flash::new(ctx.locale.t(done)).at(ctx, &places::path(&space, id), ""))
         }
         Err(failure) => {
@@ -199,8 +230,10 @@ async fn save_rule(admin_ctx: &AdminContext, room: ShownRoom, form: &Form) -> Re
     // Every room is checked before the first is changed.
     let mut changes = Vec::new();
     for room in &rooms {
-        let limits = Added(Some(subject.limits_after(room, form)?));
-        changes.push((room.desk.id, RoomChange { limits, ..RoomChange::default() }));
+        let limits = subject.limits_after(room, form)?;
+        ctx.service().check_room_limits(&room.desk, limits)?;
+        let change = RoomChange { limits: Added(Some(limits)), ..RoomChange::default() };
+        changes.push((room.desk.id, change));
     }
 
     for (id, change) in changes {

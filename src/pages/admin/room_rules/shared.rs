@@ -31,7 +31,9 @@ pub(in crate::admin) async fn give_to_new_rooms(
 
     let limits = shared_limits(&others);
     for room in new {
-        if limits != RoomLimits::default() {
+        // Its zone may have slots or hours under which nobody could meet them.
+        let can_be_met = ctx.service().check_room_limits(&room.desk, limits).is_ok();
+        if limits != RoomLimits::default() && can_be_met {
             let change = RoomChange { limits: Added(Some(limits)), ..RoomChange::default() };
             let id = room.desk.id;
             let write = form.write().step(id);

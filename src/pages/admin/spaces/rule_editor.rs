@@ -12,7 +12,7 @@ use mesto_service::{Failure, FieldError};
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
-use super::rules::{OPENS, RELEASE, RULES, Rule, RuleUnit};
+use super::rules::{OPENS, RELEASE, ROOM_HOURS, RULES, Rule, RuleUnit};
 use super::tabs::PART;
 use crate::admin::inputs::number;
 use crate::shared::{context::PageContext, draft::Draft, field::Field, form::Form};
@@ -66,6 +66,11 @@ impl RuleEditor {
         if self.level == Level::Room { rule.of_room.to_owned() } else { rule.field() }
     }
 
+    /// Only a space limits all its rooms together.
+    fn has(&self, rule: &Rule) -> bool {
+        rule.name != ROOM_HOURS || self.level == Level::Space
+    }
+
     /// What a field sends for a value of its rule.
     fn text(&self, rule: &Rule, value: Change<u32>) -> String {
         let is_room = self.level == Level::Room;
@@ -93,6 +98,11 @@ impl RuleEditor {
         let is_room = self.level == Level::Room;
         let label = match rule.name {
             "hours_per_day" if !ctx.service().is_enabled(gate::HAS_HOURS_PER_DAY) => {
+                return html! {};
+            }
+            ROOM_HOURS
+                if !self.has(rule) || !ctx.service().is_enabled(gate::HAS_ROOM_HOURS_PER_DAY) =>
+            {
                 return html! {};
             }
             RELEASE if is_room => locale.t("room-rule-release-after"),
@@ -157,7 +167,7 @@ impl RuleEditor {
         // The form with all of a space's settings may be a script's, which means a count.
         let counts = self.level == Level::Space && !form.has(PART);
         let [rules @ .., release, opens] = &RULES;
-        for rule in rules {
+        for rule in rules.iter().filter(|rule| self.has(rule)) {
             let Some(value) = self.edit(form, rule, wrong) else { continue };
             let Some(stem) = rule.name.strip_suffix("_slots") else {
                 put(rule.name, value.map(Value::from));

@@ -6,11 +6,15 @@ use mesto_booking::model::{Room, Space, SpaceDetails};
 use super::{
     rule_editor::RuleEditor,
     rules::{
-        self, APPROVAL, CHARGE_NO_SHOWS, PUBLIC_REQUESTS, RUNNING_SLOT, Rule, Switch, switches,
+        self, APPROVAL, CHARGE_NO_SHOWS, PUBLIC_REQUESTS, ROOM_HOURS, RUNNING_SLOT, Rule, Switch,
+        switches,
     },
     tabs::{SpaceView, Tab},
 };
-use crate::{admin::rows::Fold, shared::locale::Locale};
+use crate::{
+    admin::rows::{Fold, is_opened},
+    shared::locale::Locale,
+};
 
 /// Rules that are read and saved together.
 struct Topic {
@@ -57,7 +61,7 @@ const TOPICS: [Topic; 9] = [
     },
     Topic {
         name: "rules-limits",
-        rules: &["open_bookings_per_user", "hours_per_day", "hours_per_week"],
+        rules: &["open_bookings_per_user", "hours_per_day", ROOM_HOURS, "hours_per_week"],
         switch: None,
         when_unset: Some("rules-limits-unset"),
     },
@@ -145,7 +149,7 @@ fn row(view: &SpaceView<'_>, topic: &Topic) -> Html {
                 " " (locale.t_with("rules-except", &[("places", places.into())]))
             }
         },
-        is_open: view.returned(topic.name).is_some(),
+        is_open: view.returned(topic.name).is_some() || is_opened(view.ctx, topic.name),
     };
     fold.show(&view.form(topic.name, &content))
 }

@@ -19,6 +19,7 @@ pub(super) const RUNNING_SLOT: &str = "rules/book_running_slot";
 pub(super) const CHARGE_NO_SHOWS: &str = "rules/charge_no_shows";
 pub(super) const APPROVAL: &str = "rules/approval";
 pub(super) const PUBLIC_REQUESTS: &str = "rules/public_requests";
+pub(in crate::admin) const ROOM_HOURS: &str = "room_hours_per_day";
 pub(super) const RELEASE: &str = "check_in/release_minutes_after";
 pub(super) const OPENS: &str = "check_in/opens_minutes_before";
 
@@ -54,7 +55,7 @@ const LENGTHS: [u32; 19] = [
 ];
 
 #[rustfmt::skip]
-pub(super) const RULES: [Rule; 12] = {
+pub(super) const RULES: [Rule; 13] = {
     use RuleUnit::{Count, Minutes, Slots};
     const fn rule(
         name: &'static str, of_room: &'static str, unit: RuleUnit, max: u32,
@@ -81,6 +82,7 @@ pub(super) const RULES: [Rule; 12] = {
         rule("buffer_minutes", "buffer", buffer, MAX_BUFFER_MINUTES as u32, None, "means-buffer"),
         rule("open_bookings_per_user", "", QUOTA, any, none, "means-open-bookings"),
         rule("hours_per_day", "hours_per_day", daily, any, none, "means-daily-hours"),
+        rule(ROOM_HOURS, "", daily, any, none, "means-room-hours"),
         rule("hours_per_week", "", QUOTA, any, none, "means-weekly-hours"),
         rule("guests_per_member", "", guests, MAX_GUESTS_PER_MEMBER as u32, None, "means-guests"),
         rule(RELEASE, "release_after", release, check_in, Some("rule-no-check-in"), "means-check-in"),
@@ -132,7 +134,11 @@ impl Rule {
     }
 
     /// Says what the rule means at a place, if it limits something there.
-    pub(super) fn sentence(&self, locale: &Locale, details: &SpaceDetails) -> Option<String> {
+    pub(in crate::admin) fn sentence(
+        &self,
+        locale: &Locale,
+        details: &SpaceDetails,
+    ) -> Option<String> {
         let is_limit = |value: &u32| *value > 0 || matches!(self.unit, RuleUnit::Count(_));
         let value = self.value(details).filter(is_limit)?;
         let arguments = [
@@ -155,9 +161,10 @@ impl Rule {
     }
 }
 
-/// A sentence for each rule that limits something.
+/// A sentence for each rule that limits something at a desk or a parking space.
 pub(in crate::admin) fn meaning(locale: &Locale, details: &SpaceDetails) -> Html {
-    let sentences = RULES.iter().filter_map(|rule| rule.sentence(locale, details));
+    let rules = RULES.iter().filter(|rule| rule.name != ROOM_HOURS);
+    let sentences = rules.filter_map(|rule| rule.sentence(locale, details));
     html! {
         ul.rules-meaning {
             @for sentence in sentences { li { (sentence) } }

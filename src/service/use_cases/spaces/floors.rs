@@ -92,6 +92,7 @@ impl Service {
                     )?,
                     expected_revision: Some(expected_revision.unwrap_or(space.schedule_revision)),
                 };
+                self.check_rules_after(admin, space.id, &command)?;
                 self.check_affected(admin, channel, space.id, &command)?;
                 Ok(command)
             });
@@ -219,6 +220,7 @@ impl Service {
         let proposed = loop {
             let prepared: Result<_, Failure> = self.read_as_admin(admin, prepare).await?.value;
             let command = prepared.and_then(|(space, command)| {
+                self.check_rules_after(admin, space, &command)?;
                 self.check_affected(admin, channel, space, &command)?;
                 Ok(command)
             });
@@ -271,7 +273,7 @@ impl Service {
         Ok(switched)
     }
 
-    /// Checks that the details still allow a booking in each zone, whose rules override some of the
+    /// Checks that the details are still valid in each zone, whose rules override some of the
     /// space's. A concurrent change of a zone's rules changes the revision that the proposal names.
     fn check_zones_fit(
         &self,
@@ -351,8 +353,7 @@ fn floor(view: &ReadView<'_>, hall: Hall) -> Floor {
     Floor { hall, desks, zone_rules, slot_minutes: space.details.slot_minutes }
 }
 
-/// Refuses a floor with a zone in which nobody could book, by its own rules together with the
-/// space's.
+/// Refuses a floor with a zone whose rules are invalid together with the space's.
 fn check_floor_fits(floor: &FloorDraft, space: &SpaceDetails) -> Result<(), Failure> {
     for (number, zone) in floor.hall.zones.iter().enumerate() {
         let limits = zone.rules.limits(space);

@@ -3,6 +3,7 @@
 pub mod availability;
 pub mod blocks;
 pub mod calendar;
+mod conflicts;
 pub mod day;
 pub mod events;
 pub mod floors;

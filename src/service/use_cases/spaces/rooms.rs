@@ -2,7 +2,9 @@
 
 use super::lengths::settle_daily_hours;
 use bytes::Bytes;
-use mesto_booking::model::{Desk, DeskKind, Hall, ImageOwner, RoomChange, Rules, Space};
+use mesto_booking::model::{
+    Desk, DeskKind, Hall, ImageOwner, RoomChange, RoomLimits, Rules, Space,
+};
 use mesto_booking::values::{Added, AddedChange, Change, Code, DeskId, Since, SpaceId};
 use mesto_booking::{Command, query};
 
@@ -92,9 +94,12 @@ impl Service {
     ) -> Result<Indexed<Desk>, Failure> {
         if let Some(limits) = change.limits.as_mut() {
             let stored = self.desk(admin, Consistency::Linearizable, desk).await?.value;
-            let slot_minutes = self.slot_minutes_at(&stored)?;
-            self.settle(&mut limits.lengths, stored.own_limits().lengths, [slot_minutes; 2]);
-            settle_daily_hours(&mut limits.hours_per_day, stored.own_limits().hours_per_day);
+            self.settle_limits(limits, &stored)?;
+        }
+
+        if let Err(failure) = self.check_rules_of_room(desk, &change) {
+            let proposed = self.replay_or(admin.actor(), write, failure).await?;
+            return self.after(&proposed, |view| query::desk(view.store, desk)).await;
         }
 
         let mut image = None;
@@ -107,6 +112,24 @@ impl Service {
         let command = Command::ChangeRoom { since: Since, desk, change, code: AddedChange(code) };
         let proposed = self.propose_with_image(admin, write, image.as_ref(), command).await?;
         self.after(&proposed, |view| query::desk(view.store, desk)).await
+    }
+
+    /// Checks new limits of a room as [`Self::change_room`] would, and saves nothing.
+    ///
+    /// # Errors
+    /// Nobody could book the room under them.
+    pub fn check_room_limits(&self, room: &Desk, mut limits: RoomLimits) -> Result<(), Failure> {
+        self.settle_limits(&mut limits, room)?;
+        let change = RoomChange { limits: Added(Some(limits)), ..RoomChange::default() };
+        self.check_rules_of_room(room.id, &change)
+    }
+
+    /// Reduces the limits that a request states for a room to those to store.
+    fn settle_limits(&self, limits: &mut RoomLimits, stored: &Desk) -> Result<(), Failure> {
+        let slot_minutes = self.slot_minutes_at(stored)?;
+        self.settle(&mut limits.lengths, stored.own_limits().lengths, [slot_minutes; 2]);
+        settle_daily_hours(&mut limits.hours_per_day, stored.own_limits().hours_per_day);
+        Ok(())
     }
 }
 

@@ -126,6 +126,9 @@ async fn quotas_and_statistics_count_each_kind() {
     let app = Fixture::new();
     let mut space = with_rooms();
     space["rules"] = json!({"hours_per_week": 2, "open_bookings_per_user": 1});
+    // A whole day in the yard would not fit into two hours.
+    let zones = space["halls"][0]["zones"].as_array_mut().expect("zones");
+    zones.last_mut().expect("the yard")["rules"]["hours_per_week"] = Value::Null;
     let [a1, neva] = set_up(&app, &space, ["A-1", "Neva"]).await;
     let anna = app.member("anna@example.com").await;
     ok(app.book(&anna, &a1, "09:00", "11:00").await);

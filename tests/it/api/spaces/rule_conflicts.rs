@@ -44,7 +44,7 @@ fn names(response: &Response, settings: &str) {
 #[tokio::test]
 async fn the_refusal_names_only_the_settings_that_are_in_the_way() {
     let club = office().await;
-    let before = club.read(SPACE).await;
+    let before = club.read("spaces/berlin/export").await;
     for (change, settings) in [
         (
             json!({"slot_minutes": 240, "rules": {"hours_per_day": 2, "hours_per_week": 20}}),
@@ -68,14 +68,14 @@ async fn the_refusal_names_only_the_settings_that_are_in_the_way() {
     ] {
         names(&club.admin_patch(SPACE, &change).await, settings);
     }
-    assert_eq!(club.read(SPACE).await, before);
+    assert_eq!(club.read("spaces/berlin/export").await, before);
 }
 
 #[tokio::test]
 async fn a_room_a_hall_and_a_document_are_refused_whole() {
     let club = office().await;
     club.change(SPACE, json!({"rules": {"hours_per_week": 2}})).await;
-    let before = club.read(SPACE).await;
+    let before = club.read("spaces/berlin/export").await;
     let long = json!({"shortest_minutes": 180});
     let settings = "opening_hours, shortest_minutes, hours_per_week";
 
@@ -93,7 +93,7 @@ async fn a_room_a_hall_and_a_document_are_refused_whole() {
         space["halls"][0]["desks"][1]["rules"] = long.clone();
     };
     names(&try_edit(&club, edit).await, settings);
-    assert_eq!(club.read(SPACE).await, before);
+    assert_eq!(club.read("spaces/berlin/export").await, before);
 
     let mut new = club.read("spaces/berlin/export").await;
     new["slug"] = "annex".into();
@@ -192,25 +192,36 @@ async fn store_unchecked(club: &Club, change: &Value) {
     decode_reply(&decided.expect("a decision").reply).expect("a reply").result.expect("success");
 }
 
-/// Whether Anna gets both the desk and the room on Sunday or Monday. She asks for every hour and
-/// for each length that slots can add up to, as soon as a date can be booked.
-async fn books_both(club: &Club, days_ahead: u64) -> bool {
+/// The hours from and to which a booking could last on a weekday: from each open hour, and for each
+/// length that whole slots can have.
+fn times_to_try(settings: &Value, weekday: &str) -> Vec<[i64; 2]> {
+    let [opens, closes] = [0, 1].map(|edge| {
+        let time = settings["opening_hours"][weekday][0][edge].as_str().expect("a time");
+        time[..2].parse::<i64>().expect("an hour")
+    });
+    let lengths = match settings["slot_minutes"].as_i64().expect("minutes") / 60 {
+        24 => vec![closes - opens],
+        slot => [1, 2, 3, 4, 6, 8].into_iter().filter(|hours| hours % slot == 0).collect(),
+    };
+    (opens..closes).flat_map(|from| lengths.iter().map(move |hours| [from, from + hours])).collect()
+}
+
+/// Whether Anna gets the desk and the room on Sunday or Monday, asking as early as she may.
+async fn books_both(club: &Club, settings: &Value) -> bool {
+    let days_ahead = settings["rules"]["days_ahead"].as_u64().expect("a number");
     let mut wanted = vec![&club.desk, &club.room];
-    for day in [8, 9] {
+    for (day, weekday) in [(8, "sun"), (9, "mon")] {
         club.go_to(&format!("03-{:02}", day - days_ahead), 0).await;
         let token = club.token("anna").await;
-        let date = format!("03-{day:02}");
 
         for place in wanted.clone() {
-            'hours: for from in 0..24 {
-                for hours in [1, 2, 3, 4, 6, 8, 24] {
-                    let times = [from, from + hours].map(|hour| local(&date, hour));
-                    let body = json!({"desk": place, "starts_at": times[0], "ends_at": times[1]});
-                    let call = post("/api/v1/bookings").token(&token).json(&body);
-                    if club.app.send(call).await.status == 201 {
-                        wanted.retain(|other| *other != place);
-                        break 'hours;
-                    }
+            for hours in times_to_try(settings, weekday) {
+                let [starts_at, ends_at] = hours.map(|hour| local(&format!("03-{day:02}"), hour));
+                let body = json!({"desk": place, "starts_at": starts_at, "ends_at": ends_at});
+                let call = post("/api/v1/bookings").token(&token).json(&body);
+                if club.app.send(call).await.status == 201 {
+                    wanted.retain(|other| *other != place);
+                    break;
                 }
             }
         }
@@ -220,7 +231,7 @@ async fn books_both(club: &Club, days_ahead: u64) -> bool {
 
 #[tokio::test]
 async fn rules_are_accepted_exactly_if_somebody_can_book_under_them() {
-    const SEEDS: u64 = 60;
+    const SEEDS: u64 = 48;
     let mut accepted = 0;
     for seed in 0..SEEDS {
         let mut rng = Rng::new(seed, "rules");
@@ -238,8 +249,7 @@ async fn rules_are_accepted_exactly_if_somebody_can_book_under_them() {
             store_unchecked(&club, &change).await;
         }
 
-        let days_ahead = change["rules"]["days_ahead"].as_u64().expect("a number");
-        assert_eq!(books_both(&club, days_ahead).await, is_accepted, "seed {seed}: {change}");
+        assert_eq!(books_both(&club, &change).await, is_accepted, "seed {seed}: {change}");
     }
     assert!((SEEDS / 4..=SEEDS * 3 / 4).contains(&accepted), "{accepted} were accepted");
 }

@@ -1,7 +1,8 @@
-//! The limit of a user's hours on one local date (rule 5).
+//! The limits of a user's hours on one local date (rule 5).
 //!
 //! As with [the other quotas](super::quotas), each kind of desk is counted separately, and so is
-//! each zone that sets the limit itself. So is each room that does.
+//! each zone that sets the limit itself. So is each room that does. The space's limit for all its
+//! rooms together holds beside those.
 
 use std::collections::BTreeMap;
 
@@ -19,6 +20,7 @@ enum Pool {
     Space,
     Zone(ZoneId),
     Room(DeskId),
+    AllRooms,
 }
 
 /// Milliseconds on each local date.
@@ -41,14 +43,29 @@ impl Tally {
 
 impl Case<'_> {
     pub(crate) fn has_daily_limit(&self) -> bool {
-        self.limits.hours_per_day.is_some()
+        self.limits.hours_per_day.is_some() || self.limit_of_all_rooms().is_some()
+    }
+
+    fn limit_of_all_rooms(&self) -> Option<u16> {
+        self.limits.room_hours_per_day.filter(|_| self.desk.kind() == DeskKind::Room)
     }
 
     pub(super) fn hours_per_day(&self) -> Verdict {
-        let Some(max) = *self.limits.hours_per_day else {
-            return Verdict::Satisfied;
-        };
+        let of_place = self.limits.hours_per_day.map_or(Verdict::Satisfied, |max| {
+            let pool = self.pool(Some(&self.desk), self.desk.zone);
+            self.hours_in(pool, max, Quota::HoursPerDay { since: Since, max })
+        });
 
+        match (of_place, self.limit_of_all_rooms()) {
+            (Verdict::Satisfied, Some(max)) => {
+                self.hours_in(Pool::AllRooms, max, Quota::RoomHoursPerDay { since: Since, max })
+            }
+            (verdict, _) => verdict,
+        }
+    }
+
+    /// Requires that the user has at most `max` hours in a pool on each date of the candidate.
+    fn hours_in(&self, pool: Pool, max: u16, quota: Quota) -> Verdict {
         // Such a candidate is refused anyway, and its length must not decide the work.
         if self.is_over_a_week() {
             return Verdict::Open;
@@ -59,7 +76,7 @@ impl Case<'_> {
         let mut after = Tally::default();
         after.add(days(), self.occupied());
 
-        for (stay, booking) in self.nearby_stays_in_pool() {
+        for (stay, booking) in self.nearby_stays_in(pool) {
             let own_days = || booking.local.days(booking.charged());
             before.add(own_days(), stay.interval);
 
@@ -73,25 +90,26 @@ impl Case<'_> {
 
         // A change that adds no time to a date passes, even if the user is over the limit there.
         let fits = |date| after.on(date) <= before.on(date).max(u64::from(max) * HOUR_MS);
-        let quota = Quota::HoursPerDay { since: Since, max };
         require(days().all(|(date, _)| fits(date)), || Refusal::QuotaExceeded(quota))
     }
 
-    /// The user's stays that share the candidate's limit and may lie on one of its dates. Only a
+    /// The user's stays in a pool that may lie on one of the candidate's dates. Only a
     /// booking knows its desk and its local dates, so each comes with its booking.
-    fn nearby_stays_in_pool(&self) -> Vec<(Stay, Booking)> {
+    fn nearby_stays_in(&self, pool: Pool) -> Vec<(Stay, Booking)> {
         let starts = self.interval().starts().minus_ms(MAX_DAY_MS);
         let Ok(around) = Interval::new(starts, self.interval().ends().plus_ms(MAX_DAY_MS)) else {
             return Vec::new();
         };
-        let pool = self.pool(Some(&self.desk), self.desk.zone);
 
         let with_booking = |stay: Stay| {
             let booking = keys::BOOKING.get(self.store, stay.booking)?;
             let booking = if stay.is_reserved { booking.as_approved()? } else { booking };
             let is_room = booking.kind() == DeskKind::Room;
             let room = is_room.then(|| keys::DESK.get(self.store, booking.desk)).flatten();
-            (self.pool(room.as_ref(), stay.zone) == pool).then_some((stay, booking))
+
+            // The stays are all of the candidate's kind.
+            let is_in_pool = pool == Pool::AllRooms || self.pool(room.as_ref(), stay.zone) == pool;
+            is_in_pool.then_some((stay, booking))
         };
         self.stays_from(starts.day(), around.days().count())
             .into_iter()

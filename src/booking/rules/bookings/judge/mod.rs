@@ -145,6 +145,11 @@ impl ZoneContext {
         }
     }
 
+    /// The context of a space that has its zone's rules in place of its own already.
+    pub(crate) fn of_space(space: Space) -> ZoneContext {
+        ZoneContext { space: Arc::new(space), zone: ZoneRules::default() }
+    }
+
     pub(crate) fn space(&self) -> &Space {
         &self.space
     }

@@ -28,6 +28,13 @@ fn the_limits_of_a_room_keep_their_bytes() {
 }
 
 #[test]
+fn the_daily_hours_of_all_rooms_keep_their_bytes() {
+    let mut golden = Golden::open("room_hours");
+    golden.pin("rules", Rules { room_hours_per_day: Added(Some(2)), ..Rules::default() });
+    golden.pin("quota", Quota::RoomHoursPerDay { since: Since, max: 2 });
+}
+
+#[test]
 fn minutes_daily_hours_and_half_days_keep_their_bytes() {
     let mut golden = Golden::open("daily_limits");
     let longest = Length::new(Change::Keep, Change::Set(120));

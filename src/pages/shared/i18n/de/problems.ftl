@@ -108,6 +108,10 @@ problem-quota-exceeded-why = { $kind ->
         [one] Hier können Sie bis zu { $max } Stunde pro Tag buchen.
        *[other] Hier können Sie bis zu { $max } Stunden pro Tag buchen.
     }
+    [room_hours_per_day] { $max ->
+        [one] In allen Räumen zusammen können Sie bis zu { $max } Stunde pro Tag buchen.
+       *[other] In allen Räumen zusammen können Sie bis zu { $max } Stunden pro Tag buchen.
+    }
     [hours_per_week] { $max ->
         [one] An diesem Standort können Sie bis zu { $max } Stunde pro Woche buchen.
        *[other] An diesem Standort können Sie bis zu { $max } Stunden pro Woche buchen.
@@ -124,6 +128,10 @@ problem-quota-exceeded-of-guest-why = { $kind ->
     [hours_per_day] { $max ->
         [one] Jedes Mitglied kann hier bis zu { $max } Stunde pro Tag buchen.
        *[other] Jedes Mitglied kann hier bis zu { $max } Stunden pro Tag buchen.
+    }
+    [room_hours_per_day] { $max ->
+        [one] Jedes Mitglied kann in allen Räumen zusammen bis zu { $max } Stunde pro Tag buchen.
+       *[other] Jedes Mitglied kann in allen Räumen zusammen bis zu { $max } Stunden pro Tag buchen.
     }
     [hours_per_week] { $max ->
         [one] Jedes Mitglied kann an diesem Standort bis zu { $max } Stunde pro Woche buchen.

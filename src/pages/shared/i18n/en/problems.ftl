@@ -111,6 +111,10 @@ problem-quota-exceeded-why = { $kind ->
         [one] You can book up to 1 hour a day here.
        *[other] You can book up to { $max } hours a day here.
     }
+    [room_hours_per_day] { $max ->
+        [one] You can book up to 1 hour a day in all rooms together.
+       *[other] You can book up to { $max } hours a day in all rooms together.
+    }
     [hours_per_week] { $max ->
         [one] You can book up to 1 hour a week in this space.
        *[other] You can book up to { $max } hours a week in this space.
@@ -127,6 +131,10 @@ problem-quota-exceeded-of-guest-why = { $kind ->
     [hours_per_day] { $max ->
         [one] Each member can book up to 1 hour a day here.
        *[other] Each member can book up to { $max } hours a day here.
+    }
+    [room_hours_per_day] { $max ->
+        [one] Each member can book up to 1 hour a day in all rooms together.
+       *[other] Each member can book up to { $max } hours a day in all rooms together.
     }
     [hours_per_week] { $max ->
         [one] Each member can book up to 1 hour a week in this space.

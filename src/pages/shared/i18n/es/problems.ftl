@@ -111,6 +111,10 @@ problem-quota-exceeded-why = { $kind ->
         [one] Puede reservar hasta { $max } hora por día aquí.
        *[other] Puede reservar hasta { $max } horas por día aquí.
     }
+    [room_hours_per_day] { $max ->
+        [one] Puede reservar hasta { $max } hora por día entre todas las salas.
+       *[other] Puede reservar hasta { $max } horas por día entre todas las salas.
+    }
     [hours_per_week] { $max ->
         [one] Puede reservar hasta { $max } hora por semana en este espacio.
        *[other] Puede reservar hasta { $max } horas por semana en este espacio.
@@ -127,6 +131,10 @@ problem-quota-exceeded-of-guest-why = { $kind ->
     [hours_per_day] { $max ->
         [one] Cada miembro puede reservar hasta { $max } hora por día aquí.
        *[other] Cada miembro puede reservar hasta { $max } horas por día aquí.
+    }
+    [room_hours_per_day] { $max ->
+        [one] Cada miembro puede reservar hasta { $max } hora por día entre todas las salas.
+       *[other] Cada miembro puede reservar hasta { $max } horas por día entre todas las salas.
     }
     [hours_per_week] { $max ->
         [one] Cada miembro puede reservar hasta { $max } hora por semana en este espacio.

@@ -111,6 +111,10 @@ problem-quota-exceeded-why = { $kind ->
         [one] Vous pouvez réserver jusqu’à { $max } heure par jour ici.
        *[other] Vous pouvez réserver jusqu’à { $max } heures par jour ici.
     }
+    [room_hours_per_day] { $max ->
+        [one] Vous pouvez réserver jusqu’à { $max } heure par jour, toutes salles confondues.
+       *[other] Vous pouvez réserver jusqu’à { $max } heures par jour, toutes salles confondues.
+    }
     [hours_per_week] { $max ->
         [one] Vous pouvez réserver jusqu’à { $max } heure par semaine dans cet espace.
        *[other] Vous pouvez réserver jusqu’à { $max } heures par semaine dans cet espace.
@@ -127,6 +131,10 @@ problem-quota-exceeded-of-guest-why = { $kind ->
     [hours_per_day] { $max ->
         [one] Chaque membre peut réserver jusqu’à { $max } heure par jour ici.
        *[other] Chaque membre peut réserver jusqu’à { $max } heures par jour ici.
+    }
+    [room_hours_per_day] { $max ->
+        [one] Chaque membre peut réserver jusqu’à { $max } heure par jour, toutes salles confondues.
+       *[other] Chaque membre peut réserver jusqu’à { $max } heures par jour, toutes salles confondues.
     }
     [hours_per_week] { $max ->
         [one] Chaque membre peut réserver jusqu’à { $max } heure par semaine dans cet espace.

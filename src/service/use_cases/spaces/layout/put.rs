@@ -15,8 +15,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use mesto_booking::model::spaces::layout::digest_of_names;
 use mesto_booking::model::{
-    Desk, DeskDraft, FloorPlan, Hall, HallDraft, Invalid, Lengths, MAX_DESKS_PER_COMMAND,
-    SpaceDetails, Zone, ZoneDraft, ZoneRules,
+    Desk, DeskDraft, FloorDraft, FloorPlan, Hall, HallDraft, Invalid, Lengths,
+    MAX_DESKS_PER_COMMAND, SpaceDetails, Zone, ZoneDraft, ZoneRules,
 };
 use mesto_booking::values::{Added, HallId, Label, Name, Slug, SpaceId, ZoneId};
 use mesto_booking::{Command, Refusal, query};
@@ -55,8 +55,9 @@ pub enum OptionalSetting {
     GuestsPerMember,
     /// The rule `charge_no_shows`, likewise.
     ChargeNoShows,
-    /// The rule `hours_per_day`, likewise.
+    /// The rules `hours_per_day` and `room_hours_per_day`, likewise.
     HoursPerDay,
+    RoomHoursPerDay,
     /// The rules `approval`, `public_requests` and `questions`, likewise.
     Approval,
     PublicRequests,
@@ -83,6 +84,7 @@ impl OptionalSetting {
             Self::GuestsPerMember => rules.guests_per_member = old.guests_per_member,
             Self::ChargeNoShows => rules.charge_no_shows = old.charge_no_shows,
             Self::HoursPerDay => rules.hours_per_day = old.hours_per_day,
+            Self::RoomHoursPerDay => rules.room_hours_per_day = old.room_hours_per_day,
             Self::Approval => rules.approval = old.approval,
             Self::PublicRequests => rules.public_requests = old.public_requests,
             Self::Questions => details.questions.clone_from(&present.questions),
@@ -192,6 +194,21 @@ impl HallPlan {
 
         HallDraft { name: self.name.clone(), plan: self.plan.clone(), zones }
     }
+
+    /// The hall with its planned desks, as one draft over the stored space.
+    fn floor(&self, stored: Option<&WholeSpace>) -> FloorDraft {
+        let old =
+            stored.and_then(|whole| whole.halls.iter().find(|(hall, _)| hall.name == self.name));
+        let rules_of = |zone| stored.map_or_default(|whole| whole.rules_of(zone));
+        let hall = self.draft(old.map(|(hall, _)| hall), rules_of);
+
+        let desks = self.desks.iter().map(|desk| {
+            let was = old.and_then(|(_, desks)| desks.iter().find(|was| was.label == desk.label));
+            let zone = hall.zones.iter().position(|zone| Some(&zone.name) == desk.zone.as_ref());
+            desk_draft(desk, was, None).in_zone(zone.and_then(|number| u8::try_from(number).ok()))
+        });
+        FloorDraft { desks: desks.collect(), hall }
+    }
 }
 
 /// Builds the draft to propose from the existing desk.
@@ -226,6 +243,7 @@ impl Service {
                 .await?;
             self.settle_plan(&mut plan, stored.as_ref())?;
             preflight::check(&plan.halls, stored.as_ref(), index, self.replica.format())?;
+            self.check_rules_of_plan(admin, &plan, stored.as_ref())?;
 
             let (space, is_new) = work.put_details(&plan).await?;
             let whole = work.put_halls(space, &plan.halls).await?;
@@ -254,6 +272,7 @@ impl Service {
             let index = *self.replica.applied().borrow();
             self.settle_plan(&mut plan, None)?;
             preflight::check(&plan.halls, None, index, self.replica.format())?;
+            self.check_rules_of_plan(admin, &plan, None)?;
 
             let command = Command::PutSpace {
                 space: None,
@@ -264,6 +283,19 @@ impl Service {
             work.put_halls(space, &plan.halls).await
         };
         create.await.map_err(|failure| work.failed(failure))
+    }
+
+    fn check_rules_of_plan(
+        &self,
+        admin: &Admin,
+        plan: &SpacePlan,
+        stored: Option<&WholeSpace>,
+    ) -> Result<(), Failure> {
+        let space = stored.map(|whole| &whole.space);
+        let details = self.storable(plan.details(space.map(|space| &space.details)));
+        let halls = resolve_halls(&plan.halls, stored.map_or(&[][..], |whole| &whole.halls))?;
+        let floors = halls.iter().map(|hall| hall.floor(stored)).collect();
+        self.check_rules_of_document(admin, space.map(|space| space.id), details, floors)
     }
 
     /// Settles the lengths of zones and rooms by the space as the client saw it, before any step.
