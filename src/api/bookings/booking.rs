@@ -323,7 +323,7 @@ pub(crate) async fn change(
 
     let service = &app.service;
     let result = match request.value.user()? {
-        Some(user) => service.amend_booking(&caller, &write, wanted, Some(user)).await?,
+        Some(user) => service.change_booking_of(&caller, &write, user, wanted, &edit).await?,
         None => service.change_booking(&caller, &write, Channel::Api, wanted, &edit).await?,
     };
     Ok(shown(result))

@@ -461,17 +461,10 @@ impl BookingChange {
         })
     }
 
-    /// Parses the new user, which goes with no details.
+    /// Parses the new user.
     pub fn user(&self) -> Result<Option<UserId>, Failure> {
         let mut fields = Fields::new();
         let user = optional(self.user.as_deref(), |text| fields.parse("/user", text));
-        if self.user.is_some() && self.details()? != DetailsEdit::default() {
-            fields.refuse(
-                "/user",
-                "conflicting",
-                "send it without a title, a description, answers and attendees",
-            );
-        }
         fields.finish(user)
     }
 

@@ -3,8 +3,9 @@
 use mesto_booking::model::{Answer, Booking, DetailsChange, GuestChange, MoveTo, Person};
 use mesto_booking::values::{
     Added, AddedChange, Amount, BookingId, Change, Description, DeskId, Month, SpaceId, Title,
+    UserId,
 };
-use mesto_booking::{Command, Instant, Interval, query};
+use mesto_booking::{Command, Instant, Interval, query, read_after};
 
 use super::agreed_amount::{self, agreeing};
 use super::amendment::is_amendment;
@@ -54,6 +55,14 @@ impl Move {
     fn is_none(&self) -> bool {
         self.desk.is_none() && self.starts_at.is_none() && self.ends_at.is_none()
     }
+
+    /// Whether it names only the desk and the times that the booking has or is charged for.
+    fn repeats(&self, booking: &Booking) -> bool {
+        let times = [booking.interval, booking.charged()];
+        self.desk.is_none_or(|desk| desk == booking.desk)
+            && self.starts_at.is_none_or(|at| times.map(Interval::starts).contains(&at))
+            && self.ends_at.is_none_or(|at| times.map(Interval::ends).contains(&at))
+    }
 }
 
 /// A change of a booking's details; `None` or `Keep` leaves one as it is.
@@ -69,6 +78,13 @@ pub struct DetailsEdit {
     pub is_silent: bool,
     /// Corrects the guest of an outside customer's booking.
     pub guest: Option<GuestChange>,
+}
+
+/// What a request that names a desk or a time comes to, without the fields that it only repeats.
+enum Meaning {
+    Move(Box<Booking>),
+    Amendment,
+    Details,
 }
 
 /// A request to change a booking.
@@ -101,6 +117,34 @@ impl Service {
         }
     }
 
+    /// As [`Self::change_booking`], for a request that also says whose booking it is. Another user
+    /// makes it an [amendment](Self::amend_booking), which takes no new details.
+    #[boxed]
+    pub async fn change_booking_of(
+        &self,
+        caller: &Caller,
+        write: &Write,
+        user: UserId,
+        wanted: Move,
+        edit: &DetailsEdit,
+    ) -> Result<Indexed<ShownBooking>, Failure> {
+        let request = ChangeRequest { caller, channel: Channel::Api, wanted, edit };
+        let is_handover = |view: &ReadView<'_>| {
+            let booking = visible_booking(view, wanted.booking)?;
+            if booking.user != user && !request.repeats_details(view, &booking) {
+                let why = "send it without a new title, description, answers and attendees";
+                return Err(Failure::field("/user", "conflicting", why));
+            }
+            Ok(booking.user != user)
+        };
+
+        match self.read_own(caller, Consistency::Linearizable, is_handover).await?.value {
+            Ok(true) => self.amend_booking(caller, write, wanted, Some(user)).await,
+            Ok(false) => self.change_booking(caller, write, Channel::Api, wanted, edit).await,
+            Err(failure) => self.replay_booking_or(caller, write, failure).await,
+        }
+    }
+
     /// Changes only the details. Nothing is placed, so the schedule plays no part.
     async fn edit_details(
         &self,
@@ -129,14 +173,12 @@ impl Service {
         // The views in which the command is prepared have no caller, so this read checks that the
         // caller may see the booking.
         let find = |view: &ReadView<'_>| {
-            let booking = visible_booking(view, wanted.booking)?;
-            Ok((is_amendment(view, &booking, &wanted), booking))
+            visible_booking(view, wanted.booking).map(|booking| request.meaning(view, booking))
         };
         let booking = match self.read_own(caller, Consistency::Linearizable, find).await?.value {
-            Ok((true, _)) if *edit == DetailsEdit::default() => {
-                return self.amend_booking(caller, write, wanted, None).await;
-            }
-            Ok((_, booking)) => booking,
+            Ok(Meaning::Move(booking)) => booking,
+            Ok(Meaning::Amendment) => return self.amend_booking(caller, write, wanted, None).await,
+            Ok(Meaning::Details) => return self.edit_details(write, request).await,
             Err(failure) => return self.replay_booking_or(caller, write, failure).await,
         };
 
@@ -152,6 +194,34 @@ impl Service {
 }
 
 impl ChangeRequest<'_> {
+    fn meaning(&self, view: &ReadView<'_>, booking: Booking) -> Meaning {
+        if is_amendment(view, &booking, &self.wanted) && self.repeats_details(view, &booking) {
+            return Meaning::Amendment;
+        }
+
+        // The rules refuse every move of such a booking, even one to its own place.
+        let is_over = booking.interval.starts() <= view.now && !booking.is_running(view.now);
+        if is_over && self.wanted.repeats(&booking) {
+            Meaning::Details
+        } else {
+            Meaning::Move(booking.into())
+        }
+    }
+
+    /// Whether the edit leaves the details as they are. Any change of them raises the version.
+    fn repeats_details(&self, view: &ReadView<'_>, booking: &Booking) -> bool {
+        if *self.edit == DetailsEdit::default() {
+            return true;
+        }
+
+        let details_alone = Self { wanted: Move::none(booking.id, None), ..*self };
+        let Ok(command) = details_alone.command(view, booking, None) else { return false };
+        let edited = read_after(view.judged(), view.index, self.caller.actor(), command, |store| {
+            query::booking(store, booking.id)
+        });
+        edited.flatten().is_some_and(|edited| edited.version == booking.version)
+    }
+
     /// Builds the command for a move from one view of the state. Also returns the interval in which
     /// an alternative desk would have to be free. `booking` is from the request's first read.
     fn prepare_move(
