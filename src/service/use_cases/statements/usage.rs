@@ -26,7 +26,7 @@ use crate::use_cases::memberships::balances::current_month;
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Usage {
     pub statement: Statement,
-    /// Everyone who has a booking or a charge in the month, in order of email address.
+    /// Everyone who has a plan, a booking or a charge in the month, in order of email address.
     pub members: Vec<MemberUsage>,
     /// The sums of the members by team, in order of name. The members without a team are one of
     /// them.
@@ -105,6 +105,7 @@ impl Service {
         }
 
         let mut members = Vec::new();
+        let mut absent = Vec::new();
         for entry in &statement.entries {
             let Payer::Member(id) = entry.figures.payer else {
                 continue;
@@ -115,15 +116,18 @@ impl Service {
                 None => figures.used,
             };
             let has_charges = space.is_none() && figures.lines.iter().any(is_charge);
-            if has_charges || !used.is_empty() {
-                members.push(MemberUsage {
-                    id,
-                    contact: entry.contact.clone(),
-                    plan: figures.plan,
-                    team: figures.team,
-                    used,
-                    lines: figures.lines,
-                });
+            let member = MemberUsage {
+                id,
+                contact: entry.contact.clone(),
+                plan: figures.plan,
+                team: figures.team,
+                used,
+                lines: figures.lines,
+            };
+            if has_charges || !member.used.is_empty() {
+                members.push(member);
+            } else if member.plan.is_some() {
+                absent.push(member);
             }
         }
 
@@ -144,8 +148,10 @@ impl Service {
             });
         }
 
-        sort_by_name(&mut members, MemberUsage::email);
+        // A team counts only its members who came.
         let teams = by_team(&statement, &members);
+        members.append(&mut absent);
+        sort_by_name(&mut members, MemberUsage::email);
         Ok(Indexed { value: Usage { statement, members, teams }, index })
     }
 
