@@ -187,27 +187,30 @@ async fn bulk_cancel_cancels_many_bookings_with_a_notice() {
     let app = Fixture::with_space().await;
     let anna = app.member("anna@example.com").await;
     let desks = app.desks().await;
-    let days: Vec<u32> = (3..6).chain(9..14).chain(16..21).collect();
+    let days = jiff::civil::date(2026, 3, 3).series(jiff::Span::new().days(1));
+    let weekdays = days.filter(|day| day.weekday().to_monday_zero_offset() < 5);
     let mut rows = Vec::new();
-    for day in &days {
+    for day in weekdays.filter(|day| *day != jiff::civil::date(2026, 3, 6)).take(47) {
         for hour in 9..20 {
-            let at = |hour: u32| format!("2026-03-{day:02}T{hour:02}:00:00+03:00");
+            let at = |hour: u32| format!("{day}T{hour:02}:00:00+03:00");
             let user = "anna@example.com";
             rows.push(json!({"user": user, "desk": desks[0], "starts_at": at(hour), "ends_at": at(hour + 1)}));
         }
     }
-    let import = json!({"space": "nevsky", "bookings": rows});
-    let import = post("/api/v1/admin/bookings/import").token(OPERATOR).json(&import);
-    assert_eq!(app.send(import).await.body["accepted"], rows.len());
+    for some in rows.chunks(200) {
+        let import = json!({"space": "nevsky", "bookings": some});
+        let import = post("/api/v1/admin/bookings/import").token(OPERATOR).json(&import);
+        assert_eq!(app.send(import).await.body["accepted"], some.len());
+    }
 
     let mut body = json!({"space": "nevsky", "starts_at": "2026-03-03T12:00:00+03:00",
-        "ends_at": "2026-04-01T00:00:00+03:00", "desks": [desks[0]], "notice": "The roof leaks. Sorry!"});
+        "ends_at": "2026-06-01T00:00:00+03:00", "desks": [desks[0]], "notice": "The roof leaks. Sorry!"});
     let uri = format!("{BOOKINGS}/cancel");
     let call = |body: &Value| post(&uri).token(OPERATOR).json(body);
     let first = app.send(call(&body).key("k")).await;
     assert_eq!(
         (first.status, &first.body["cancelled"]),
-        (StatusCode::OK, &json!(100)),
+        (StatusCode::OK, &json!(500)),
         "{first:?}"
     );
     assert_eq!(first.body["more"], true);
@@ -218,7 +221,7 @@ async fn bulk_cancel_cancels_many_bookings_with_a_notice() {
     // Three hours of the first morning stay.
     assert_eq!(
         second.body,
-        json!({"cancelled": rows.len() - 3 - 100, "more": false, "resume_at": null})
+        json!({"cancelled": rows.len() - 3 - 500, "more": false, "resume_at": null})
     );
     let mine = app.send(get("/api/v1/bookings?status=active").token(&anna)).await;
     assert_eq!(mine.body["items"].as_array().map(Vec::len), Some(3));

@@ -225,7 +225,7 @@ impl Client {
         let space = self.order(rename).await?.body;
         let starts = Instant::from_ms(SLOT * HOUR_MS);
         let interval = Interval::new(starts, starts.plus_ms(HOUR_MS)).ok()?;
-        let date = LocalDate::from_days(starts.day().number()).ok()?;
+        let date = LocalDate::from_days(starts.day().number())?;
         let change = HolidayChange {
             space: text(&space, "id").parse().ok()?,
             revision: number(&space["schedule_revision"])?,

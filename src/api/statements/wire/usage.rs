@@ -17,7 +17,7 @@ pub struct MonthlyUsageBody {
     /// The month's statement, for all spaces.
     #[serde(flatten)]
     pub statement: StatementBody,
-    /// Everyone with a plan, a booking or a charge in the month, in order of email address.
+    /// Everyone with a booking or a charge in the month, in order of email address.
     pub members: Vec<MemberUsageBody>,
     /// With `by=team`: every team with the sums of its members, in order of name.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -143,7 +143,7 @@ impl MonthlyUsageBody {
 
         Self {
             statement: StatementBody::show(&usage.statement),
-            members: usage.members.iter().map(member).collect(),
+            members: usage.members.iter().filter(|row| !row.is_absent).map(member).collect(),
             teams: by_team.then(|| usage.teams.iter().map(team).collect()),
         }
     }

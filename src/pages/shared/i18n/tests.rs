@@ -70,6 +70,7 @@ const ENDINGS: &[&str] = &[
     "-to-host",
     "-to-attendee",
     "-displaced",
+    "-passed-over",
     "-no-mail",
 ];
 

@@ -1,7 +1,8 @@
 //! The bookings whose guest or outside customer has not got an email, so that staff can tell them.
 
-use mesto_booking::model::{Booking, EventKind, FailedEmail, MailFailure, NO_REPLY};
+use mesto_booking::model::{Booking, Event, EventKind, FailedEmail, MailFailure, NO_REPLY};
 use mesto_booking::query::{self, BookingDetails, MAX_PAGE_ITEMS};
+use mesto_booking::rules::mail::action::Action;
 
 use crate::shared::{Caller, Failure, ReadView};
 use crate::use_cases::Service;
@@ -26,15 +27,22 @@ impl Service {
     pub fn undelivered_to_guests(&self, caller: &Caller) -> Result<Undelivered, Failure> {
         let mut found = Undelivered::default();
         let mut after = None;
+        let mut action = Action::default();
 
         // The outbox keeps a bounded number of failed emails, and usually none.
         loop {
             let read = self.read_local(|view| {
                 let page = query::failed_emails(view.store, after, MAX_PAGE_ITEMS);
                 for email in page.items.iter().filter(|email| !awaits_its_turn(email)) {
-                    let details = booking_of_guest(view, caller, email);
-                    let new = details.filter(|details| !found.has(&details.booking));
-                    found.0.extend(new);
+                    let Some(last) = query::event_of_email(view.store, email.email) else {
+                        continue;
+                    };
+                    action.follow(view.store, &last);
+                    for event in action.records_of(&last) {
+                        let details = booking_of_guest(view, caller, event);
+                        let new = details.filter(|details| !found.has(&details.booking));
+                        found.0.extend(new);
+                    }
                 }
                 page.next
             });
@@ -52,13 +60,8 @@ fn awaits_its_turn(email: &FailedEmail) -> bool {
     email.trouble == (MailFailure::Postponed { code: NO_REPLY }) && email.retry_at.is_some()
 }
 
-/// The booking of an email, if that went to its guest's present address.
-fn booking_of_guest(
-    view: &ReadView<'_>,
-    caller: &Caller,
-    email: &FailedEmail,
-) -> Option<BookingDetails> {
-    let event = query::event_of_email(view.store, email.email)?;
+/// The booking of a record, if its email went to its guest's present address.
+fn booking_of_guest(view: &ReadView<'_>, caller: &Caller, event: &Event) -> Option<BookingDetails> {
     let booking = match event.kind {
         EventKind::GuestEmailDue { booking, .. } => query::booking(view.store, booking)?,
         // An outside customer gets the emails that the user of a series would.

@@ -5,13 +5,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use mesto_booking::model::{
-    Booking, Contact, Item, Line, Pass, Payer, PayerMonth, PriceList, SoldPass, Used, User,
-    UserStatus,
+    Booking, Contact, Issuing, Item, Line, Pass, Payer, PayerMonth, PriceList, SoldPass, Used,
+    User, UserStatus,
 };
 use mesto_booking::rules::statements::closed::{closed_at, next_payer, payer_month, without_lines};
 use mesto_booking::rules::statements::customer::UNNAMED;
 use mesto_booking::rules::statements::{customer, early, member, names, sales, team};
-use mesto_booking::values::{BookingId, Code, CustomerId, Month, SpaceId, TeamId, TimeZoneName};
+use mesto_booking::values::{
+    BookingId, Code, CustomerId, Month, SpaceId, TeamId, TimeZoneName, gate,
+};
 use mesto_booking::{Instant, query};
 
 use super::closing::has_ended;
@@ -35,6 +37,8 @@ pub struct Statement {
     pub time_zones: BTreeMap<SpaceId, TimeZoneName>,
     /// Empty, unless the reader is an administrator.
     pub prices: PriceList,
+    /// The invoices of a month that an earlier release has closed keep the words that they had.
+    pub(super) names_booked_dates: bool,
 }
 
 /// One payer's part of a statement.
@@ -109,6 +113,8 @@ impl Statement {
             has_ended: closed_at.is_some() || has_ended(view, month),
             entries: Vec::new(),
             prices: PriceList::default(),
+            names_booked_dates: gate::STORES_INVOICES.is_enabled(view.format)
+                && (closed_at.is_none() || Issuing::get(view.store).numbers(month)),
             time_zones: all_spaces(view)
                 .into_iter()
                 .map(|space| (space.id, space.details.time_zone))

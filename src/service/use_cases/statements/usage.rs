@@ -55,6 +55,8 @@ pub struct MemberUsage {
     pub used: Used,
     /// The charges in all spaces.
     pub lines: Vec<Line>,
+    /// Whether they have only a plan, and neither a booking nor a charge.
+    pub is_absent: bool,
 }
 
 impl Service {
@@ -121,10 +123,11 @@ impl Service {
                 contact: entry.contact.clone(),
                 plan: figures.plan,
                 team: figures.team,
+                is_absent: !has_charges && used.is_empty(),
                 used,
                 lines: figures.lines,
             };
-            if has_charges || !member.used.is_empty() {
+            if !member.is_absent {
                 members.push(member);
             } else if member.plan.is_some() {
                 absent.push(member);
@@ -139,6 +142,7 @@ impl Service {
             });
             let contact = contact?.value.unwrap_or_default();
             members.push(MemberUsage {
+                is_absent: false,
                 id,
                 contact,
                 plan: None,

@@ -93,6 +93,11 @@ async fn closed_invoices_of_format_12_are_stored_as_they_were_and_add_nothing_to
     club.app.replica.set_format(NEWEST);
     club.app.service.continue_statements().await;
     assert_eq!(files().await, before);
+    assert!(
+        !before[0].contains("· 2026-03-10"),
+        "that release named no booked dates: {}",
+        before[0]
+    );
     assert_eq!(club.numbered("03").await, ["0008 61.00", "0007 460.00", "0009 40.00"]);
 }
 

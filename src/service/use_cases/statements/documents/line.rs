@@ -39,7 +39,7 @@ pub(super) fn named_line(
     let own_month = (has_two_months || head.is_early).then_some(statement.month);
     let other_month = Some(statement.month).filter(|own| *own != head.month());
     let details = [
-        booked_dates(entry, line)
+        booked_dates(statement, entry, line)
             .or_else(|| dates(line, own_month))
             .or(other_month.map(|month| month.to_string())),
         tariff::in_words(line.tariff()),
@@ -163,14 +163,18 @@ const fn unnamed(item: Item) -> &'static str {
 }
 
 /// The dates of the bookings that a line invoices, if all of them are known.
-fn booked_dates(entry: &PayerStatement, line: &Line) -> Option<String> {
+fn booked_dates(statement: &Statement, entry: &PayerStatement, line: &Line) -> Option<String> {
+    if !statement.names_booked_dates {
+        return None;
+    }
     // An early invoice takes quantities, so nothing says which bookings the rest of a line has.
     if !entry.figures.lines.contains(line) {
         return None;
     }
 
     let rows = entry.rows_of(line).into_iter();
-    let paid = rows.filter(|row| 0 != if line.invoices_use() { row.used } else { row.overage });
+    let paid =
+        rows.filter(|row| if line.invoices_use() { row.used != 0 } else { row.overage != 0 });
     let dates: BTreeSet<_> = paid.map(|row| Some(row.booking?.date)).collect::<Option<_>>()?;
 
     let (first, last) = (dates.first()?, dates.last()?);
