@@ -349,6 +349,77 @@ async fn a_closing_of_several_blocks_is_one_email() {
     assert_eq!((sent.calendars.len(), sent.text.matches("Reason: Repairs").count()), (4, 1));
 }
 
+/// The mail server puts off the only email that is due.
+async fn let_email_wait(club: &Club) {
+    let busy = Arc::new(MockTransport::default());
+    busy.responses.lock().push_back(SendError::Rejected(MailFailure::Postponed { code: 452 }));
+    let leader = Leader::begin(&club.app, Arc::clone(&busy) as _);
+    settled(&club.app, 1, 0).await;
+    leader.end().await;
+}
+
+/// Anna's series in the room, at 9 on each day from 10 to 19 March.
+async fn ten_days(club: &Club) -> Value {
+    let daily = json!({"desk": club.room, "starts_at": local("03-10", 9), "every": "day", "until": "2026-03-19"});
+    let series = succeeded(club.call("anna", post("/api/v1/bookings/series").json(&daily)).await);
+    club.emails().await;
+    series
+}
+
+async fn block_room(club: &Club, from: &str, until: &str) {
+    let block = json!({"desks": [club.room], "starts_at": local(from, 0), "ends_at": local(until, 24), "cancel_bookings": true});
+    succeeded(club.admin_post("spaces/berlin/blocks", &block).await);
+}
+
+#[tokio::test]
+async fn an_email_that_waits_keeps_a_booking_when_its_series_is_handed_over() {
+    let club = priced_club().await;
+    let single = club.book("anna", &club.room, "03-10", (14, 15)).await;
+    let series = ten_days(&club).await;
+    block_room(&club, "03-10", "03-10").await;
+    let_email_wait(&club).await;
+
+    let uri = format!("/api/v1/bookings/series/{}", text(&series["id"]));
+    succeeded(club.call("root", patch(&uri).json(&json!({"user": email("boris")}))).await);
+    club.app.clock.advance_ms(120_000);
+
+    let sent = club.emails().await;
+    let told: Vec<_> = sent.iter().filter(|sent| sent.text.contains(&single)).collect();
+    assert!(matches!(told[..], [only] if only.to == email("anna")), "{told:?}");
+}
+
+#[tokio::test]
+async fn a_series_that_two_blocks_of_a_closing_share_is_counted_whole() {
+    let club = priced_club().await;
+    ten_days(&club).await;
+
+    block_room(&club, "03-16", "03-19").await;
+    block_room(&club, "03-11", "03-15").await;
+
+    let sent = only_email(&club, "anna").await;
+    assert!(
+        sent.subject.contains("11 March") && sent.subject.ends_with("9 dates"),
+        "{}",
+        sent.subject
+    );
+}
+
+#[tokio::test]
+async fn cancelled_dates_name_the_extras_that_stay_owed() {
+    let club = priced_club().await;
+    let series = ten_days(&club).await;
+    let cake =
+        json!({"booking": series["bookings"][3]["id"], "description": "Cake", "unit_amount": "15"});
+    club.sell(cake).await;
+    club.emails().await;
+
+    let uri = format!("/api/v1/bookings/series/{}/cancel", text(&series["id"]));
+    succeeded(club.call("anna", post(&uri)).await);
+
+    let sent = only_email(&club, "anna").await;
+    assert!(sent.text.contains("Total: €15.00 net"), "{}", sent.text);
+}
+
 #[tokio::test]
 async fn an_email_that_waits_keeps_its_bookings_when_the_last_one_has_other_news() {
     let club = priced_club().await;
@@ -358,12 +429,7 @@ async fn an_email_that_waits_keeps_its_bookings_when_the_last_one_has_other_news
     let closures = json!([{"date": "2026-03-03"}, {"date": "2026-03-04"}]);
     club.change("spaces/berlin", json!({"closures": closures})).await;
 
-    let busy = Arc::new(MockTransport::default());
-    busy.responses.lock().push_back(SendError::Rejected(MailFailure::Postponed { code: 452 }));
-    let leader = Leader::begin(&club.app, Arc::clone(&busy) as _);
-    settled(&club.app, 1, 0).await;
-    leader.end().await;
-
+    let_email_wait(&club).await;
     club.cancel("anna", &last).await;
     club.app.clock.advance_ms(120_000);
 
