@@ -250,5 +250,13 @@ async fn a_leader_that_slept_wakes_up_as_a_follower_and_answers_nothing_stale() 
     cluster.leader_but(Some(leader)).await;
     cluster.ready().await;
     cluster.converge().await;
-    assert_eq!(cluster.active(leader, &anna).await.len(), 1);
+
+    // On a busy machine, leadership may change once more, and a read meanwhile gets 503.
+    let is_served = || async {
+        let page = cluster.get(leader, "/bookings?status=active", &anna.token).await;
+        let count = page.body["items"].as_array().map(Vec::len);
+        assert!(page.status == 503 || count == Some(1), "a stale read was answered: {page:?}");
+        page.status == 200
+    };
+    cluster.until("the sleeper serves reads again", is_served).await;
 }

@@ -265,8 +265,7 @@ async fn a_customer_is_told_the_deadline_for_cancelling_and_its_cost() {
     club.walk_in("quokka", "03-10", (9, 11)).await;
 
     let sent = only_email(&club, "quokka").await;
-    let row =
-        "Cancel by: 9 March 2026, 09:00 (Europe/Berlin). After that, the whole amount is owed.";
+    let row = "Cancel by: 9 March 2026, 09:00 (Europe/Berlin). After that, you cannot cancel, and the whole amount is owed.";
     assert!(sent.text.contains(row), "{}", sent.text);
 }
 
@@ -438,4 +437,20 @@ async fn an_email_that_waits_keeps_its_bookings_when_the_last_one_has_other_news
     subjects.sort_unstable();
     assert_eq!(subjects, ["Booking cancelled", "Your booking cann"]);
     assert_eq!(sent.iter().filter(|email| email.text.contains(&first)).count(), 1);
+}
+
+#[tokio::test]
+async fn each_cancelled_date_of_a_series_has_its_own_reason() {
+    let club = priced_club().await;
+    ten_days(&club).await;
+
+    for (date, reason) in [("03-12", "Painting"), ("03-19", "Flooring")] {
+        let block = json!({"desks": [club.room], "starts_at": local(date, 0), "ends_at": local(date, 24), "cancel_bookings": true, "reason": reason});
+        succeeded(club.admin_post("spaces/berlin/blocks", &block).await);
+    }
+
+    let sent = only_email(&club, "anna").await;
+    for said in ["Reason: Painting", "19 March 2026, 09:00–10:00 (Europe/Berlin) (Flooring)"] {
+        assert!(sent.text.contains(said), "{said} in {}", sent.text);
+    }
 }

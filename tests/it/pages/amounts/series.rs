@@ -3,7 +3,8 @@
 use serde_json::json;
 
 use super::{BOOK, amounts_of, does_not_say, priced_club, room_sheet, says};
-use crate::api::club::email;
+use crate::api::club::{email, local, succeeded};
+use crate::api::fixture::post;
 use crate::pages::{calendar::browser, later_dates::weekly_meeting};
 
 #[tokio::test]
@@ -33,6 +34,22 @@ async fn a_change_of_later_dates_shows_its_amount() {
 
     // The three hours that were included stay so, and the oldest date gets the fourth.
     assert_eq!(amounts_of(&club, "anna").await, ["0.00", "20.00", "20.00"]);
+}
+
+#[tokio::test]
+async fn the_amount_of_later_dates_leaves_out_the_earlier_ones() {
+    let club = priced_club().await;
+    club.book("anna", &club.room, "03-04", (9, 13)).await;
+    let weekly = json!({"desk": club.room, "starts_at": local("03-03", 9), "ends_at": local("03-03", 10), "rrule": "FREQ=WEEKLY;COUNT=3"});
+    let series = succeeded(club.call("anna", post("/api/v1/bookings/series").json(&weekly)).await);
+    let second = format!("/bookings/{}", series["bookings"][1]["id"].as_str().expect("an id"));
+
+    let mut anna = browser(&club, "anna").await;
+    let form =
+        anna.open(&format!("{second}/edit?scope=later")).await.form(&format!("{second}/move"));
+    let page = anna.submit(&form.fill("ends_at", "11:00").fill("apply", "yes")).await;
+
+    says(&page, "Save 2 dates for €80.00");
 }
 
 #[tokio::test]
