@@ -109,7 +109,12 @@ impl Applier<'_> {
     fn preview(&mut self, before: &dyn Store, command: Command) -> Preview {
         let bookings = match self.decide(command) {
             Ok(Outcome::Booking(booking)) => vec![booking],
-            Ok(Outcome::Group { bookings, .. } | Outcome::Series { bookings, .. }) => bookings,
+            Ok(Outcome::Group { bookings, .. }) => bookings,
+            Ok(Outcome::Series { mut bookings, .. }) => {
+                // The amount is that of the dates which the command books or changes.
+                bookings.retain(|booking| booking.index == self.stamp.index);
+                bookings
+            }
             Ok(Outcome::Waiting(wait)) => {
                 // Nothing is booked yet, so ask what one of the wanted desks would use.
                 let hall = self.hall_of(&wait.wanted).ok();

@@ -4,8 +4,8 @@
 //! for one address share an email, which has the id of the last of them. So the cursor cannot pass
 //! all records of an email that is neither sent nor waiting.
 //!
-//! The groups do not depend on whether a record is still news. An email that waits for a retry
-//! therefore keeps all its records, even if the one that names it has been overtaken.
+//! The groups do not depend on whether a record is still news, or on who has its series now. An email
+//! that waits for a retry therefore keeps its other records, whatever becomes of the one that names it.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -54,7 +54,9 @@ impl Action {
     fn share(&mut self, store: &dyn Store, events: Vec<Event>) {
         let mut by_address = BTreeMap::<Email, Vec<Event>>::new();
         for event in events {
-            if let Some(address) = address_of(store, &event) {
+            let former =
+                former_user(store, &event).and_then(|user| address_of_account(store, user));
+            if let Some(address) = former.or_else(|| address_of(store, &event)) {
                 by_address.entry(address).or_default().push(event);
             }
         }
@@ -62,7 +64,10 @@ impl Action {
         for records in by_address.values().flat_map(|all| all.chunks(MAX_RECORDS_OF_EMAIL)) {
             if let [_, .., last] = records {
                 self.email_of.extend(records.iter().map(|event| (id_of(event), id_of(last))));
-                self.shared.insert(id_of(last), records.to_vec());
+
+                // A handover has told both users of the series.
+                let remaining = records.iter().filter(|event| former_user(store, event).is_none());
+                self.shared.insert(id_of(last), remaining.cloned().collect());
             }
         }
     }
@@ -118,7 +123,10 @@ pub fn may_cause_email(event: &Event) -> bool {
 /// Where a record's email goes, if it is sent. A record without an address shares no email.
 fn address_of(store: &dyn Store, event: &Event) -> Option<Email> {
     let user = match event.kind {
-        EventKind::Identity(AccountEvent::TeamInvitationMade { .. }) => return None,
+        // An invitation is for its reader alone, while a guest's email counts as their host's.
+        EventKind::Identity(
+            AccountEvent::Invited { .. } | AccountEvent::TeamInvitationMade { .. },
+        ) => return None,
         EventKind::Identity(
             AccountEvent::NoticeEmailDue { admin, .. }
             | AccountEvent::NewcomerEmailDue { admin, .. },
@@ -132,6 +140,18 @@ fn address_of(store: &dyn Store, event: &Event) -> Option<Email> {
         _ => event.kind.account()?,
     };
     address_of_account(store, user)
+}
+
+/// The user whom a record was for, if they have handed its series over to somebody else since.
+fn former_user(store: &dyn Store, event: &Event) -> Option<UserId> {
+    let thread = Thread::of(&event.kind)?;
+    let booking = keys::BOOKING.get(store, event.kind.booking()?)?;
+    let series = keys::SERIES.get(store, booking.series?)?;
+    let present = if thread.part.is_some() { series.user } else { booking.user };
+
+    let (_, former) = *series.handovers.as_ref()?.iter().find(|(index, _)| *index > event.index)?;
+    let has_followed = thread.addressee == Addressee::User && present == series.user;
+    (has_followed && former != present).then_some(former)
 }
 
 fn address_about_booking(store: &dyn Store, event: &Event) -> Option<Email> {

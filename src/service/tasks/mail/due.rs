@@ -187,7 +187,7 @@ impl DueEmails {
                 return false;
             }
 
-            // A record is left out if a later one of its thread will be sent.
+            // A record is left out if a later email of its thread will be sent.
             let mut is_sent = |id| {
                 *successors.entry(id).or_insert_with(|| {
                     service.try_item(Item::Email(id), || is_news(view, id)).unwrap_or_default()
@@ -199,7 +199,9 @@ impl DueEmails {
                     return None;
                 }
                 let mut records = action.records_of(event).to_vec();
-                records.retain(|record| !backlog.successor(record).is_some_and(&mut is_sent));
+                records.retain(|record| {
+                    !backlog.successor(record).is_some_and(|later| later > id && is_sent(later))
+                });
                 plan(view, event, &records)
             });
 

@@ -56,12 +56,11 @@ impl Move {
         self.desk.is_none() && self.starts_at.is_none() && self.ends_at.is_none()
     }
 
-    /// Whether it names only the desk and the times that the booking has or is charged for.
+    /// Whether it names only the desk and the times that the booking has.
     fn repeats(&self, booking: &Booking) -> bool {
-        let times = [booking.interval, booking.charged()];
         self.desk.is_none_or(|desk| desk == booking.desk)
-            && self.starts_at.is_none_or(|at| times.map(Interval::starts).contains(&at))
-            && self.ends_at.is_none_or(|at| times.map(Interval::ends).contains(&at))
+            && self.starts_at.is_none_or(|at| at == booking.interval.starts())
+            && self.ends_at.is_none_or(|at| at == booking.interval.ends())
     }
 }
 

@@ -33,8 +33,9 @@ impl Scope {
 
 /// The rows about what a booking and its extras cost.
 pub(super) fn of_booking(viewer: &EventRecipient<'_>, booking: &Booking) -> Vec<EmailDetail> {
-    let mut all = rows(viewer, std::slice::from_ref(booking), Scope::Booking);
-    all.extend(extras::rows(viewer, booking));
+    let alone = std::slice::from_ref(booking);
+    let mut all = rows(viewer, alone, Scope::Booking);
+    all.extend(extras::rows(viewer, alone));
     all
 }
 
@@ -45,9 +46,7 @@ pub(super) fn of_series(
     dates: &[Date],
 ) -> Vec<EmailDetail> {
     let mut all = rows(viewer, reached, Scope::Dates(reached.len()));
-    if let [only] = reached {
-        all.extend(extras::rows(viewer, only));
-    }
+    all.extend(extras::rows(viewer, reached));
 
     // After a handover, a date that has begun is still the former user's.
     let to_come = dates.iter().map(|date| &date.details.booking).filter(|booking| {

@@ -3,6 +3,8 @@
 //! It describes the state at the time when it is written, so the order in which emails arrive does
 //! not matter.
 
+use std::collections::BTreeSet;
+
 use mesto_booking::model::{
     Approval, Attendance, Attendee, Booking, Cost, DeskKind, EndOfWait, Event, EventKind, Extra,
     Hall, Intent, Interruption, Language, PartNews, Recurrence, SkipReason, StopReason, Topic,
@@ -146,7 +148,8 @@ pub(super) enum EmailDetail {
     Dates(usize, Instant),
     /// A date of a series with a desk or a time of its own.
     OtherDate(String, Interval),
-    CancelledDate(Interval),
+    /// It has its reason if that is not the one of the whole email.
+    CancelledDate(Interval, Option<Quoted>),
     /// A date of a series that was left out, or skipped for this reason.
     Gap(LocalDate, Option<SkipReason>),
     /// The rule of a recurring event, and its last day.
@@ -227,8 +230,13 @@ impl EmailDetail {
 }
 
 impl BookingEmail {
-    /// `None` if the event calls for no email in this state.
-    pub(super) fn of(view: &ReadView<'_>, event: &Event, origin: &StatedOrigin) -> Option<Self> {
+    /// `None` if the event calls for no email in this state. `entries` are those of its action.
+    pub(super) fn of(
+        view: &ReadView<'_>,
+        event: &Event,
+        entries: &BTreeSet<u64>,
+        origin: &StatedOrigin,
+    ) -> Option<Self> {
         let notification = notification_of_any_age(view.store, event, view.now)?;
         let to = Recipient::of(view, &notification);
         let mut language = language_of(view, Some(to.user));
@@ -286,7 +294,7 @@ impl BookingEmail {
                 // A request from the public has a language of its own.
                 language = date.details.language.unwrap_or(language);
                 let guest = date.details.guest.clone();
-                let mut about = about_booking(&viewer, event, &notification, date)?;
+                let mut about = about_booking(&viewer, event, entries, &notification, date)?;
 
                 if about.wording == Wording::ToCustomer {
                     customer_name = guest.map(|guest| guest.person.name);
@@ -404,6 +412,7 @@ fn attendee_footnotes(
 fn about_booking(
     viewer: &EventRecipient<'_>,
     event: &Event,
+    entries: &BTreeSet<u64>,
     notification: &Notification,
     mut date: Date,
 ) -> Option<About> {
@@ -423,11 +432,12 @@ fn about_booking(
         Addressee::Attendee(_) => Wording::ToAttendee,
     };
 
-    // The other records of a change's log entry say why it was made, and which dates of a series it
+    // The other records of a change's action say why it was made, and which dates of a series it
     // reached.
     let is_of_series = matches!(event.kind, EventKind::SeriesEmailDue { .. });
     let entry_events = if is_of_series || topic == Topic::Changed {
-        query::events_of_entry(view.store, event.index).map(|other| other.kind).collect()
+        let all = entries.iter().flat_map(|index| query::events_of_entry(view.store, *index));
+        all.map(|other| other.kind).collect()
     } else {
         Vec::new()
     };
@@ -461,7 +471,7 @@ fn about_booking(
             }
 
             series_rows.extend(part.repeats);
-            series_rows.extend(viewer.series_rows(intent, &dates));
+            series_rows.extend(viewer.series_rows(intent, &date, &dates));
 
             // The rule and its gaps say nothing to somebody who is invited to single dates.
             let is_regular = date.attendee.as_ref().is_none_or(|attendee| {
@@ -475,7 +485,7 @@ fn about_booking(
         }
         (Some(series), None) if is_of_series => {
             reached = Some(affected(&entry_events, &date, &dates));
-            series_rows.extend(viewer.series_rows(&intent_of(view, series), &dates));
+            series_rows.extend(viewer.series_rows(&intent_of(view, series), &date, &dates));
             viewer.events(event, topic, &date, &dates)
         }
         _ => viewer.events(event, topic, &date, &dates),

@@ -9,18 +9,18 @@ use mesto_booking::values::{Amount, Currency};
 use super::{amount, booking_email::EmailDetail, booking_event::EventRecipient, i18n::Texts};
 use crate::use_cases::exports::csv::decimal_text;
 
-/// The rows about a booking's extras. Attendees and the guests of a host get none.
-pub(super) fn rows(viewer: &EventRecipient<'_>, booking: &Booking) -> Vec<EmailDetail> {
-    let holder = if booking.has_no_host() { Addressee::Guest } else { Addressee::User };
-    if viewer.addressee != holder {
-        return Vec::new();
-    }
-    let all = extras::of_holder(viewer.view.store, booking);
+/// The rows about the extras of some bookings. Attendees and the guests of a host get none.
+pub(super) fn rows(viewer: &EventRecipient<'_>, bookings: &[Booking]) -> Vec<EmailDetail> {
+    let own = bookings.iter().filter(|booking| {
+        viewer.addressee == if booking.has_no_host() { Addressee::Guest } else { Addressee::User }
+    });
+    let all: Vec<_> =
+        own.flat_map(|booking| extras::of_holder(viewer.view.store, booking)).collect();
     if all.is_empty() {
         return Vec::new();
     }
 
-    let time = amounts::cost_of(viewer.view.judged(), std::slice::from_ref(booking));
+    let time = amounts::cost_of(viewer.view.judged(), bookings);
     let total = extras::total(time.as_ref(), &all);
     let mut rows = vec![EmailDetail::Extras(all)];
     rows.extend(total.map(|(amount, currency)| EmailDetail::Total(amount, currency)));

@@ -1,5 +1,8 @@
 //! The plan for emails: who is told of which ledger records, and with which kind of content.
 
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
+
 use mesto_booking::model::{Event, Language, Role};
 use mesto_booking::rules::mail::notification::{
     Notification, Thread, invitee, notification_of_any_age,
@@ -34,6 +37,8 @@ pub(crate) struct Delivery {
     pub(super) from: Option<Initiator>,
     /// The records that are news, in order. There is at least one.
     news: Vec<(Event, Content)>,
+    /// The indices of the log entries of its records, also of those that others stand for.
+    entries: BTreeSet<u64>,
 }
 
 #[derive(Debug, Clone, Copy)]
@@ -73,11 +78,9 @@ pub(crate) fn plan(view: &ReadView<'_>, event: &Event, records: &[Event]) -> Opt
         if recipient.get_or_insert_with(|| to.clone()).address != to.address {
             continue;
         }
-        if let Some(thread) = Thread::of(&record.kind) {
-            news.retain(|(earlier, _): &(Event, _)| Thread::of(&earlier.kind) != Some(thread));
-        }
         news.push((record.clone(), content));
     }
+    keep_one_of_each_thread(view, &mut news);
 
     let to = recipient?;
     let from = cause_of(event)
@@ -94,7 +97,27 @@ pub(crate) fn plan(view: &ReadView<'_>, event: &Event, records: &[Event]) -> Opt
         event: event.clone(),
         to,
         news,
+        entries: records.iter().map(|record| record.index).collect(),
     })
+}
+
+/// Several blocks of a closing may each cancel dates of one series. The record of its earliest date
+/// stands for all. Of records about the same date, the last does.
+fn keep_one_of_each_thread(view: &ReadView<'_>, news: &mut Vec<(Event, Content)>) {
+    let mut best = BTreeMap::new();
+    for (record, _) in news.iter() {
+        if let Some(thread) = Thread::of(&record.kind) {
+            let booking = record.kind.booking().and_then(|id| query::booking(view.store, id));
+            let position = (record.index, record.ordinal);
+            let rank = (booking.map(|booking| booking.interval), Reverse(position));
+            best.entry(thread).and_modify(|known| *known = rank.min(*known)).or_insert(rank);
+        }
+    }
+
+    news.retain(|(record, _)| {
+        Thread::of(&record.kind)
+            .is_none_or(|thread| best[&thread].1 == Reverse((record.index, record.ordinal)))
+    });
 }
 
 /// Who is told of a record in this state, and what.
@@ -186,7 +209,7 @@ impl Delivery {
                 Content::Booking => {}
                 Content::Link(email) => sections.push(email.section(&frame, &origin.public_url)),
                 Content::Invitation => {
-                    sections.insert(0, self.invitation(service, &mut frame, origin).await?);
+                    sections.push(self.invitation(service, &mut frame, origin).await?);
                 }
             }
         }
@@ -200,8 +223,9 @@ impl Delivery {
 
     fn booking_emails(&self, view: &ReadView<'_>, origin: &StatedOrigin) -> Vec<BookingEmail> {
         let records = self.news.iter().filter(|(_, content)| matches!(content, Content::Booking));
-        let mut emails: Vec<_> =
-            records.filter_map(|(record, _)| BookingEmail::of(view, record, origin)).collect();
+        let mut emails: Vec<_> = records
+            .filter_map(|(record, _)| BookingEmail::of(view, record, &self.entries, origin))
+            .collect();
 
         // A booking may have got another person since the email was planned.
         if let Some(address) = emails.first().map(|first| first.to.clone()) {

@@ -128,7 +128,10 @@ impl BookingEmail {
             EmailDetail::OtherDate(label, at) => {
                 ("row-other-date", format!("{label}, {}", in_zone(*at)))
             }
-            EmailDetail::CancelledDate(at) => ("row-cancelled-date", in_zone(*at)),
+            EmailDetail::CancelledDate(at, None) => ("row-cancelled-date", in_zone(*at)),
+            EmailDetail::CancelledDate(at, Some(reason)) => {
+                ("row-cancelled-date", format!("{} ({})", in_zone(*at), reason.as_str()))
+            }
             EmailDetail::Gap(date, None) => ("row-cancelled-date", texts.date(*date)),
             EmailDetail::Gap(date, Some(reason)) => {
                 let why = texts.format("skip-reason", [("code", reason.code().into())]);

@@ -10,6 +10,7 @@ use mesto_booking::values::LocalDate;
 use super::{
     booking_email::EmailDetail,
     booking_event::{Date, EventRecipient},
+    quoting::Quoted,
 };
 use crate::use_cases::{Example, IcalEvent, PartDates};
 
@@ -86,8 +87,14 @@ impl EventRecipient<'_> {
     }
 
     /// The rows about a series: every date that is unusual now, because this email may have taken
-    /// the place of earlier ones. `dates` are those that the recipient has or had, by start.
-    pub(super) fn series_rows(&self, intent: &Intent, dates: &[Date]) -> Vec<EmailDetail> {
+    /// the place of earlier ones. `dates` are those that the recipient has or had, by start,
+    /// and the email names `lead`.
+    pub(super) fn series_rows(
+        &self,
+        intent: &Intent,
+        lead: &Date,
+        dates: &[Date],
+    ) -> Vec<EmailDetail> {
         let now = self.view.now;
         let upcoming = || dates.iter().filter(|date| date.event.interval.ends() > now);
         let booked = Vec::from_iter(upcoming().filter(|date| date.is_in_calendar()));
@@ -110,14 +117,17 @@ impl EventRecipient<'_> {
             EmailDetail::OtherDate(date.details.desk_label.to_string(), date.event.interval)
         }));
 
-        // Cancelled dates after the last one are not listed: another row says where the series ends.
+        // A cancelled date after the last one is listed only for a reason of its own, since another
+        // row says where the series ends.
         let is_booked = |day| booked.iter().any(|date| date.details.booking.local.date == day);
-        let cancelled = upcoming().filter(|date| {
-            !is_booked(date.details.booking.local.date)
-                && (Some(date.event.interval.starts()) < last_start || intent.has_undecided_days())
+        let cancelled = upcoming().filter(|date| !is_booked(date.details.booking.local.date));
+        let cancelled = cancelled.filter_map(|date| {
+            let interval = date.event.interval;
+            let reason = self.other_reason(date, lead);
+            let is_within = Some(interval.starts()) < last_start || intent.has_undecided_days();
+            (is_within || reason.is_some()).then_some(EmailDetail::CancelledDate(interval, reason))
         });
-        let cancelled = cancelled.take(MAX_LISTED_DATES);
-        rows.extend(cancelled.map(|date| EmailDetail::CancelledDate(date.event.interval)));
+        rows.extend(cancelled.take(MAX_LISTED_DATES));
 
         // Only the organiser learns why a date was skipped. The newest are the news.
         let is_ahead = |day: LocalDate| day.days_since_epoch() >= now.day().number();
@@ -132,9 +142,18 @@ impl EventRecipient<'_> {
         }
         rows
     }
+
+    /// Why a date was cancelled, unless `lead` has the same reason. Attendees are not told.
+    fn other_reason(&self, date: &Date, lead: &Date) -> Option<Quoted> {
+        let notice = date.details.notice.clone()?;
+        if date.attendee.is_some() || lead.details.notice.as_ref() == Some(&notice) {
+            return None;
+        }
+        self.quote(&date.details.booking, notice)
+    }
 }
 
-/// The dates with which a log entry has done as with `date`: those that take place, or those that
+/// The dates with which an action has done as with `date`: those that take place, or those that
 /// do not. `date` is always among them.
 pub(super) fn affected(entry_events: &[EventKind], date: &Date, dates: &[Date]) -> Vec<Booking> {
     let others =

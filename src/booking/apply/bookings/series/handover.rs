@@ -150,6 +150,9 @@ impl Applier<'_> {
     ) -> Result<(), Refusal> {
         keys::SERIES_OF_USER.remove(self.store, (series.user, series.id));
         keys::ROLLING_OF_USER.remove(self.store, (series.user, series.id));
+        if self.is_enabled(gate::SHARES_EMAILS) {
+            series.handovers.get_or_insert_default().push((self.stamp.index, series.user));
+        }
         series.user = user;
         keys::SERIES_OF_USER.insert(self.store, (user, series.id));
 

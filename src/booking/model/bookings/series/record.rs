@@ -46,6 +46,8 @@ pub struct Series {
     /// The weekdays before their last change, which return if staff do not approve it.
     pub former_weekdays: Added<9, super::recurrence::Weekdays>,
     pub intent: Added<10, Box<Intent>>,
+    /// The log index of each handover, with the user until then. Emails that wait depend on it.
+    pub handovers: Added<13, Vec<(u64, UserId)>>,
 }
 
 /// Makes a new series one recurring event, and gives each date these details.
@@ -150,6 +152,7 @@ impl Series {
             changed_from: Added(None),
             former_weekdays: Added(None),
             intent: Added(None),
+            handovers: Added(None),
         }
     }
 
