@@ -32,7 +32,7 @@ pub fn preview(view: View<'_>, index: u64, actor: Actor, command: Command) -> Pr
     on_scratch(view, index, actor, |applier, before| applier.preview(before, command))
 }
 
-/// What would still be owed for the bookings that a command cancels, with their extras. It covers
+/// Quotes the bookings that a command cancels as they would be afterwards, with extras. It covers
 /// those whose amounts `reader` may know, and is `None` if there are none.
 pub fn quote_cancellation(
     view: View<'_>,

@@ -12,7 +12,7 @@ pub(super) fn warning(ctx: &PageContext) -> String {
     ctx.locale.t(if ctx.service().has_amounts() { "no-show-charged" } else { "no-show-counts" })
 }
 
-/// What a no-show costs, or would cost, to follow another sentence. It is empty if that is nothing.
+/// The sentence about the charge for a no-show, to follow another. It is empty if there is none.
 pub(crate) fn charge(ctx: &PageContext, shown: &ShownBooking) -> Html {
     html! { @if let Some(sentence) = sentence(ctx, shown) { " " (sentence) } }
 }

@@ -184,8 +184,9 @@ impl LinkView<'_> {
             @if date.can_cancel && !booking.is_pending() {
                 (self.deadline_ahead(date.cancel_until, &all.time_zone, owed))
             } @else if is_too_late {
-                @let (id, at) = ("deadline-passed", date.cancel_until);
-                p.terms { (deadlines::with_moment(&self.ctx.locale, id, at, &all.time_zone)) }
+                @let locale = &self.ctx.locale;
+                @let at = date.cancel_until;
+                p.terms { (deadlines::with_moment(locale, "deadline-passed", at, &all.time_zone)) }
             }
         }
     }

@@ -54,7 +54,7 @@ pub(crate) fn of_quote(ctx: &PageContext, quote: Option<&Quote>) -> Html {
     in_box(&ctx.locale, &costs, ctx.caller().map(|caller| caller.user), None)
 }
 
-/// What is owed after a cancellation. It is empty if that changes no invoice.
+/// The box with the amount that is owed after a cancellation. It is empty if that changes no invoice.
 pub(crate) fn after_cancelling(locale: &Locale, quote: Option<&Quote>) -> Html {
     html! {
         @if let Some(quote) = quote.filter(|quote| !quote.is_free()) {

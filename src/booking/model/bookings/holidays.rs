@@ -34,6 +34,6 @@ impl HolidayChange {
     pub fn cancelling_date(&self, finding: &RecheckFinding, now: Instant) -> Option<LocalDate> {
         let is_lost =
             finding.unavailable == Some(Unavailable::Closed) && finding.interval.starts() > now;
-        self.cleared_date(finding.interval).filter(|_| is_lost)
+        if is_lost { self.cleared_date(finding.interval) } else { None }
     }
 }

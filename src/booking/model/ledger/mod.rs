@@ -415,7 +415,7 @@ pub enum WaitNews {
         desk: DeskId,
         /// The rule that is in the way.
         reason: Option<SkipReason>,
-        /// What the booking would add to the invoice, if no rule is.
+        /// The amount that the booking would add to the invoice, if no rule is in the way.
         amount: Option<(Amount, Currency)>,
     },
 }

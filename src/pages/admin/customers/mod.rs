@@ -118,7 +118,7 @@ fn is_undelivered(ctx: &PageContext, booking: &Booking) -> bool {
     found.is_some_and(|undelivered| undelivered.has(booking))
 }
 
-/// What staff see on the page of a guest's booking or series: a failed email, and the links of an
+/// The staff's part of the page of a guest's booking or series: a failed email, and the links of an
 /// outside customer.
 pub(crate) fn links_of(ctx: &PageContext, details: &BookingDetails) -> Html {
     let locale = &ctx.locale;

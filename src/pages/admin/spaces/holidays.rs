@@ -313,7 +313,10 @@ pub(super) fn removal_flash(ctx: &PageContext, form: &Form) -> Option<Flash> {
 
 /// The days of the holiday that this form saves.
 pub(super) fn saved_dates(form: &Form) -> Vec<RangeInclusive<LocalDate>> {
-    let saved = dates(form, FIRST_DAY, LAST_DAY).ok().filter(|_| !form.has(REMOVE));
+    if form.has(REMOVE) {
+        return Vec::new();
+    }
+    let saved = dates(form, FIRST_DAY, LAST_DAY).ok();
     saved.map(|(first, last)| first..=last).into_iter().collect()
 }
 

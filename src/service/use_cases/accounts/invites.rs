@@ -194,7 +194,7 @@ impl Service {
         let read = self.read_local(|view| {
             let invite =
                 query::invite_by_token(view.store, super::email_links::submitted_hash(token))?;
-            OfferedPlan::of(view, invite.plan.get().filter(|_| invite.is_open(view.now))?)
+            if invite.is_open(view.now) { OfferedPlan::of(view, invite.plan.get()?) } else { None }
         });
         Ok(read?.value)
     }

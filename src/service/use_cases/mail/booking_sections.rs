@@ -1,6 +1,7 @@
 //! Lays out the bookings of one email: those with the same news stand under one sentence.
 
 use maud::{Html, html};
+use mesto_booking::model::Topic;
 
 use super::{
     Brand,
@@ -40,9 +41,13 @@ pub(super) fn envelope(id: String, emails: &[BookingEmail], brand: &Brand) -> Op
 
 /// One section for each kind of news, with its bookings by start.
 pub(super) fn sections(emails: &[BookingEmail], brand: &Brand) -> Vec<Section> {
-    // An event that has only followed a change of its dates comes last, since it needs no words.
+    // News from the waitlist give the subject, because they may need an answer within minutes. An
+    // event that has only followed a change of its dates comes last, since it needs no words.
     let mut sorted: Vec<_> = emails.iter().collect();
-    sorted.sort_by_key(|email| (is_only_update(email), email.about.place.interval));
+    sorted.sort_by_key(|email| {
+        let is_urgent = matches!(email.about.topic, Topic::Held | Topic::Promoted);
+        (!is_urgent, is_only_update(email), email.about.place.interval)
+    });
 
     let mut by_summary = Vec::<Vec<Worded>>::new();
     let mut unworded = Vec::new();

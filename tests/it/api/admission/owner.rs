@@ -16,8 +16,12 @@ async fn the_owner_is_emailed_about_each_person_who_registers_or_joins_by_a_link
 
     let emails = emails_to(&club, "olga").await;
 
-    assert_eq!(emails.len(), 2, "{emails:?}");
-    assert!(emails[0].contains("registered") && emails[1].contains("link"), "{emails:?}");
+    // One timer announces both.
+    let [sent] = &emails[..] else { panic!("{emails:?}") };
+    for said in ["eve@example.com has registered", "lina@example.com has joined"] {
+        assert!(sent.contains(said), "{sent}");
+    }
+    assert!(!sent.contains("added@"), "{sent}");
 }
 
 #[tokio::test]

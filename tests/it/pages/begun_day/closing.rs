@@ -47,7 +47,8 @@ async fn staff_are_offered_to_waive_a_running_booking() {
 
     let mut staff = club.staff().await;
     let path = "/admin/spaces/berlin/clear";
-    let form = staff.open(&format!("{path}?date=2026-{DAY}")).await.form(path);
+    let day = format!("2026-{DAY}");
+    let form = staff.open(path).await.form(path).fill("starts_at", &day).fill("ends_at", &day);
     let done = staff.submit(&form.fill("sure", "yes").fill("block", "yes")).await;
     let waive = format!("/admin/bookings/{id}/waive");
     let question = staff.open(&done.links(&waive)[0]).await;
@@ -169,7 +170,8 @@ async fn staff_can_also_waive_an_ended_booking_that_pays_for_the_closed_day() {
 
     let mut staff = club.staff().await;
     let path = "/admin/spaces/berlin/clear";
-    let form = staff.open(&format!("{path}?date=2026-{DAY}")).await.form(path);
+    let day = format!("2026-{DAY}");
+    let form = staff.open(path).await.form(path).fill("starts_at", &day).fill("ends_at", &day);
     let done = staff.submit(&form.fill("sure", "yes")).await;
     let links = done.links("/admin/bookings/bkg_");
     assert!(!links.is_empty(), "no waiver is offered");

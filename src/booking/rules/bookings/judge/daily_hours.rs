@@ -47,7 +47,7 @@ impl Case<'_> {
     }
 
     fn limit_of_all_rooms(&self) -> Option<u16> {
-        self.limits.room_hours_per_day.filter(|_| self.desk.kind() == DeskKind::Room)
+        if self.desk.kind() == DeskKind::Room { self.limits.room_hours_per_day.get() } else { None }
     }
 
     pub(super) fn hours_per_day(&self) -> Verdict {

@@ -270,7 +270,7 @@ impl Case<'_> {
         self.quote(price_index).is_some_and(|quote| quote.added > max_amount)
     }
 
-    /// What the candidate costs its payer, at today's prices or at those of an earlier log index.
+    /// Quotes the candidate for its payer, at today's prices or at those of an earlier log index.
     pub(crate) fn quote(&self, price_index: Option<u64>) -> Option<Quote> {
         let user = self.payer()?;
         let mut added: Vec<CountedBooking> = self.as_booked().collect();

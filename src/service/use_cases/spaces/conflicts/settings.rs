@@ -2,12 +2,15 @@
 //!
 //! The question is about an ordinary week. A closure or a change of the clocks concerns single dates.
 
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
+
 use mesto_booking::Interval;
 use mesto_booking::model::{
     DeskKind, MAX_DAYS_AHEAD, MIN_SLOT_MINUTES, Rules, Space, SpaceDetails,
 };
 use mesto_booking::rules::bookings::trial::Trial;
-use mesto_booking::values::{Added, DAY_MINUTES, LocalDate, Opening, OpeningHours};
+use mesto_booking::values::{Added, DAY_MINUTES, DAY_MS, LocalDate, Opening, OpeningHours};
 
 use crate::shared::{MAX_NIGHTS, Schedule};
 
@@ -154,12 +157,43 @@ impl Settings {
             dates.take(7 + usize::from(MAX_NIGHTS)).map(|date| schedule.slots(date)).collect();
         let starts_in_week = days.iter().take(7).map(Vec::len).sum();
 
-        days.concat().windows(length).take(starts_in_week).any(|run| {
-            Interval::new(run[0].interval.starts(), run[length - 1].interval.ends())
-                .ok()
-                .and_then(|interval| schedule.place(interval))
-                .is_some_and(|placement| trial.passes(&placement))
+        let slots = days.concat();
+        let runs = slots.windows(length).take(starts_in_week).filter_map(|run| {
+            Interval::new(run[0].interval.starts(), run[length - 1].interval.ends()).ok()
+        });
+
+        // Of the bookings with one shape, the latest in its day can be made with the most notice.
+        let mut runs: Vec<_> = runs.collect();
+        runs.sort_by_key(|run| Reverse(run.starts().as_ms() % DAY_MS));
+        let mut tried = BTreeSet::new();
+        runs.into_iter().any(|run| {
+            let shape = Shape::of(run);
+            !tried.contains(&shape)
+                && schedule.place(run).is_some_and(|placement| {
+                    tried.insert(shape);
+                    trial.passes(&placement)
+                })
         })
+    }
+}
+
+/// All that the limits on hours can tell about a booking in UTC.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Shape {
+    WithinDay {
+        length_ms: u64,
+    },
+    /// Its start decides how it is divided among days and weeks.
+    Overnight(Interval),
+}
+
+impl Shape {
+    fn of(booking: Interval) -> Self {
+        if booking.ends() <= booking.starts().day().next().starts() {
+            Self::WithinDay { length_ms: booking.length_ms() }
+        } else {
+            Self::Overnight(booking)
+        }
     }
 }
 

@@ -206,7 +206,8 @@ impl<'a> ParsedEvent<'a> {
 
         // Outlook writes an all-day event as a flag and two midnights of its author's time zone,
         // often in UTC. It means whole dates, in whatever time zone the space has.
-        match start.whole_days(length).filter(|_| self.is_all_day()) {
+        let days = if self.is_all_day() { start.whole_days(length) } else { None };
+        match days {
             Some(days) => {
                 Ok((start.into_date(), Span::new().try_days(days).map_err(|_| invalid())?))
             }
