@@ -15,6 +15,7 @@ use mesto_booking::model::{
     AccountEvent, AdmittedBy, Approval, Event, EventKind, MailFailure, OutageCause, Role,
     SecurityEvent, Told, mail,
 };
+use mesto_booking::rules::mail::action::Action;
 use mesto_booking::rules::mail::notification::{self, Thread};
 use mesto_booking::values::EmailId;
 use mesto_booking::{Instant, Store, query};
@@ -133,6 +134,7 @@ pub(crate) fn check(
     // The bookings that are released later, and then taken back by a latecomer. Their waiting
     // emails were dropped while they were no-shows.
     let mut taken_back = BTreeSet::new();
+    let mut action = Action::default();
     for record in query::ledger(&store, (0, 0), usize::MAX).iter().rev() {
         let event = &record.event;
         let thread = Thread::of(&event.kind);
@@ -144,6 +146,8 @@ pub(crate) fn check(
             taken_back.insert(booking);
         }
 
+        action.follow(&store, event);
+        let email = action.email_of(event);
         let name = EmailId::assigned(event.index, event.ordinal).to_string();
         if emails.contains_key(&name) || notification::notification(&store, event, now).is_some() {
             served.extend(thread);
@@ -154,14 +158,19 @@ pub(crate) fn check(
         {
             continue;
         }
-        let email = EmailId::assigned(event.index, event.ordinal);
-        let taken = emails.get(&email.to_string()).is_some_and(|(_, taken)| *taken > 0);
-        let is_failed = query::failed_email(&store, email).is_some();
+
+        // Before format 13, a record has an email of its own.
+        let own = EmailId::assigned(event.index, event.ordinal);
+        let is_taken =
+            |id: EmailId| emails.get(&id.to_string()).is_some_and(|(_, taken)| *taken > 0);
+        let taken = is_taken(email) || is_taken(own);
+        let is_failed = [email, own].iter().any(|id| query::failed_email(&store, *id).is_some());
         failed += usize::from(is_failed);
-        if email.number() >= cursor {
+        if email.number() >= cursor && !taken {
             return Err(Wrong::NotYet(format!("the email of {event:?} is ahead of the cursor")));
         }
-        let is_given_up = server.given_up.lock().contains(&email.to_string());
+        let is_given_up =
+            [email, own].iter().any(|id| server.given_up.lock().contains(&id.to_string()));
         if !taken && !is_failed && !is_given_up && !is_overtaken {
             let what = format!("the email of {event:?} was passed over by the cursor at {cursor}");
             return Err(Wrong::Never(what));
@@ -194,7 +203,14 @@ pub(crate) fn check(
         let is_about_security = |event: &Event| {
             SecurityEvent::of(event).is_some_and(|(it, _)| it.effects().told == Told::Member)
         };
-        if !event.is_some_and(|event| is_about_security(&event) || calls_for_email(event.kind)) {
+        let records = event.map_or_default(|last| {
+            let action = Action::of(&store, last.index);
+            [action.records_of(&last), std::slice::from_ref(&last)].concat()
+        });
+        if !records
+            .into_iter()
+            .any(|event| is_about_security(&event) || calls_for_email(event.kind))
+        {
             let what = format!("{name} went {taken} times, and no record speaks of it");
             return Err(Wrong::Never(what));
         }

@@ -48,6 +48,13 @@ fn property<'a>(email: &'a Email, name: &str) -> Option<&'a str> {
     calendar.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(':'))
 }
 
+/// Names the desk of an event as a subject would, which has room for only one booking.
+fn summary_of(message: &str) -> String {
+    let unfolded = icalendar::parser::unfold(message);
+    let summary = unfolded.lines().find_map(|line| line.strip_prefix("SUMMARY:"));
+    format!(": {}", summary.expect("a summary").replace("\\,", ","))
+}
+
 /// The rows above a booking's link, or else the whole text.
 fn text_about(email: &Email, booking: &str) -> String {
     let paragraphs: Vec<_> = email.text.split("\n\n").collect();
@@ -82,7 +89,8 @@ pub(super) async fn read_mail(world: &mut World) -> Checked {
     world.log.push(format!("{} emails are sent", sent.len()));
     for sent in sent {
         let holds = !sent.text.contains("Reason: ")
-            || property(&sent, "METHOD") == Some("CANCEL")
+            || sent.calendars.iter().any(|(_, method)| *method == "CANCEL")
+            || sent.text.contains("the waitlist could not book it for you")
             || sent.text.contains("closed this place while your booking is running")
             // A series that stops says why. Its event stays, with the dates that it has had.
             || sent.text.contains("No further dates of this series are booked")
@@ -123,7 +131,12 @@ pub(super) async fn read_mail(world: &mut World) -> Checked {
             let id = property(&alone, "UID").and_then(|uid| uid.split_once('.'));
             if let Some((booking, _)) = id.filter(|(id, _)| id.starts_with("bkg_")) {
                 let booking = booking.to_owned();
-                let part = Email { text: text_about(&sent, &booking), ..alone };
+                let subject = if sent.calendars.len() == 1 && !sent.subject.ends_with(" more") {
+                    sent.subject.clone()
+                } else {
+                    summary_of(&message.0)
+                };
+                let part = Email { subject, text: text_about(&sent, &booking), ..alone };
                 world.inbox.0.insert((booking, sent.to.clone()), part);
             }
         }

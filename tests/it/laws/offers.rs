@@ -16,7 +16,8 @@ use super::{
 use crate::api::fixture::Response;
 
 /// The rules that availability leaves to the dry run, as the API's documentation says.
-const NOT_IN_AVAILABILITY: [&str; 3] = ["shortest_booking", "hours_per_day", "hours_per_week"];
+const NOT_IN_AVAILABILITY: [&str; 4] =
+    ["shortest_booking", "hours_per_day", "room_hours_per_day", "hours_per_week"];
 
 async fn dry_run(
     world: &World,
@@ -160,8 +161,14 @@ pub(super) async fn suggest(world: &mut World) -> Checked {
         // A member who has a desk then is looking for colleagues, whose quotas are their own.
         if broken.remove("user_free") {
             broken.retain(|rule| {
-                !["open_bookings", "hours_per_day", "hours_per_week", "hours_per_month"]
-                    .contains(&rule.as_str())
+                ![
+                    "open_bookings",
+                    "hours_per_day",
+                    "room_hours_per_day",
+                    "hours_per_week",
+                    "hours_per_month",
+                ]
+                .contains(&rule.as_str())
             });
         }
         Law::Offers.require(

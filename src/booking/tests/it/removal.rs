@@ -95,7 +95,7 @@ fn removing_a_hall_cancels_its_bookings_ahead_and_no_others() {
     let desks: Vec<DeskId> =
         (0..40).flat_map(|n| add_desks(&mut world, halls[n % 2], n..n + 1)).collect();
     let users: Vec<_> = (0..40).map(|n| world.register(&format!("user{n}"))).collect();
-    for interval in (1..=6).flat_map(|day| [hour(day, 600), hour(day, 1_410)]) {
+    for interval in (1..=14).flat_map(|day| [hour(day, 600), hour(day, 1_410)]) {
         let rows =
             users.iter().zip(&desks).map(|(user, desk)| import_row(*user, *desk, interval, 1));
         world.import(space, rows);
@@ -110,11 +110,11 @@ fn removing_a_hall_cancels_its_bookings_ahead_and_no_others() {
     assert_eq!(by_member.result, Err(Refusal::Forbidden));
 
     // The bookings of the first morning have started, and stay.
-    assert_eq!(remove(&mut world, target), (RemovalState::Archived, vec![100, 100, 20]));
+    assert_eq!(remove(&mut world, target), (RemovalState::Archived, vec![500, 40]));
     let taken =
-        query::occupied(&world.store, space, Interval::new(moment(1, 0), moment(8, 0)).unwrap());
+        query::occupied(&world.store, space, Interval::new(moment(1, 0), moment(16, 0)).unwrap());
     for (number, desk) in desks.iter().enumerate() {
-        assert_eq!(taken[desk].len(), [1, 12][number % 2]);
+        assert_eq!(taken[desk].len(), [1, 28][number % 2]);
     }
 }
 
