@@ -173,7 +173,7 @@ async fn priced_club() -> Club {
 async fn each_action_of_a_seeded_history_sends_each_person_one_true_email() {
     let mut most_changed_by_staff = 0;
     for seed in 1..=SEEDS {
-        println!("seed {seed}");
+        eprintln!("seed {seed}");
         let mut rng = Rng::new(seed, "told once");
         let club = priced_club().await;
         let mut known = [Bookings::new(), Bookings::new()];
