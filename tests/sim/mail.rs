@@ -134,11 +134,21 @@ pub(crate) fn check(
     // The bookings that are released later, and then taken back by a latecomer. Their waiting
     // emails were dropped while they were no-shows.
     let mut taken_back = BTreeSet::new();
+    // The series that are handed over later. That tells both users how they stand.
+    let mut handed_over = BTreeSet::new();
     let mut action = Action::default();
     for record in query::ledger(&store, (0, 0), usize::MAX).iter().rev() {
         let event = &record.event;
         let thread = Thread::of(&event.kind);
+        if let EventKind::SeriesEmailDue { series, former_user, .. } = event.kind
+            && former_user.is_some()
+        {
+            handed_over.insert(series);
+        }
+        let is_for_former_user = matches!(event.kind, EventKind::SeriesEmailDue { series, number: None, former_user, .. }
+            if former_user.is_none() && handed_over.contains(&series));
         let is_overtaken = thread.is_some_and(|it| served.contains(&it))
+            || is_for_former_user
             || event.kind.booking().is_some_and(|booking| taken_back.contains(&booking));
         if let EventKind::NoShow { booking, .. } = event.kind
             && query::booking(&store, booking).is_some_and(|booking| booking.released_at.is_none())
