@@ -80,8 +80,8 @@ pub(super) fn rules(on: &BTreeSet<Feature>) -> Value {
         "shortest_minutes": limit(Feature::ShortestBooking, SHORTEST_SLOTS * 60),
         "open_bookings_per_user": limit(Feature::OpenBookings, 2),
         "hours_per_day": limit(Feature::DailyHours, 4),
-        // A zone cannot lift it, so nobody could book a room that is moved among the whole days.
-        "room_hours_per_day": pick(Feature::WholeDaySlots, Value::Null, limit(Feature::DailyHours, 4)),
+        // A zone cannot lift it, so it must leave a day for a room among the whole days.
+        "room_hours_per_day": limit(Feature::DailyHours, if on.contains(&Feature::WholeDaySlots) { 24 } else { 4 }),
         "hours_per_week": limit(Feature::WeeklyHours, 6),
         "guests_per_member": amount(Feature::Guests, 2),
         "buffer_minutes": amount(Feature::Buffer, 30),
