@@ -79,7 +79,7 @@ pub struct DetailsEdit {
     pub guest: Option<GuestChange>,
 }
 
-/// What a request that names a desk or a time comes to, without the fields that it only repeats.
+/// The meaning of a request that names a desk or a time, without the fields that it only repeats.
 enum Meaning {
     Move(Box<Booking>),
     Amendment,

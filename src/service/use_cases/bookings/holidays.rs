@@ -130,7 +130,7 @@ fn bookings_in(
     found.into_iter().map(|taken| taken.booking).filter(|id| seen.insert(*id)).collect()
 }
 
-/// What a change does to a booking; `None` if nothing.
+/// The effect of a change on a booking, if it has one.
 fn finding(
     view: &ReadView<'_>,
     schedules: &Schedules<'_>,

@@ -19,7 +19,7 @@ use crate::shared::{Caller, ReadView};
 use crate::use_cases::Service;
 
 impl Service {
-    /// What a booking would cost at another desk or time.
+    /// Quotes a booking at another desk or time.
     pub fn quote_for_move(&self, caller: &Caller, booking: &Booking, to: &Move) -> Option<Quote> {
         let desk = to.desk.unwrap_or(booking.desk);
         self.read_quote(|view| {
@@ -43,7 +43,7 @@ impl Service {
         })
     }
 
-    /// What would be owed for a booking if the caller cancelled it now.
+    /// Quotes a booking as it would be if the caller cancelled it now.
     pub fn quote_for_cancelling(&self, caller: &Caller, booking: BookingId) -> Option<Quote> {
         let command = Command::CancelBooking { booking, expected_version: None };
         self.read_quote(|view| quote_cancellation(view, caller, command))

@@ -36,7 +36,7 @@ impl Service {
         self.show_series(caller, proposed).await
     }
 
-    /// What would be owed for the dates that [`Self::cancel_series`] would cancel now.
+    /// Quotes the dates that [`Self::cancel_series`] would cancel now, as they would be then.
     #[boxed]
     pub async fn quote_for_cancelling_series(
         &self,

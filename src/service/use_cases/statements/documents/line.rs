@@ -177,7 +177,8 @@ fn booked_dates(statement: &Statement, entry: &PayerStatement, line: &Line) -> O
         rows.filter(|row| if line.invoices_use() { row.used != 0 } else { row.overage != 0 });
     let dates: BTreeSet<_> = paid.map(|row| Some(row.booking?.date)).collect::<Option<_>>()?;
 
-    let (first, last) = (dates.first()?, dates.last()?);
+    let first = dates.first()?;
+    let last = dates.last()?;
     Some(if dates.len() > MAX_LISTED_DATES {
         format!("{first} – {last}")
     } else {

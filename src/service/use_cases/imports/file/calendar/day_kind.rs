@@ -7,7 +7,7 @@ const REGIONAL_LABELS: [&str; 4] =
     ["local holiday", "common local holiday", "state holiday", "state legal holiday"];
 /// How Google begins the list of a holiday's regions.
 const REGION_LISTS: [&str; 2] = ["public holiday in", "feiertag in"];
-/// What Google and Office Holidays add to a name, in brackets.
+/// The remarks that Google and Office Holidays add to a name, in brackets.
 const REGIONAL_WORDS: [&str; 3] = ["regional", "régional", "региональн"];
 
 /// Of several events on one date, the first kind counts.
