@@ -158,3 +158,24 @@ async fn a_drill_at_a_members_address_gives_way_to_its_original() {
 
     assert_eq!((site.ready(), site.alarm(1)), (vec![2, 3], Some(Severity::Refusing)));
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_newcomer_does_not_report_the_cluster_that_it_has_just_joined() {
+    // While it is empty, it hears of the cluster at the configured addresses. It joins at each
+    // moment between two rounds of questions.
+    for joins_after_ms in (1_000..2_000).step_by(100) {
+        let mut site = Site::new(15, true).await;
+        site.cluster.configured = (1..=4).map(|id| (id, place(id))).collect();
+        site.cluster.start(4).await;
+        sleep(Duration::from_millis(joins_after_ms)).await;
+
+        let added = site.cluster.nodes[&1].add_node(4, place(4));
+        let watched = async {
+            for _ in 0..200 {
+                assert_eq!(site.alarm(4), None, "after {joins_after_ms} ms");
+                sleep(Duration::from_millis(10)).await;
+            }
+        };
+        tokio::join!(added, watched).0.expect("it is empty");
+    }
+}
