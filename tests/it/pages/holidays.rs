@@ -257,6 +257,27 @@ async fn a_holiday_cancels_one_date_of_a_series_with_attendees_and_a_request() {
 }
 
 #[tokio::test]
+async fn a_holiday_tells_of_a_booking_and_a_waitlist_entry_in_one_email() {
+    let club = Club::new(&["olga", "anna", "boris"]).await;
+    let mut owner = owner(&club).await;
+    club.book("boris", &club.room, "03-04", (9, 12)).await;
+    club.wait("anna", &club.room, "03-04", false).await;
+    club.book("anna", &club.desk, "03-04", (13, 14)).await;
+    club.emails().await;
+
+    let form = new_holiday(&mut owner, "03-04", "Repairs").await;
+    let asked = owner.submit(&form).await;
+    save_and_cancel(&mut owner, &asked, SPACE).await;
+    club.app.service.resolve_waitlists().await;
+
+    let mut sent = club.emails().await;
+    sent.retain(|sent| sent.to == email("anna"));
+    assert_eq!(sent.len(), 1, "{sent:#?}");
+    assert!(sent[0].text.contains("Repairs") && sent[0].text.contains("waitlist"), "{sent:#?}");
+    says(&owner.open(SPACE).await, "The holiday is saved, and the bookings are cancelled.");
+}
+
+#[tokio::test]
 async fn bookings_that_were_kept_are_cancelled_later_and_leave_no_block() {
     let club = Club::new(&["olga", "anna"]).await;
     let mut owner = owner(&club).await;

@@ -38,6 +38,26 @@ async fn a_year_of_meetings_that_end_early_is_one_email_for_each_person() {
 }
 
 #[tokio::test]
+async fn a_date_with_its_own_event_that_ends_early_is_emailed_as_a_single_booking_is() {
+    let club = club().await;
+    let series = club.weekly("2026-03-17", json!({"attendees": people(&["m1"])})).await;
+    let date = path(&series["bookings"][0], "");
+    let later = json!({"starts_at": local("03-03", 13), "ends_at": local("03-03", 15)});
+    let moved = succeeded(club.call("anna", patch(&date).json(&later)).await);
+    let starts: jiff::Timestamp =
+        moved["starts_at"].as_str().expect("a time").parse().expect("a time");
+    club.app.clock.set_ms(starts.as_millisecond().unsigned_abs() + 5 * 60_000);
+    club.deliver(&mut Vec::new()).await;
+
+    let shorter = json!({"ends_at": local("03-03", 14)});
+    succeeded(club.call("anna", patch(&date).json(&shorter)).await);
+
+    let mut inbox = Vec::new();
+    club.deliver(&mut inbox).await;
+    assert_eq!(["anna", "m1"].map(|name| to(&inbox, name).len()), [1; 2]);
+}
+
+#[tokio::test]
 async fn an_agenda_is_not_sent_if_the_organiser_says_so_but_a_title_is() {
     let club = club().await;
     let series = club.weekly("2026-03-17", json!({"attendees": people(&["m1"])})).await;
