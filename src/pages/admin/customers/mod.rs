@@ -82,7 +82,13 @@ pub(super) async fn suggestions(staff_ctx: StaffContext, RawQuery(query): RawQue
 /// Says whose invoice a form's guest goes on, and whether they get a link.
 pub(crate) fn match_note(ctx: &PageContext, form: &Form, known: Option<&ListedCustomer>) -> Html {
     let locale = &ctx.locale;
-    let gets_link = form.optional("guest/email").is_some() && ctx.service().has_mail_server();
+    let about_link = if !ctx.service().has_mail_server() {
+        "customer-no-mail-server"
+    } else if form.optional("guest/email").is_some() {
+        "customer-gets-link"
+    } else {
+        "customer-no-link"
+    };
 
     html! {
         div #customer-match {
@@ -93,7 +99,7 @@ pub(crate) fn match_note(ctx: &PageContext, form: &Form, known: Option<&ListedCu
                 }
                 (another_box(ctx, form.has(IS_ANOTHER)))
             }
-            p.fine { (locale.t(if gets_link { "customer-gets-link" } else { "customer-no-link" })) }
+            p.fine { (locale.t(about_link)) }
         }
     }
 }

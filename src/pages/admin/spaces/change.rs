@@ -49,7 +49,7 @@ pub(in crate::admin) async fn submit(
 
     let (failure, warning) = match save(&admin_ctx, &space, &form).await {
         Ok(SaveOutcome::Saved(slug)) => {
-            let flash = holidays::removal_flash(ctx, &form).unwrap_or_else(|| done(ctx, "saved"));
+            let flash = holidays::flash(ctx, &form).unwrap_or_else(|| done(ctx, "saved"));
             return Ok(flash.at(ctx, &tab.path(slug.as_str()), ""));
         }
         Ok(SaveOutcome::Unconfirmed(warning)) => {

@@ -298,8 +298,12 @@ pub(super) fn point_at_field(error: &mut FieldError, form: &Form) {
     error.pointer = format!("/{field}");
 }
 
-/// The message after the form has removed a holiday, whose Undo adds it again.
-pub(super) fn removal_flash(ctx: &PageContext, form: &Form) -> Option<Flash> {
+/// The message after the form has cancelled bookings or removed a holiday. Its Undo adds that again.
+pub(super) fn flash(ctx: &PageContext, form: &Form) -> Option<Flash> {
+    if form.text(tabs::PART) == PART && form.has(CANCEL_BOOKINGS) {
+        return Some(Flash::new(ctx.locale.t("holiday-saved-and-cancelled")));
+    }
+
     let again = [
         (tabs::PART, PART.to_owned()),
         (FIRST_DAY, form.text(OLD_FIRST_DAY)),

@@ -1,4 +1,4 @@
-//! The card "To invoice, net" has a month's total and its three groups, beside those of the last.
+//! The card "Charges, net" has a month's total and its three groups, beside those of the last.
 
 use maud::{Html, html};
 use mesto_booking::model::Line;

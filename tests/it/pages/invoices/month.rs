@@ -28,7 +28,7 @@ async fn the_total_has_three_groups_beside_last_months() {
 #[tokio::test]
 async fn a_filtered_list_has_no_cards() {
     let club = with_flex().await;
-    assert_lacks(&words_of(&club, &format!("{MARCH}&q=anna")).await, "To invoice, net");
+    assert_lacks(&words_of(&club, &format!("{MARCH}&q=anna")).await, "Charges, net");
 }
 
 #[tokio::test]

@@ -11,6 +11,7 @@ customer-known = Das kommt auf die Rechnung von { $name }; dieser Kunde ist scho
 customer-another = Das ist ein anderer Kunde mit eigener Rechnung
 customer-gets-link = Der Kunde erhält per E-Mail einen Link zum Einchecken. Der Link zeigt Titel und Agenda.
 customer-no-link = Der Kunde erhält keinen Link per E-Mail. Die Buchung bleibt daher auch ohne Check-in bestehen.
+customer-no-mail-server = E-Mail ist hier nicht eingerichtet, daher erhält der Kunde keinen Link. Die Buchung bleibt auch ohne Check-in bestehen.
 customer-correct = Name oder Adresse berichtigen
 undelivered = E-Mail nicht zugestellt
 undelivered-to = Eine E-Mail an { $name } wurde nicht zugestellt

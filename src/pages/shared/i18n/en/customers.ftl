@@ -11,6 +11,7 @@ customer-known = This goes on the invoice of { $name }, whom you know already.
 customer-another = This is another customer, with their own invoice
 customer-gets-link = They are emailed a link, with which they check in. It shows the title and the agenda.
 customer-no-link = They get no link by email, so the booking stays even if nobody checks in.
+customer-no-mail-server = Email is not set up here, so no link reaches them, and the booking stays even if nobody checks in.
 customer-correct = Correct the name or address
 undelivered = Email not delivered
 undelivered-to = An email to { $name } was not delivered

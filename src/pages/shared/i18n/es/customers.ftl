@@ -11,6 +11,7 @@ customer-known = Irá en la factura de { $name }, que ya es cliente.
 customer-another = Es otro cliente, con su propia factura
 customer-gets-link = Recibirá por correo un enlace para registrar su llegada. El enlace muestra el título y el orden del día.
 customer-no-link = No recibirá ningún enlace por correo, así que la reserva se mantiene aunque nadie registre su llegada.
+customer-no-mail-server = Aquí no está configurado el correo, así que no le llega ningún enlace y la reserva se mantiene aunque nadie registre su llegada.
 customer-correct = Corregir el nombre o la dirección
 undelivered = Correo no entregado
 undelivered-to = No se ha entregado un correo a { $name }

@@ -11,6 +11,7 @@ customer-known = Cela figurera sur la facture de { $name }, déjà client.
 customer-another = C’est un autre client, avec sa propre facture
 customer-gets-link = Le client reçoit par e-mail un lien pour signaler son arrivée. Ce lien montre le titre et l’ordre du jour.
 customer-no-link = Le client ne reçoit aucun lien par e-mail ; la réservation est donc maintenue même si personne ne signale son arrivée.
+customer-no-mail-server = L’e-mail n’est pas configuré ici : aucun lien ne parvient au client, et la réservation est maintenue même si personne ne signale son arrivée.
 customer-correct = Corriger le nom ou l’adresse
 undelivered = E-mail non remis
 undelivered-to = Un e-mail à { $name } n’a pas été remis
