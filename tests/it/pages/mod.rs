@@ -23,6 +23,7 @@ mod intervals;
 mod invitations;
 mod invite_codes;
 mod invoices;
+mod large_reviews;
 mod later_dates;
 mod legal_links;
 mod limits;

@@ -31,6 +31,7 @@ mod new_terms;
 mod notice;
 mod numbers;
 mod offices;
+mod one_payer;
 mod one_price;
 mod past;
 mod pauses;

@@ -28,6 +28,7 @@ impl Twins {
         let month = month_text(self.first_open);
         let query = format!("invoices?month={month}");
         let preview = rows(&self.in_advance.file(&query).await);
+        self.check_files_of_payers(&query, &preview).await;
 
         self.log.push(format!("{}: close {month}", self.today));
         let path = format!("/api/v1/admin/statements/{month}/close");
@@ -46,6 +47,7 @@ impl Twins {
 
         self.check_totals(&closed, &rows(&self.afterwards.file(&query).await));
         self.check_numbers(&closed);
+        self.check_files_of_payers(&query, &closed).await;
         self.check_closed_files(query).await;
     }
 
@@ -80,6 +82,15 @@ impl Twins {
             "numbers have no gaps",
             &self.numbers,
         );
+    }
+
+    /// The file of one payer has their rows of everybody's file.
+    async fn check_files_of_payers(&self, query: &str, of_all: &[Row]) {
+        for wanted in of_all.chunk_by(|row, next| row["Payer"] == next["Payer"]) {
+            let own = self.in_advance.file(&format!("{query}&payer={}", wanted[0]["Payer"])).await;
+            let own = rows(&own);
+            self.require(own == wanted, "a payer's file is their part of all", (wanted, &own));
+        }
     }
 
     /// Law 2: a closed invoice never changes.

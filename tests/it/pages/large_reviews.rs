@@ -1,0 +1,30 @@
+//! A review of many payers has their total and the largest changes, on a small page.
+
+use serde_json::json;
+
+use super::browser::Browser;
+use crate::api::club::{Club, email};
+
+#[tokio::test]
+async fn a_review_of_a_thousand_payers_begins_with_their_total_and_the_largest_change() {
+    let club = Club::with_price_list(&["olga"]).await;
+    club.set("olga", json!({"role": "admin"})).await;
+
+    // Lite costs 1 a day in March. Zoe joins last, and is the only one who has it all month.
+    let row = |number| format!("m{number}@example.com,{number:060},Lite,2026-03-22\n");
+    let rows: String = (0..999).map(row).collect();
+    let file = format!("email,name,plan,plan_from\n{rows}zoe@example.com,Zoe,Lite,2026-03-01\n");
+    club.import_members(&file).await;
+
+    let mut owner = Browser::signed_in_as(&club.app, &email("olga")).await;
+    let forms = owner.open("/admin/prices").await.forms("/admin/prices");
+    let form = forms.into_iter().find(|form| form.value("code") == "Lite").expect("its form");
+    let review = owner.submit(&form.fill("amount", "62").fill("from", "2026-03")).await;
+
+    let words = review.words();
+    let (totals, payers) = words.split_once("Zoe").expect("the largest change");
+    assert!(totals.contains("March 2026 +€10,021.00"), "{totals}");
+    assert!(totals.contains("April 2026 and every later month +€31,000.00"), "{totals}");
+    assert!(!totals.contains("000000") && payers.contains("000000"), "{words}");
+    assert!(review.text.len() < 100_000, "{} bytes", review.text.len());
+}
