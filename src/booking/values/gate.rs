@@ -466,3 +466,5 @@ pub const SHARES_EMAILS: Gate = Gate(13);
 pub const TELLS_WHO_IS_PASSED_OVER: Gate = Gate(13);
 /// Whether a space can limit the hours a day in all its rooms together.
 pub const HAS_ROOM_HOURS_PER_DAY: Gate = Gate(13);
+/// Whether a date with its own calendar event is emailed when it ends early.
+pub const EMAILS_EARLY_END_OF_OWN_EVENT: Gate = Gate(13);

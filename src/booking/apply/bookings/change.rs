@@ -164,17 +164,11 @@ impl Applier<'_> {
 
     /// Whether a user gives a date in a recurring event an agenda, which changes no calendar.
     fn is_own_agenda(&self, old: &Booking, new: &Booking) -> bool {
-        let Some(series) = old.recurring_event() else {
-            return false;
-        };
-
         // A new title has raised the version.
         let is_agenda = new.version == old.version && self.actor == Actor::Member(old.user);
-        let is_in_event = || {
-            let intent = self.stored_series(series).intent.into_inner();
-            intent.is_some_and(|own| own.date_of(old.id).is_some_and(|date| !date.has_own_event))
-        };
-        is_agenda && self.is_enabled(gate::KEEPS_DATES_IN_THEIR_EVENT) && is_in_event()
+        is_agenda
+            && self.is_enabled(gate::KEEPS_DATES_IN_THEIR_EVENT)
+            && self.is_in_recurring_event(old)
     }
 
     /// Sends a booking's user its new title or description, for their own calendar.

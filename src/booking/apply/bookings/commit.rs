@@ -415,7 +415,7 @@ impl Applier<'_> {
     }
 
     /// Whether the people of a series' running date end it early, or undo that. They know it, and it
-    /// is of no use in a calendar.
+    /// is not worth taking the date out of its recurring event.
     fn ends_date_early(&self, old: &Booking, new: &Booking) -> bool {
         let now = self.now();
         let ends = old.is_running(now) && old.interval.covers(new.interval);
@@ -427,6 +427,8 @@ impl Applier<'_> {
             && [Actor::Member(old.user), Actor::System].contains(&self.actor)
             && old.desk == new.desk
             && (ends || resumes)
+            && (self.is_in_recurring_event(old)
+                || !self.is_enabled(gate::EMAILS_EARLY_END_OF_OWN_EVENT))
     }
 
     fn record_move(&mut self, old: &Booking, new: &Booking) {

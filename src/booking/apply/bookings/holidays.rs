@@ -2,7 +2,8 @@
 
 use crate::apply::Applier;
 use crate::model::{
-    Booking, HolidayChange, MAX_HOLIDAY_FINDINGS, Outcome, RecordKind, Refusal, SpaceDetails,
+    Booking, EndOfWait, HolidayChange, MAX_HOLIDAY_FINDINGS, MAX_WAITS_PER_SPACE, Outcome,
+    RecordKind, Refusal, SpaceDetails,
 };
 use crate::store::keys;
 use crate::values::{BookingId, LocalDate};
@@ -51,6 +52,23 @@ impl Applier<'_> {
             Some((name, cancelled.remove(&closure.date)?))
         });
         keys::notice::put_several(self.store, self.stamp.index, notices.collect());
+
+        self.end_waits_in_holidays(change);
         Ok(outcome)
+    }
+
+    /// Ends the waitlist entries for closed time, so that their users get no second email. The
+    /// leader places the other entries again.
+    fn end_waits_in_holidays(&mut self, change: &HolidayChange) {
+        let list = keys::wait_of_space::after(self.store, change.space, None, MAX_WAITS_PER_SPACE);
+        for (id, listed) in list {
+            let is_closed = change.cleared.iter().any(|(_, closed)| closed.covers(listed.interval));
+            if is_closed
+                && !listed.held
+                && let Some(wait) = keys::WAIT.get(self.store, id)
+            {
+                self.end_wait_because(&wait, EndOfWait::NoPlace);
+            }
+        }
     }
 }

@@ -89,6 +89,15 @@ impl Applier<'_> {
         }
     }
 
+    /// Whether calendars have a booking as a date of its series' event, and not as its own event.
+    pub(in crate::apply) fn is_in_recurring_event(&self, booking: &Booking) -> bool {
+        let Some(series) = booking.recurring_event() else {
+            return false;
+        };
+        let intent = self.stored_series(series).intent.into_inner();
+        intent.is_some_and(|own| own.date_of(booking.id).is_some_and(|date| !date.has_own_event))
+    }
+
     pub(in crate::apply) fn note_series_email(
         &mut self,
         booking: &Booking,
