@@ -109,11 +109,10 @@ pub(crate) async fn list(
     query: Query<InvoicesQuery>,
 ) -> Result<JsonResponse<ListBody<InvoiceBody>>, Problem> {
     let InvoicesQuery { month, payer, page } = query.value;
-    let result = app.service.month_invoices(&admin, query.consistency, month).await?;
+    let result = app.service.month_invoices(&admin, query.consistency, month, payer).await?;
 
-    Ok(JsonResponse::ok(result, |mut invoices| {
+    Ok(JsonResponse::ok(result, |invoices| {
         let is_closed = invoices.statement.closed_at.is_some();
-        invoices.all.retain(|document| payer.is_none_or(|payer| payer == document.head.payer));
         page.cut(&invoices.all, Position::of, |document| InvoiceBody::show(document, is_closed))
     }))
 }

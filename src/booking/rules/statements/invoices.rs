@@ -45,6 +45,11 @@ pub fn of_month(store: &dyn Store, month: Month) -> Vec<InvoiceId> {
     keys::INVOICE_OF_MONTH.all_under(store, month)
 }
 
+/// As [`of_month`], for one payer.
+pub fn of_payer_in(store: &dyn Store, payer: Payer, month: Month) -> Vec<InvoiceId> {
+    keys::INVOICE_OF_MONTH.all_of(store, (month, payer))
+}
+
 /// At most `limit` of a payer's invoices, newest first.
 pub fn newest_of(
     store: &dyn Store,

@@ -31,7 +31,7 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
     let filter = Filter::parse(&query.unwrap_or_default());
 
     let found =
-        read(|consistency| service.month_invoices(admin, consistency, filter.month)).await?;
+        read(|consistency| service.month_invoices(admin, consistency, filter.month, None)).await?;
     let MonthInvoices { statement, all } = &found.indexed.value;
     let month = statement.month;
     let invoices = statement.invoices();

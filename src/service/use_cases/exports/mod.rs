@@ -132,7 +132,9 @@ impl Service {
         }
         let mut statement = None;
         if matches!(subject, ExportKind::Statement | ExportKind::Charges) {
-            let mut read = self.statement(admin, Consistency::LOCAL, selection.month).await?.value;
+            let read =
+                self.statement_for(admin, Consistency::LOCAL, selection.month, selection.payer);
+            let mut read = read.await?.value;
             if let Some(payer) = selection.payer {
                 read.entries.retain(|entry| entry.figures.payer == payer);
             }
@@ -203,8 +205,9 @@ impl Service {
             let prices = self.prices_for_form()?.list;
             (Invoices { documents: vec![document], prices, is_preview: false }, words)
         } else {
-            let read = self.month_invoices(admin, Consistency::LOCAL, selection.month).await?;
-            let MonthInvoices { statement, all } = read.value;
+            let read =
+                self.month_invoices(admin, Consistency::LOCAL, selection.month, selection.payer);
+            let MonthInvoices { statement, all } = read.await?.value;
             let words = vec!["invoices".to_owned(), statement.month.to_string()];
             let is_preview = statement.closed_at.is_none();
             (Invoices { documents: all, prices: statement.prices, is_preview }, words)

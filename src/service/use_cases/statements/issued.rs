@@ -50,18 +50,20 @@ impl Service {
         read.is_ok_and(|read| read.value)
     }
 
-    /// The invoices of a month, by default the current one: each issued one, and the drafts.
+    /// The invoices of a month, by default the current one: each issued one, and the drafts. With a
+    /// payer, they are only theirs.
     #[boxed]
     pub async fn month_invoices(
         &self,
         admin: &Admin,
         consistency: Consistency,
         month: Option<Month>,
+        payer: Option<Payer>,
     ) -> Result<Indexed<MonthInvoices>, Failure> {
         for _ in 0..MAX_READS {
             let Indexed { value: statement, index } =
-                self.statement(admin, consistency, month).await?;
-            let (mut all, closed) = self.issued_in(&statement).await?;
+                self.statement_for(admin, consistency, month, payer).await?;
+            let (mut all, closed) = self.issued_in(&statement, payer).await?;
 
             // The statement may not have seen such an invoice, and would draft its lines again.
             let is_newer = |id: InvoiceId| index_of(id.number()) > index;
@@ -71,6 +73,7 @@ impl Service {
 
             let drafts = statement.drafts().into_iter();
             all.extend(drafts.filter(|draft| !closed.contains(&draft.head.payer)));
+            all.retain(|document| payer.is_none_or(|payer| payer == document.head.payer));
             all.sort_by_key(|document| document.head.payer);
             return Ok(Indexed { value: MonthInvoices { statement, all }, index });
         }
@@ -81,9 +84,15 @@ impl Service {
     async fn issued_in(
         &self,
         statement: &Statement,
+        payer: Option<Payer>,
     ) -> Result<(Vec<Document>, BTreeSet<Payer>), Failure> {
         let month = statement.month;
-        let ids = self.read_local(|view| invoices::of_month(view.store, month))?.value;
+        let ids = self
+            .read_local(|view| match payer {
+                Some(payer) => invoices::of_payer_in(view.store, payer, month),
+                None => invoices::of_month(view.store, month),
+            })?
+            .value;
 
         let mut all = Vec::new();
         let mut closed = BTreeSet::new();

@@ -12,8 +12,7 @@ use mesto_booking::{Actor, Refusal, query};
 
 use super::documents::Document;
 use super::issued::{ShownInvoice, shown_invoice};
-use super::member::people_of;
-use super::read::{PAYERS_PER_VIEW, Statement, payer_statement};
+use super::read::{Statement, with_people};
 use crate::shared::{Admin, Context, Failure, Indexed, Proposed, ReadView, Write, boxed};
 use crate::use_cases::memberships::local_dates;
 use crate::use_cases::write::outcome;
@@ -184,13 +183,7 @@ impl Service {
     ) -> Result<(), Failure> {
         statement.month = month;
         statement.entries.clear();
-        for some in payers.chunks(PAYERS_PER_VIEW) {
-            self.read_local(|view| {
-                let entries = some.iter().filter_map(|payer| payer_statement(view, *payer, month));
-                statement.entries.extend(entries);
-            })?;
-            tokio::task::yield_now().await;
-        }
+        self.add_entries_of(statement, payers).await?;
 
         let prices = std::mem::take(&mut statement.prices);
         statement.apply_prices(prices);
@@ -289,17 +282,13 @@ impl Start {
 
         let earliest = Month::from_number(month.number().saturating_sub(MAX_MONTHS_BACK));
         let first_open = first_to_close(view.store).map_or(month, |first| first.min(month));
-        let mut people = vec![request.payer];
-        if let Payer::Team(team) = request.payer {
-            people.extend(people_of(view, team).into_iter().map(Payer::Member));
-        }
 
         Ok(Self {
             statement: Statement { prices, ..Statement::empty(view, month) },
             basis,
             date,
             first_month: first_open.max(first_invoiced).max(earliest),
-            people,
+            people: with_people(view, request.payer),
         })
     }
 }

@@ -6,10 +6,10 @@ use mesto_booking::model::{DayCharges, Payer, PayerMonth, PriceList, Row, User};
 use mesto_booking::query;
 use mesto_booking::rules::memberships::balance::charged_days;
 use mesto_booking::rules::memberships::month;
-use mesto_booking::rules::statements::{advance, closed};
-use mesto_booking::values::{Month, TeamId, UserId};
+use mesto_booking::rules::statements::closed;
+use mesto_booking::values::Month;
 
-use super::read::{PAYERS_PER_VIEW, Statement, payer_statement};
+use super::read::{Statement, payer_statement, with_people};
 use crate::shared::{Admin, Caller, Consistency, Failure, Indexed, ReadView, ShownBooking, boxed};
 use crate::use_cases::Service;
 use crate::use_cases::accounts::user_list::user_named;
@@ -70,20 +70,14 @@ impl Service {
 
             // This says for which days a fee is owed, and keeps the price list from a member.
             statement.apply_prices(PriceList::without_prices(view.store));
-            (statement, team.map_or_default(|team| people_of(view, team)))
+            (statement, team.map_or_default(|team| with_people(view, Payer::Team(team))))
         });
         let Indexed { value: (mut statement, mut colleagues), index } = first.await?;
 
         // The team's rows come from its members.
         let own_entries = statement.entries.len();
-        colleagues.remove(&caller.user);
-        for users in Vec::from_iter(colleagues).chunks(PAYERS_PER_VIEW) {
-            self.read_local(|view| {
-                let entry = |user: &UserId| payer_statement(view, Payer::Member(*user), month);
-                statement.entries.extend(users.iter().filter_map(entry));
-            })?;
-            tokio::task::yield_now().await;
-        }
+        colleagues.retain(|payer| matches!(payer, Payer::Member(user) if *user != caller.user));
+        self.add_entries_of(&mut statement, &colleagues).await?;
         statement.itemise_teams();
         Ok(Indexed { value: (statement, own_entries), index })
     }
@@ -148,12 +142,4 @@ impl Service {
         });
         Ok(read.await?.value)
     }
-}
-
-/// Everybody whose bookings a team may pay for.
-pub(super) fn people_of(view: &ReadView<'_>, team: TeamId) -> BTreeSet<UserId> {
-    let present = query::members_of_team(view.store, team).into_iter().map(|user| user.id);
-    let former = query::former_members(view.store, team).into_iter().map(|former| former.user);
-    let future = query::future_members(view.store, team);
-    present.chain(former).chain(future).chain(advance::members_paid_by(view.store, team)).collect()
 }

@@ -10,7 +10,7 @@ use mesto_booking::model::{
 };
 use mesto_booking::rules::statements::closed::{closed_at, next_payer, payer_month, without_lines};
 use mesto_booking::rules::statements::customer::UNNAMED;
-use mesto_booking::rules::statements::{customer, early, member, names, sales, team};
+use mesto_booking::rules::statements::{advance, customer, early, member, names, sales, team};
 use mesto_booking::values::{
     BookingId, Code, CustomerId, Month, SpaceId, TeamId, TimeZoneName, gate,
 };
@@ -162,12 +162,24 @@ impl Statement {
 
 impl Service {
     /// The statement of a month, by default the current one.
-    #[boxed]
     pub async fn statement(
         &self,
         admin: &Admin,
         consistency: Consistency,
         month: Option<Month>,
+    ) -> Result<Indexed<Statement>, Failure> {
+        self.statement_for(admin, consistency, month, None).await
+    }
+
+    /// As [`Self::statement`]. For one payer, it may lack the entries that their invoices and their
+    /// own entry do not depend on.
+    #[boxed]
+    pub(crate) async fn statement_for(
+        &self,
+        admin: &Admin,
+        consistency: Consistency,
+        month: Option<Month>,
+        payer: Option<Payer>,
     ) -> Result<Indexed<Statement>, Failure> {
         let Indexed { value: (mut statement, is_complete), index } = self
             .read_as_admin_at(admin, consistency, |view| {
@@ -181,9 +193,14 @@ impl Service {
             self.finish_statements(&Context::new("invoices"), index).await?;
         }
 
-        self.add_entries(&mut statement).await?;
         if !is_complete {
+            self.add_entries(&mut statement).await?;
             self.add_unrecorded(admin, &mut statement).await?;
+        } else if let Some(payer) = payer {
+            let payers = self.read_local(|view| with_people(view, payer))?.value;
+            self.add_entries_of(&mut statement, &payers).await?;
+        } else {
+            self.add_entries(&mut statement).await?;
         }
         statement.itemise_teams();
         statement.apply_prices(self.read_local(|view| PriceList::get(view.store))?.value);
@@ -206,6 +223,22 @@ impl Service {
             }
             tokio::task::yield_now().await;
         }
+    }
+
+    pub(super) async fn add_entries_of(
+        &self,
+        statement: &mut Statement,
+        payers: &[Payer],
+    ) -> Result<(), Failure> {
+        let month = statement.month;
+        for some in payers.chunks(PAYERS_PER_VIEW) {
+            self.read_local(|view| {
+                let entries = some.iter().filter_map(|payer| payer_statement(view, *payer, month));
+                statement.entries.extend(entries);
+            })?;
+            tokio::task::yield_now().await;
+        }
+        Ok(())
     }
 
     /// Until the sales from before format 9 are recorded, teams are found through their members,
@@ -272,6 +305,17 @@ impl Service {
         entries.sort_by_key(|entry| entry.figures.payer);
         Ok(())
     }
+}
+
+/// A payer, and after a team everybody whom it may pay for.
+pub(super) fn with_people(view: &ReadView<'_>, payer: Payer) -> Vec<Payer> {
+    let Payer::Team(team) = payer else {
+        return vec![payer];
+    };
+
+    let mut people = query::members_at_any_time(view.store, team);
+    people.extend(advance::members_paid_by(view.store, team));
+    std::iter::once(payer).chain(people.into_iter().map(Payer::Member)).collect()
 }
 
 /// Returns one payer's part of a month's statement, if it has one.
