@@ -8,6 +8,7 @@ mod bookings;
 mod payers;
 mod prices;
 mod table;
+mod totals;
 pub(super) mod undo;
 
 use std::sync::Arc;

@@ -1,5 +1,6 @@
 //! The payers of a review. Those who are affected in the same way are shown together.
 
+use std::cmp::Reverse;
 use std::collections::HashMap;
 
 use maud::{Html, html};
@@ -7,6 +8,7 @@ use mesto_booking::values::Month;
 use mesto_service::use_cases::{PayerChange, Review, TimelineChange, Warning};
 
 use super::table::{self, Detail};
+use super::totals;
 use crate::admin::memberships::dates;
 use crate::admin::timeline::{self, Window};
 use crate::memberships::{lines::name_or_erased, month_name};
@@ -17,8 +19,10 @@ use crate::shared::locale::Locale;
 const MAX_DETAILED_PAYERS: usize = 3;
 /// Later groups are folded.
 const MAX_OPEN_GROUPS: usize = 8;
-/// More groups would make a page of several megabytes.
-const MAX_GROUPS: usize = 1_500;
+/// Payers with smaller changes than so many others are only counted.
+const MAX_SHOWN_PAYERS: usize = 200;
+/// So are all that follow once the tables have this size.
+const MAX_TABLE_BYTES: usize = 40_000;
 /// The names of a larger group are folded.
 const MAX_NAMES_IN_HEADING: usize = 3;
 
@@ -31,11 +35,13 @@ struct Group<'a> {
 pub(super) fn show(ctx: &PageContext, review: &Review) -> Html {
     let locale = &ctx.locale;
     let groups = groups(ctx, review);
-    let hidden: usize = groups.iter().skip(MAX_GROUPS).map(|group| group.payers.len()).sum();
+    let shown: usize = groups.iter().map(|group| group.payers.len()).sum();
+    let hidden = review.payers.len() - shown;
     let has_lines = review.payers.iter().any(|payer| !payer.months.is_empty());
 
     html! {
-        @for (position, group) in groups.iter().take(MAX_GROUPS).enumerate() {
+        @if review.payers.len() > MAX_DETAILED_PAYERS { (totals::show(locale, review)) }
+        @for (position, group) in groups.iter().enumerate() {
             @let ids: Vec<_> = group.payers.iter().map(|it| it.payer.to_string()).collect();
             details.payer open[position < MAX_OPEN_GROUPS] data-payers=(ids.join(" ")) {
                 summary.user-text { (heading(locale, &group.payers)) }
@@ -50,7 +56,7 @@ pub(super) fn show(ctx: &PageContext, review: &Review) -> Html {
         }
 
         @if hidden > 0 {
-            p.alert { (locale.t_with("review-more-payers", &[("count", hidden.into())])) }
+            p.banner { (locale.t_with("review-more-payers", &[("count", hidden.into())])) }
         } @else {
             p.fine {
                 (locale.t(if has_lines { "review-no-other-month" } else { "review-no-month" }))
@@ -59,17 +65,25 @@ pub(super) fn show(ctx: &PageContext, review: &Review) -> Html {
     }
 }
 
-/// The groups, with the changed invoices of existing payers first.
+/// The groups that are shown. Existing payers come first, and among them the largest changes.
 fn groups<'a>(ctx: &PageContext, review: &'a Review) -> Vec<Group<'a>> {
     let is_detailed = review.payers.len() <= MAX_DETAILED_PAYERS;
     let detail = if is_detailed { Detail::AllLines } else { Detail::ChangedLines };
 
     let mut payers: Vec<_> = review.payers.iter().collect();
-    payers.sort_by_cached_key(|payer| (payer.is_new, !changes_quantities(payer)));
+    payers.sort_by_cached_key(|payer| {
+        (
+            payer.is_new,
+            Reverse(largest_change(payer)),
+            payer.warnings.is_empty(),
+            !changes_quantities(payer),
+        )
+    });
 
     let mut groups: Vec<Group<'a>> = Vec::new();
     let mut positions = HashMap::new();
-    for payer in payers {
+    let mut bytes = 0;
+    for payer in payers.into_iter().take(MAX_SHOWN_PAYERS) {
         let changes = html! {
             @if is_detailed && let Some(change) = &payer.timeline { (drawing(ctx, change)) }
             @for warning in &payer.warnings {
@@ -78,14 +92,24 @@ fn groups<'a>(ctx: &PageContext, review: &'a Review) -> Vec<Group<'a>> {
             (table::show(&ctx.locale, payer, detail))
         };
 
-        let key = (payer.is_new, changes.clone().into_string());
-        let position = *positions.entry(key).or_insert(groups.len());
+        let text = changes.clone().into_string();
+        let length = text.len();
+        let position = *positions.entry((payer.is_new, text)).or_insert(groups.len());
         match groups.get_mut(position) {
             Some(group) => group.payers.push(payer),
-            None => groups.push(Group { payers: vec![payer], changes }),
+            None if bytes > MAX_TABLE_BYTES => break,
+            None => {
+                bytes += length;
+                groups.push(Group { payers: vec![payer], changes });
+            }
         }
     }
     groups
+}
+
+fn largest_change(payer: &PayerChange) -> u128 {
+    let differences = payer.months.iter().filter_map(totals::difference);
+    differences.map(|(amount, _)| { amount.0 }.unsigned_abs()).max().unwrap_or(0)
 }
 
 fn changes_quantities(payer: &PayerChange) -> bool {

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use maud::{Html, html};
 use mesto_booking::model::{Item, Line, Overage, Period};
 use mesto_booking::query::terms::{MemberTimeline, Term};
-use mesto_booking::values::{Amount, Code, Currency, TeamId};
+use mesto_booking::values::{Amount, Code, Currency, Month, TeamId};
 use mesto_service::use_cases::statements::invoices;
 use mesto_service::use_cases::{
     MonthChange, PayerChange, PayerStatement, StatementRow, TimelineChange,
@@ -96,17 +96,20 @@ fn only_in(own: &[String], others: &[String]) -> Html {
     }
 }
 
-fn month_rows(locale: &Locale, change: &MonthChange, detail: Detail) -> Html {
-    let first = month_name(locale, change.first);
-    let months = match change.last {
-        Some(last) if last == change.first => first,
+pub(super) fn months_in_words(locale: &Locale, first: Month, last: Option<Month>) -> String {
+    let name = month_name(locale, first);
+    match last {
+        Some(last) if last == first => name,
         Some(last) => locale.t_with(
             "review-months",
-            &[("first", first.into()), ("last", month_name(locale, last).into())],
+            &[("first", name.into()), ("last", month_name(locale, last).into())],
         ),
-        None => locale.t_with("review-months-from", &[("first", first.into())]),
-    };
+        None => locale.t_with("review-months-from", &[("first", name.into())]),
+    }
+}
 
+fn month_rows(locale: &Locale, change: &MonthChange, detail: Detail) -> Html {
+    let months = months_in_words(locale, change.first, change.last);
     html! {
         tbody data-first=(change.first) data-last=[change.last] {
             tr { th.part scope="rowgroup" colspan="3" { (months) } }
