@@ -23,8 +23,8 @@ async fn a_review_of_a_thousand_payers_begins_with_their_total_and_the_largest_c
 
     let words = review.words();
     let (totals, payers) = words.split_once("Zoe").expect("the largest change");
-    assert!(totals.contains("March 2026 +€10,021.00"), "{totals}");
-    assert!(totals.contains("April 2026 and every later month +€31,000.00"), "{totals}");
+    assert!(totals.contains("Mar 2026 +€10,021.00"), "{totals}");
+    assert!(totals.contains("Apr 2026 and every later month +€31,000.00"), "{totals}");
     assert!(!totals.contains("000000") && payers.contains("000000"), "{words}");
     assert!(review.text.len() < 100_000, "{} bytes", review.text.len());
 }
