@@ -283,7 +283,11 @@ impl Inner {
     }
 
     fn stranger_in_place(&self) -> Option<(Severity, String)> {
-        let answers = self.neighbours.lock().answers.clone();
+        // This node may have joined one of these clusters since it asked.
+        let own = self.peers.identity.cluster();
+        let mut answers = self.neighbours.lock().answers.clone();
+        answers.retain(|_, cluster| Some(*cluster) != own);
+
         let cluster = answers.values().next()?;
         let message = format!(
             "another cluster ({cluster}) answers at the address of {}. Check that every node has \
