@@ -7,6 +7,7 @@
 
 mod absences;
 mod api;
+mod benchmark_rows;
 mod cluster;
 mod documents;
 mod history_checker;
