@@ -10,7 +10,7 @@ use mesto_booking::rules::statements::closed;
 use mesto_booking::values::Month;
 
 use super::read::{Statement, payer_statement, with_people};
-use crate::shared::{Admin, Caller, Consistency, Failure, Indexed, ReadView, ShownBooking, boxed};
+use crate::shared::{Admin, Caller, Consistency, Failure, Indexed, ShownBooking, boxed};
 use crate::use_cases::Service;
 use crate::use_cases::accounts::user_list::user_named;
 use crate::use_cases::memberships::balances::today_for;
