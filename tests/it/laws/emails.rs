@@ -96,6 +96,7 @@ pub(super) async fn read_mail(world: &mut World) -> Checked {
             || sent.text.contains("No further dates of this series are booked")
             || [
                 "Booking cancelled",
+                "Invitation cancelled",
                 "Request declined",
                 "Change not approved",
                 "Closed at that time",

@@ -38,7 +38,10 @@ async fn an_administrator_gives_a_plan_and_the_member_sees_what_is_left() {
     let confirm = format!("/spaces/nevsky/book?desk={}&{ends}", desks[0]);
     for path in ["/bookings", "/membership"] {
         let text = anna.open(path).await.text;
-        assert!(text.contains("Left for Mar 2026: 3\u{a0}h of 5\u{a0}h."), "{path}: {text}");
+        assert!(
+            text.contains("Limit for Mar 2026: you can book 3\u{a0}h more, of 5\u{a0}h."),
+            "{path}: {text}"
+        );
     }
     let preview = anna.open(&confirm).await.text;
     assert!(preview.contains("Your plan includes 5 hours a month."), "{preview}");

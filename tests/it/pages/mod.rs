@@ -37,6 +37,7 @@ mod memberships;
 mod menu;
 mod messages;
 mod names;
+mod next_steps;
 mod open_pages;
 mod people;
 mod picked_attendees;

@@ -227,6 +227,40 @@ async fn a_leaver_gets_one_email_that_names_the_end_of_the_membership() {
 }
 
 #[tokio::test]
+async fn a_leavers_series_names_its_lost_date_once_and_does_not_seem_to_go_on() {
+    let club = priced_club().await;
+    club.two_weeks_ahead(json!({})).await;
+    club.rolling(json!({})).await;
+    club.emails().await;
+
+    let end = json!({"until": "2026-03-05", "cancel_bookings": true});
+    succeeded(club.admin_post(&format!("users/{}/membership/end", email("anna")), &end).await);
+
+    let sent = only_email(&club, "anna").await;
+    assert!(sent.text.matches("Not on: 10 March").count() <= 1, "{}", sent.text);
+    assert!(sent.text.contains("10 March") && !sent.text.contains("date only"), "{}", sent.text);
+}
+
+#[tokio::test]
+async fn an_attendee_is_told_that_a_meeting_is_cancelled_and_why_but_not_the_staffs_words() {
+    let club = priced_club().await;
+    club.meeting("anna", ("03-04", 9, 10), json!({"attendees": people(&["out1"])})).await;
+    club.emails().await;
+
+    let block = json!({
+        "desks": [club.room], "starts_at": local("03-04", 0), "ends_at": local("03-04", 24),
+        "cancel_bookings": true, "reason": "Mice",
+    });
+    succeeded(club.admin_post("spaces/berlin/blocks", &block).await);
+
+    let text = only_email(&club, "out1").await.text;
+    for said in ["This meeting is cancelled.", "Reason: This place is out of service."] {
+        assert!(text.contains(said), "{said} in {text}");
+    }
+    assert!(!text.contains("Mice") && !text.contains("Accept"), "{text}");
+}
+
+#[tokio::test]
 async fn a_closed_day_is_named_and_asks_for_no_check_in() {
     let club = priced_club().await;
     club.book("anna", &club.room, "03-04", (9, 10)).await;
