@@ -79,6 +79,8 @@ pub(super) enum ChangeReason {
     SeriesInterrupted,
     DatesReturned,
     HandedOver,
+    /// An attendee's meeting takes place for nobody.
+    CalledOff,
     /// The rules of its time zone have changed. It has the local start that could not be kept.
     TimeZoneRules(Option<LocalStart>),
 }
@@ -497,7 +499,10 @@ fn about_booking(
         amount::of_booking(viewer, &date.details.booking)
     };
     let mut rows = rows(viewer, event, topic, cause, &date, amounts);
-    rows.extend(reached.map(|dates| EmailDetail::Affected(dates.len())));
+    // A leaver's series loses its later dates too, even if only one was booked.
+    let is_leaver = rows.iter().any(|row| matches!(row, EmailDetail::MembershipEnds(_)));
+    let count = reached.map(|dates| dates.len()).filter(|count| *count > 1 || !is_leaver);
+    rows.extend(count.map(EmailDetail::Affected));
     rows.append(&mut series_rows);
     if matches!(notification.addressee, Addressee::FormerUser(_)) {
         // The series goes on, but no longer for this reader.
@@ -515,6 +520,10 @@ fn about_booking(
     }
 
     let booking = &date.details.booking;
+    if wording == Wording::ToAttendee && topic == Topic::Cancelled && !booking.is_active() {
+        cause = cause.or(Some(ChangeReason::CalledOff));
+    }
+
     let desk = query::desk(view.store, booking.desk)?;
     let hall = query::hall(view.store, desk.hall)?;
     Some(About {

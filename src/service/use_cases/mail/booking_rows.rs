@@ -81,7 +81,10 @@ pub(super) fn rows(
     let owns_reason = topic == Topic::Cancelled && booking.cancelled_at == Some(event.at)
         || cause == Some(ChangeReason::NotApproved)
         || cause == Some(ChangeReason::Place) && booking.is_closed_by_staff.is_some();
-    if owns_reason && !to_attendee {
+    if owns_reason && to_attendee && is_removal {
+        // A reason that somebody has typed is for the holder.
+        rows.extend(reason_in_entry(viewer, event, booking));
+    } else if owns_reason && !to_attendee {
         let given = reason(viewer, event, date).map(EmailDetail::Reason);
         rows.extend(given.or_else(|| reason_in_entry(viewer, event, booking)));
     } else if !is_removal {

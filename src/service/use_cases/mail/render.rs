@@ -51,6 +51,7 @@ impl BookingEmail {
             Row { label, value, may_be_common: row.may_be_common() }
         });
         let open = texts.get(match wording {
+            Wording::ToAttendee if self.about.topic.is_removal() => "open-former-invitation",
             Wording::ToAttendee => "open-invitation",
             Wording::DeskIsFree => "open-move",
             Wording::PassedOver => "open-bookings",
@@ -240,6 +241,7 @@ impl BookingEmail {
             Topic::Changed if cause == Some(ChangeReason::Place) => ("changed", "-place"),
             Topic::Booked if wording == Wording::ToAttendee => ("meeting-invited", ""),
             Topic::Changed if wording == Wording::ToAttendee => ("meeting-changed", ""),
+            _ if cause == Some(ChangeReason::CalledOff) => ("meeting-cancelled", "-for-all"),
             _ if wording == Wording::ToAttendee => ("meeting-cancelled", ""),
             Topic::Changed if cause == Some(ChangeReason::NotApproved) => ("change-declined", ""),
             Topic::Booked | Topic::Changed | Topic::Promoted if is_request => ("requested", ""),

@@ -125,7 +125,9 @@ impl EventRecipient<'_> {
             let interval = date.event.interval;
             let reason = self.other_reason(date, lead);
             let is_within = Some(interval.starts()) < last_start || intent.has_undecided_days();
-            (is_within || reason.is_some()).then_some(EmailDetail::CancelledDate(interval, reason))
+            let is_gap = intent.gaps.iter().any(|gap| gap.date == date.details.booking.local.date);
+            let is_listed = is_within && !is_gap || reason.is_some();
+            is_listed.then_some(EmailDetail::CancelledDate(interval, reason))
         });
         rows.extend(cancelled.take(MAX_LISTED_DATES));
 

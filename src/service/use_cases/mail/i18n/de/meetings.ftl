@@ -14,6 +14,7 @@ meeting-changed-subject = Besprechung aktualisiert
 meeting-changed = Eine Besprechung, zu der Sie eingeladen sind, wurde aktualisiert. Die Angaben:
 meeting-cancelled-subject = Einladung zurückgenommen
 meeting-cancelled = Sie werden zu dieser Besprechung nicht mehr erwartet.
+meeting-cancelled-for-all = Diese Besprechung ist abgesagt.
 meeting-pending = Der Raum ist noch nicht bestätigt.
 footer-to-attendee = Sie erhalten diese E-Mail, weil Sie zu einer Besprechung bei { $brand } eingeladen wurden.
 staff-request-subject = Eine Anfrage wartet auf Ihre Entscheidung
@@ -35,6 +36,7 @@ room-request = Jemand hat mit dieser Adresse bei { $brand } einen Raum angefragt
     Heben Sie diese E-Mail auf: Derselbe Link zeigt die Entscheidung und erlaubt das Stornieren. Wenn Sie es nicht waren, ignorieren Sie sie.
 footer-to-requester = Sie erhalten diese E-Mail, weil bei { $brand } ein Platz für Sie angefragt wurde. Wenn Sie selbst angefragt haben, können Sie über den Link in unserer ersten E-Mail einchecken oder stornieren.
 open-invitation = Zusagen, absagen oder einchecken
+open-former-invitation = Einladung ansehen
 footer-to-outsider = Sie erhalten diese E-Mail, weil Sie zu einer Besprechung bei { $brand } eingeladen wurden. Über denselben Link können Sie solche E-Mails abbestellen.
 row-description = Beschreibung
 row-address = Anschrift

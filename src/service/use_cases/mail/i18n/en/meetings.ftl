@@ -14,6 +14,7 @@ meeting-changed-subject = Meeting updated
 meeting-changed = A meeting that you are invited to was updated. Here are its details:
 meeting-cancelled-subject = Invitation cancelled
 meeting-cancelled = You are no longer expected at this meeting.
+meeting-cancelled-for-all = This meeting is cancelled.
 meeting-pending = The room is not approved yet.
 footer-to-attendee = You get this email because you were invited to a meeting at { $brand }.
 staff-request-subject = A request awaits your decision
@@ -35,6 +36,7 @@ room-request = Somebody has asked { $brand } for a room with this address. If th
     Keep this email: the same link shows the decision and lets you cancel. If it was not you, ignore it.
 footer-to-requester = You get this email because a place at { $brand } was requested for you. If you asked for it yourself, the link in our first email lets you check in or cancel.
 open-invitation = Accept, decline or check in
+open-former-invitation = View the invitation
 footer-to-outsider = You get this email because you were invited to a meeting at { $brand }. The same link lets you stop such emails.
 row-description = Description
 row-address = Address

@@ -14,6 +14,7 @@ meeting-changed-subject = Reunión actualizada
 meeting-changed = Se ha actualizado una reunión a la que le invitaron. Estos son los datos:
 meeting-cancelled-subject = Invitación cancelada
 meeting-cancelled = Ya no se le espera en esta reunión.
+meeting-cancelled-for-all = Esta reunión se ha cancelado.
 meeting-pending = La sala aún no está aprobada.
 footer-to-attendee = Recibe este correo porque le invitaron a una reunión en { $brand }.
 staff-request-subject = Una solicitud espera su decisión
@@ -35,6 +36,7 @@ room-request = Alguien ha solicitado una sala en { $brand } con esta dirección.
     Guarde este correo: el mismo enlace muestra la decisión y permite cancelar. Si no fue usted, ignórelo.
 footer-to-requester = Este correo se envía porque se solicitó un lugar en { $brand } con esta dirección. Quien lo solicitó puede registrar su llegada o cancelar con el enlace del primer correo.
 open-invitation = Aceptar, rechazar o registrar la llegada
+open-former-invitation = Ver la invitación
 footer-to-outsider = Recibe este correo porque le invitaron a una reunión en { $brand }. Con el mismo enlace puede dejar de recibirlos.
 row-description = Descripción
 row-address = Dirección

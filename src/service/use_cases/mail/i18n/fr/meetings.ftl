@@ -14,6 +14,7 @@ meeting-changed-subject = Réunion mise à jour
 meeting-changed = Une réunion à laquelle vous êtes invité a été mise à jour. En voici les détails :
 meeting-cancelled-subject = Invitation annulée
 meeting-cancelled = Vous n’êtes plus attendu à cette réunion.
+meeting-cancelled-for-all = Cette réunion est annulée.
 meeting-pending = La salle n’est pas encore approuvée.
 footer-to-attendee = Vous recevez cet e-mail parce que vous avez été invité à une réunion chez { $brand }.
 staff-request-subject = Une demande attend votre décision
@@ -35,6 +36,7 @@ room-request = Quelqu’un a demandé une salle à { $brand } avec cette adresse
     Gardez cet e-mail : le même lien montre la décision et permet d’annuler. Si ce n’est pas vous, ignorez-le.
 footer-to-requester = Vous recevez cet e-mail car une place a été demandée pour vous chez { $brand }. Si vous l’avez demandée vous-même, le lien de notre premier e-mail permet de signaler votre arrivée ou d’annuler.
 open-invitation = Accepter, refuser ou signaler votre arrivée
+open-former-invitation = Voir l’invitation
 footer-to-outsider = Vous recevez cet e-mail parce que vous avez été invité à une réunion chez { $brand }. Le même lien permet de ne plus en recevoir.
 row-description = Description
 row-address = Adresse
