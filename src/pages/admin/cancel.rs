@@ -16,6 +16,7 @@ use super::{
 };
 use crate::{
     PageResult,
+    bookings::series,
     memberships::amounts,
     shared::{
         alert::alert, calls::with_retries, context::PageContext, field::Field, form::Form, links,
@@ -73,6 +74,11 @@ async fn confirmation_page(
                 input type="hidden" name="back" value=(confirmation.back);
                 (confirmation.reason(reason))
                 button.danger { (locale.t("cancel-confirm")) }
+            }
+            @if let Some(series) = shown.details.booking.series {
+                @let from = Some(shown.details.booking.interval.starts());
+                p.fine { (locale.t("cancel-one-of-series")) }
+                (series::cancel_form(ctx, series, from, &locale.t("series-cancel-from")))
             }
         }
     };

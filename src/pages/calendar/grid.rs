@@ -10,6 +10,7 @@ use mesto_service::use_cases::{CalendarItem, What};
 use serde_json::{Value, json};
 
 use super::{CalendarMode, RequestedCalendar, agenda::label, days::Unbookable};
+use crate::shared::links;
 
 /// The hours of a day on which nothing is open.
 const USUAL_MINUTES: (u16, u16) = (8 * 60, 18 * 60);
@@ -119,12 +120,28 @@ fn event(shown: &RequestedCalendar<'_>, entry: &CalendarItem, has_hours: bool) -
         "extendedProps": {
             "time": words.time,
             "text": words.text,
-            "link": words.link,
+            "link": words.link.or_else(|| waitlist_link(shown, entry)),
             "desk": entry.label.as_str(),
             "version": version,
             "place": {"desk": entry.desk.to_string(), "start": start, "end": end},
         },
     })
+}
+
+/// The page on which a member waits for the place of somebody else's upcoming booking.
+fn waitlist_link(shown: &RequestedCalendar<'_>, entry: &CalendarItem) -> Option<String> {
+    let is_anothers = matches!(&entry.what, What::Booking(booking) if !booking.is_mine);
+    let is_upcoming = entry.interval.starts() > shown.calendar().now;
+    if !is_anothers || !is_upcoming || shown.ctx.caller().is_none() {
+        return None;
+    }
+
+    let pairs = [
+        ("desk", entry.desk.to_string()),
+        ("starts_at", links::instant(entry.interval.starts())),
+        ("ends_at", links::instant(entry.interval.ends())),
+    ];
+    Some(links::with_query(&format!("{}/wait", shown.space_path()), pairs))
 }
 
 /// The minute to scroll to: the one asked for, or else the present one, or else the earliest at

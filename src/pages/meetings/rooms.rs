@@ -9,6 +9,7 @@ use maud::{Html, html};
 use mesto_booking::model::{Desk, DeskKind};
 use mesto_booking::values::HOUR_MS;
 use mesto_booking::{Instant, Interval};
+use mesto_service::shared::Schedule;
 use mesto_service::use_cases::{Cell, Day, WhichDay};
 
 use crate::memberships::amounts;
@@ -112,20 +113,16 @@ fn search_form(ctx: &PageContext, day: &Day) -> Html {
     let locale = &ctx.locale;
     let details = &day.space.details;
 
-    // Of the slots that have begun, only the latest is offered, as "now".
     let starts = BTreeSet::from_iter(
         rooms(day).flat_map(|room| slots(day, room)).map(|(slot, _)| slot.starts()),
     );
-    let running = starts.range(..=day.now).next_back();
-    let later = starts.range(day.now.plus_ms(1)..);
-    let times = running.into_iter().chain(later).map(|at| {
-        let label = if *at <= day.now {
-            locale.t("room-now")
-        } else {
-            locale.time(*at, &details.time_zone)
-        };
-        (links::instant(*at), label)
-    });
+    let now = starts.range(..=day.now).next_back().map(|_| (day.now, locale.t("room-now")));
+    let first = starts.first().map_or(day.now, |first| day.now.max(*first));
+
+    // The date may be another, so times that are over today are offered too.
+    let with_label = |at| (at, locale.time(at, &details.time_zone));
+    let times = now.into_iter().chain(starts_in_week(day).into_iter().map(with_label));
+    let times = times.map(|(at, label)| (links::instant(at), label));
 
     let largest =
         rooms(day).filter_map(|(desk, _)| desk.capacity.get()).max().unwrap_or(USUAL_PEOPLE);
@@ -138,7 +135,7 @@ fn search_form(ctx: &PageContext, day: &Day) -> Html {
         .value(day.date.to_string())
         .attribute("min", day.today)
         .required(true);
-    let start = Field::select("at", locale.t("from"), times, "");
+    let start = Field::select("at", locale.t("from"), times, &links::instant(first));
 
     html! {
         @if !starts.is_empty() {
@@ -150,6 +147,30 @@ fn search_form(ctx: &PageContext, day: &Day) -> Html {
             }
         }
     }
+}
+
+/// The times of this day at which a room's slot begins on any day of the week.
+fn starts_in_week(day: &Day) -> BTreeSet<Instant> {
+    let columns = rooms(day).flat_map(|(room, _)| day.grids.columns(room.zone));
+    let own: BTreeSet<Interval> = columns.map(|at| day.slots[*at].interval).collect();
+    let mut starts: BTreeSet<Instant> = own.iter().map(|slot| slot.starts()).collect();
+    let (Some(step_ms), Ok(schedule)) =
+        (own.iter().map(|slot| slot.length_ms()).min(), Schedule::of(&day.space))
+    else {
+        return starts;
+    };
+
+    for date in (1..7).filter_map(|days| day.date.plus_days(days)) {
+        for slot in schedule.slots(date).iter().map(|slot| slot.interval) {
+            let steps = std::iter::successors(Some(slot.starts()), |at| Some(at.plus_ms(step_ms)));
+            let zone = &day.space.details.time_zone;
+            let on_this_day = steps
+                .take_while(|at| *at < slot.ends())
+                .filter_map(|at| date_bar::moved_to(day.date, zone, at, at));
+            starts.extend(on_this_day.filter(|at| !own.iter().any(|slot| slot.contains(*at))));
+        }
+    }
+    starts
 }
 
 /// The time from the slot of `at` on that a room is free, up to the usual length or the shortest

@@ -136,9 +136,10 @@ fn frame(
 
             @if input.lists_bookings() {
                 input type="hidden" name=(LISTED_FOR) value=(extent(input.form()));
+                p.fine { (locale.t("block-keep-bookings")) }
                 // Enter presses the first button, which must not be the one that cancels.
                 div.buttons {
-                    button { (locale.t("block-these-times")) }
+                    button { (locale.t("block-check-again")) }
                     button.danger name=(CANCEL) value="yes" { (locale.t("block-cancel-bookings")) }
                 }
             } @else {

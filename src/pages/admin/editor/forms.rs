@@ -73,7 +73,7 @@ pub(crate) async fn save_desk(
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let service = ctx.service();
     let found = read(|consistency| service.floor(admin, consistency, &space, &hall)).await?;
-    let floor = &found.indexed.value;
+    let floor = &with_room_for(&form, found.indexed.value, &desk);
     let old = find(floor, &desk)?;
 
     let saved = match parse_desk(&completed(&form, old), floor, old) {
@@ -89,15 +89,19 @@ pub(crate) async fn save_desk(
         Err(failure) => Err(failure),
     };
 
-    let Err(failure) = saved else {
-        if old.is_none() {
-            room_rules::shared::give_to_new_rooms(&admin_ctx, &form, floor).await?;
-        }
+    let failure = match saved {
+        Ok(saved) => {
+            if old.is_none() {
+                room_rules::shared::give_to_new_rooms(&admin_ctx, &form, floor).await?;
+            }
 
-        // A new desk is shown on the plan, where it can be moved.
-        let next =
-            old.map_or_else(|| hall_path(&space, &hall), |desk| places::path(&space, desk.id));
-        return Ok(done(ctx, "saved").at(ctx, &next, ""));
+            // A new room needs its price next. A new desk is shown on the plan, to be moved.
+            let shown = old.or_else(|| new_room(floor, &saved.value));
+            let next = shown
+                .map_or_else(|| hall_path(&space, &hall), |desk| places::path(&space, desk.id));
+            return Ok(done(ctx, "saved").at(ctx, &next, ""));
+        }
+        Err(failure) => failure,
     };
 
     let problem = form.problem(ctx, failure)?;
@@ -109,6 +113,24 @@ pub(crate) async fn save_desk(
 
     let kind = form.text("kind").parse().unwrap_or_default();
     new_desk_page(&admin_ctx, (&space, &hall), kind, Some((&form, &problem))).await
+}
+
+/// The floor with a larger plan, if the form of a new place has the position that needs one.
+fn with_room_for(form: &Form, mut floor: Floor, desk: &str) -> Floor {
+    let mut plan = floor.hall.plan.clone();
+    let kind = form.text("kind").parse().unwrap_or_default();
+    if desk == NEW
+        && let Some(at) = free_position(&mut plan, &floor.desks, kind)
+        && [form.text("x"), form.text("y")] == [at.x.to_string(), at.y.to_string()]
+    {
+        floor.hall.plan = plan;
+    }
+    floor
+}
+
+fn new_room<'a>(before: &Floor, after: &'a Floor) -> Option<&'a Desk> {
+    let mut rooms = after.desks.iter().filter(|desk| desk.kind() == DeskKind::Room);
+    rooms.find(|room| before.desks.iter().all(|old| old.id != room.id))
 }
 
 /// A desk's fields as they are saved, without its amenities.
@@ -286,7 +308,8 @@ async fn new_desk_page(
 
     let draft = Draft::new(ctx, sent);
     let middle = Point { x: hall.plan.width / 2, y: hall.plan.height / 2 };
-    let position = free_position(&hall.plan, &found.indexed.value.desks, kind).unwrap_or(middle);
+    let position =
+        free_position(&mut hall.plan.clone(), &found.indexed.value.desks, kind).unwrap_or(middle);
     let values = Values::from([
         ("kind", kind.name().to_owned()),
         ("x", position.x.to_string()),

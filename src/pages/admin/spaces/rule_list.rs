@@ -1,7 +1,7 @@
 //! The Rules tab of a space: a sentence for each topic, which opens a form with its own Save.
 
 use maud::{Html, html};
-use mesto_booking::model::{Room, Space, SpaceDetails};
+use mesto_booking::model::{DeskKind, Room, Space, SpaceDetails};
 
 use super::{
     rule_editor::RuleEditor,
@@ -12,6 +12,7 @@ use super::{
     tabs::{SpaceView, Tab},
 };
 use crate::{
+    admin::places,
     admin::rows::{Fold, is_opened},
     shared::locale::Locale,
 };
@@ -133,6 +134,7 @@ fn row(view: &SpaceView<'_>, topic: &Topic) -> Html {
         @if let Some((field, label, is_on)) = topic.switch(details) {
             (draft.checkbox(field, locale.t(label), is_on))
         }
+        (for_rooms(view, topic))
         div.buttons {
             button.main { (locale.t("save")) }
             a.button href=(view.path(Tab::Rules)) { (locale.t("rules-discard")) }
@@ -152,6 +154,21 @@ fn row(view: &SpaceView<'_>, topic: &Topic) -> Html {
         is_open: view.returned(topic.name).is_some() || is_opened(view.ctx, topic.name),
     };
     fold.show(&view.form(topic.name, &content))
+}
+
+/// Leads to a room's page, if rooms can have a topic's rules to themselves.
+fn for_rooms(view: &SpaceView<'_>, topic: &Topic) -> Html {
+    let mut places = view.whole.halls.iter().flat_map(|(_, desks)| desks);
+    let room = places.find(|place| place.kind() == DeskKind::Room && !place.is_archived());
+    let slug = view.whole.space.details.slug.as_str();
+
+    html! {
+        @if let Some(room) = room && topic.rules().any(|rule| !rule.of_room.is_empty()) {
+            p.hint {
+                a href=(places::path(slug, room.id)) { (view.ctx.locale.t("rules-for-rooms")) }
+            }
+        }
+    }
 }
 
 /// Names the zones and rooms of which a topic's sentences are not true.

@@ -37,6 +37,7 @@ pub(crate) async fn show(admin_ctx: AdminContext, id: PathId<InvoiceId>) -> Page
         }
         div.space-part.stack {
             (documents::card(locale, document))
+            p.hint { (locale.t("invoice-not-sent")) }
             p.hint {
                 (locale.t("invoice-never-changes")) " "
                 a href=(path_of(document.head.month())) { (locale.t("statement")) }

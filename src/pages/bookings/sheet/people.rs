@@ -172,15 +172,27 @@ impl Sheet<'_> {
     }
 
     fn invitation_count(&self, people: &People) -> String {
-        let is_invited = |preview: &&InvitationPreview| {
-            matches!(preview.delivery, Delivery::Emailed | Delivery::AlreadyInvited)
+        let is_invited = |number: &usize| {
+            matches!(
+                people.previews[*number].delivery,
+                Delivery::Emailed | Delivery::AlreadyInvited
+            ) && !self.lacks_email(people, *number)
         };
-        let invited = people.previews.iter().filter(is_invited).count();
         let all = people.previews.len();
+        let invited = (0..all).filter(is_invited).count();
         if all == 0 {
             return String::new();
         }
         self.ctx.locale.t_with("sheet-invited", &[("count", invited.into()), ("all", all.into())])
+    }
+
+    /// Whether a person is listed already, but may have got no invitation.
+    fn lacks_email(&self, people: &People, number: usize) -> bool {
+        let (_, person) = &people.list.chips[number];
+        let mut listed = self.old.iter().flat_map(|old| &old.shown.details.attendees);
+        people.previews[number].delivery == Delivery::AlreadyInvited
+            && person.email.is_some()
+            && listed.any(|attendee| attendee.person.email == person.email && !attendee.emailed)
     }
 
     fn chip(&self, people: &People, number: usize) -> Html {
@@ -188,10 +200,12 @@ impl Sheet<'_> {
         let preview = people.previews[number];
         let locale = &self.ctx.locale;
         let name = [("name", person.label().into())];
-        let is_left_out = matches!(
-            preview.delivery,
-            Delivery::NoAddress | Delivery::MailIsOff | Delivery::OverLimit
-        );
+        let lacks_email = self.lacks_email(people, number);
+        let is_left_out = lacks_email
+            || matches!(
+                preview.delivery,
+                Delivery::NoAddress | Delivery::MailIsOff | Delivery::OverLimit
+            );
         let is_member = chip.email.is_none() && preview.delivery != Delivery::NoAddress;
 
         let withheld = match (preview.withholds_title, preview.withholds_description) {
@@ -203,6 +217,7 @@ impl Sheet<'_> {
         };
         let delivery = match preview.delivery {
             Delivery::Emailed => "chip-emailed",
+            Delivery::AlreadyInvited if lacks_email => "attendee-not-emailed",
             Delivery::AlreadyInvited => "chip-invited",
             Delivery::Declined => "attendee-declined",
             Delivery::IsHost => "chip-host",
@@ -213,6 +228,7 @@ impl Sheet<'_> {
         };
         // The usual case needs no words for those who see the chip's colour and the count.
         let is_usual = withheld.is_none()
+            && !lacks_email
             && matches!(preview.delivery, Delivery::Emailed | Delivery::AlreadyInvited);
         let is_warning = is_left_out || withheld.is_some();
         let is_retyped = preview.delivery == Delivery::NoAddress;

@@ -323,16 +323,19 @@ impl Service {
         search: &PersonSearch,
         limit: usize,
     ) -> Result<Indexed<Vec<SuggestedPerson>>, Failure> {
-        let Indexed { value: sees_all, index } = self
+        let Indexed { value: reach, index } = self
             .read_own(caller, consistency, |view| {
                 let caller = view.caller.filter(Caller::sees_names)?;
-                Some(may_search(view, caller.role))
+                Some((
+                    may_search(view, caller.role),
+                    query::managed_team(view.store, caller.actor()),
+                ))
             })
             .await?;
 
         // A caller who sees no colleagues finds nobody, and so does an empty search.
-        let sees_all = match sees_all {
-            Some(sees_all) if !search.is_empty() => sees_all,
+        let (sees_all, managed) = match reach {
+            Some(reach) if !search.is_empty() => reach,
             _ => return Ok(Indexed { value: Vec::new(), index }),
         };
 
@@ -341,7 +344,8 @@ impl Service {
             let is_found = if sees_all {
                 user.status != UserStatus::Erased && search.matches(&[user.name(), address(&user)])
             } else {
-                offered_name(view, &user).is_some_and(|name| search.matches(&[name.as_str()]))
+                offered_name(view, &user, managed)
+                    .is_some_and(|name| search.matches(&[name.as_str()]))
             };
             if is_found {
                 users.push(user);
@@ -416,7 +420,9 @@ impl Service {
                 return None;
             }
 
-            let is_offered = may_search(view, caller.role) || offered_name(view, &user).is_some();
+            let managed = query::managed_team(view.store, caller.actor());
+            let is_offered =
+                may_search(view, caller.role) || offered_name(view, &user, managed).is_some();
             if is_offered { user.email } else { None }
         });
         Ok(read?.value)
@@ -447,8 +453,18 @@ impl Service {
 }
 
 /// The name under which other members may pick a user for a booking.
-fn offered_name<'a>(view: &ReadView<'_>, user: &'a User) -> Option<&'a DisplayName> {
-    if user.is_former_member() { None } else { shown_name(view, user) }
+fn offered_name<'a>(
+    view: &ReadView<'_>,
+    user: &'a User,
+    managed: Option<TeamId>,
+) -> Option<&'a DisplayName> {
+    if user.is_former_member() {
+        return None;
+    }
+
+    // A manager has the names of their team on its page.
+    let is_managed = managed.is_some() && user.team() == managed && user.is_active();
+    if is_managed { user.display_name.as_ref() } else { shown_name(view, user) }
 }
 
 /// The name that other members see at a user's bookings.

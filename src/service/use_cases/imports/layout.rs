@@ -85,14 +85,13 @@ pub(super) fn lay_out(plan: &mut FloorPlan, desks: &[Area], kinds: &[DeskKind]) 
     placed
 }
 
-/// A position for one more place that overlaps nothing, if the plan has one as it is.
-pub fn free_position(plan: &FloorPlan, desks: &[Desk], kind: DeskKind) -> Option<Point> {
+/// A position for one more place that overlaps nothing. A plan that is full grows for it.
+pub fn free_position(plan: &mut FloorPlan, desks: &[Desk], kind: DeskKind) -> Option<Point> {
     let area =
         |desk: &Desk| Area::of_desk(desk.at, desk.kind(), desk.size.get(), desk.rotation_degrees);
     let in_use: Vec<_> = desks.iter().filter(|desk| !desk.is_archived()).map(area).collect();
 
-    let position = lay_out(&mut plan.clone(), &in_use, &[kind]).pop()?;
-    (position.x < plan.width && position.y < plan.height).then_some(position)
+    lay_out(plan, &in_use, &[kind]).pop()
 }
 
 /// As many positions as fit, from left to right and from top to bottom.

@@ -180,6 +180,7 @@ today-check-in = Einchecken
 walk-in = Gast ohne Buchung
 guest-of = Gast von { $host }
 cancel-question = Diese Buchung stornieren?
+cancel-one-of-series = Dies ist ein Termin einer Serie. Die anderen Termine bleiben, wenn Sie sie nicht auch stornieren.
 cancel-reason = Grund (optional)
 cancel-reason-hint = Er steht bei der Buchung und in der E-Mail. Bis zu 280 Zeichen.
 cancel-confirm = Buchung stornieren

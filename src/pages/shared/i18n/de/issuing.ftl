@@ -22,6 +22,7 @@ invoice-no-address = Sie hat keine Postanschrift. Ergänzen Sie diese zuerst, fa
 invoice-team-hint = Ein Team erhält die Posten seiner Mitglieder nur, wenn es laut seiner Seite für sie zahlt.
 invoice-unpriced = Positionen ohne Preis, die im Entwurf bleiben: { $count }.
 invoice-never-changes = Sie ändert sich nie. Ist sie falsch, korrigieren Sie Buchung oder Tarif, oder erfassen Sie eine Gutschrift, und rechnen Sie erneut ab. Sie steht auch in der Datei ihres Monats:
+invoice-not-sent = Mesto versendet sie nicht und erfasst keine Zahlung. Importieren Sie ihre Datei in Ihr Buchhaltungsprogramm, das beides tut.
 invoice-issued-early = Vorab abgerechnet
 invoice-left = Noch abzurechnen
 invoices-early = Vor dem Abschluss ausgestellt: { $count }

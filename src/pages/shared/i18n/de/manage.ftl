@@ -65,6 +65,7 @@ zone-rules = Regeln einer Zone
 rules-ahead = Vorlauf
 rules-length = Dauer
 rules-length-unset = Es ist keine Mindest- oder Höchstdauer festgelegt.
+rules-for-rooms = Nur für Räume legen Sie es auf der Seite eines Raums fest und übernehmen es für alle Räume.
 rules-cancelling = Stornieren
 rules-cancelling-unset = Mitglieder können bis zum Beginn stornieren.
 rules-check-in = Check-in

@@ -57,4 +57,5 @@ block-restored = Wiederhergestellte Buchungen: { $count }.
 block-not-restored = Buchungen, die sich nicht wiederherstellen ließen und storniert bleiben: { $count }.
 assignments-none = Es sind keine Plätze fest vergeben.
 codes-only-in-service = Plätze, die im Grundriss abgeschaltet sind, haben keinen Code.
-block-these-times = Diese Zeiten sperren
+block-check-again = Erneut prüfen
+block-keep-bookings = Um diese Buchungen zu behalten, verschieben Sie sie zuerst oder wählen Sie andere Zeiten, und prüfen Sie erneut.

@@ -180,6 +180,7 @@ today-check-in = Check in
 walk-in = Walk-in guest
 guest-of = Guest of { $host }
 cancel-question = Cancel this booking?
+cancel-one-of-series = This is one date of a recurring booking. Its other dates stay, unless you cancel them too.
 cancel-reason = Reason (optional)
 cancel-reason-hint = It is shown with the booking and in the email. Up to 280 characters.
 cancel-confirm = Cancel booking

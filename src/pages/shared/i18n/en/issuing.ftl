@@ -22,6 +22,7 @@ invoice-no-address = It has no postal address. Add one first if it needs it: an 
 invoice-team-hint = A team is invoiced for its members only if its page says that it pays for them.
 invoice-unpriced = Lines without a price, which stay in the draft: { $count }.
 invoice-never-changes = It never changes. If it is wrong, correct the booking or the plan, or add a credit, and invoice again. It is also in its month’s file:
+invoice-not-sent = Mesto does not send it or record its payment. Import its file into your accounting program, which does both.
 invoice-issued-early = Invoiced early
 invoice-left = Left to invoice
 invoices-early = Issued before the closing: { $count }

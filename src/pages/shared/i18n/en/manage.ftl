@@ -65,6 +65,7 @@ zone-rules = Rules of a zone
 rules-ahead = Ahead
 rules-length = Length
 rules-length-unset = No minimum or maximum is set.
+rules-for-rooms = For rooms alone, set it on a room’s page, and apply it to all rooms.
 rules-cancelling = Cancelling
 rules-cancelling-unset = Members can cancel until a booking starts.
 rules-check-in = Check-in

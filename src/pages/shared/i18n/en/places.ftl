@@ -57,4 +57,5 @@ block-restored = Bookings restored: { $count }.
 block-not-restored = Bookings that could not be restored, and stay cancelled: { $count }.
 assignments-none = No desks are assigned.
 codes-only-in-service = Places that are switched off on the floor plan have no code.
-block-these-times = Block these times
+block-check-again = Check again
+block-keep-bookings = To keep these bookings, move them first or choose other times, and check again.

@@ -180,6 +180,7 @@ today-check-in = Registrar llegada
 walk-in = Invitado sin reserva
 guest-of = Invitado de { $host }
 cancel-question = ¿Cancelar esta reserva?
+cancel-one-of-series = Es una fecha de una reserva periódica. Las demás se mantienen, salvo que las cancele también.
 cancel-reason = Motivo (opcional)
 cancel-reason-hint = Aparece en la reserva y en el correo. Hasta 280 caracteres.
 cancel-confirm = Cancelar reserva

@@ -22,6 +22,7 @@ invoice-no-address = No tiene dirección postal. Añádala antes si hace falta: 
 invoice-team-hint = A un equipo solo se le facturan sus miembros si su página indica que paga por ellos.
 invoice-unpriced = Líneas sin precio, que quedan en el borrador: { $count }.
 invoice-never-changes = No cambia nunca. Si es incorrecta, corrija la reserva o el plan, o añada un abono, y facture de nuevo. También está en el archivo de su mes:
+invoice-not-sent = Mesto no la envía ni registra su pago. Importe su archivo en su programa de contabilidad, que hace ambas cosas.
 invoice-issued-early = Facturado antes
 invoice-left = Queda por facturar
 invoices-early = Emitidas antes del cierre: { $count }

@@ -65,6 +65,7 @@ zone-rules = Reglas de una zona
 rules-ahead = Antelación
 rules-length = Duración
 rules-length-unset = No hay duración mínima ni máxima.
+rules-for-rooms = Solo para las salas, defínalo en la página de una sala y aplíquelo a todas.
 rules-cancelling = Cancelación
 rules-cancelling-unset = Los miembros pueden cancelar hasta el inicio.
 rules-check-in = Llegada

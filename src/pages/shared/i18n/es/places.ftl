@@ -57,4 +57,5 @@ block-restored = Reservas restauradas: { $count }.
 block-not-restored = Reservas que no se han podido restaurar y siguen canceladas: { $count }.
 assignments-none = No hay puestos asignados.
 codes-only-in-service = Los puestos desactivados en el plano no tienen código.
-block-these-times = Bloquear este horario
+block-check-again = Comprobar de nuevo
+block-keep-bookings = Para conservar estas reservas, muévalas antes o elija otro horario, y compruebe de nuevo.

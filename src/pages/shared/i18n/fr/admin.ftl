@@ -180,6 +180,7 @@ today-check-in = Confirmer l’arrivée
 walk-in = Invité sans réservation
 guest-of = Invité par { $host }
 cancel-question = Annuler cette réservation ?
+cancel-one-of-series = C’est une date d’une réservation récurrente. Les autres restent, sauf si vous les annulez aussi.
 cancel-reason = Motif (facultatif)
 cancel-reason-hint = Il figure avec la réservation et dans l’e-mail. 280 caractères au plus.
 cancel-confirm = Annuler la réservation

@@ -22,6 +22,7 @@ invoice-no-address = Elle n’a pas d’adresse postale. Ajoutez-la d’abord s�
 invoice-team-hint = Une équipe n’est facturée pour ses membres que si sa page indique qu’elle paie pour eux.
 invoice-unpriced = Lignes sans prix, qui restent dans le brouillon : { $count }.
 invoice-never-changes = Elle ne change jamais. Si elle est fausse, corrigez la réservation ou la formule, ou ajoutez un crédit, puis facturez à nouveau. Elle figure aussi dans le fichier de son mois :
+invoice-not-sent = Mesto ne l’envoie pas et n’enregistre pas son paiement. Importez son fichier dans votre logiciel comptable, qui fait les deux.
 invoice-issued-early = Déjà facturé
 invoice-left = Reste à facturer
 invoices-early = Émises avant la clôture : { $count }

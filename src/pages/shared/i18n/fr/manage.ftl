@@ -65,6 +65,7 @@ zone-rules = Règles d’une zone
 rules-ahead = À l’avance
 rules-length = Durée
 rules-length-unset = Aucune durée minimale ou maximale n’est fixée.
+rules-for-rooms = Pour les salles seules, réglez-le sur la page d’une salle, puis appliquez-le à toutes.
 rules-cancelling = Annulation
 rules-cancelling-unset = Les membres peuvent annuler jusqu’au début.
 rules-check-in = Arrivée

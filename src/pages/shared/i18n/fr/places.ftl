@@ -57,4 +57,5 @@ block-restored = Réservations rétablies : { $count }.
 block-not-restored = Réservations impossibles à rétablir, qui restent annulées : { $count }.
 assignments-none = Aucun poste n’est attribué.
 codes-only-in-service = Les postes désactivés sur le plan n’ont pas de code.
-block-these-times = Bloquer ces horaires
+block-check-again = Vérifier à nouveau
+block-keep-bookings = Pour garder ces réservations, déplacez-les d’abord ou choisissez d’autres horaires, puis vérifiez à nouveau.

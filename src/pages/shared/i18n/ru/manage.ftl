@@ -55,6 +55,7 @@ zone-rules = Правила зоны
 rules-ahead = Заранее
 rules-length = Длительность
 rules-length-unset = Минимум и максимум не заданы.
+rules-for-rooms = Только для переговорных: задайте на странице одной из них и примените ко всем.
 rules-cancelling = Отмена
 rules-cancelling-unset = Отменить бронь можно до самого начала.
 rules-check-in = Приход

@@ -57,4 +57,5 @@ block-restored = Восстановлено броней: { $count }.
 block-not-restored = Не удалось восстановить, остаются отменёнными: { $count }.
 assignments-none = Закреплённых столов нет.
 codes-only-in-service = У мест, отключённых на плане, кода нет.
-block-these-times = Закрыть на это время
+block-check-again = Проверить снова
+block-keep-bookings = Чтобы сохранить эти брони, сначала перенесите их или выберите другое время и проверьте снова.
