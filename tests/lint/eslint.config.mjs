@@ -6,4 +6,5 @@ export default [
   { languageOptions: { globals: globals.browser } },
   // Tests run in Node.js, and pass functions to the browser.
   { files: ["tests/**"], languageOptions: { globals: globals.node } },
+  { files: ["benches/**"], languageOptions: { globals: globals.node } },
 ];
