@@ -51,6 +51,7 @@ export class Business {
    */
   async rewind() {
     await this.node.rewind();
+    this.mail.forget();
     this.#spareRooms = [];
     this.#cleanups = [];
 

@@ -32,6 +32,14 @@ export class MailServer {
   }
 
   /**
+   * Drops the emails so far, whose links a node with other data would refuse.
+   * @returns {void}
+   */
+  forget() {
+    this.#emails = [];
+  }
+
+  /**
    * Waits for an email with a link to a page, and returns the link's token. Each email is used once.
    * @param {string} address
    * @param {string} page
