@@ -267,14 +267,14 @@ async fn a_holiday_tells_of_a_booking_and_a_waitlist_entry_in_one_email() {
 
     let form = new_holiday(&mut owner, "03-04", "Repairs").await;
     let asked = owner.submit(&form).await;
-    save_and_cancel(&mut owner, &asked, SPACE).await;
+    let saved = owner.submit(&asked.form(SPACE).fill("cancel_bookings", "yes")).await;
+    says(&owner.follow(&saved).await, "The holiday is saved, and the bookings are cancelled.");
     club.app.service.resolve_waitlists().await;
 
     let mut sent = club.emails().await;
     sent.retain(|sent| sent.to == email("anna"));
     assert_eq!(sent.len(), 1, "{sent:#?}");
     assert!(sent[0].text.contains("Repairs") && sent[0].text.contains("waitlist"), "{sent:#?}");
-    says(&owner.open(SPACE).await, "The holiday is saved, and the bookings are cancelled.");
 }
 
 #[tokio::test]

@@ -5,7 +5,7 @@ use serde_json::json;
 use super::browser::Browser;
 use super::calendar::browser;
 use crate::api::{
-    club::{Club, email, local, succeeded},
+    club::{Club, email, succeeded},
     fixture::{OPERATOR, get, patch},
 };
 
@@ -65,7 +65,7 @@ async fn anothers_booking_in_the_calendar_leads_a_member_to_its_waitlist() {
     assert_eq!(anna.submit(&form).await.status, 303);
 
     let waits = succeeded(club.call("anna", get("/api/v1/waitlist")).await);
-    assert_eq!(waits["items"][0]["starts_at"], local("03-04", 9));
+    assert_eq!(waits["items"][0]["starts_at"], "2026-03-04T09:00:00+01:00");
 }
 
 #[tokio::test]

@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 use std::collections::HashMap;
 
 use maud::{Html, html};
-use mesto_booking::values::Month;
+use mesto_booking::values::{Amount, Month};
 use mesto_service::use_cases::{PayerChange, Review, TimelineChange, Warning};
 
 use super::table::{self, Detail};
@@ -74,7 +74,7 @@ fn groups<'a>(ctx: &PageContext, review: &'a Review) -> Vec<Group<'a>> {
     payers.sort_by_cached_key(|payer| {
         (
             payer.is_new,
-            Reverse(largest_change(payer)),
+            Reverse(size_of_change(payer)),
             payer.warnings.is_empty(),
             !changes_quantities(payer),
         )
@@ -107,9 +107,11 @@ fn groups<'a>(ctx: &PageContext, review: &'a Review) -> Vec<Group<'a>> {
     groups
 }
 
-fn largest_change(payer: &PayerChange) -> u128 {
+/// The largest change of a month's amount, and then the earliest one.
+fn size_of_change(payer: &PayerChange) -> (u128, u128) {
     let differences = payer.months.iter().filter_map(totals::difference);
-    differences.map(|(amount, _)| { amount.0 }.unsigned_abs()).max().unwrap_or(0)
+    let mut sizes = differences.map(|(Amount(amount), _)| amount.unsigned_abs());
+    (sizes.clone().max().unwrap_or(0), sizes.next().unwrap_or(0))
 }
 
 fn changes_quantities(payer: &PayerChange) -> bool {

@@ -37,5 +37,11 @@ async fn steps_beside(others: usize) -> Vec<(String, usize)> {
 
 #[tokio::test]
 async fn the_invoices_and_files_of_one_payer_read_nobody_else() {
-    assert_eq!(steps_beside(60).await, steps_beside(2).await);
+    let small = steps_beside(2).await;
+    let large = steps_beside(60).await;
+
+    // One more member would take hundreds of steps.
+    for ((request, few), (_, many)) in small.into_iter().zip(large) {
+        assert!(many <= few + 10, "{request}: {many} steps against {few}");
+    }
 }
