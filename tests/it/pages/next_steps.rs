@@ -110,3 +110,16 @@ async fn new_rooms_never_share_a_position_and_open_on_their_own_page() {
     assert_eq!(positions.len(), places.len());
     assert_ne!(full["plan"], first["plan"], "the plan was not full");
 }
+
+#[tokio::test]
+async fn a_download_heeds_its_month_or_refuses_it() {
+    let club = Club::new(&["anna"]).await;
+    club.book("anna", &club.room, "03-04", (9, 10)).await;
+    let mut root = owner(&club).await;
+
+    for (month, has_booking) in [("2026-03", true), ("2026-04", false)] {
+        let file = root.open(&format!("/admin/exports/bookings?month={month}")).await;
+        assert_eq!(file.text.contains("anna@example.com"), has_booking, "{month}: {}", file.text);
+    }
+    assert_eq!(root.open("/admin/exports/members?month=2026-04").await.status, 422);
+}
