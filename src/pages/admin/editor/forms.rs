@@ -115,15 +115,21 @@ pub(crate) async fn save_desk(
     new_desk_page(&admin_ctx, (&space, &hall), kind, Some((&form, &problem))).await
 }
 
-/// The floor with a larger plan, if the form of a new place has the position that needs one.
+/// The floor with a larger plan, if the form of a new place has a position that needs one. That was
+/// offered for the kind with which the form was opened.
 fn with_room_for(form: &Form, mut floor: Floor, desk: &str) -> Floor {
-    let mut plan = floor.hall.plan.clone();
-    let kind = form.text("kind").parse().unwrap_or_default();
-    if desk == NEW
-        && let Some(at) = free_position(&mut plan, &floor.desks, kind)
-        && [form.text("x"), form.text("y")] == [at.x.to_string(), at.y.to_string()]
-    {
-        floor.hall.plan = plan;
+    if desk != NEW {
+        return floor;
+    }
+
+    let typed = [form.text("x"), form.text("y")];
+    for kind in DeskKind::ALL {
+        let mut plan = floor.hall.plan.clone();
+        let offered = free_position(&mut plan, &floor.desks, kind);
+        if offered.is_some_and(|at| typed == [at.x.to_string(), at.y.to_string()]) {
+            floor.hall.plan = plan;
+            break;
+        }
     }
     floor
 }

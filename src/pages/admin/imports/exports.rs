@@ -128,6 +128,10 @@ pub(crate) async fn download(
         allows_incomplete: parse_parameter(&query, "incomplete")? == Some(true),
     };
 
+    let fitted = ctx.service().fit_selection(admin, subject, &selection).await?;
+    let selection = fitted
+        .map_err(|filter| Failure::field(&format!("/{}", filter.name), "malformed", filter.why))?;
+
     match ctx.service().export_list(admin, subject, format, &selection).await {
         Ok(Indexed { value: export, .. }) => {
             Ok(attachment(&export.name, export.content_type, export.bytes))
