@@ -467,7 +467,7 @@ async fn desks_are_blocked_and_taken_out_of_service() {
     );
     let id = block["id"].as_str().expect("an id");
     let removed = root.submit(&list.form(&format!("{path}/{id}/remove"))).await;
-    assert!(root.follow(&removed).await.text.contains("No desks are blocked"));
+    assert!(root.follow(&removed).await.text.contains("Nothing is out of service"));
 
     let editor = root.open(&format!("/admin/spaces/nevsky/halls/{hall}")).await;
     let switch = editor.form(&format!("/admin/spaces/nevsky/halls/{hall}/desks/{desk}"));

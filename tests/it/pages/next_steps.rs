@@ -39,6 +39,9 @@ async fn an_attendee_who_got_no_email_is_not_called_invited_after_the_host_has_v
     let edit = format!("/bookings/{}/edit", meeting["id"].as_str().expect("an id"));
     let words = browser(&club, "anna").await.open(&edit).await.words();
     assert!(words.contains("may not have been emailed") && words.contains("0 of 1"), "{words}");
+
+    let page = browser(&club, "anna").await.open(edit.trim_end_matches("/edit")).await.words();
+    assert!(page.contains("organiser has verified their address"), "{page}");
 }
 
 #[tokio::test]
@@ -122,4 +125,15 @@ async fn a_download_heeds_its_month_or_refuses_it() {
         assert_eq!(file.text.contains("anna@example.com"), has_booking, "{month}: {}", file.text);
     }
     assert_eq!(root.open("/admin/exports/members?month=2026-04").await.status, 422);
+}
+
+#[tokio::test]
+async fn a_rooms_page_lets_staff_take_it_out_of_service_and_no_member() {
+    let club = Club::new(&["anna"]).await;
+    let room = format!("/desks/{}", club.room);
+    let mut root = owner(&club).await;
+
+    let link = root.open(&room).await.links("/admin/spaces/berlin/blocks").remove(0);
+    assert!(root.open(&link).await.text.contains(&format!("value=\"{}\" checked", club.room)));
+    assert!(!browser(&club, "anna").await.open(&room).await.text.contains("/blocks"));
 }

@@ -157,7 +157,7 @@ async fn a_closure_that_would_be_misread_is_refused() {
         let refused = save(&mut root, "closures", &text).await;
         says(&refused, said);
         says(&refused, line);
-        assert_eq!(refused.text.contains("use Blocked desks"), said == hours);
+        assert_eq!(refused.text.contains("take the places out of service"), said == hours);
         assert_eq!(space(&app).await["closures"], Value::Array(Vec::new()));
     }
 }

@@ -260,6 +260,28 @@ async fn an_attendee_is_told_that_a_meeting_is_cancelled_and_why_but_not_the_sta
     assert!(!text.contains("Mice") && !text.contains("Accept"), "{text}");
 }
 
+/// The email of an attendee after one change of a series on three Tuesdays from 3 March.
+async fn attendees_email_after(change: Value) -> Email {
+    let club = priced_club().await;
+    let series = club.weekly("2026-03-17", json!({"attendees": people(&["out1"])})).await;
+    club.emails().await;
+    succeeded(club.change_series(&series, change).await);
+    only_email(&club, "out1").await
+}
+
+#[tokio::test]
+async fn an_attendee_who_is_removed_as_one_date_is_cancelled_is_not_told_that_all_are() {
+    let sent = attendees_email_after(json!({"attendees": [], "except": ["2026-03-03"]})).await;
+    assert!(sent.text.contains("You are no longer expected"), "{}", sent.text);
+}
+
+#[tokio::test]
+async fn a_series_that_moves_to_another_weekday_is_named_by_a_date_that_takes_place() {
+    let sent = attendees_email_after(json!({"weekdays": ["fri"]})).await;
+    assert!(sent.subject.contains(" 6 March") && sent.text.contains("Time: 6 March"), "{sent:#?}");
+    assert!(!sent.text.contains("Time: 3 March"), "{}", sent.text);
+}
+
 #[tokio::test]
 async fn a_closed_day_is_named_and_asks_for_no_check_in() {
     let club = priced_club().await;
