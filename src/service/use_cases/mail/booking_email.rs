@@ -465,6 +465,13 @@ fn about_booking(
                 date = part.example.unwrap_or(date);
             } else if cause == Some(ChangeReason::TimeZoneRules(None)) {
                 date = part.example.unwrap_or(date);
+            } else if topic == Topic::Changed
+                && !date.is_in_calendar()
+                && let Some(next) = part.example
+            {
+                // One action has cancelled this date and booked or changed others.
+                cause = Some(ChangeReason::SeriesUpdated);
+                date = next;
             } else {
                 reached = Some(affected(&entry_events, &date, &dates));
             }
@@ -501,7 +508,7 @@ fn about_booking(
     let mut rows = rows(viewer, event, topic, cause, &date, amounts);
     // A leaver's series loses its later dates too, even if only one was booked.
     let is_leaver = rows.iter().any(|row| matches!(row, EmailDetail::MembershipEnds(_)));
-    let count = reached.map(|dates| dates.len()).filter(|count| *count > 1 || !is_leaver);
+    let count = reached.as_ref().map(Vec::len).filter(|count| *count > 1 || !is_leaver);
     rows.extend(count.map(EmailDetail::Affected));
     rows.append(&mut series_rows);
     if matches!(notification.addressee, Addressee::FormerUser(_)) {
@@ -520,7 +527,8 @@ fn about_booking(
     }
 
     let booking = &date.details.booking;
-    if wording == Wording::ToAttendee && topic == Topic::Cancelled && !booking.is_active() {
+    let is_any_held = reached.iter().flatten().chain([booking]).any(Booking::is_active);
+    if wording == Wording::ToAttendee && topic == Topic::Cancelled && !is_any_held {
         cause = cause.or(Some(ChangeReason::CalledOff));
     }
 
