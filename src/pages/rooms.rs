@@ -90,6 +90,10 @@ pub(crate) async fn show(
                             }
                         }
                     }
+                    @if ctx.caller().is_some_and(|caller| caller.manages(room.space.id)) {
+                        @let blocks = format!("/admin/spaces/{}/blocks?desks={id}", details.slug);
+                        p { a.button href=(blocks) { (locale.t("desk-switch-off")) } }
+                    }
                     @if ctx.admin().is_ok() {
                         @let settings = places::path(details.slug.as_str(), id);
                         p { a.button href=(settings) { (locale.t("admin-settings")) } }

@@ -237,7 +237,7 @@ fn actions(staff_ctx: &StaffContext, params: &ListParams) -> Html {
 
     let rarer = html! {
         a href={ (space) "/clear" } { (locale.t("clear")) }
-        a href={ (space) "/blocks" } { (locale.t("blocks")) }
+        a href={ (space) "/blocks" } { (locale.t("places-out")) }
         @if staff_ctx.caller.role == Role::Admin {
             (imports::file_links(ctx, ExportKind::Bookings, &params.export_filters()))
         }

@@ -36,6 +36,9 @@ pub(crate) fn list(ctx: &PageContext, attendees: &[Attendee]) -> Html {
                 @if let Some(id) = note(attendee) { " " span.fine { "(" (ctx.locale.t(id)) ")" } }
             }
         }
+        @if attendees.iter().any(|attendee| note(attendee) == Some("attendee-not-emailed")) {
+            p.fine { (ctx.locale.t("attendee-not-emailed-why")) }
+        }
     }
 }
 

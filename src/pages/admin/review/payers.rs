@@ -19,10 +19,12 @@ use crate::shared::locale::Locale;
 const MAX_DETAILED_PAYERS: usize = 3;
 /// Later groups are folded.
 const MAX_OPEN_GROUPS: usize = 8;
-/// Payers with smaller changes than so many others are only counted.
+/// Of the existing payers and of the new ones, those after so many are only counted.
 const MAX_SHOWN_PAYERS: usize = 200;
 /// So are all that follow once the tables have this size.
-const MAX_TABLE_BYTES: usize = 40_000;
+const MAX_TABLE_BYTES: usize = 30_000;
+/// The most warnings about the payers who are only counted.
+const MAX_FURTHER_WARNINGS: usize = 50;
 /// The names of a larger group are folded.
 const MAX_NAMES_IN_HEADING: usize = 3;
 
@@ -34,13 +36,27 @@ struct Group<'a> {
 
 pub(super) fn show(ctx: &PageContext, review: &Review) -> Html {
     let locale = &ctx.locale;
-    let groups = groups(ctx, review);
-    let shown: usize = groups.iter().map(|group| group.payers.len()).sum();
-    let hidden = review.payers.len() - shown;
+    let is_detailed = review.payers.len() <= MAX_DETAILED_PAYERS;
+
+    // Many newcomers must not push out an existing payer's change, nor the other way round.
+    let mut groups = Vec::new();
+    let mut hidden: Vec<&PayerChange> = Vec::new();
+    for is_new in [false, true] {
+        let mut payers: Vec<_> =
+            review.payers.iter().filter(|payer| payer.is_new == is_new).collect();
+        payers.sort_by_cached_key(|payer| {
+            (Reverse(size_of_change(payer)), !changes_quantities(payer))
+        });
+
+        let first = first_groups(ctx, &payers, is_detailed);
+        let shown: usize = first.iter().map(|group| group.payers.len()).sum();
+        hidden.extend(&payers[shown..]);
+        groups.extend(first);
+    }
     let has_lines = review.payers.iter().any(|payer| !payer.months.is_empty());
 
     html! {
-        @if review.payers.len() > MAX_DETAILED_PAYERS { (totals::show(locale, review)) }
+        @if !is_detailed { (totals::show(locale, review)) }
         @for (position, group) in groups.iter().enumerate() {
             @let ids: Vec<_> = group.payers.iter().map(|it| it.payer.to_string()).collect();
             details.payer open[position < MAX_OPEN_GROUPS] data-payers=(ids.join(" ")) {
@@ -55,8 +71,9 @@ pub(super) fn show(ctx: &PageContext, review: &Review) -> Html {
             }
         }
 
-        @if hidden > 0 {
-            p.banner { (locale.t_with("review-more-payers", &[("count", hidden.into())])) }
+        @if !hidden.is_empty() {
+            p.banner { (locale.t_with("review-more-payers", &[("count", hidden.len().into())])) }
+            (further_warnings(locale, &hidden))
         } @else {
             p.fine {
                 (locale.t(if has_lines { "review-no-other-month" } else { "review-no-month" }))
@@ -65,25 +82,33 @@ pub(super) fn show(ctx: &PageContext, review: &Review) -> Html {
     }
 }
 
-/// The groups that are shown. Existing payers come first, and among them the largest changes.
-fn groups<'a>(ctx: &PageContext, review: &'a Review) -> Vec<Group<'a>> {
-    let is_detailed = review.payers.len() <= MAX_DETAILED_PAYERS;
-    let detail = if is_detailed { Detail::AllLines } else { Detail::ChangedLines };
+fn further_warnings(locale: &Locale, payers: &[&PayerChange]) -> Html {
+    let all = payers.iter().flat_map(|payer| payer.warnings.iter().map(move |own| (payer, own)));
+    let left_out = all.clone().count().saturating_sub(MAX_FURTHER_WARNINGS);
+    html! {
+        @for (payer, warning) in all.take(MAX_FURTHER_WARNINGS) {
+            p.alert.user-text {
+                (name_or_erased(locale, &payer.name)) ": " (warning_in_words(locale, warning))
+            }
+        }
+        @if left_out > 0 {
+            p.alert { (locale.t_with("review-and-more", &[("count", left_out.into())])) }
+        }
+    }
+}
 
-    let mut payers: Vec<_> = review.payers.iter().collect();
-    payers.sort_by_cached_key(|payer| {
-        (
-            payer.is_new,
-            Reverse(size_of_change(payer)),
-            payer.warnings.is_empty(),
-            !changes_quantities(payer),
-        )
-    });
+/// The groups of as many of the first payers as the page has room for.
+fn first_groups<'a>(
+    ctx: &PageContext,
+    payers: &[&'a PayerChange],
+    is_detailed: bool,
+) -> Vec<Group<'a>> {
+    let detail = if is_detailed { Detail::AllLines } else { Detail::ChangedLines };
 
     let mut groups: Vec<Group<'a>> = Vec::new();
     let mut positions = HashMap::new();
     let mut bytes = 0;
-    for payer in payers.into_iter().take(MAX_SHOWN_PAYERS) {
+    for payer in payers.iter().copied().take(MAX_SHOWN_PAYERS) {
         let changes = html! {
             @if is_detailed && let Some(change) = &payer.timeline { (drawing(ctx, change)) }
             @for warning in &payer.warnings {
@@ -94,7 +119,7 @@ fn groups<'a>(ctx: &PageContext, review: &'a Review) -> Vec<Group<'a>> {
 
         let text = changes.clone().into_string();
         let length = text.len();
-        let position = *positions.entry((payer.is_new, text)).or_insert(groups.len());
+        let position = *positions.entry(text).or_insert(groups.len());
         match groups.get_mut(position) {
             Some(group) => group.payers.push(payer),
             None if bytes > MAX_TABLE_BYTES => break,

@@ -21,6 +21,12 @@ struct Total {
 
 pub(super) fn show(locale: &Locale, review: &Review) -> Html {
     let totals = totals(review);
+    let changes = review.payers.iter().flat_map(|payer| &payer.months);
+    let lines = changes.flat_map(|change| &change.after).flat_map(|after| after.figures.invoiced());
+    let unpriced = lines
+        .filter(|line| line.is_to_invoice() && line.owed.is_some_and(|owed| owed.cost.is_none()))
+        .count();
+
     html! {
         @if !totals.is_empty() {
             section #review-totals {
@@ -36,13 +42,16 @@ pub(super) fn show(locale: &Locale, review: &Review) -> Html {
                         }
                     }
                 }
+                @if unpriced > 0 {
+                    p.fine { (locale.t_with("statement-without-unpriced", &[("count", unpriced.into())])) }
+                }
             }
         }
     }
 }
 
 /// The change of one payer's net total, with what teams pay of it. It is `None` if the month has no
-/// price, or gets another currency.
+/// price before and after, or gets another currency.
 pub(super) fn difference(change: &MonthChange) -> Option<(Amount, Currency)> {
     let before = change.before.as_ref().and_then(priced_total);
     let after = change.after.as_ref().and_then(priced_total);

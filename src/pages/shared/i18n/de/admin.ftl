@@ -20,7 +20,7 @@ field-needs-release = Geben Sie auch die Freigabezeit ein oder lassen Sie beide 
 field-in-line = Zeile { $line }: { $what }
 field-slug-malformed = Verwenden Sie nur Kleinbuchstaben (a–z), Ziffern und Bindestriche, z. B. mein-standort.
 field-closures-malformed = Beginnen Sie mit einem gültigen Datum, z. B. 01.05.2027, oder einem Zeitraum, z. B. 01.05.2027 – 03.05.2027. Weitere Daten gehören in eigene Zeilen.
-field-closures-part-of-day = Lassen Sie die Uhrzeiten hier weg. Für einen Teil des Tages tragen Sie einen halben Feiertag ein oder verwenden Sie „Gesperrte Plätze“.
+field-closures-part-of-day = Lassen Sie die Uhrzeiten hier weg. Für einen Teil des Tages tragen Sie einen halben Feiertag ein oder nehmen Sie die Plätze außer Betrieb.
 field-closures-out-of-range = Ein Zeitraum darf nicht vor seinem Beginn enden. Ein Standort kann höchstens 200 bevorstehende Schließtage haben, jeden nur einmal; sperren Sie die Plätze für längere Zeit.
 field-time-zone-unconfirmed = Noch nicht gespeichert. Speichern Sie erneut, um die neue Zeitzone zu bestätigen.
 field-opening-hours-ambiguous = Verwenden Sie das 24-Stunden-Format, z. B. 09:00–17:00.
@@ -153,8 +153,7 @@ hall-new-name = Bereich { $number }
 hall-any = Alle Bereiche
 
 ## Blocks
-blocks = Gesperrte Plätze
-blocks-none = Es sind keine Plätze gesperrt.
+blocks-none = Nichts ist außer Betrieb.
 block-remove = Entfernen
 block-reason-hint = Für Mitglieder sichtbar. Bis zu 40 Zeichen.
 block-from = Eine Buchung läuft gerade. Frühester Beginn der Sperre: { $at }

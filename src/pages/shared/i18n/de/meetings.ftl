@@ -34,6 +34,7 @@ problem-over-capacity-why = Laden Sie weniger Personen ein oder wählen Sie eine
 attendees = Teilnehmende
 attendee-declined = abgesagt
 attendee-not-emailed = vielleicht nicht benachrichtigt: bitte selbst Bescheid geben
+attendee-not-emailed-why = Personen ohne Konto erhalten erst E-Mails, wenn der Organisator seine Adresse im Profil bestätigt hat, und nur eine begrenzte Zahl am Tag.
 invitations = Sie sind eingeladen
 decline = Ablehnen
 invitation-declined = Sie haben die Einladung abgelehnt.

@@ -20,7 +20,7 @@ field-needs-release = Also enter the release time, or leave both check-in fields
 field-in-line = Line { $line }: { $what }
 field-slug-malformed = Use only lowercase letters (a–z), digits and hyphens, e.g. my-space.
 field-closures-malformed = Start with a date that exists, e.g. 1 May 2027 or 2027-05-01, or a range, e.g. 1–3 May 2027. Put other dates on their own lines.
-field-closures-part-of-day = A closure covers whole days here, so leave out the times. To close for part of a day, add a half day under Holidays, or use Blocked desks.
+field-closures-part-of-day = A closure covers whole days here, so leave out the times. To close for part of a day, add a half day under Holidays, or take the places out of service.
 field-closures-out-of-range = A range must not end before it starts. A space can have at most 200 upcoming closed days, each listed once; block the desks for a longer period.
 field-time-zone-unconfirmed = Not saved yet. Save again to confirm the new time zone.
 field-opening-hours-ambiguous = Add am and pm, e.g. 9am–5pm, or use the 24-hour clock, e.g. 09:00–17:00.
@@ -153,8 +153,7 @@ hall-new-name = Hall { $number }
 hall-any = All halls
 
 ## Blocks
-blocks = Blocked desks
-blocks-none = No desks are blocked.
+blocks-none = Nothing is out of service.
 block-remove = Remove
 block-reason-hint = Shown to members. Up to 40 characters.
 block-from = A booking is in progress. The block can start at { $at }

@@ -38,6 +38,7 @@ problem-over-capacity-why = Invite fewer people, or choose a larger room. You co
 attendees = Attendees
 attendee-declined = declined
 attendee-not-emailed = may not have been emailed: please tell them
+attendee-not-emailed-why = People without an account are emailed only once the organiser has verified their address in the profile, and only so many a day.
 invitations = You are invited
 decline = Decline
 invitation-declined = You declined the invitation.

@@ -20,7 +20,7 @@ field-needs-release = Indique también el plazo de liberación o deje en blanco 
 field-in-line = Línea { $line }: { $what }
 field-slug-malformed = Use solo minúsculas (a–z), dígitos y guiones, p. ej., mi-espacio.
 field-closures-malformed = Empiece con una fecha que exista, p. ej., 01/05/2027, o un intervalo, p. ej., 01/05/2027 – 03/05/2027. Ponga las demás fechas en líneas aparte.
-field-closures-part-of-day = Omita aquí las horas. Para cerrar parte de un día, añada un festivo de medio día o use «Puestos bloqueados».
+field-closures-part-of-day = Omita aquí las horas. Para cerrar parte de un día, añada un festivo de medio día o ponga los puestos fuera de servicio.
 field-closures-out-of-range = Un intervalo no puede terminar antes de empezar. Un espacio puede tener como máximo 200 días de cierre futuros, sin repetir; bloquee los puestos para un periodo más largo.
 field-time-zone-unconfirmed = Aún no se ha guardado. Guarde de nuevo para confirmar la nueva zona horaria.
 field-opening-hours-ambiguous = Use el formato de 24 horas, p. ej., 09:00–17:00, o añada am y pm, p. ej., 9am–5pm.
@@ -153,8 +153,7 @@ hall-new-name = Sala { $number }
 hall-any = Todas las salas
 
 ## Blocks
-blocks = Puestos bloqueados
-blocks-none = No hay puestos bloqueados.
+blocks-none = No hay nada fuera de servicio.
 block-remove = Quitar
 block-reason-hint = Se muestra a los miembros. Hasta 40 caracteres.
 block-from = Hay una reserva en curso. Primer inicio posible del bloqueo: { $at }

@@ -34,6 +34,7 @@ problem-over-capacity-why = Invite a menos personas o elija una sala mayor. Uste
 attendees = Asistentes
 attendee-declined = no asistirá
 attendee-not-emailed = puede no haber recibido el correo: avísele
+attendee-not-emailed-why = A las personas sin cuenta solo se les escribe cuando el organizador ha verificado su dirección en el perfil, y solo a un número limitado al día.
 invitations = Le han invitado
 decline = Rechazar
 invitation-declined = Ha rechazado la invitación.

@@ -20,7 +20,7 @@ field-needs-release = Indiquez aussi le délai de libération, ou laissez vides 
 field-in-line = Ligne { $line } : { $what }
 field-slug-malformed = Utilisez uniquement des minuscules (a–z), des chiffres et des tirets, p. ex. mon-espace.
 field-closures-malformed = Commencez par une date qui existe, p. ex. 01/05/2027, ou une période, p. ex. 01/05/2027 – 03/05/2027. Mettez les autres dates sur des lignes distinctes.
-field-closures-part-of-day = Omettez ici les heures. Pour une partie de la journée, ajoutez une demi-journée aux jours fériés ou utilisez « Postes bloqués ».
+field-closures-part-of-day = Omettez ici les heures. Pour une partie de la journée, ajoutez une demi-journée aux jours fériés ou mettez les postes hors service.
 field-closures-out-of-range = Une période ne peut pas finir avant de commencer. Un espace peut avoir au plus 200 jours de fermeture à venir, sans doublon ; bloquez les postes pour une période plus longue.
 field-time-zone-unconfirmed = Pas encore enregistré. Enregistrez de nouveau pour confirmer le nouveau fuseau horaire.
 field-opening-hours-ambiguous = Utilisez le format 24 heures, p. ex. 09:00–17:00.
@@ -153,8 +153,7 @@ hall-new-name = Salle { $number }
 hall-any = Toutes les salles
 
 ## Blocks
-blocks = Postes bloqués
-blocks-none = Aucun poste n’est bloqué.
+blocks-none = Rien n’est hors service.
 block-remove = Retirer
 block-reason-hint = Visible des membres. 40 caractères au plus.
 block-from = Une réservation est en cours. Début du blocage au plus tôt : { $at }

@@ -35,6 +35,7 @@ problem-over-capacity-why = Invitez moins de personnes ou choisissez une salle p
 attendees = Participants
 attendee-declined = a décliné
 attendee-not-emailed = peut-être sans e-mail : prévenez-le
+attendee-not-emailed-why = Les personnes sans compte ne reçoivent d’e-mail que si l’organisateur a vérifié son adresse dans son profil, et en nombre limité par jour.
 invitations = Vous êtes invité
 decline = Refuser
 invitation-declined = Vous avez décliné l’invitation.

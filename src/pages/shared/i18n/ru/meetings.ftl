@@ -34,6 +34,7 @@ problem-over-capacity-why = Пригласите меньше людей или 
 attendees = Участники встречи
 attendee-declined = отказ
 attendee-not-emailed = письмо могло не уйти: сообщите сами
+attendee-not-emailed-why = Людям без учётной записи письма уходят, только если организатор подтвердил свой адрес в профиле, и не больше дневного предела.
 invitations = Вас пригласили
 decline = Отклонить
 invitation-declined = Вы отклонили приглашение.
