@@ -93,7 +93,7 @@ pub(super) async fn use_display(world: &mut World) -> Checked {
     Law::Rights.require(again.is_err(), "a revoked display acts", button)
 }
 
-/// A door admits the people of certain bookings that run or start soon on a day that is not closed,
+/// A door admits the people of certain bookings that run or start soon at a time that is not closed,
 /// and otherwise only the owners of desks.
 pub(super) async fn use_door(world: &mut World) -> Checked {
     wait_for_booking(world).await;
@@ -113,7 +113,13 @@ pub(super) async fn use_door(world: &mut World) -> Checked {
             jiff::Timestamp::from_millisecond(now.max(it.interval.starts()).as_ms().cast_signed());
         let local = at.and_then(|at| at.in_tz(details.time_zone.as_str())).expect("a local time");
         let date = local.date().to_string();
-        details.closures.iter().all(|closure| closure.date.to_string() != date)
+        let minute = (i16::from(local.hour()) * 60 + i16::from(local.minute())).cast_unsigned();
+        let mut of_day = details.closures.iter().filter(|closure| closure.date.to_string() == date);
+        !of_day.any(|closure| {
+            closure
+                .part
+                .is_none_or(|part| (part.opens_minute()..part.closes_minute()).contains(&minute))
+        })
     });
     for name in [member, OUTSIDER] {
         let user = (name == member).then(|| world.user(name));

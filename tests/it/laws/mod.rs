@@ -219,6 +219,16 @@ async fn no_change_is_emailed_after_its_cancellation() {
     check_laws(186, STEPS_PER_SCENARIO).await;
 }
 
+/// In these scenarios, a date with its own event ends early, a door opens on a half day, a manager attends a teammate's meeting, a display
+/// shows a suspended member's booking, and a pause ends with two bookings to restore.
+#[tokio::test(start_paused = true)]
+#[ignore = "long; scripts/verify runs it"]
+async fn rare_scenarios_keep_the_laws() {
+    for seed in [173, 240, 279, 313, 361] {
+        check_laws(seed, STEPS_PER_SCENARIO).await;
+    }
+}
+
 async fn check_laws(first: u64, steps: u64) {
     let coverage = Coverage::default();
     let mut found = BTreeMap::new();

@@ -81,6 +81,24 @@ async fn the_button_books_its_days_once_and_undo_takes_them_all_back() {
 }
 
 #[tokio::test]
+async fn the_days_of_one_press_are_one_email_and_so_is_their_undo() {
+    let club = Club::new(&["anna"]).await;
+    let mut anna = browser_of(&club, "anna").await;
+    let (_, form) = plan(&mut anna, &[3, 4, 9]).await;
+    let home = send(&mut anna, &form).await;
+    let booked = club.emails().await;
+    send(&mut anna, &home.form("/undo-days")).await;
+    let undone = club.emails().await;
+
+    for sent in [booked, undone] {
+        let [only] = &sent[..] else { panic!("not one email: {sent:#?}") };
+        for day in ["3 March", "4 March", "9 March"] {
+            assert!(only.text.contains(day), "{day} in {}", only.text);
+        }
+    }
+}
+
+#[tokio::test]
 async fn a_late_undo_names_the_days_that_stay() {
     let club = Club::new(&["anna"]).await;
     let mut anna = browser_of(&club, "anna").await;

@@ -227,6 +227,24 @@ async fn a_leaver_gets_one_email_that_names_the_end_of_the_membership() {
 }
 
 #[tokio::test]
+async fn the_bookings_that_a_resumed_membership_gets_back_are_one_email() {
+    let club = priced_club().await;
+    for date in ["04-01", "04-02"] {
+        club.book("anna", &club.room, date, (9, 10)).await;
+    }
+    let membership = format!("users/{}/membership", email("anna"));
+    let pause = json!({"from": "2026-04-01", "until": "2026-04-30", "cancel_bookings": true});
+    succeeded(club.admin_post(&format!("{membership}/pause"), &pause).await);
+    club.emails().await;
+
+    let resume = json!({"from": "2026-04-01"});
+    succeeded(club.admin_post(&format!("{membership}/resume"), &resume).await);
+
+    let text = only_email(&club, "anna").await.text;
+    assert!(text.contains("1 April") && text.contains("2 April"), "{text}");
+}
+
+#[tokio::test]
 async fn a_leavers_series_names_its_lost_date_once_and_does_not_seem_to_go_on() {
     let club = priced_club().await;
     club.two_weeks_ahead(json!({})).await;
