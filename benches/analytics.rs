@@ -34,6 +34,7 @@ impl Year {
         let mut key = [0; 16];
         key[..8].copy_from_slice(&self.index.to_be_bytes());
         let envelope = Envelope {
+            step: Default::default(),
             month: Default::default(),
             timing: Default::default(),
             max_amount: Added(None),

@@ -70,6 +70,7 @@ fn coding(criterion: &mut Criterion) {
     let desk = DeskId::from_number(5 << 16);
     let user = UserId::from_number(2 << 16);
     let envelope = Envelope {
+        step: Default::default(),
         month: Default::default(),
         timing: Default::default(),
         max_amount: Default::default(),

@@ -210,6 +210,7 @@ impl Space {
         key[..8].copy_from_slice(&self.index.to_le_bytes());
         let fingerprint = Fingerprint::from_bytes(key);
         Envelope {
+            step: Default::default(),
             month: Default::default(),
             timing: Default::default(),
             max_amount: Added(None),

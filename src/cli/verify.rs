@@ -144,6 +144,7 @@ mod tests {
             let command =
                 Command::PutSpace { space: None, details: details(slug), expected_revision: None };
             let envelope = Envelope {
+                step: Default::default(),
                 month: Default::default(),
                 timing: Default::default(),
                 max_amount: Added(None),

@@ -61,6 +61,7 @@ use crate::model::{
     Actor, Command, Envelope, LedgerHead, Limited, Payer, ProposerCalendar, Refusal, Reply, User,
 };
 use crate::rules::authorization::{self, Authority};
+use crate::rules::mail::steps;
 use crate::rules::memberships::settlement::SettlementCause;
 use crate::store::keys::pending_work::Refund;
 use crate::store::keys::stored_reply::StoredReply;
@@ -183,7 +184,7 @@ impl<'a> Applier<'a> {
     ///
     /// `caught_up` is an error while more timers are due than this entry could fire.
     fn reply_to(&mut self, envelope: Envelope, caught_up: Result<(), Refusal>) -> Reply {
-        let Envelope { dedup, fingerprint, actor, command, month, timing, max_amount, draw } =
+        let Envelope { dedup, fingerprint, actor, command, month, timing, max_amount, step, draw } =
             envelope;
 
         // A command may be in the log more than once, but it is decided only once.
@@ -214,6 +215,11 @@ impl<'a> Applier<'a> {
         self.promote_waitlist();
         self.announce_requests();
         self.record_series_notes();
+        if let Some(step) = step.get()
+            && result.is_ok()
+        {
+            steps::note(self.store, self.stamp, step);
+        }
 
         // A refusal carries no secrets.
         let draw = if result.is_ok() { draw } else { None };

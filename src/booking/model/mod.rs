@@ -92,7 +92,7 @@ pub use branding::image::{
 pub use branding::{Branding, BrandingChange, Color};
 pub use cluster_config::{ADMIN_TABLE, ClusterConfig, ConfigChange, ConfigSecret, ConfigValue};
 pub use command::{
-    Command, DedupKey, Draw, Envelope, Fingerprint, ImportRow, MAX_COMMAND_BYTES,
+    ActionStep, Command, DedupKey, Draw, Envelope, Fingerprint, ImportRow, MAX_COMMAND_BYTES,
     MAX_DESKS_PER_COMMAND, MAX_IMPORT_ROWS, UNDO_WITHIN_MS,
 };
 pub use data_key::{

@@ -2,11 +2,11 @@
 //!
 //! The answer is about the booking's holder, or the host of its guest. Attendees follow their host.
 
-use crate::model::{Booking, Registration, Role, User};
+use crate::model::{Booking, Refusal, Registration, Role, User};
 use crate::rules::memberships::access::{is_own_place, is_refused_on};
 use crate::store::lookups::is_unproven;
 use crate::store::{View, keys};
-use crate::values::{DAY_MS, LocalDate, MINUTE_MS};
+use crate::values::{DAY_MS, LocalDate, MINUTE_MS, Since, gate};
 
 /// The first of these that is true of a booking.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -35,6 +35,22 @@ pub fn entry(view: View<'_>, booking: &Booking) -> Entry {
     match holder {
         Some(member) if member.role == Role::Member => entry_of_member(view, &member, booking),
         _ => Entry::Allowed,
+    }
+}
+
+/// The reason why only staff can check a booking in, if there is one.
+pub fn refusal_to_come_in(view: View<'_>, booking: &Booking) -> Option<Refusal> {
+    if !gate::JUDGES_WHO_COMES_IN.is_enabled(view.format) {
+        return None;
+    }
+
+    match entry(view, booking) {
+        Entry::Suspended => Some(Refusal::Forbidden),
+        Entry::Away => Some(Refusal::NoMembership(Since)),
+        Entry::Stranger if booking.is_shut_out.is_some() => Some(Refusal::NotAdmitted(Since)),
+        // A stranger keeps a free booking, and the other checks name the reason for one that is not
+        // confirmed.
+        Entry::NotConfirmed | Entry::Stranger | Entry::Allowed => None,
     }
 }
 

@@ -55,7 +55,7 @@ pub use bookings::{
 pub use closed_wait::is_wait_blocked;
 pub use details::{BookingDetails, DetailsReader, booking_cost, booking_details, part_details};
 pub use door::{DoorRights, door_rights, own_places};
-pub use entry::{Entry, entry};
+pub use entry::{Entry, entry, refusal_to_come_in};
 pub use events::{
     SpaceEvents, changes_of, event_of_email, event_of_message, event_of_wait, head, is_used_after,
     ledger, ledger_before,

@@ -266,6 +266,7 @@ fn erased_customers(store: &dyn Store) -> BTreeSet<CustomerId> {
 /// Applies a command as the operator, each step at the next index. Returns whether it succeeded.
 fn apply(transaction: &mut Transaction, stamp: &mut Stamp, command: Command) -> bool {
     let mut envelope = Envelope {
+        step: Default::default(),
         dedup: DedupKey::Node([0; 16]),
         fingerprint: Fingerprint::of(&[]),
         actor: Actor::Operator,

@@ -153,8 +153,12 @@ async fn book_all(
     // The form's amount is for all days together, so each may spend what the earlier ones left.
     let mut max_amount = form.write().max_amount;
 
+    // The email about a single day need not wait for others.
+    let context = if seats.len() > 1 { ctx.context.in_steps() } else { ctx.context.clone() };
+
     for seat in seats {
-        let write = Write { max_amount, ..write_for(form, &seat.to_string()) };
+        let context = context.clone();
+        let write = Write { context, max_amount, ..write_for(form, &seat.to_string()) };
         let wanted = NewBooking {
             user: None,
             desk: seat.desk,
@@ -254,10 +258,11 @@ pub(crate) async fn undo(ctx: PageContext, form: Form) -> PageResult {
     let service = ctx.service();
     let locale = &ctx.locale;
 
+    let context = ctx.context.in_steps();
     let mut kept = Vec::new();
     for text in form.all(BOOKING).iter().take(MAX_DAYS) {
         let id = parse_id(text)?;
-        let write = write_for(&form, text);
+        let write = Write { context: context.clone(), ..write_for(&form, text) };
         match with_retries(|| service.undo_own_booking(&caller, &write, id)).await {
             Ok(_) => {}
             Err(failure) if failure.refusal() == Some(&Refusal::Forbidden) => {

@@ -86,6 +86,7 @@ impl Service {
             Ok(command) => {
                 let (month, timing) = self.calendar_for(actor, &command, Default::default())?;
                 let envelope = Envelope {
+                    step: Default::default(),
                     dedup,
                     fingerprint,
                     actor,

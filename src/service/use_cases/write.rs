@@ -27,6 +27,7 @@
 use std::{sync::Arc, time::Duration};
 
 use bytes::Bytes;
+use mesto_booking::model::ActionStep;
 use mesto_booking::values::gate::{self, Gate};
 use mesto_booking::values::{Added, UserId, codec, format};
 use mesto_booking::{
@@ -152,10 +153,31 @@ impl Service {
             }
             _ => Added(None),
         };
-        let envelope =
-            Envelope { dedup, fingerprint, actor, command, month, timing, max_amount, draw: None };
 
-        into_proposed(self.send(&write.context, &envelope).await?)
+        // The log indices of a dry run are not real.
+        let has_steps = self.is_enabled(gate::SHARES_EMAILS) && !self.replica.is_dry_run();
+        let first_step = if has_steps { write.context.first_step.as_deref() } else { None };
+        let step = Added(
+            first_step
+                .map(|first| first.get().copied().map_or(ActionStep::First, ActionStep::After)),
+        );
+
+        let envelope = Envelope {
+            dedup,
+            fingerprint,
+            actor,
+            command,
+            month,
+            timing,
+            max_amount,
+            step,
+            draw: None,
+        };
+        let proposed = into_proposed(self.send(&write.context, &envelope).await?)?;
+        if let Some(first) = first_step {
+            first.get_or_init(|| proposed.index);
+        }
+        Ok(proposed)
     }
 
     /// As [`Self::propose`], with a dedup key that the use case has derived itself.
@@ -169,6 +191,7 @@ impl Service {
     ) -> Result<Proposed, Failure> {
         let (month, timing) = self.calendar_for(actor, &command, TermsStart::default())?;
         let envelope = Envelope {
+            step: Default::default(),
             dedup,
             fingerprint,
             actor,
@@ -188,6 +211,7 @@ impl Service {
         let dedup = self.node_key();
         let fingerprint = Fingerprint::of(&[]);
         let envelope = Envelope {
+            step: Default::default(),
             dedup,
             fingerprint,
             actor,

@@ -77,6 +77,7 @@ impl Behind {
         let mut dedup = [0xee; 16];
         dedup[..8].copy_from_slice(&number.to_be_bytes());
         let envelope = Envelope {
+            step: Default::default(),
             month: Default::default(),
             timing: Default::default(),
             max_amount: Default::default(),

@@ -38,6 +38,7 @@ async fn store_hall(app: &Fixture, name: &str, labels: &[&str]) {
     };
     let desks = labels.iter().map(desk).collect();
     let envelope = Envelope {
+        step: Default::default(),
         month: Default::default(),
         timing: Default::default(),
         max_amount: Default::default(),

@@ -197,6 +197,7 @@ impl Client {
 
     pub(super) async fn propose_as(&mut self, actor: Actor, command: Command) -> Option<()> {
         let envelope = Envelope {
+            step: Default::default(),
             month: Default::default(),
             timing: Default::default(),
             max_amount: Default::default(),

@@ -16,7 +16,6 @@ use crate::model::{
     Outcome, Placement, RecordKind, Refusal, Rules,
 };
 use crate::query;
-use crate::query::Entry;
 use crate::rules::authorization::{authority, own_booking};
 use crate::rules::bookings::admission::{Admission, Seated};
 use crate::rules::bookings::judge::check_coherent;
@@ -94,17 +93,8 @@ impl Applier<'_> {
 
     /// Checks that a booking's holder [may come in](query::entry). Staff can let anybody in.
     pub(in crate::apply) fn check_may_come_in(&self, booking: &Booking) -> Result<(), Refusal> {
-        if !self.is_enabled(gate::JUDGES_WHO_COMES_IN) {
+        let Some(refusal) = query::refusal_to_come_in(self.view(), booking) else {
             return Ok(());
-        }
-
-        let refusal = match query::entry(self.view(), booking) {
-            Entry::Suspended => Refusal::Forbidden,
-            Entry::Away => Refusal::NoMembership(Since),
-            Entry::Stranger if booking.is_shut_out.is_some() => Refusal::NotAdmitted(Since),
-            // A stranger keeps a free booking, and the other checks name the reason for one that is
-            // not confirmed.
-            Entry::NotConfirmed | Entry::Stranger | Entry::Allowed => return Ok(()),
         };
         self.require_staff_of(booking.space).map_err(|_| refusal)
     }

@@ -427,8 +427,8 @@ impl Applier<'_> {
             && [Actor::Member(old.user), Actor::System].contains(&self.actor)
             && old.desk == new.desk
             && (ends || resumes)
-            && (self.is_in_recurring_event(old)
-                || !self.is_enabled(gate::EMAILS_EARLY_END_OF_OWN_EVENT))
+            && (!self.is_enabled(gate::EMAILS_EARLY_END_OF_OWN_EVENT)
+                || self.is_in_recurring_event(old))
     }
 
     fn record_move(&mut self, old: &Booking, new: &Booking) {

@@ -28,11 +28,21 @@ pub struct Envelope {
     pub timing: Added<9, ProposerCalendar>,
     /// The command is refused if its bookings add more than this to what is invoiced.
     pub max_amount: Added<12, Amount>,
+    /// With one of several commands whose news each person gets in one email.
+    pub step: Added<13, ActionStep>,
     /// The source of the secrets that the caller is shown, if a retry must show them again. The
     /// draw of the attempt that is decided is stored with the reply, and returned to every other
     /// attempt.
     #[serde(skip)]
     pub draw: Option<Draw>,
+}
+
+/// The place of a command among those of one action.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum ActionStep {
+    First,
+    /// It follows the first step, which has this log index.
+    After(u64),
 }
 
 /// The input from which the secrets of one request are derived, together with the client's own key.

@@ -6,7 +6,7 @@
 mod conversions;
 mod envelope;
 
-pub use envelope::{DedupKey, Draw, Envelope, Fingerprint, MAX_COMMAND_BYTES};
+pub use envelope::{ActionStep, DedupKey, Draw, Envelope, Fingerprint, MAX_COMMAND_BYTES};
 
 use super::accounts::sso::SsoCommand;
 use super::actor::Actor;
@@ -543,6 +543,7 @@ impl Command {
     /// Whether any envelope with this command can be [read](Envelope::is_readable).
     pub fn fits(&self) -> bool {
         let envelope = Envelope {
+            step: Default::default(),
             dedup: DedupKey::Node([0; 16]),
             fingerprint: Fingerprint::from_bytes([0; 16]),
             actor: Actor::Member(UserId::from_number(u64::MAX)),

@@ -1,6 +1,6 @@
 //! Groups the records of one action, so that each person gets one email about it.
 //!
-//! An action is a log entry, or the several entries of a large [closing](super::closing). Its records
+//! An action is a log entry, or several that are its [steps]. Its records
 //! for one address share an email, which has the id of the last of them. So the cursor cannot pass
 //! all records of an email that is neither sent nor waiting.
 //!
@@ -9,8 +9,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::closing;
 use super::notification::{Addressee, Subject, Thread, has_series_email, subject};
+use super::steps;
 use crate::model::{AccountEvent, AdmittedBy, Event, EventKind, SecurityEvent};
 use crate::store::{Store, keys, lookups};
 use crate::values::{Email, EmailId, UserId};
@@ -24,7 +24,8 @@ const MAX_RECORDS_OF_EMAIL: usize = 200;
 pub struct Action {
     /// The indices of its log entries.
     entries: BTreeSet<u64>,
-    is_closing: bool,
+    /// The log index of the last record, if it takes several steps.
+    last_step: Option<u64>,
     /// The records of each email that has several.
     shared: BTreeMap<EmailId, Vec<Event>>,
     /// The email of each of those records.
@@ -36,12 +37,12 @@ impl Action {
     pub fn of(store: &dyn Store, index: u64) -> Self {
         let mut events: Vec<_> = lookups::events_of_entry(store, index).collect();
         let mut action = Self { entries: BTreeSet::from([index]), ..Self::default() };
-        if let Some(block) = events.iter().find(|event| closing::is_block(event)) {
-            action.is_closing = true;
-            action.entries = closing::entries(store, block);
+        if let Some(entries) = steps::entries(store, index, &events) {
+            action.entries = entries;
             let all =
                 action.entries.iter().flat_map(|index| lookups::events_of_entry(store, *index));
             events = all.collect();
+            action.last_step = events.last().map(|event| event.index);
         }
 
         events.retain(may_cause_email);
@@ -79,9 +80,9 @@ impl Action {
         }
     }
 
-    /// Whether it blocks desks, so that a further entry may be about to join it.
-    pub fn is_closing(&self) -> bool {
-        self.is_closing
+    /// The log index of its latest step, if a further one may be about to follow.
+    pub fn last_step(&self) -> Option<u64> {
+        self.last_step
     }
 
     /// The email that tells of a record.

@@ -6,14 +6,13 @@
 
 use std::collections::BTreeSet;
 
+use super::steps::MAX_PAUSE_MS;
 use crate::model::{Event, EventKind, LedgerRecord};
 use crate::store::{Store, keys};
 
-/// The longest time between two blocks of a closing.
-pub const MAX_PAUSE_MS: u64 = 1_000;
 const PAGE_RECORDS: usize = 64;
 
-pub fn is_block(event: &Event) -> bool {
+pub(super) fn is_block(event: &Event) -> bool {
     matches!(event.kind, EventKind::Blocked { .. })
 }
 

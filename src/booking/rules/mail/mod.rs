@@ -1,5 +1,6 @@
 //! The rules about who is emailed.
 
 pub mod action;
-pub mod closing;
+mod closing;
 pub mod notification;
+pub mod steps;

@@ -399,6 +399,10 @@ pub(crate) const CHECK_IN_SECRET: Single<KeySecret> = Single::new(0x17);
 pub(crate) const HEAD: Single<LedgerHead> = Single::new(0x50);
 pub(crate) const MAIL_OUTBOX: Single<MailOutbox> = Single::new(0x63);
 pub(crate) const FAILED_EMAIL: Table<EmailId, FailedEmail> = Table::new(0x64);
+/// For a log entry that is a step of an action, the log index of its first step.
+pub(crate) const FIRST_STEP: Table<u64, u64> = Table::new(0xa8);
+/// The log index and the time of each step, by the first step and then by its own log index.
+pub(crate) const STEP: Table<(u64, u64), (u64, Instant)> = Table::new(0xae);
 pub(crate) const WEBHOOK: Table<WebhookId, Webhook> = Table::new(0x65);
 /// Written with the first webhook or data key, and replaced only by a rotation, because receivers
 /// hold secrets that derive from it.

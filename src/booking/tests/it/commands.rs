@@ -9,6 +9,7 @@ use mesto_booking::{Actor, Command, DedupKey, Envelope, Fingerprint, Placement};
 /// Returns the bytes of a log entry with this command.
 pub(crate) fn encode(dedup: DedupKey, actor: Actor, command: Command) -> Vec<u8> {
     let envelope = Envelope {
+        step: Default::default(),
         month: Default::default(),
         timing: Default::default(),
         max_amount: Default::default(),

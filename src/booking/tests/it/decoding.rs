@@ -172,7 +172,7 @@ proptest! {
         let command = Command::CreateBooking { for_user: None, desk: DeskId::from_number(desk), placement };
         let fingerprint = Fingerprint::from_bytes(key);
         let envelope =
-            Envelope { max_amount: Default::default(), dedup: DedupKey::Client(key), fingerprint, actor: Actor::System, command, draw,
+            Envelope { step: Default::default(), max_amount: Default::default(), dedup: DedupKey::Client(key), fingerprint, actor: Actor::System, command, draw,
 month: Default::default(), timing: Default::default(),
 };
         prop_assert_eq!(Envelope::decode(&envelope.encode()), Ok(envelope));

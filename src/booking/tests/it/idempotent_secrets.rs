@@ -9,6 +9,7 @@ use mesto_booking::{Actor, DedupKey, Envelope, Fingerprint, Reply};
 fn open_feed(world: &mut World, user: UserId, number: u8) -> Reply {
     let token_hash = TokenHash::new([number; 32]);
     let envelope = Envelope {
+        step: Default::default(),
         month: Default::default(),
         timing: Default::default(),
         max_amount: Default::default(),

@@ -110,6 +110,7 @@ fn keys_read_after(earlier: u64) -> usize {
     }
 
     let envelope = Envelope {
+        step: Default::default(),
         dedup: DedupKey::Node([9; 16]),
         fingerprint: Fingerprint::of(&[]),
         actor: Actor::Member(anna),

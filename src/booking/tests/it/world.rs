@@ -74,6 +74,7 @@ impl World {
         command: Command,
     ) -> Reply {
         let envelope = Envelope {
+            step: Default::default(),
             month: Default::default(),
             timing: Default::default(),
             max_amount: Added(None),

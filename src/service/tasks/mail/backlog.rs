@@ -10,13 +10,15 @@ use std::{collections::BTreeMap, time::Duration};
 use crate::use_cases::mail::plan::cause_of;
 use mesto_booking::model::{Event, Topic};
 use mesto_booking::rules::mail::action::may_cause_email;
-use mesto_booking::rules::mail::closing;
 use mesto_booking::rules::mail::notification::Thread;
+use mesto_booking::rules::mail::steps;
 use mesto_booking::values::{EmailId, UserId};
 use tokio::time::Instant;
 
 /// How long the email about a change waits for the next change.
 const MERGE_TIME: Duration = Duration::from_secs(1);
+/// How long the email about a step waits for the next step.
+const STEP_TIME: Duration = Duration::from_millis(steps::MAX_PAUSE_MS);
 /// The most threads that are remembered.
 const MAX_THREADS: usize = 100_000;
 
@@ -28,7 +30,8 @@ pub(super) struct Backlog {
     /// The last email of each of the two accounts that caused one most recently. `None` stands for
     /// the cluster.
     last_causes: [(Option<UserId>, u64); 2],
-    block_seen_at: Option<Instant>,
+    /// When each recent step of an action was read, by its log index.
+    steps_seen_at: BTreeMap<u64, Instant>,
 }
 
 #[derive(Debug, Clone, Copy)]
@@ -39,11 +42,11 @@ struct Latest {
 
 impl Backlog {
     /// Takes the next record of the ledger.
-    pub(super) fn push(&mut self, event: &Event) {
+    pub(super) fn push(&mut self, event: &Event, is_step: bool) {
         let email = EmailId::assigned(event.index, event.ordinal);
         self.end = email.number() + 1;
-        if closing::is_block(event) {
-            self.block_seen_at = Some(Instant::now());
+        if is_step {
+            self.steps_seen_at.insert(event.index, Instant::now());
         }
 
         match Thread::of(&event.kind) {
@@ -66,6 +69,7 @@ impl Backlog {
 
     /// Forgets what lies before `position`. Returns whether there is room for more.
     pub(super) fn trim(&mut self, position: u64) -> bool {
+        self.steps_seen_at.retain(|_, seen_at| seen_at.elapsed() <= STEP_TIME);
         if position >= self.end {
             self.latest.clear();
             self.end = position;
@@ -89,10 +93,10 @@ impl Backlog {
             .is_some_and(|latest| latest.seen_at.elapsed() < MERGE_TIME)
     }
 
-    /// Whether a block is so recent that its closing may go on.
-    pub(super) fn has_fresh_block(&self) -> bool {
-        let pause = Duration::from_millis(closing::MAX_PAUSE_MS);
-        self.block_seen_at.is_some_and(|seen_at| seen_at.elapsed() <= pause)
+    /// Whether the step at a log index is so recent that its action may go on.
+    pub(super) fn is_fresh_step(&self, index: u64) -> bool {
+        let is_unread = EmailId::assigned(index, 0).number() >= self.end;
+        is_unread || self.steps_seen_at.get(&index).is_some_and(|at| at.elapsed() <= STEP_TIME)
     }
 
     /// Whether somebody else has caused an email after this event.

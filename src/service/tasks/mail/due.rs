@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use mesto_booking::model::{Event, FailedEmail, MAX_AGE_MS, MAX_REPORTED};
 use mesto_booking::query;
 use mesto_booking::rules::mail::action::Action;
+use mesto_booking::rules::mail::steps;
 use mesto_booking::values::{EmailId, gate};
 
 use tokio::task::yield_now;
@@ -96,12 +97,14 @@ impl Service {
 
         for _ in 0..BATCH_PAGES {
             let from = EmailId::from_number(backlog.end).origin();
-            let records =
-                self.read_local(|view| query::ledger(view.store, from, PAGE_RECORDS))?.value;
-            for record in &records {
-                backlog.push(&record.event);
-            }
-            if records.len() < PAGE_RECORDS {
+            let read = self.read_local(|view| {
+                let records = query::ledger(view.store, from, PAGE_RECORDS);
+                for record in &records {
+                    backlog.push(&record.event, steps::is_step(view.store, &record.event));
+                }
+                records.len()
+            });
+            if read?.value < PAGE_RECORDS {
                 return Ok(true);
             }
             yield_now().await;
@@ -229,7 +232,7 @@ fn is_due(view: &ReadView<'_>, failed: &FailedEmail) -> bool {
 
 /// Whether more of the same may be about to follow, for which an email had better wait.
 fn may_have_more(backlog: &Backlog, action: &Action, email: &Delivery) -> bool {
-    (action.is_closing() && backlog.has_fresh_block())
+    action.last_step().is_some_and(|index| backlog.is_fresh_step(index))
         || email.records().any(|record| backlog.is_fresh_change(record))
 }
 

@@ -165,7 +165,7 @@ fn room(
     if display.settings.desks.contains(&desk.id) {
         let buttons =
             Buttons { view, display, schedule: &schedule, rules: &space.details.rules, occupancy };
-        let due = bookings.iter().find(|booking| can_check_in(booking, view.now));
+        let due = bookings.iter().find(|booking| can_check_in(view, booking));
         actions.extend(due.map(|booking| DisplayAction::CheckIn(booking.id)));
         if let Some(running) = bookings.first().filter(|first| first.is_running(view.now)) {
             actions.extend(buttons.of_running(running));
@@ -217,14 +217,15 @@ fn needs_payer(view: &ReadView<'_>, display: &Device, action: DisplayAction) -> 
 
 /// Whether a display offers to check in to a booking. Without a check-in window, it does so from
 /// shortly before the start.
-fn can_check_in(booking: &Booking, now: Instant) -> bool {
+fn can_check_in(view: &ReadView<'_>, booking: &Booking) -> bool {
     let opens = booking
         .check_in
         .map_or(booking.interval.starts().minus_ms(EARLY_ENTRY_MS), Interval::starts);
     booking.checked_in_at.is_none()
         && !booking.is_pending()
         && booking.hold.is_none()
-        && opens <= now
+        && opens <= view.now
+        && query::refusal_to_come_in(view.judged(), booking).is_none()
 }
 
 /// Chooses the buttons of one room.

@@ -149,6 +149,7 @@ impl Service {
             cancelled_by(view, &last.map_or_default(|last| last.endings))
         })?;
 
+        let write = &Write::unkeyed(&write.context.in_steps());
         for booking in cancelled.value.iter().filter(|booking| booking.local.date <= until) {
             if let Some(command) = self.read_local(|view| restore_one(view, booking))?.value {
                 index = self.propose_if_allowed(admin, write, command).await?.max(index);

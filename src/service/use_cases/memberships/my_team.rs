@@ -123,7 +123,13 @@ impl Service {
                 let bookings = member.bookings(view, month).into_iter();
                 for booking in bookings.filter_map(|counted| query::booking(view.store, counted.id))
                 {
-                    value.push((member.user.clone(), view.show(&booking, caller.actor())));
+                    // A manager who attends a meeting reads its texts in the invitation, not here.
+                    let mut shown = view.show(&booking, caller.actor());
+                    if booking.user != caller.user {
+                        shown.details.title = None;
+                        shown.details.description = None;
+                    }
+                    value.push((member.user.clone(), shown));
                 }
             })?;
             tokio::task::yield_now().await;

@@ -33,6 +33,7 @@ impl Service {
     ) -> Result<Indexed<Restored>, Failure> {
         self.replica.wait_applied(index, self.read_deadline()).await?;
         let cancelled = self.read_local(|view| cancelled_by(view, entries))?.value;
+        let write = &Write::unkeyed(&write.context.in_steps());
 
         // A series comes back as a whole, with the dates that it has not booked yet.
         for user in members {

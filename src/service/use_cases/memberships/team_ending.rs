@@ -173,6 +173,7 @@ impl Service {
 
         if end.cancel_bookings {
             self.replica.wait_applied(index, self.read_deadline()).await?;
+            let write = &Write::unkeyed(&write.context.in_steps());
             for cancel in
                 self.read_local(|view| cancel_uncovered(view, leaver.user, end.until))?.value
             {

@@ -139,6 +139,7 @@ impl Service {
         self.replica.wait_applied(index, self.read_deadline()).await?;
         let traces = self.traces(admin.actor(), token, index).await?;
 
+        let write = &Write::unkeyed(&write.context.in_steps());
         for (booking, version) in traces.restored {
             let cancel = Command::CancelBooking { booking, expected_version: Some(version) };
             index = self.propose_if_allowed(admin, write, cancel).await?.max(index);

@@ -266,6 +266,7 @@ async fn propose(app: &Fixture, command: Command) {
     let revision = space_of(app).schedule_revision;
     let key = [u8::try_from(revision).expect("few revisions"); 16];
     let envelope = Envelope {
+        step: Default::default(),
         month: Default::default(),
         timing: Default::default(),
         max_amount: Default::default(),

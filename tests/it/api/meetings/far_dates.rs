@@ -59,6 +59,7 @@ async fn store_return(club: &Club, series: &Value, from: LocalDate) {
         intent: Added(Some(Box::new(wanted))),
     };
     let envelope = Envelope {
+        step: Default::default(),
         dedup: DedupKey::for_user(stored.user, "return"),
         fingerprint: Fingerprint::of(&[]),
         actor: Actor::Member(stored.user),

@@ -179,6 +179,7 @@ async fn store_unchecked(club: &Club, change: &Value) {
     let details = change.apply(space.details).expect("valid settings");
 
     let envelope = Envelope {
+        step: Default::default(),
         dedup: DedupKey::for_anonymous("operator", "unchecked"),
         fingerprint: Fingerprint::of(&[]),
         actor: Actor::Operator,

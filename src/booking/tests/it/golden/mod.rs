@@ -8,6 +8,7 @@
 //! of its own.
 
 mod access;
+mod action_steps;
 mod admin;
 mod admission;
 mod agreed_amounts;
@@ -440,6 +441,7 @@ pub(crate) fn envelopes() -> Vec<(&'static str, Envelope)> {
         (
             name,
             Envelope {
+                step: Default::default(),
                 month: Default::default(),
                 timing: Default::default(),
                 max_amount: Added(None),

@@ -137,6 +137,7 @@ impl Pair {
         key[..8].copy_from_slice(&self.world.index.to_be_bytes());
         let fingerprint = Fingerprint::from_bytes(key);
         Envelope {
+            step: Default::default(),
             month: Default::default(),
             timing: Default::default(),
             max_amount: Default::default(),

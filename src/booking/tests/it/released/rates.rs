@@ -88,6 +88,7 @@ pub(crate) fn world(format: u32) -> World {
     world.must(Actor::Operator, StatementCommand::CorrectPrice { since: Since, price }.into());
 
     let too_little = Envelope {
+        step: Default::default(),
         dedup: DedupKey::Node([9; 16]),
         fingerprint: Fingerprint::of(&[]),
         actor: Actor::Member(anna),
