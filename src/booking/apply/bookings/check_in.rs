@@ -23,7 +23,7 @@ use crate::rules::statements::no_shows;
 use crate::store::keys;
 use crate::store::keys::timer::{Timer, TimerKind};
 use crate::store::lookups::must_verify;
-use crate::values::{BookingId, DAY_MS, DeskId, Instant, Interval, Since, UserId, gate};
+use crate::values::{BookingId, DAY_MS, DeskId, Instant, Interval, UserId, gate};
 
 /// How many UTC days, from today on, are searched for a booking that can be checked in to now.
 const DAYS_TO_CHECK_IN: usize = 2;

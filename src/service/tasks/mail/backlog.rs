@@ -95,8 +95,10 @@ impl Backlog {
 
     /// Whether the step at a log index is so recent that its action may go on.
     pub(super) fn is_fresh_step(&self, index: u64) -> bool {
+        // A full backlog reads no further until this email has gone.
         let is_unread = EmailId::assigned(index, 0).number() >= self.end;
-        is_unread || self.steps_seen_at.get(&index).is_some_and(|at| at.elapsed() <= STEP_TIME)
+        (is_unread && self.latest.len() < MAX_THREADS)
+            || self.steps_seen_at.get(&index).is_some_and(|at| at.elapsed() <= STEP_TIME)
     }
 
     /// Whether somebody else has caused an email after this event.
