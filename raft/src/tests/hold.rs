@@ -9,6 +9,7 @@ use super::harness::{Cluster, NEWEST, REGISTER, Register};
 use super::read_only::assert_refused;
 use super::restore::backup;
 use super::site::{A_WHILE, Site};
+use crate::generation::Generation;
 use crate::log_store::put_meta;
 use crate::runtime::random_u64;
 use crate::{App as _, ClusterId, NodeId, ProposeError, Tuning, gate};
@@ -274,4 +275,17 @@ async fn make_slips(build: Register) {
             }
         }
     }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_node_that_is_killed_just_after_it_heard_of_its_successor_still_holds() {
+    let mut cluster = Cluster::new(1, Tuning::default()).await;
+    cluster.leader().await;
+
+    cluster.nodes[&1].hear_of(Generation { number: 1, cluster: "successor".to_owned() });
+    sleep(Duration::from_millis(5)).await;
+    cluster.kill(1).await;
+    cluster.start(1).await;
+
+    assert!(cluster.nodes[&1].is_replaced());
 }
