@@ -19,6 +19,7 @@ use std::time::Duration;
 
 use futures_util::future::BoxFuture;
 use mesto_storage::Log;
+use tokio::sync::Notify;
 
 pub use self::checks::BREAK_TIME;
 use self::checks::Checks;
@@ -41,11 +42,22 @@ const STORE_INTERVAL: Duration = Duration::from_millis(250);
 pub(super) struct Continuity {
     record: Record,
     checks: Checks,
+    /// Wakes [`store_continuity`]. A node that is killed with a change unstored would sell again.
+    changed: Arc<Notify>,
 }
 
 impl Continuity {
     pub(super) fn load(log: &Log, history: &History, now_ms: u64) -> Result<Self, MetaError> {
-        Ok(Self { record: Record::load(log, history)?, checks: Checks::load(log, now_ms)? })
+        let record = Record::load(log, history)?;
+        Ok(Self { record, checks: Checks::load(log, now_ms)?, changed: Arc::default() })
+    }
+
+    fn change_record(&mut self, change: impl FnOnce(&mut Record)) {
+        let old = self.record.clone();
+        change(&mut self.record);
+        if self.record != old {
+            self.changed.notify_one();
+        }
     }
 
     /// Ends the causes that a confirmation ends on each member.
@@ -107,7 +119,7 @@ impl Node {
 
         let folder = folder.to_owned();
         let missing = MissingWrites { generation: known.generation, folder, message: message() };
-        self.inner.continuity.lock().record.missing = Some(missing);
+        self.inner.continuity.lock().change_record(|record| record.missing = Some(missing));
         false
     }
 
@@ -153,8 +165,9 @@ impl Inner {
     pub(super) fn hear_of(&self, generation: Generation) {
         // A copy has nobody's place, so nobody can take it.
         if !self.is_copy() {
-            let record = &mut self.continuity.lock().record;
-            record.newest = record.newest.take().max(Some(generation));
+            self.continuity.lock().change_record(|record| {
+                record.newest = record.newest.take().max(Some(generation));
+            });
         }
     }
 
@@ -165,7 +178,7 @@ impl Inner {
         let is_confirmed = theirs.generation > continuity.record.generation;
         // Missing writes may be those of a copy that still runs.
         let has_rival = was_replaced || continuity.record.missing_writes().is_some();
-        continuity.record.merge(theirs);
+        continuity.change_record(|record| record.merge(theirs));
 
         if is_confirmed {
             continuity.end_hold(has_rival);
@@ -251,9 +264,15 @@ fn describe_leap(leap_ms: u64) -> String {
 pub(super) async fn store_continuity(inner: Arc<Inner>) {
     let mut stored = inner.record();
     let mut recorded_ms = None;
+    let changed = Arc::clone(&inner.continuity.lock().changed);
     // A failed disk is reported by the node itself.
     while !inner.directory.is_lost() {
-        inner.tick(STORE_INTERVAL).await;
+        // The simulator needs the same choice in every run.
+        tokio::select! {
+            biased;
+            () = changed.notified() => {}
+            () = inner.tick(STORE_INTERVAL) => {}
+        }
 
         let record = inner.record();
         if record != stored && record.store(&inner.log).await.is_err() {
