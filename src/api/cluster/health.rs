@@ -115,8 +115,9 @@ pub(crate) async fn readyz(State(app): State<Arc<App>>) -> Result<Response, Prob
     let causes = without_addresses(&messages.join(". Also, "));
 
     let problem = match read {
-        // The cause may name the archive, so only an operator gets it.
-        _ if kinds.contains(&"held") => ProposeError::Held.into(),
+        // The cause may name the archive, so only an operator gets it. The list of problems learns
+        // of a hold a moment later than writes do.
+        _ if replica.is_held() || kinds.contains(&"held") => ProposeError::Held.into(),
         // A blocking problem makes the node unready even if the read went through.
         _ if problems.iter().any(|problem| problem.blocking) => {
             Problem::new(Code::Unavailable, causes)
