@@ -69,6 +69,7 @@ const ENDINGS: &[&str] = &[
     "-to-guest",
     "-to-host",
     "-to-attendee",
+    "-for-all",
     "-displaced",
     "-passed-over",
     "-no-mail",
